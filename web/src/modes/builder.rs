@@ -22,7 +22,7 @@ use yew::{Html, html};
 pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
     // Prefer the metrics of the complete run, which do not change during playback.
     let load_so_far = if state.outcome.is_none() {
-        TierLoad::measure(&state.system, &scene.frame.view)
+        TierLoad::measure(&state.system, &scene.frame.view, &scene.frame.world())
     } else {
         TierLoad::default()
     };

@@ -7,7 +7,9 @@ use crate::frame::Frame;
 use crate::numbers::{format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, Text};
 use switchyard::expect;
-use switchyard::view::{View, WorkerView};
+use switchyard::scenario::ResolvedCall;
+use switchyard::view::{LayerView, View, WorkerView};
+use switchyard::world::World;
 
 /// The utilisation at or above which a tier is saturated.
 const SATURATED_UTILISATION: f64 = 0.95;
@@ -19,9 +21,11 @@ const UNEVEN_RATIO: f64 = 1.3;
 /// The measured utilisation of the tiers and their workers.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TierLoad {
-    /// The utilisation of each tier.
+    /// The utilisation of each tier: that of its CPU or of its threads, whichever is higher.
     pub utilisations: Vec<f64>,
-    /// The utilisation of each worker, or `None` if its tier is served by containers.
+    /// The CPU utilisation of each tier, which leaves out the time spent waiting for calls.
+    cpu_utilisations: Vec<f64>,
+    /// The CPU utilisation of each worker, or `None` if its tier is served by containers.
     pub workers: Vec<Option<f64>>,
     /// The index of the busiest tier, or `None` if all are idle. Among saturated tiers the deepest
     /// is chosen, because the others hold their workers while waiting for it.
@@ -73,24 +77,45 @@ fn busy_cpus(system: &TieredSystem, source: usize, view: &View) -> f64 {
     held_seconds * source.cpu.unwrap_or(1.0) / seconds.max(f64::MIN_POSITIVE)
 }
 
+/// Returns the CPU utilisation of `tier`, whose requests have the metrics `layer` if the run has
+/// clients.
+fn cpu_utilisation(
+    system: &TieredSystem,
+    tier: &Tier,
+    view: &View,
+    layer: Option<&LayerView>,
+) -> f64 {
+    let sum = |weight: fn(&WorkerView) -> f64| {
+        // Resource 0 is the CPU.
+        tier.replicas(view).map(|worker| worker.capacity[0] * weight(worker)).sum::<f64>()
+    };
+    let used = sum(|worker| worker.utilisation);
+    // A node counts the CPU requests of its containers as used, so the actual work comes from the
+    // metrics of the task class.
+    match (system.containerised_source(tier), layer.and_then(|layer| layer.cpu.as_ref())) {
+        (None, _) => used / sum(|_| 1.0).max(f64::MIN_POSITIVE),
+        (Some(_), Some(cpu)) => cpu.utilisation.min(1.0),
+        (Some(source), None) => {
+            (busy_cpus(system, source, view) / used.max(f64::MIN_POSITIVE)).min(1.0)
+        }
+    }
+}
+
 impl TierLoad {
-    pub fn measure(system: &TieredSystem, view: &View) -> Self {
-        let utilisation = |tier: &Tier| {
-            let sum = |weight: fn(&WorkerView) -> f64| {
-                // Resource 0 is the CPU.
-                tier.replicas(view).map(|worker| worker.capacity[0] * weight(worker)).sum::<f64>()
-            };
-            let used = sum(|worker| worker.utilisation);
-            match system.containerised_source(tier) {
-                // A node counts the CPU requests of its containers as used, so the actual work
-                // comes from the metrics of the task class.
-                Some(source) => {
-                    (busy_cpus(system, source, view) / used.max(f64::MIN_POSITIVE)).min(1.0)
-                }
-                None => used / sum(|_| 1.0).max(f64::MIN_POSITIVE),
-            }
-        };
-        let utilisations: Vec<_> = system.tiers.iter().map(utilisation).collect();
+    /// Measures the load in `world`, whose current view is `view`.
+    pub fn measure(system: &TieredSystem, view: &View, world: &World) -> Self {
+        let layers = world.layers();
+        let mut utilisations = Vec::new();
+        let mut cpu_utilisations = Vec::new();
+        for tier in &system.tiers {
+            let class =
+                tier.sources.first().map(|source| &system.scenario().workload[*source].class);
+            let layer = layers.iter().find(|layer| Some(&layer.name) == class);
+            let cpu = cpu_utilisation(system, tier, view, layer);
+            let threads = layer.and_then(|layer| layer.threads.as_ref());
+            utilisations.push(threads.map_or(cpu, |threads| threads.utilisation.max(cpu)));
+            cpu_utilisations.push(cpu);
+        }
         let rank = |tier: &usize| {
             utilisations[*tier]
                 + if utilisations[*tier] >= SATURATED_UTILISATION {
@@ -107,7 +132,12 @@ impl TierLoad {
         tiers_without_containers
             .flat_map(|tier| tier.replicas(view))
             .for_each(|worker| workers[worker.id.index()] = Some(worker.utilisation));
-        Self { busiest: busiest.filter(|tier| utilisations[*tier] > 0.0), utilisations, workers }
+        Self {
+            busiest: busiest.filter(|tier| utilisations[*tier] > 0.0),
+            utilisations,
+            cpu_utilisations,
+            workers,
+        }
     }
 
     pub fn bottleneck(&self) -> Option<usize> {
@@ -125,7 +155,7 @@ impl RunOutcome {
             .zip(measure("clients.requests"))
             .map(|(failed, total)| failed / total.max(1.0));
         Self {
-            load: TierLoad::measure(system, &end.view),
+            load: TierLoad::measure(system, &end.view, session.world()),
             latency: system
                 .goal
                 .as_ref()
@@ -141,15 +171,16 @@ pub fn headline(system: &TieredSystem, load: &TierLoad, lang: Lang) -> String {
     let Some(index) = load.busiest else { return lang.translate(Text::BuildIdle).to_owned() };
     let tier = &system.tiers[index];
     let utilisation = load.utilisations[index];
+    let cpu_utilisation = load.cpu_utilisations[index];
     let replicas = tier.workers.len() as f64;
     let worker_loads =
         tier.workers.iter().filter_map(|worker| Some((*worker, (*load.workers.get(*worker)?)?)));
     if let Some((worker, worker_load)) =
         worker_loads.max_by(|(_, a), (_, b)| a.total_cmp(b)).filter(|&(_, worker_load)| {
-            worker_load >= BOTTLENECK_UTILISATION.max(UNEVEN_RATIO * utilisation)
+            worker_load >= BOTTLENECK_UTILISATION.max(UNEVEN_RATIO * cpu_utilisation)
         })
     {
-        let [worker_percent, tier_percent] = [worker_load, utilisation].map(format_percent);
+        let [worker_percent, tier_percent] = [worker_load, cpu_utilisation].map(format_percent);
         return lang.translate_with(
             Text::BuildUneven,
             &[&system.scenario().node_names()[worker], &worker_percent, &tier_percent],
@@ -169,7 +200,7 @@ pub fn headline(system: &TieredSystem, load: &TierLoad, lang: Lang) -> String {
 
 /// Explains the load of tier `index` with the utilisation law, as a title and three lines. Returns
 /// `None` if the load is not a simple product, such as with several classes, speeds other than 1,
-/// or an arrival rate that depends on the responses.
+/// threads, or a rate that depends on the responses.
 pub fn explain_load(
     system: &TieredSystem,
     index: usize,
@@ -183,9 +214,12 @@ pub fn explain_load(
         other != tier && other.groups.iter().any(|group| tier.groups.contains(group))
     };
     let has_default_resources = scenario.nodes.iter().all(|spec| spec.speed == 1.0)
-        && scenario.workload[source].cpu.is_none();
+        && scenario.workload[source].cpu.is_none()
+        && system.config.additions.source(source).threads.is_none();
+    let has_cache = system.config.additions.workload.iter().any(|added| added.cache.is_some());
     let rate = system.rates[source].filter(|_| {
         has_default_resources
+            && !(has_cache && system.holds_worker(source))
             && tier.groups.len() == 1
             && system.containerised_source(tier).is_none()
             && !system.tiers.iter().any(is_shared)
@@ -195,9 +229,12 @@ pub fn explain_load(
     // Compute the duration of each call without queueing, callees first. The calls of one stage are
     // parallel, and take at least as long as the longest one.
     let mut times = vec![0.0; scenario.workload.len()];
-    let longest = |stage: &[(usize, f64)], times: &[f64]| {
+    let longest = |stage: &[ResolvedCall], times: &[f64]| {
         let expected_time = |&(callee, probability): &(usize, f64)| probability * times[callee];
-        stage.iter().copied().max_by(|a, b| expected_time(a).total_cmp(&expected_time(b)))
+        let awaited = stage.iter().filter(|call| !call.is_async);
+        awaited
+            .map(|call| (call.callee, call.probability))
+            .max_by(|a, b| expected_time(a).total_cmp(&expected_time(b)))
     };
     for &caller in system.graph.order.iter().rev() {
         // `graph.stages` holds each source's downstream calls, as successive steps.

@@ -5,7 +5,7 @@ use super::fault::Fault;
 use super::goal::LatencyGoal;
 use crate::text::{Lang, Text};
 use serde_json::Value;
-use switchyard::scenario::{Arrivals, CallGraph, RunConfig, Scenario, ServiceSpec, Source};
+use switchyard::scenario::{Arrivals, CallGraph, RunConfig, Scenario, ServiceSpec, Source, Tiers};
 
 /// The prefix of node labels that the builder creates. They tie nodes to a tier that cannot select
 /// them by name.
@@ -100,17 +100,6 @@ impl TieredSystem {
         config.additions.workload.iter_mut().for_each(|source| source.tasks.clear());
         let scenario = &config.scenario;
         let graph = CallGraph::new(scenario, &config.additions).unwrap_or_default();
-        let mut rates: Vec<_> = scenario.workload.iter().map(arrival_rate).collect();
-        for &source in &graph.order {
-            for (callee, probability) in graph.callees(source) {
-                // A source with a think time is a closed loop, whose rate is unknown.
-                let callee_rate =
-                    rates[callee].or(scenario.workload[callee].think.is_none().then_some(0.0));
-                rates[callee] = callee_rate
-                    .zip(rates[source])
-                    .map(|(rate, caller_rate)| rate + caller_rate * probability);
-            }
-        }
         let mut system = Self {
             tiers: tiers(&config, &graph),
             faults: Fault::from_script(&scenario.script)
@@ -121,7 +110,7 @@ impl TieredSystem {
             variables: Vec::new(),
             uneditable_paths: Vec::new(),
             document: to_json_value(&config),
-            rates,
+            rates: request_rates(&config, &graph),
             listed_task_counts,
             graph,
             config,
@@ -311,6 +300,27 @@ fn arrival_rate(source: &Source) -> Option<f64> {
     source.arrivals.as_ref().map(Arrivals::mean_rate)
 }
 
+/// Computes [`TieredSystem::rates`].
+fn request_rates(config: &RunConfig, graph: &CallGraph) -> Vec<Option<f64>> {
+    // A source with a think time is a closed loop, whose rate is unknown.
+    let own_rate = |(source, depth): (&Source, &usize)| {
+        arrival_rate(source).or((*depth > 0 && source.think.is_none()).then_some(0.0))
+    };
+    let mut rates: Vec<_> =
+        config.scenario.workload.iter().zip(&graph.depths).map(own_rate).collect();
+    for &caller in &graph.order {
+        let is_cache = config.additions.source(caller).cache.is_some();
+        for call in graph.stages[caller].iter().flatten() {
+            // Only a run tells how often a cache misses.
+            let caller_rate = rates[caller].filter(|_| !is_cache && call.on_miss.is_none());
+            rates[call.callee] = rates[call.callee]
+                .zip(caller_rate)
+                .map(|(rate, caller_rate)| rate + caller_rate * call.probability);
+        }
+    }
+    rates
+}
+
 fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     let scenario = &config.scenario;
     let names = scenario.node_names();
@@ -343,16 +353,20 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     // `stages` holds the calls that a source makes.
     let needs_separate_tier =
         |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
+    // A class that joins another tier runs on the nodes of that tier.
+    let resolved = Tiers::new(scenario, &config.additions).ok();
     let mut tiers: Vec<Tier> = Vec::new();
     for (index, source) in scenario.workload.iter().enumerate() {
         let mut scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
         let autoscaler = scalers.position(|scaler| scaler.class == source.class);
+        let nodes =
+            resolved.as_ref().map_or(&source.nodes, |it| &it.tiers[it.tier_of[index]].nodes);
         let tier = Tier {
             name: source.class.clone(),
             sources: vec![index],
             depth: graph.depths[index],
             autoscaler,
-            ..tier_for_selectors(&source.nodes)
+            ..tier_for_selectors(nodes)
         };
         let can_merge = |existing: &&mut Tier| {
             (&existing.workers, existing.autoscaler) == (&tier.workers, autoscaler)

@@ -144,6 +144,62 @@ fn settings_without_a_control_are_listed() {
     );
 }
 
+fn final_load(config: &RunConfig) -> TierLoad {
+    let world = run_to_end(config);
+    TierLoad::measure(&TieredSystem::from_config(config.clone()), &world.view(), &world)
+}
+
+const LOOK_ASIDE: &str = "version: 1
+until: 5s
+nodes: [{name: web}, {name: cache}, {name: db}]
+workload:
+  - class: web
+    nodes: [web]
+    threads: 4
+    on_crash: fail
+    keys: {count: 9}
+    arrivals: {table: [{at: 0s, rate: 5}, {at: 2s, rate: 9}]}
+    service: {fixed: 1ms}
+    calls: [cache, {class: db, on_miss: cache, connections: 2}]
+  - {class: cache, nodes: [cache], cache: {capacity: 5}, service: {fixed: 1ms}}
+  - {class: db, nodes: [db], service: {fixed: 1ms}}
+  - {class: search, tier: web, arrivals: {poisson: {rate: 1}}, service: {fixed: 1ms}}
+script: [{at: 1s, flush: cache}]";
+
+#[test]
+fn renaming_a_class_renames_the_keys_that_refer_to_it() {
+    let config = RunConfig::parse(LOOK_ASIDE).unwrap();
+    for (source, old) in [(0, "web"), (1, "cache")] {
+        let renamed = apply_edit(&config, &Edit::Rename(source, "new".to_owned())).unwrap();
+        let expected = LOOK_ASIDE.replace(old, "new").replace("new: {capacity", "cache: {capacity");
+        assert_eq!(renamed, RunConfig::parse(&expected).unwrap());
+    }
+}
+
+#[test]
+fn a_tier_in_front_takes_over_the_table_of_rates() {
+    let config = RunConfig::parse(LOOK_ASIDE).unwrap();
+    let edited = apply_edit(&config, &Edit::AddUpstream(0)).unwrap();
+    assert_eq!(edited.additions.source(4).arrivals, config.additions.source(0).arrivals);
+    assert_eq!(edited.scenario.workload[0].arrivals, None);
+    assert_eq!(edited.additions.source(0).threads, Some(4));
+}
+
+#[test]
+fn removing_a_cache_makes_the_call_behind_it_unconditional() {
+    let edited = apply_edit(&RunConfig::parse(LOOK_ASIDE).unwrap(), &Edit::Remove(1)).unwrap();
+    let mut expected = Call::to("db");
+    expected.connections = Some(2);
+    assert_eq!(edited.additions.source(0).calls, [expected]);
+}
+
+#[test]
+fn the_rate_behind_a_cache_is_not_predicted() {
+    let system = TieredSystem::from_config(RunConfig::parse(LOOK_ASIDE).unwrap());
+    assert!(system.rates[1].is_some());
+    assert_eq!(system.rates[2], None);
+}
+
 #[test]
 fn utilisation_law_matches_the_measured_load() {
     let config = edited_template(1, &[Edit::set_from_text("until", "20s")]);
@@ -154,7 +210,7 @@ fn utilisation_law_matches_the_measured_load() {
         lines[1..],
         ["20 ms here + 2 ms cache + 20 % × 25 ms database", "400 /s × 27 ms = 10.8 of 12 workers."]
     );
-    let load = TierLoad::measure(&system, &run_to_end(&config).view());
+    let load = final_load(&config);
     for (measured, predicted) in load.utilisations.iter().zip([0.9, 0.2, 0.4]) {
         assert!((measured - predicted).abs() < 0.04, "{measured} {predicted}");
     }
@@ -167,8 +223,7 @@ fn the_bottleneck_is_the_tier_that_the_others_wait_for() {
         1,
         &[Edit::set_from_text("until", "5s"), Edit::set_from_text("nodes.2.cpu", "1")],
     );
-    let load =
-        TierLoad::measure(&TieredSystem::from_config(config.clone()), &run_to_end(&config).view());
+    let load = final_load(&config);
     assert!(load.utilisations[0] > 0.95);
     assert_eq!(load.bottleneck(), Some(2));
 }
@@ -206,7 +261,8 @@ fn an_autoscaler_uses_the_replicas_that_the_load_needs() {
     let world = run_to_end(&config);
     let view = world.view();
     assert_eq!(TieredSystem::from_config(config.clone()).uneditable_paths, [""; 0]);
-    let busy = TierLoad::measure(&TieredSystem::from_config(config.clone()), &view).utilisations[0];
+    let busy = TierLoad::measure(&TieredSystem::from_config(config.clone()), &view, &world)
+        .utilisations[0];
     assert!((0.15..0.6).contains(&busy), "{busy}");
     assert!(view.containers.len() <= 2, "{}", view.containers.len());
     assert!(expect::measured_value(&view, &world, "clients.failed") < Some(5.0));

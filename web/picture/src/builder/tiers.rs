@@ -6,8 +6,8 @@ use super::fault::Fault;
 use super::system::{TIER_LABEL, Tier, TieredSystem, is_builder_service};
 use switchyard::clock::Duration;
 use switchyard::scenario::{
-    Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, SourceAdditions,
-    from_text,
+    Autoscale, Call, Distribution, Intervention, NodeSpec, RunConfig, Scenario, Shared, Source,
+    SourceAdditions, from_text,
 };
 
 /// The value of every node label that the builder creates.
@@ -16,7 +16,12 @@ const NEW_TIER_SERVICE_TIME: Duration = Duration::from_millis(5);
 const NEW_TIER_WORKERS: f64 = 4.0;
 
 /// Sets the calls of `source`, using the oldest scenario syntax that can express them.
-pub(super) fn set_calls(config: &mut RunConfig, source: usize, calls: Vec<Call>) {
+pub(super) fn set_calls(config: &mut RunConfig, source: usize, mut calls: Vec<Call>) {
+    // A call is always made once the call to its cache is gone.
+    let classes: Vec<_> = calls.iter().map(|call| call.class.clone()).collect();
+    for call in &mut calls {
+        call.on_miss.take_if(|cache| !classes.contains(cache));
+    }
     config.edit_source(source, |source, additions| {
         source.calls = calls.first().map(|call| call.class.clone());
         // Only a task that makes calls can occupy its worker while it waits for them.
@@ -97,11 +102,12 @@ pub(super) fn add(config: &mut RunConfig, system: &TieredSystem, source: usize, 
     let service = Some(Distribution::Exponential { mean: NEW_TIER_SERVICE_TIME });
     let mut new =
         Source { class: name.clone(), nodes: vec![name.clone()], service, ..Source::default() };
+    let mut additions = SourceAdditions::default();
     if is_in_front {
-        swap_clients(&mut new, &mut scenario.workload[source]);
         new.calls = Some(scenario.workload[source].class.clone());
+        swap_clients(config, source, &mut new, &mut additions);
     }
-    config.push_source(new, SourceAdditions::default());
+    config.push_source(new, additions);
     if !is_in_front {
         let mut calls = config.additions.calls(&config.scenario, source);
         calls.push(Call::to(&name));
@@ -109,15 +115,25 @@ pub(super) fn add(config: &mut RunConfig, system: &TieredSystem, source: usize, 
     }
 }
 
-/// Swaps the settings for external requests, such as arrivals and think time, between two sources.
-fn swap_clients(a: &mut Source, b: &mut Source) {
+/// Swaps the settings for external requests, such as arrivals and think time, between the source at
+/// `index` and an `other` source that is not in the workload.
+fn swap_clients(
+    config: &mut RunConfig,
+    index: usize,
+    other: &mut Source,
+    other_additions: &mut SourceAdditions,
+) {
     use std::mem::swap;
-    swap(&mut a.arrivals, &mut b.arrivals);
-    swap(&mut a.limit, &mut b.limit);
-    swap(&mut a.start, &mut b.start);
-    swap(&mut a.end, &mut b.end);
-    swap(&mut a.clients, &mut b.clients);
-    swap(&mut a.think, &mut b.think);
+    config.edit_source(index, |source, additions| {
+        swap(&mut source.arrivals, &mut other.arrivals);
+        swap(&mut source.limit, &mut other.limit);
+        swap(&mut source.start, &mut other.start);
+        swap(&mut source.end, &mut other.end);
+        swap(&mut source.clients, &mut other.clients);
+        swap(&mut source.think, &mut other.think);
+        swap(&mut additions.arrivals, &mut other_additions.arrivals);
+        swap(&mut additions.on_crash, &mut other_additions.on_crash);
+    });
 }
 
 /// Removes `source`, with the nodes and faults that belong only to it. Its callers inherit its
@@ -131,20 +147,24 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
     let calls = config.additions.calls(system.scenario(), source);
     replace_calls(config, &class, &|outer| {
         let mut inner = calls.clone();
-        inner.iter_mut().for_each(|call| call.probability *= outer.probability);
+        for call in &mut inner {
+            call.probability *= outer.probability;
+            call.is_async |= outer.is_async;
+            call.optional = (call.optional || outer.optional) && !call.is_async;
+        }
         inner
     });
-    let (mut old, _) = config.remove_source(source);
-    let scenario = &mut config.scenario;
-    let first_callee = scenario
-        .workload
-        .iter_mut()
-        .find(|it| calls.first().is_some_and(|call| call.class == it.class));
-    if let Some(first_callee) = first_callee
-        .filter(|first_callee| first_callee.arrivals.is_none() && system.graph.depths[source] == 0)
-    {
-        swap_clients(&mut old, first_callee);
+    let (mut old, mut old_additions) = config.remove_source(source);
+    let heir = config.scenario.workload.iter().position(|it| {
+        it.arrivals.is_none() && calls.first().is_some_and(|call| call.class == it.class)
+    });
+    if let Some(heir) = heir.filter(|_| system.graph.depths[source] == 0) {
+        swap_clients(config, heir, &mut old, &mut old_additions);
     }
+    let scenario = &mut config.scenario;
+    scenario
+        .script
+        .retain(|step| step.input.intervention() != Some(Intervention::FlushCache(&class)));
     let others = || {
         (0..)
             .zip(&system.tiers)
@@ -180,6 +200,18 @@ pub(super) fn remove_at<T>(items: &mut Vec<T>, indexes: &[usize]) {
 pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
     let old = config
         .edit_source(source, |source, _| std::mem::replace(&mut source.class, new.to_owned()));
+    for added in &mut config.additions.workload {
+        let in_calls = added.calls.iter_mut().filter_map(|call| call.on_miss.as_mut());
+        in_calls
+            .chain(&mut added.tier)
+            .filter(|name| **name == old)
+            .for_each(|name| new.clone_into(name));
+    }
+    for step in &mut config.scenario.script {
+        if step.input.intervention() == Some(Intervention::FlushCache(&old)) {
+            step.input = Intervention::FlushCache(new).into();
+        }
+    }
     replace_calls(config, &old, &|mut call| {
         new.clone_into(&mut call.class);
         vec![call]

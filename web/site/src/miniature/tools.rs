@@ -41,7 +41,8 @@ pub fn lessons(svg: &mut SvgBuilder, parts: &[(String, usize)]) -> Result<()> {
 pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
     let template = TEMPLATES.iter().find(|template| template.key == "shop").context("no shop")?;
     let system = TieredSystem::from_config(template.config(""));
-    let load = TierLoad::measure(&system, &run_to_end(system.config.clone())?.view());
+    let run = run_to_end(system.config.clone())?;
+    let load = TierLoad::measure(&system, &run.view(), run.world());
     let clients = Area::new(10.0, 32.0, 56.0, 40.0);
     let front = Area { x: 80.0, width: 82.0, ..clients };
     let back = Area { x: 180.0, width: 114.0, ..CONTENT };

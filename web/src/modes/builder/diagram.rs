@@ -228,7 +228,7 @@ impl Diagram<'_> {
                     }
                 </span>
                 { dots(&[worker], holds_worker) }
-                if let Some(text) = state { <small>{ self.form.scene.translate(text) }</small> } else { <span>{ utilisation.map(|share| format_percent(share) + " %") }</span> }
+                if let Some(text) = state { <small>{ self.form.scene.translate(text) }</small> } else { <span>{ utilisation.map(|share| format!("CPU {} %", format_percent(share))) }</span> }
             </div>
         }
     }

@@ -11,6 +11,7 @@ workload:
     service: {exponential: {mean: 20ms}}
     calls: [cache, {class: database, probability: 0.2}]
     holds_worker: true
+    on_crash: fail
     timeout: 1s
     retry: {full_jitter: {attempts: 2}}
   - {class: cache, nodes: [cache], service: {exponential: {mean: 2ms}}}
