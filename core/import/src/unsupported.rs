@@ -33,8 +33,16 @@ pub enum UnsupportedFormat {
     NginxErrors,
     /// HAProxy's HTTP or TCP log.
     Haproxy,
-    /// Prometheus's text format.
+    /// Prometheus's text format, or the JSON result of a query.
     Prometheus,
+    /// HAProxy's statistics as CSV.
+    HaproxyStatistics,
+    /// JMeter's results as XML, or as CSV without a header.
+    JmeterResults,
+    /// JMeter's summary or aggregate report, or the statistics of its dashboard.
+    JmeterSummary,
+    /// OpenTelemetry's metrics in JSON, or the spans that its console exporter prints.
+    OpenTelemetry,
 }
 
 impl UnsupportedFormat {
@@ -63,7 +71,14 @@ impl UnsupportedFormat {
     /// Returns whether the file may be a table of numbers, which can be read if the user names its
     /// columns.
     pub fn may_be_table(self) -> bool {
-        matches!(self, Self::K6Table | Self::LocustStatistics)
+        matches!(
+            self,
+            Self::K6Table
+                | Self::LocustStatistics
+                | Self::HaproxyStatistics
+                | Self::JmeterResults
+                | Self::JmeterSummary
+        )
     }
 
     fn name(self) -> Phrase {
@@ -83,6 +98,12 @@ impl UnsupportedFormat {
             Self::NginxErrors => phrase!("an nginx error log", "nginx 的错误日志"),
             Self::Haproxy => phrase!("an HAProxy log", "HAProxy 的日志"),
             Self::Prometheus => phrase!("a file of Prometheus metrics", "Prometheus 的指标数据"),
+            Self::HaproxyStatistics => {
+                phrase!("a file of HAProxy statistics", "HAProxy 的统计数据")
+            }
+            Self::JmeterResults => phrase!("a file of JMeter results", "JMeter 的测试结果"),
+            Self::JmeterSummary => phrase!("a JMeter summary", "JMeter 的测试摘要"),
+            Self::OpenTelemetry => phrase!("a file of OpenTelemetry data", "OpenTelemetry 的数据"),
         }
     }
 
@@ -105,8 +126,9 @@ impl UnsupportedFormat {
             Self::Jaeger | Self::Otlp => {
                 message!(
                     "draw it with switchyard draw FILE -o trace.svg, or drop the uncompressed \
-                     file on the laboratory",
-                    "可以用 switchyard draw FILE -o trace.svg 画图，或把未压缩的文件拖到实验室"
+                     file on the laboratory; to simulate the service, {model}",
+                    "可以用 switchyard draw FILE -o trace.svg 画图，或把未压缩的文件拖到实验室；\
+                     如需模拟这个服务，{model}"
                 )
             }
             Self::Zipkin => replay(
@@ -137,7 +159,11 @@ impl UnsupportedFormat {
                 ),
                 "Arrival,Length (s)",
             ),
-            Self::Haproxy => replay(
+            Self::JmeterResults => replay(
+                phrase!("the timestamp and elapsed time of each sample", "每个样本的时间戳和耗时"),
+                "Arrival,Length (ms)",
+            ),
+            Self::Haproxy | Self::HaproxyStatistics => replay(
                 phrase!(
                     "the lines of log-format '%Ts.%ms,%Tt'",
                     "用 log-format '%Ts.%ms,%Tt' 记录的各行"
@@ -148,7 +174,11 @@ impl UnsupportedFormat {
                 "the times are in the file that ends in _stats.csv; {model}",
                 "耗时记录在以 _stats.csv 结尾的文件中；{model}"
             ),
-            Self::K6Summary | Self::LocustStatistics | Self::Prometheus => model.into(),
+            Self::K6Summary
+            | Self::LocustStatistics
+            | Self::Prometheus
+            | Self::JmeterSummary
+            | Self::OpenTelemetry => model.into(),
         }
     }
 }

@@ -28,6 +28,11 @@ const JSON_KEYS: &[(UnsupportedFormat, &[&str])] = &[
     (UnsupportedFormat::LocustStatistics, &["num_requests", "num_failures"]),
     (UnsupportedFormat::AccessLog, &["remote_addr", "status"]),
     (UnsupportedFormat::AccessLog, &["request_time", "status"]),
+    (UnsupportedFormat::JmeterSummary, &["sampleCount", "meanResTime"]),
+    (UnsupportedFormat::Prometheus, &["resultType", "result"]),
+    (UnsupportedFormat::OpenTelemetry, &["resourceMetrics"]),
+    (UnsupportedFormat::OpenTelemetry, &["resource_metrics"]),
+    (UnsupportedFormat::OpenTelemetry, &["context", "span_id", "parent_id", "start_time"]),
 ];
 /// Keys that identify the supported JSON formats, whose values may contain any other key. `f` is
 /// the function of an operation in a Jepsen history.
@@ -42,6 +47,17 @@ const HEADINGS: &[(UnsupportedFormat, &[&str])] = &[
     (UnsupportedFormat::LocustStatistics, &["name", "#requests"]),
     (UnsupportedFormat::LocustFailures, &["method", "name", "error", "occurrences"]),
     (UnsupportedFormat::LocustFailures, &["count", "message", "traceback", "nodes"]),
+    (UnsupportedFormat::HaproxyStatistics, &["#pxname", "svname"]),
+    (UnsupportedFormat::JmeterSummary, &["label", "#samples"]),
+    // Without a header, the first row has a sample's status, data type and success.
+    (UnsupportedFormat::JmeterResults, &["200", "text", "true"]),
+];
+
+/// Sets of line beginnings that identify a kind.
+const LINE_STARTS: &[(UnsupportedFormat, &[&str])] = &[
+    (UnsupportedFormat::K6Summary, &["http_req_duration..."]),
+    (UnsupportedFormat::JmeterResults, &["<testResults"]),
+    (UnsupportedFormat::LocustStatistics, &["Type     Name", "--------|", "Aggregated"]),
 ];
 
 pub(super) fn detect(head: &str) -> Option<UnsupportedFormat> {
@@ -133,8 +149,12 @@ fn detect_metrics(lines: &[&str]) -> Option<UnsupportedFormat> {
         lines.iter().any(|line| line.trim_start_matches(['✓', '✗', ' ']).starts_with(prefix))
     };
     // A scenario may quote the summary that its numbers come from.
-    if starts_any("http_req_duration...") && !starts_any("version:") && !starts_any("notes:") {
-        return Some(UnsupportedFormat::K6Summary);
+    if let Some((kind, _)) =
+        LINE_STARTS.iter().find(|(_, prefixes)| prefixes.iter().all(|prefix| starts_any(prefix)))
+        && !starts_any("version:")
+        && !starts_any("notes:")
+    {
+        return Some(*kind);
     }
     let samples: Vec<_> = lines.iter().filter(|line| !line.starts_with('#')).collect();
     // Without a type or a label, `P1 0 8` would be a sample with a timestamp.

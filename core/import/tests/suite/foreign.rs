@@ -13,6 +13,7 @@ fn the_advised_tables_are_read() {
         ),
         (UnsupportedFormat::K6Table, "1700000000,120.000000\n1700000002,80.000000"),
         (UnsupportedFormat::AccessLog, "1700000000.125,0.000\n1700000002.125,0.080"),
+        (UnsupportedFormat::JmeterResults, "1700000000125,120\n1700000002125,80"),
         (UnsupportedFormat::Haproxy, "1700000000.125,120\n1700000002.125,80"),
     ] {
         let message = kind.to_string();
