@@ -2,49 +2,69 @@
 
 import random
 from dataclasses import dataclass
+from typing import Literal, NamedTuple
 
 # In seconds, as all times here.
 MEAN_WORK = 0.05
 RETRY_DELAY = 0.1
-DATABASE_WORK = 0.03
-DATABASE_WORKERS = 3
+# The time of one query of the database, and of one job of a consumer.
+BACKEND_WORK = 0.03
+KEYS = 2000
+
+
+class Request(NamedTuple):
+    arrival: float
+    work: float
+    key: int
 
 
 @dataclass(frozen=True)
 class Case:
     name: str
-    load: float
+    # Requests per second.
+    rate: float
     least_connections: bool = False
     speeds: tuple[float, ...] = (1, 1, 1, 1)
     workers: int = 1
     # Each server has a queue, which may be bounded; or HAProxy keeps one for all, of this length.
     server_queue: int | None = None
     shared_queue: int | None = None
-    calls_database: bool = False
+    # A cache stands beside a database, and is flushed halfway through the run.
+    backend: Literal["database", "cache", "consumers"] | None = None
+    backend_workers: int = 3
+    connections: int | None = None
     timeout: float = 20
     attempts: int = 1
     # From a fifth of the run on, the load is 3 times as high for this long.
     burst: float = 0
 
-    def requests(self, seconds: float, seed: int) -> list[tuple[float, float]]:
-        """Poisson arrivals, each with its exponential work."""
+    def requests(self, seconds: float, seed: int) -> list[Request]:
+        """Poisson arrivals, each with its exponential work and its Zipf key."""
         draw = random.Random(seed)
-        held = MEAN_WORK + DATABASE_WORK * self.calls_database
-        rate = self.load * sum(self.speeds) * self.workers / held
-        requests, now = [], 0.0
+        times, now = [], 0.0
         while now < seconds:
-            requests.append((round(now, 6), round(0.0005 + draw.expovariate(1 / (MEAN_WORK - 0.0005)), 6)))
-            now += draw.expovariate(rate * (3 if 0 <= now - seconds / 5 < self.burst else 1))
-        return requests
+            times.append((round(now, 6), round(0.0005 + draw.expovariate(1 / (MEAN_WORK - 0.0005)), 6)))
+            now += draw.expovariate(self.rate * (3 if 0 <= now - seconds / 5 < self.burst else 1))
+        keys = draw.choices(range(KEYS), [1 / rank for rank in range(1, KEYS + 1)], k=len(times))
+        return [Request(arrival, work, key) for (arrival, work), key in zip(times, keys, strict=True)]
 
 
-CALIBRATION = Case("calibration", 0.2, speeds=(1,), workers=8)
+def flush_time(requests: list[Request]) -> float:
+    return requests[len(requests) // 2].arrival
+
+
+# The requests per second that the 4 default servers can answer.
+CAPACITY = 4 / MEAN_WORK
+CALIBRATION = Case("calibration", 32, speeds=(1,), workers=8)
 CASES = [
-    *(Case(f"round robin, {load} %", load / 100) for load in (50, 80, 95)),
-    *(Case(f"least connections, {load} %", load / 100, True) for load in (50, 80, 95)),
-    Case("a server at half speed", 0.5, speeds=(1, 1, 1, 0.5)),
-    Case("a bounded queue, 120 %", 1.2, True, shared_queue=8),
-    Case("two tiers, held workers", 0.8, True, speeds=(1, 1), workers=3, calls_database=True),
-    Case("a retry storm", 0.7, timeout=1, attempts=3, burst=3),
-    Case("its cure: short queues", 0.7, timeout=1, attempts=3, burst=3, server_queue=4),
+    *(Case(f"round robin, {load} %", CAPACITY * load / 100) for load in (50, 80, 95)),
+    *(Case(f"least connections, {load} %", CAPACITY * load / 100, True) for load in (50, 80, 95)),
+    Case("a server at half speed", 35, speeds=(1, 1, 1, 0.5)),
+    Case("a bounded queue, 120 %", CAPACITY * 1.2, True, shared_queue=8),
+    Case("two tiers, held workers", 60, True, speeds=(1, 1), workers=3, backend="database"),
+    Case("a retry storm", CAPACITY * 0.7, timeout=1, attempts=3, burst=3),
+    Case("its cure: short queues", CAPACITY * 0.7, timeout=1, attempts=3, burst=3, server_queue=4),
+    Case("a connection pool", 105, speeds=(1, 1), workers=6, backend="database", backend_workers=12, connections=2),
+    Case("memcached, flushed", 200, speeds=(1, 1), workers=32, backend="cache"),
+    Case("consumers on Redis", 60, speeds=(1, 1), workers=8, backend="consumers", burst=2),
 ]

@@ -1,8 +1,9 @@
 """Switchyard beside HAProxy and real servers, with the same arrivals and service times.
 
-usage: compare.py BIN [--seconds 30] [--seed 1] [--only TEXT] [--plot FILE.svg]
+usage: compare.py BIN [--seconds 30] [--seed 1] [--only TEXT] [--plot FILE.svg] [--measurements FOLDER]
 
-It needs `haproxy`, uses only loopback, stops all that it starts, and exits with 1 if a difference is too large.
+It needs `haproxy`, `memcached` and `redis-server`, uses only loopback, and stops all that it starts. It exits with 1 if
+a difference is too large.
 """
 
 import argparse
@@ -17,7 +18,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import real
-from cases import CALIBRATION, CASES, DATABASE_WORK, DATABASE_WORKERS, RETRY_DELAY, Case
+from cases import BACKEND_WORK, CALIBRATION, CASES, RETRY_DELAY, Case, Request, flush_time
 
 
 class Figures(NamedTuple):
@@ -26,21 +27,37 @@ class Figures(NamedTuple):
     median: float
     p99: float
     goodput: float
+    hit_ratio: float | None
 
 
-TOLERANCES = Figures(0.05, 0.15, 0.05)
+# The heading, factor and tolerance of each figure.
+COLUMNS = [("Median, ms", 1000, 0.05), ("p99, ms", 1000, 0.15), ("Goodput, /s", 1, 0.05), ("Hit ratio, %", 100, 0.05)]
+CALIBRATION_SECONDS = 5
 
 
-def measured(case: Case, requests: list[tuple[float, float]], seconds: float) -> Figures:
-    answered = sorted(latency for latency in real.latencies(case, requests) if latency is not None)
+def measure(case: Case, seconds: float, seed: int, folder: Path | None) -> real.Measurement:
+    """Runs the real programs, unless the folder has their measurement already."""
+    file = folder / f"{case.name}, {seconds:g} s, seed {seed}.json" if folder else None
+    if file and file.exists():
+        return real.Measurement(*json.loads(file.read_text()))
+    measurement = real.measure(case, case.requests(seconds, seed))
+    if file:
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(json.dumps(measurement))
+    return measurement
+
+
+def summarise(measurement: real.Measurement, seconds: float) -> Figures:
+    answered = sorted(latency for latency in measurement.latencies if latency is not None)
     median, p99 = (answered[math.ceil(share * len(answered)) - 1] for share in (0.5, 0.99))
-    return Figures(median, p99, len(answered) / seconds)
+    return Figures(median, p99, len(answered) / seconds, measurement.hit_ratio)
 
 
-def scenario(case: Case, requests: list[tuple[float, float]], overhead: float) -> dict[str, object]:
+def scenario(case: Case, requests: list[Request], overhead: float) -> dict[str, object]:
     """A request crosses 2 links, there and back, which share the overhead."""
     nodes: list[object] = [{"cpu": case.workers, "speed": speed, "labels": {"tier": "web"}} for speed in case.speeds]
-    web: dict[str, object] = {"class": "web", "tasks": [{"arrival": at, "work": work} for at, work in requests]}
+    tasks = [{"arrival": arrival, "work": work, "key": str(key)} for arrival, work, key in requests]
+    web: dict[str, object] = {"class": "web", "tasks": tasks}
     policies: dict[str, object] = {
         "binding": "early" if case.shared_queue is None else "late",
         "balance": "least_connections" if case.least_connections else "round_robin",
@@ -49,28 +66,59 @@ def scenario(case: Case, requests: list[tuple[float, float]], overhead: float) -
         "retry": {"fixed": {"attempts": case.attempts, "base": RETRY_DELAY}},
     }
     workload = [web]
-    if case.calls_database:
-        nodes.append({"name": "database", "cpu": DATABASE_WORKERS})
-        web |= {"nodes": ["tier=web"], "calls": "database", "holds_worker": True}
-        workload.append({"class": "database", "nodes": ["database"], "service": {"fixed": DATABASE_WORK}})
     network = {"latency": {"fixed": round(overhead / 4, 6)}}
-    return {"version": 1, "nodes": nodes, "workload": workload, "policies": policies, "network": network}
+    text = {"version": 1, "nodes": nodes, "workload": workload, "policies": policies, "network": network}
+    if case.backend is None:
+        return text
+    backend: dict[str, object] = {"class": "backend", "nodes": ["backend"], "service": {"fixed": BACKEND_WORK}}
+    workload.append(backend)
+    web |= {"nodes": ["tier=web"], "threads": case.workers}
+    nodes.append({"name": "backend", "count" if case.backend == "consumers" else "cpu": case.backend_workers})
+    if case.backend == "database":
+        web["calls"] = [{"class": "backend", "connections": case.connections}]
+    elif case.backend == "consumers":
+        web["calls"] = [{"class": "backend", "async": True}]
+        backend["binding"] = "late"
+    else:
+        web["calls"] = ["cache", {"class": "backend", "on_miss": "cache"}]
+        nodes.append({"name": "cache"})
+        cache = {"capacity": real.cache_capacity()}
+        workload.append({"class": "cache", "nodes": ["cache"], "cache": cache, "service": {"fixed": "1us"}})
+        text["script"] = [{"at": flush_time(requests), "flush": "cache"}]
+    return text
 
 
-def predicted(program: str, text: dict[str, object], seconds: float) -> Figures:
+def predicted(program: str, case: Case, text: dict[str, object], seconds: float) -> Figures:
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "scenario.json")
         file.write_text(json.dumps(text))
         report = subprocess.run([program, "run", file, "--format", "json"], check=True, stdout=subprocess.PIPE).stdout
     clients = json.loads(report)["metrics"]["resilience"]["clients"]
-    return Figures(clients["latency"]["p50"], clients["latency"]["p99"], clients["answered"] / seconds)
+    last_class = clients["layers"][-1]
+    subject = last_class if case.backend == "consumers" else clients
+    latency = subject["latency"]
+    return Figures(latency["p50"], latency["p99"], subject["answered"] / seconds, last_class.get("hit_ratio"))
 
 
-def overhead(seed: int) -> float:
+def overhead(seed: int, folder: Path | None) -> float:
     """The median by which an idle system is slower than its work: the only thing that is fitted."""
-    requests = CALIBRATION.requests(5, seed)
-    pairs = zip(real.latencies(CALIBRATION, requests), requests, strict=True)
-    return statistics.median(latency - work for latency, (_, work) in pairs if latency is not None)
+    latencies = measure(CALIBRATION, CALIBRATION_SECONDS, seed, folder).latencies
+    pairs = zip(latencies, CALIBRATION.requests(CALIBRATION_SECONDS, seed), strict=True)
+    return statistics.median(latency - request.work for latency, request in pairs if latency is not None)
+
+
+def print_row(case: Case, seen: Figures, told: Figures) -> bool:
+    """Prints a row of the table. Returns whether all its differences are within their tolerances."""
+    cells, is_close = [], True
+    for theirs, ours, (_, factor, tolerance) in zip(seen, told, COLUMNS, strict=True):
+        if theirs is None:
+            cells.append("")
+        else:
+            error = (ours or 0) / theirs - 1
+            is_close &= abs(error) <= tolerance
+            cells.append(f"{theirs * factor:.1f} ({error * 100:+.1f} %)")
+    print(f"| {case.name} | {' | '.join(cells)} |", flush=True)
+    return is_close
 
 
 def plot(rows: list[tuple[Case, Figures, Figures]]) -> str:
@@ -90,7 +138,7 @@ def plot(rows: list[tuple[Case, Figures, Figures]]) -> str:
     for index, (case, seen, told) in enumerate(rows):
         y = 56 + 26 * index
         parts.append(f'<text x="174" y="{y + 5}" text-anchor="end">{case.name}</text>')
-        for ring, dot, colour in zip(seen, told, colours, strict=False):
+        for ring, dot, colour in zip(seen[:2], told[:2], colours, strict=True):
             parts.append(f'<circle cx="{x(ring)}" cy="{y}" r="7" fill="none" stroke="{colour}" stroke-width="1.5"/>')
             parts.append(f'<circle cx="{x(dot)}" cy="{y}" r="3" fill="{colour}"/>')
     font = 'font-family="sans-serif" font-size="14"'
@@ -105,22 +153,20 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--only", default="")
     parser.add_argument("--plot", type=Path)
+    parser.add_argument("--measurements", type=Path, help="keep the real measurements in this folder, and reuse them")
     options = parser.parse_args()
     # A retry storm leaves thousands of connections open.
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (min(most_files, 16_384), most_files))
-    fitted, rows, is_close = overhead(options.seed), [], True
-    print(
-        f"overhead: {fitted * 1000:.2f} ms\n\n| Case | Median, ms | p99, ms | Goodput, /s |\n| --- | --- | --- | --- |"
-    )
+    fitted, rows, is_close = overhead(options.seed, options.measurements), [], True
+    print(f"overhead: {fitted * 1000:.2f} ms\n")
+    print("| Case |", *(f"{heading} |" for heading, _, _ in COLUMNS))
+    print("| --- |" + " --- |" * len(COLUMNS))
     for case in (case for case in CASES if options.only in case.name):
         requests = case.requests(options.seconds, options.seed)
-        seen = measured(case, requests, options.seconds)
-        told = predicted(options.program, scenario(case, requests, fitted), options.seconds)
-        errors = [ours / theirs - 1 for theirs, ours in zip(seen, told, strict=True)]
-        is_close &= all(abs(error) <= most for error, most in zip(errors, TOLERANCES, strict=True))
-        cells = zip((seen.median * 1000, seen.p99 * 1000, seen.goodput), errors, strict=True)
-        print("|", case.name, *(f"| {value:.1f} ({error * 100:+.1f} %)" for value, error in cells), "|", flush=True)
+        seen = summarise(measure(case, options.seconds, options.seed, options.measurements), options.seconds)
+        told = predicted(options.program, case, scenario(case, requests, fitted), options.seconds)
+        is_close &= print_row(case, seen, told)
         rows.append((case, seen, told))
     if options.plot:
         options.plot.write_text(plot(rows))

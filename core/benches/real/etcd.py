@@ -6,15 +6,14 @@ import functools
 import os
 import random
 import signal
-import socket
 import tempfile
 import time
 from collections import deque
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 
+from ports import LOOPBACK, reserve_port
 from proxy import forward
-from server import LOOPBACK
 
 # The timers are twice etcd's defaults, so that the delays of a busy machine matter less.
 HEARTBEAT = 0.2
@@ -183,14 +182,6 @@ def etcd_command(sync: float) -> list[str]:
         return [*command, "--unsafe-no-fsync"]
     injection = f"--inject=fdatasync:retval=0:delay_exit={round(sync * 1e6)}"
     return ["strace", "-f", "--seccomp-bpf", "-o", os.devnull, "--trace=fdatasync", injection, *command]
-
-
-def reserve_port(stack: contextlib.AsyncExitStack) -> int:
-    """Binds a port without listening. etcd can listen on it, and Linux gives it to nobody else while etcd is down."""
-    holder = stack.enter_context(socket.socket())
-    holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    holder.bind((LOOPBACK, 0))
-    return int(holder.getsockname()[1])
 
 
 async def start_proxy(stack: contextlib.AsyncExitStack, port: int, delay: float) -> int:

@@ -3,7 +3,7 @@
 import asyncio
 import contextlib
 
-from server import LOOPBACK
+from ports import LOOPBACK
 
 
 async def forward(port: int, delay: float, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

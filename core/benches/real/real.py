@@ -2,16 +2,34 @@
 
 import asyncio
 import contextlib
+import getpass
+import json
+import math
 import socket
 import subprocess
 import sys
 import tempfile
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import NamedTuple
 
-from cases import DATABASE_WORK, DATABASE_WORKERS, RETRY_DELAY, Case
-from server import LOOPBACK
+from cases import BACKEND_WORK, KEYS, RETRY_DELAY, Case, Request, flush_time
+from ports import LOOPBACK, reserve_port
+from server import Settings
+from stores import Memcached, RedisList
+
+CACHE_MEGABYTES = 2
+# The value that tells a consumer to stop.
+NO_MORE_JOBS = math.inf
+
+
+class Measurement(NamedTuple):
+    """The latency of each request, or with consumers of each job. A failed request has none."""
+
+    latencies: list[float | None]
+    hit_ratio: float | None = None
 
 
 @contextlib.contextmanager
@@ -23,9 +41,9 @@ def running(command: list[str], inherited: tuple[int, ...] = ()) -> Iterator["su
             process.kill()
 
 
-def start_server(stack: contextlib.ExitStack, workers: int, speed: float, limit: int | None) -> int:
-    arguments = [str(value) for value in (workers, speed, -1 if limit is None else limit)]
-    process = stack.enter_context(running([sys.executable, str(Path(__file__).with_name("server.py")), *arguments]))
+def start_server(stack: contextlib.ExitStack, settings: Settings) -> int:
+    program = str(Path(__file__).with_name("server.py"))
+    process = stack.enter_context(running([sys.executable, program, json.dumps(settings)]))
     assert process.stdout is not None
     return int(process.stdout.readline())
 
@@ -45,6 +63,38 @@ def start_haproxy(stack: contextlib.ExitStack, case: Case, ports: list[int]) -> 
     config.write_text("\n".join(lines) + "\n")
     stack.enter_context(running(["haproxy", "-q", "-db", "-f", str(config)], (listener.fileno(),)))
     return int(listener.getsockname()[1])
+
+
+def start_memcached(stack: contextlib.ExitStack) -> int:
+    port = reserve_port(stack)
+    options = ["-l", LOOPBACK, "-p", str(port), "-m", str(CACHE_MEGABYTES), "-u", getpass.getuser()]
+    stack.enter_context(running(["memcached", *options]))
+    return port
+
+
+def start_redis(stack: contextlib.ExitStack) -> int:
+    port, folder = reserve_port(stack), stack.enter_context(tempfile.TemporaryDirectory())
+    options = ["--bind", LOOPBACK, "--port", str(port), "--dir", folder, "--save", ""]
+    stack.enter_context(running(["redis-server", *options]))
+    return port
+
+
+def cache_capacity() -> int:
+    """Returns the number of values that fit into memcached."""
+    with contextlib.ExitStack() as stack:
+        cache = Memcached(start_memcached(stack))
+        for key in range(KEYS):
+            cache.store(key)
+        return cache.counters()["curr_items"]
+
+
+def consume(port: int) -> list[float]:
+    """Takes one job at a time. Returns the time from the push of each job to its end."""
+    latencies = []
+    for pushed_at in iter(RedisList(port).pop, NO_MORE_JOBS):
+        time.sleep(BACKEND_WORK)
+        latencies.append(time.monotonic() - pushed_at)
+    return latencies
 
 
 async def attempt(port: int, path: str) -> bool:
@@ -68,22 +118,31 @@ async def request(case: Case, port: int, path: str) -> float | None:
     return None
 
 
-async def send(case: Case, port: int, paths: list[tuple[float, str]]) -> list[float | None]:
+async def send(case: Case, port: int, requests: list[Request], cache: Memcached | None) -> list[float | None]:
     # Time for HAProxy to start.
     start, sent = time.monotonic() + 1, []
-    for arrival, path in paths:
+    if cache:
+        asyncio.get_running_loop().call_at(start + flush_time(requests), cache.flush)
+    for arrival, work, key in requests:
         await asyncio.sleep(start + arrival - time.monotonic())
-        sent.append(asyncio.create_task(request(case, port, path)))
+        sent.append(asyncio.create_task(request(case, port, f"/{work:.6f}/{key}")))
     return list(await asyncio.gather(*sent))
 
 
-def latencies(case: Case, requests: list[tuple[float, float]]) -> list[float | None]:
-    with contextlib.ExitStack() as stack:
-        call = ""
-        if case.calls_database:
-            # As in Switchyard, a call passes a balancer too.
-            database = start_haproxy(stack, case, [start_server(stack, DATABASE_WORKERS, 1, None)])
-            call = f"/{database}/{DATABASE_WORK}"
-        ports = [start_server(stack, case.workers, speed, case.server_queue) for speed in case.speeds]
-        paths = [(arrival, f"/{work:.6f}{call}") for arrival, work in requests]
-        return asyncio.run(send(case, start_haproxy(stack, case, ports), paths))
+def measure(case: Case, requests: list[Request]) -> Measurement:
+    # The servers stop first, which also ends consumers that still wait after an error.
+    with ThreadPoolExecutor(case.backend_workers) as threads, contextlib.ExitStack() as stack:
+        has_database = case.backend in ("database", "cache")
+        database = start_server(stack, Settings(case.backend_workers)) if has_database else None
+        memcached = start_memcached(stack) if case.backend == "cache" else None
+        redis = start_redis(stack) if case.backend == "consumers" else None
+        settings = Settings(case.workers, 1, case.server_queue, case.connections, database, memcached, redis)
+        ports = [start_server(stack, settings._replace(speed=speed)) for speed in case.speeds]
+        cache = Memcached(memcached) if memcached else None
+        consumers = [threads.submit(consume, redis) for _ in range(case.backend_workers)] if redis else []
+        latencies = asyncio.run(send(case, start_haproxy(stack, case, ports), requests, cache))
+        if redis:
+            for _ in consumers:
+                RedisList(redis).push(NO_MORE_JOBS)
+            return Measurement([latency for consumer in consumers for latency in consumer.result()])
+        return Measurement(latencies, cache.counters()["get_hits"] / len(requests) if cache else None)

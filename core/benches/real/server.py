@@ -1,19 +1,36 @@
 """A pool of threads behind one FIFO queue. Each sleeps as long as the request's path says.
 
-usage: server.py WORKERS SPEED QUEUE_LIMIT
+usage: server.py SETTINGS_AS_JSON
 
-It prints its port. `GET /0.02` sleeps 0.02 s divided by the speed. `GET /0.02/PORT/0.03` then asks that port for
-`/0.03`, and holds its thread until the answer. A full queue answers 503; a limit of -1 means none.
+The server prints its port. `GET /0.02/7` sleeps 0.02 s divided by the speed, and then holds its thread while it calls
+the other servers of its settings for key 7. A full queue answers 503.
 """
 
 import contextlib
+import json
 import queue
 import socket
 import sys
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
+from typing import NamedTuple
 
-LOOPBACK = "127.0.0.1"
+from cases import BACKEND_WORK
+from ports import LOOPBACK
+from stores import Memcached, RedisList
+
+Waiting = queue.SimpleQueue[tuple[socket.socket, str]]
+
+
+class Settings(NamedTuple):
+    workers: int
+    speed: float = 1
+    queue_limit: int | None = None
+    connections: int | None = None
+    database_port: int | None = None
+    memcached_port: int | None = None
+    redis_port: int | None = None
 
 
 def answer(connection: socket.socket, status: int) -> None:
@@ -22,31 +39,44 @@ def answer(connection: socket.socket, status: int) -> None:
         connection.sendall(b"HTTP/1.0 %d -\r\nContent-Length: 0\r\n\r\n" % status)
 
 
-def work(waiting: "queue.SimpleQueue[tuple[socket.socket, list[str]]]", speed: float) -> None:
+def query(port: int) -> None:
+    with socket.create_connection((LOOPBACK, port)) as call:
+        call.sendall(f"GET /{BACKEND_WORK}/0 HTTP/1.0\r\n\r\n".encode())
+        call.recv(1024)
+
+
+def work(waiting: Waiting, settings: Settings, pool: ThreadPoolExecutor) -> None:
+    cache = Memcached(settings.memcached_port) if settings.memcached_port else None
+    jobs = RedisList(settings.redis_port) if settings.redis_port else None
     while True:
         connection, path = waiting.get()
-        time.sleep(float(path[0]) / speed)
-        if len(path) == 3:
-            with socket.create_connection((LOOPBACK, int(path[1]))) as call:
-                call.sendall(f"GET /{path[2]} HTTP/1.0\r\n\r\n".encode())
-                call.recv(1024)
+        _, seconds, key = path.split("/")
+        time.sleep(float(seconds) / settings.speed)
+        if settings.database_port and not (cache and cache.contains(int(key))):
+            pool.submit(query, settings.database_port).result()
+            if cache:
+                cache.store(int(key))
+        if jobs:
+            jobs.push(time.monotonic())
         answer(connection, 200)
 
 
 def main() -> None:
-    workers, speed, limit = int(sys.argv[1]), float(sys.argv[2]), int(sys.argv[3])
-    waiting: queue.SimpleQueue[tuple[socket.socket, list[str]]] = queue.SimpleQueue()
-    for _ in range(workers):
-        threading.Thread(target=work, args=(waiting, speed), daemon=True).start()
+    settings = Settings(*json.loads(sys.argv[1]))
+    waiting = Waiting()
+    # An executor hands out connections in arrival order, which a semaphore does not guarantee.
+    pool = ThreadPoolExecutor(settings.connections or settings.workers)
+    for _ in range(settings.workers):
+        threading.Thread(target=work, args=(waiting, settings, pool), daemon=True).start()
     listener = socket.create_server((LOOPBACK, 0), backlog=1024)
     print(listener.getsockname()[1], flush=True)
     while True:
         connection, _ = listener.accept()
         words = connection.recv(1024).decode().split()
-        if len(words) < 2 or 0 <= limit <= waiting.qsize():
+        if len(words) < 2 or (settings.queue_limit is not None and waiting.qsize() >= settings.queue_limit):
             answer(connection, 503)
         else:
-            waiting.put((connection, words[1].split("/")[1:]))
+            waiting.put((connection, words[1]))
 
 
 if __name__ == "__main__":
