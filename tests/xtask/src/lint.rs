@@ -19,7 +19,7 @@ const WORKSPACE: [&str; 3] = ["--workspace", "--features", "switchyard-tests/soa
 /// The folders with Python: the example Maelstrom nodes, the code that `switchyard test` preloads
 /// into a node, and the nodes of its tests.
 const PYTHON_FOLDERS: [&str; 4] = [
-    "core/benches/real",
+    "core/benches",
     "static/manual/nodes/python",
     "core/src/cli/test/preload",
     "core/tests/nodes",
