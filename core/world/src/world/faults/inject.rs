@@ -83,7 +83,7 @@ impl World {
             | Input::SpreadTimers(_)
             | Input::Write(_) => Some(require_replicated()),
             _ if let Some(Intervention::FlushCache(name)) = input.intervention() => {
-                self.flush_targets(name).map(drop)
+                Some(self.flush_targets(name).map(drop))
             }
             _ if let Some(Intervention::MendLink(first, second)) = input.intervention() => {
                 Some(self.find_cut_link(first, second).map(drop))

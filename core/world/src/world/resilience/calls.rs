@@ -87,7 +87,7 @@ impl ClientPool {
 
 impl World {
     /// Consults the cache of a task whose own work is done. Returns whether the task must wait on
-    /// server `id` for calls, which [`Self::begin_calls`] then makes.
+    /// server `id` for calls, which [`Self::continue_attempt`] then makes.
     #[inline(never)]
     pub(in crate::world) fn must_await_calls(&mut self, id: ServerId, item: &Item) -> bool {
         let clients = self.extensions.expect_clients_mut();
@@ -112,17 +112,6 @@ impl World {
         let attempts = &mut self.extensions.expect_clients_mut().attempts;
         attempts.modify(item.task, |attempt| attempt.calls.waits_on = Some((id, item.attempt)));
         true
-    }
-
-    /// Makes the first calls of a task that has begun to wait on its server.
-    #[inline(never)]
-    pub(in crate::world) fn begin_calls(
-        &mut self,
-        task: TaskId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        self.continue_attempt(task, cause, sink);
     }
 
     /// Records the end of a call, for which `parent` may wait. `answer` is `None` if the call failed.
@@ -160,7 +149,7 @@ impl World {
     }
 
     /// Begins stages of calls until `task` has to wait, and finishes the task after the last one.
-    pub(super) fn continue_attempt(
+    pub(in crate::world) fn continue_attempt(
         &mut self,
         task: TaskId,
         cause: Option<Seq>,

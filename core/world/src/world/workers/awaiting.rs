@@ -157,7 +157,7 @@ impl World {
         }
         self.workers.arm_sharing_timer(id, &mut self.timeline);
         self.workers.offer_free_capacity(id.node);
-        self.begin_calls(item.task, start_event, sink);
+        self.continue_attempt(item.task, start_event, sink);
     }
 
     fn add_awaiting(&mut self, id: ServerId, awaiting: AwaitingTask) {
