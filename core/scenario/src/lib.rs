@@ -531,7 +531,8 @@ pub enum Binding {
     /// queue.
     #[default]
     Early,
-    /// Late binding: the task waits in one central queue until a node has capacity for it.
+    /// Late binding: the task waits in one central queue, or in the shared queue of its tier, until
+    /// a node has capacity for it.
     Late,
 }
 

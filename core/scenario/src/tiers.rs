@@ -42,13 +42,13 @@ impl CacheSpec {
     }
 }
 
-/// Outcome of a client's request whose replica crashes.
+/// Outcome of a request whose replica crashes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum OnCrash {
-    /// The scheduler runs the request again, as it does any lost task.
+    /// The request runs again, as any lost task does.
     #[default]
     Rerun,
     /// The request fails with an error, as it does when a connection is reset.

@@ -79,7 +79,8 @@ pub struct SourceAdditions {
     /// Guards of the clients and callers of this class; `[]` means none. Default: `policies.guard`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub guard: Option<Stack<Guard>>,
-    /// Outcome of a client's request whose replica crashes. Default `rerun`.
+    /// Outcome of a client's request, or of an asynchronous call from a shared queue, whose replica
+    /// crashes. Other calls always fail. Default `rerun`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_crash: Option<OnCrash>,
     /// Cache on each replica: a hit is answered at once, and a miss makes the class's `calls`.

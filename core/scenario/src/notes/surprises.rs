@@ -19,6 +19,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         } else {
             further_source(cx, index, first)
         });
+        notes.extend(miss_of_read_through(cx, index));
         notes.extend(unbounded_tail(cx, index));
     }
 }
@@ -114,6 +115,21 @@ fn further_source(cx: &Context, index: usize, first: usize) -> Option<Note> {
          或用那个来源的 arrivals.table 表示流量高峰"
     );
     Some(Note::surprise(&format!("workload.{index}"), reason))
+}
+
+/// Returns a note if a call waits for the miss of a cache that fetches missing keys itself.
+fn miss_of_read_through(cx: &Context, index: usize) -> Option<Note> {
+    let calls = cx.graph.stages[index].concat();
+    let never_misses = |position: usize| {
+        !calls[position].is_optional && !cx.graph.stages[calls[position].callee].is_empty()
+    };
+    let call = calls.iter().find(|call| call.on_miss.is_some_and(never_misses))?;
+    let reason = message!(
+        "this call is never made, because a cache with calls fetches a missing key itself; remove \
+         either the cache's calls or this call",
+        "这次调用不会发生，因为设置了 calls 的缓存会自己取回缺失的键；请去掉缓存的 calls，或去掉这次调用"
+    );
+    Some(Note::surprise(&format!("workload.{index}.calls.{}.on_miss", call.position), reason))
 }
 
 fn unbounded_tail(cx: &Context, index: usize) -> Option<Note> {

@@ -48,17 +48,12 @@ fn note_source(cx: &Context, section: &mut Section, index: usize) {
             && cx.scenario.scalers().iter().any(|scaler| scaler.class == source.class),
         phrase!("autoscale.services says the same", "autoscale.services 已经指定了同样的服务"),
     );
-    let is_sent = |other: &Source| other.class == source.class && has_arrivals(other);
-    let submits =
-        |input: &Input| matches!(input, Input::Submit(task) if task.class == source.class);
     section.note_if(
         "on_crash",
-        added.on_crash.is_some()
-            && !cx.scenario.workload.iter().any(is_sent)
-            && !cx.steps.iter().any(|(_, input)| submits(input)),
+        added.on_crash.is_some() && !can_run_again(cx, index),
         phrase!(
-            "it applies only to clients' requests, and this class gets only calls",
-            "它只作用于客户端的请求，而这个类别只会被调用"
+            "this class gets only calls that fail with their replica anyway",
+            "这个类别只会被调用，而这些调用在副本崩溃时总会失败"
         ),
     );
     let retries = |owner: Option<usize>| {
@@ -73,6 +68,18 @@ fn note_source(cx: &Context, section: &mut Section, index: usize) {
                 .any(|used| used.family == "retry" && used.key != "none" && retries(used.source)),
         phrase!("this class has no retry policy", "这个类别没有重试策略"),
     );
+}
+
+/// Returns whether the class of the source at `index` gets requests that can run again after a
+/// crash: those of clients, and asynchronous calls from a shared queue.
+fn can_run_again(cx: &Context, index: usize) -> bool {
+    let class = &cx.scenario.workload[index].class;
+    let submits = |input: &Input| matches!(input, Input::Submit(task) if task.class == *class);
+    let mut calls = cx.graph.stages.iter().flatten().flatten();
+    cx.scenario.workload.iter().any(|source| source.class == *class && has_arrivals(source))
+        || cx.steps.iter().any(|(_, input)| submits(input))
+        || cx.tiers.of_source(index).has_shared_queue
+            && calls.any(|call| call.callee == index && call.is_async)
 }
 
 fn note_holding(cx: &Context, section: &mut Section, index: usize) {

@@ -5,6 +5,7 @@
 mod reading;
 mod services;
 mod sources;
+mod tiers;
 mod workload;
 
 #[cfg(target_arch = "wasm32")]
