@@ -65,6 +65,16 @@ examples:
   coalesced misses fail together, and the next miss calls again:
     set: {workload.0.arrivals.deterministic.every: 40ms, workload.1.cache.coalesce: true, errors.nodes: {db: 1}}
     expect: {layers.db.requests: 2, layers.cache.failures.downstream: 4}
+  # The first read is cancelled at 142 ms, and the second then repeats the fill.
+  another miss takes over when the first is cancelled:
+    set:
+      policies.client.cancel: true
+      workload:
+        - {class: hasty, nodes: [web], timeout: 142ms, tasks: [{work: 100ms, key: k}], calls: cache}
+        - {class: web, nodes: [web], tasks: [{work: 110ms, key: k}, {work: 120ms, key: k}], calls: cache}
+        - {class: cache, nodes: [memory], cache: {capacity: 2, coalesce: true}, service: 2ms, calls: db}
+        - {class: db, nodes: [db], service: 100ms}
+    expect: {layers.db.requests: 2, layers.web.answered: 2, layers.web.latency.mean: 0.242}
   a crash ends the coalesced misses, and the next miss calls again:
     set: {workload.0.arrivals.deterministic.every: 40ms, workload.1.cache.coalesce: true,
           script: [{at: 100ms, crash: memory}, {at: 110ms, restart: memory}]}

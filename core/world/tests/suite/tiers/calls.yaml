@@ -52,6 +52,9 @@ examples:
   a callee needs no link to the control plane:
     set: {script: [{at: 0s, partition: [[n1, gateway], [db]]}]}
     expect: {clients.latency.mean: 0.11}
+  calls need no gateway:
+    set: {script: [{at: 5ms, isolate: gateway}]}
+    expect: {layers.db.answered: 1}
   calls need no leader:
     set: {control: raft, workload.0.tasks: [{arrival: 1s, work: 1s}], workload.0.calls: [db, db, db],
           script: [{at: 1.5s, crash: n1}, {at: 1.5s, crash: n2}, {at: 1.5s, crash: n3}]}

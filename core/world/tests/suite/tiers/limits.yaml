@@ -109,6 +109,10 @@ examples:
     set: {nodes.1: {name: db, labels: {tier: db}}, workload.1.nodes: [tier=db], workload.1.binding: late,
           script: [{at: 40ms, add_node: {name: extra, labels: {tier: db}}}]}
     expect: {clients.latency.mean: 0.153333}
+  a shared queue delivers an asynchronous call again after a crash:
+    set: {workload.0.calls: [{class: db, async: true}], workload.1.binding: late,
+          script: [{at: 50ms, crash: db}, {at: 200ms, restart: db}]}
+    expect: {layers.db.answered: 3, layers.db.latency.mean: 0.28}
   a shared queue has one limit:
     set: {nodes.1.cpu: 1, workload.1.binding: late, workload.1.queue_limit: 1}
     expect: {clients.answered: 2, layers.db.failures.shed: 1}

@@ -2,7 +2,7 @@
 # as `--set` does, except that the steps of all scripts are joined.
 #
 # The requests arrive from 0.5 s on, and the faults are over by 2 s. One more request at 8 s finds the
-# system idle. Each feature that can lose a message sets timeouts.
+# system idle.
 base:
   version: 1
   until: 12s
@@ -166,9 +166,11 @@ equivalences:
   the same discipline in every tier: [{workload.0.queue: lifo, workload.1.queue: lifo, workload.2.queue: lifo}, {policies.queue: lifo}]
   the same queue limit in every tier:
     [{workload.0.queue_limit: 1, workload.1.queue_limit: 1, workload.2.queue_limit: 1}, {policies.queue_limit: 1}]
+  # The classes at one depth share the global rule, so each class gets a depth of its own.
   the same admission in every class:
-    - {workload.0.admit: &bucket {token_bucket: {rate: 10, burst: 2}}, workload.1.admit: *bucket, workload.2.admit: *bucket}
-    - {policies.admit: *bucket}
+    - {workload.0.admit: &bucket {token_bucket: {rate: 10, burst: 2}}, workload.1.admit: *bucket, workload.2.admit: *bucket,
+       workload.1.calls: db}
+    - {policies.admit: *bucket, workload.1.calls: db}
   the same guard in every class:
     - {workload.0.guard: &bulkhead {bulkhead: {calls: 3}}, workload.1.guard: *bulkhead, workload.2.guard: *bulkhead}
     - {policies.guard: *bulkhead}
