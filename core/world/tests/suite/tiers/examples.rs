@@ -64,3 +64,13 @@ fn caches_store_expire_and_lose_their_keys() {
 fn services_scale_with_what_their_replicas_do() {
     assert_examples(include_str!("scaling.yaml"));
 }
+
+#[test]
+fn thread_pools_share_a_node_and_meet_its_faults() {
+    assert_examples(include_str!("pools.yaml"));
+}
+
+#[test]
+fn containers_limit_their_threads_and_return_from_zero() {
+    assert_examples(include_str!("containers.yaml"));
+}
