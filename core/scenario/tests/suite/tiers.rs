@@ -1,12 +1,8 @@
 //! Tests of reading, writing and checking the keys of tiers, and of their notes.
 
-<<<<<<< Updated upstream
 use switchyard_scenario::{
     Arrivals, Binding, CallGraph, RunConfig, ScenarioError, Selector, Tiers,
 };
-=======
-use switchyard_scenario::{Arrivals, Binding, CallGraph, RunConfig, ScenarioError, Selector, Tiers};
->>>>>>> Stashed changes
 use switchyard_text::{Language, with_language};
 
 const SHOP: &str = "
@@ -206,7 +202,6 @@ fn the_node_index_agrees_with_matching_each_node() {
     let scenario = RunConfig::parse(&format!("{{version: 1, nodes: {nodes}}}")).unwrap().scenario;
     let index = scenario.node_index();
     let names = scenario.node_names();
-<<<<<<< Updated upstream
     for text in
         ["web", "db1", "eu", "zone = a", "region=eu", "region=us", "kubernetes.io/hostname=db"]
     {
@@ -218,11 +213,5 @@ fn the_node_index_agrees_with_matching_each_node() {
             matching.map(|node| node as u16).collect::<Vec<_>>(),
             "{text}"
         );
-=======
-    for text in ["web", "db1", "eu", "zone = a", "region=eu", "region=us", "kubernetes.io/hostname=db"] {
-        let selector = Selector::parse(text).unwrap();
-        let matching = (0..3).filter(|node| selector.matches_node(&names[*node], &scenario.nodes[*node]));
-        assert_eq!(index.select(text), matching.map(|node| node as u16).collect::<Vec<_>>(), "{text}");
->>>>>>> Stashed changes
     }
 }
