@@ -51,8 +51,8 @@ examples:
   two tiers share the node's memory:
     set:
       workload:
-        - {class: a, nodes: [app], threads: 5, demand: {memory: 3}, tasks: [{work: 1s}]}
-        - {class: b, nodes: [app], threads: 5, demand: {memory: 3}, tasks: [{work: 1s}]}
+        - {class: a, nodes: [app], threads: 5, memory: 3, tasks: [{work: 1s}]}
+        - {class: b, nodes: [app], threads: 5, memory: 3, tasks: [{work: 1s}]}
     expect: {clients.latency.mean: 1.5}
   processor sharing frees the core that a deadlocked caller holds:
     set:
