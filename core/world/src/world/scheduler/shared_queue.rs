@@ -367,9 +367,11 @@ impl Workers {
         let worker = &self[node];
         worker.is_healthy()
             && container.is_none_or(|container| {
-                worker.agent.hosted.iter().any(|hosted| {
-                    hosted.id == container && hosted.phase == Phase::Running && !hosted.run.hung
-                })
+                worker
+                    .agent
+                    .hosted
+                    .by_id(container)
+                    .is_some_and(|hosted| hosted.phase == Phase::Running && !hosted.run.hung)
             })
     }
 }

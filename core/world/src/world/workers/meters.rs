@@ -105,14 +105,13 @@ impl World {
                 add(usage.threads.get_or_insert_default(), threads.into());
             }
         };
-        let mut add_worker = |worker: &Worker| {
-            let time = worker.lifetime(at).0 as f64;
-            add_replicas(worker.host_server.capacity.cpu, (!worker.removed).into(), time);
-        };
-        match (self.containers_of(tier), self.routes.tier_nodes(index)) {
-            (Some((cpu, ready)), _) => add_replicas(cpu, ready.count, ready.integral(at)),
-            (None, Some(nodes)) => nodes.iter().for_each(|node| add_worker(&self.workers[*node])),
-            (None, None) => self.workers.iter().for_each(add_worker),
+        if let Some((cpu, ready)) = self.containers_of(tier) {
+            add_replicas(cpu, ready.count, ready.integral(at));
+        } else {
+            for worker in self.tier_nodes(index).map(|node| &self.workers[node]) {
+                let time = worker.lifetime(at).0 as f64;
+                add_replicas(worker.host_server.capacity.cpu, (!worker.removed).into(), time);
+            }
         }
         usage
     }

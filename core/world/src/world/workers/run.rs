@@ -309,8 +309,10 @@ impl World {
         // Without network latency, a server may inspect the central queue directly.
         let queue: &mut dyn QueueDiscipline = if is_central {
             &mut *self.control_plane.nodes[0].dispatcher.central_queue
-        } else if let Some(queue) = self.shared_queue_mut(item.task) {
-            queue
+        } else if let Some(queue) =
+            self.source_tier(item.task).and_then(|tier| self.shared_queue_mut(tier))
+        {
+            &mut **queue
         } else {
             &mut *self.workers[id].queue
         };

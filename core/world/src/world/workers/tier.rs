@@ -80,7 +80,7 @@ impl World {
         let server = match self.tasks.get(task).and_then(|task| task.container) {
             Some(container) => self.workers.server_of(node, container),
             None => self
-                .request_tier(task)
+                .source_tier(task)
                 .and_then(|tier| self.workers[node].tier_server_index(tier))
                 .map(|index| ServerId::of_tier(node, index)),
         };
@@ -89,7 +89,7 @@ impl World {
 
     /// Returns the server for a task outside containers, creating it if needed.
     pub(super) fn node_server_for(&mut self, node: NodeId, task: TaskId) -> ServerId {
-        let tier = self.request_tier(task).filter(|tier| has_own_servers(&self.setup.tiers[*tier]));
+        let tier = self.source_tier(task).filter(|tier| has_own_servers(&self.setup.tiers[*tier]));
         let Some(tier) = tier else { return ServerId::of_worker(node) };
         let worker = &self.workers[node];
         if let Some(index) = worker.tier_server_index(tier) {
@@ -159,11 +159,6 @@ impl World {
                 self.workers.move_free_space(id, host);
             }
         }
-    }
-
-    /// Returns the tier of `task`, if it is a request of a client.
-    fn request_tier(&self, task: TaskId) -> Option<usize> {
-        Some(self.setup.sources[usize::from(self.tasks.get(task)?.source?)].tier)
     }
 }
 
