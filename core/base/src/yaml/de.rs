@@ -396,7 +396,7 @@ impl de::Error for ReadError {
     }
 
     fn unknown_variant(variant: &str, valid_names: &'static [&'static str]) -> Self {
-        Self::unlocated(unknown_message(phrase!("kind", "类型"), variant, valid_names))
+        Self::unknown_name(phrase!("kind", "类型"), variant, valid_names)
     }
 
     fn missing_field(field: &'static str) -> Self {

@@ -20,8 +20,8 @@ struct Details {
     /// Path segments, innermost first.
     path: Vec<String>,
     message: Message,
-    /// The unknown field and the valid field names, if the error is about an unknown field.
-    unknown: Option<(String, &'static [&'static str])>,
+    /// The noun, the name and the valid names, if the error is about an unknown field or kind.
+    unknown: Option<(Phrase, String, &'static [&'static str])>,
 }
 
 impl ReadError {
@@ -44,15 +44,20 @@ impl ReadError {
 
     #[cold]
     pub(super) fn unknown_field(field: &str, valid_fields: &'static [&'static str]) -> Self {
-        let mut error = Self::unlocated(unknown_message(FIELD, field, valid_fields));
-        error.0.unknown = Some((field.to_owned(), valid_fields));
+        Self::unknown_name(FIELD, field, valid_fields)
+    }
+
+    #[cold]
+    pub(super) fn unknown_name(noun: Phrase, name: &str, valid: &'static [&'static str]) -> Self {
+        let mut error = Self::unlocated(unknown_message(noun, name, valid));
+        error.0.unknown = Some((noun, name.to_owned(), valid));
         error
     }
 
-    /// Adds `extra_fields` to the valid names listed by an unknown-field error.
+    /// Adds `extra_fields` to the valid names listed for an unknown field or kind.
     pub fn with_extra_valid_fields(mut self, extra_fields: &[&str]) -> Self {
-        if let Some((field, valid_fields)) = &self.0.unknown {
-            self.0.message = unknown_message(FIELD, field, &[valid_fields, extra_fields].concat());
+        if let Some((noun, field, valid_fields)) = &self.0.unknown {
+            self.0.message = unknown_message(*noun, field, &[valid_fields, extra_fields].concat());
         }
         self
     }

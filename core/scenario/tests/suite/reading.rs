@@ -88,7 +88,7 @@ fn unknown_names_are_reported_with_the_valid_ones() {
     assert_error_after_node(
         "workload: [{arrivals: {poison: {rate: 1}}}]",
         "line 3, column 24, workload.0.arrivals: there is no kind \"poison\": expected one of poisson, deterministic, \
-         uniform, bursty, diurnal (did you mean \"poisson\"?)",
+         uniform, bursty, diurnal, table (did you mean \"poisson\"?)",
     );
     assert_error_after_node(
         "policies: {queue: {fcfs: {quantum: 1}}}",

@@ -324,6 +324,7 @@ fn request_rates(config: &RunConfig, graph: &CallGraph) -> Vec<Option<f64>> {
 fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     let scenario = &config.scenario;
     let names = scenario.node_names();
+    let node_index = scenario.node_index();
     let group_of: Vec<_> = (0..)
         .zip(&scenario.nodes)
         .flat_map(|(index, spec)| vec![index; spec.count.into()])
@@ -331,16 +332,14 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     let tier_for_selectors = |selectors: &[String]| {
         let workers: Vec<_> = match selectors {
             [] => (0..names.len()).collect(),
-            _ => scenario.select_workers(&names, selectors).into_iter().flatten().collect(),
+            _ => node_index.select_all(selectors).into_iter().flatten().collect(),
         };
         let mut groups: Vec<usize> = workers.iter().map(|worker| group_of[*worker]).collect();
         groups.dedup();
         let first_replica = workers.first().map(|&first| {
-            let numbered = [format!("{}1", names[first])];
-            let is_alias = scenario
-                .select_workers(&names, &numbered)
-                .is_ok_and(|selected| selected.iter().eq([&first]));
-            if is_alias { &numbered[0] } else { &names[first] }.clone()
+            let numbered = format!("{}1", names[first]);
+            let is_alias = node_index.select(&numbered) == [first as u16];
+            if is_alias { numbered } else { names[first].clone() }
         });
         Tier {
             groups,

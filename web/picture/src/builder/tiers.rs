@@ -174,12 +174,10 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
     if tier.sources.len() == 1
         && tier.groups.iter().all(|group| others().all(|other| !other.groups.contains(group)))
     {
-        let names = scenario.node_names();
+        let node_index = scenario.node_index();
         let targets_tier = |fault: &Fault| {
-            let selected = scenario
-                .select_workers(&names, std::slice::from_ref(&fault.node))
-                .unwrap_or_default();
-            selected.first().is_some_and(|worker| tier.workers.contains(worker))
+            let first = node_index.select(&fault.node).first();
+            first.is_some_and(|worker| tier.workers.contains(&usize::from(*worker)))
         };
         let faults = Fault::from_script(&scenario.script)
             .into_iter()
