@@ -70,6 +70,8 @@ pub(super) struct Resilience {
     pub clients: ClientPool,
     /// The admission rules of each depth of calls, followed by those that classes set themselves.
     admission_rules: Vec<serving::AdmissionRules>,
+    /// The number by which admission rules know each queue, in the order of the queues' IDs.
+    queue_numbers: Vec<(serving::QueueId, usize)>,
     /// The injected rates at which workers answer with an error.
     errors: Errors,
     detection: Option<Detection>,

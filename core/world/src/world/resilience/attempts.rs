@@ -9,6 +9,7 @@ use super::calls::CallProgress;
 use super::client_groups::{ClientId, DrawPurpose};
 use super::delivery::CallDelivery;
 use super::requests::RequestSpec;
+use crate::ledger::Ledger;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::route::Host;
 use crate::world::setup::Setup;
@@ -330,9 +331,16 @@ impl World {
 
     /// Returns the replica to which a call or an outermost task was last assigned.
     pub(in crate::world) fn last_host(&self, task: TaskId) -> Option<Host> {
+        self.host_according_to(self.control_plane.ledger(), task)
+    }
+
+    /// Returns [`Self::last_host`], taking an outermost task's node from `ledger`.
+    pub(in crate::world) fn host_according_to(
+        &self,
+        ledger: &Ledger,
+        task: TaskId,
+    ) -> Option<Host> {
         let call_host = self.extensions.clients().and_then(|clients| clients.call_host(task));
-        call_host.or_else(|| {
-            Some((self.control_plane.ledger().get(task)?.node?, self.tasks.get(task)?.container))
-        })
+        call_host.or_else(|| Some((ledger.get(task)?.node?, self.tasks.get(task)?.container)))
     }
 }

@@ -7,7 +7,6 @@ use super::ClientPool;
 use super::attempts::AttemptStage;
 use super::calls::{CallOrigin, CallerStep};
 use super::connections::PoolId;
-use crate::world::clients::keys::TaskKey;
 use crate::world::network::link::Envelope;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::route::Host;
@@ -53,17 +52,12 @@ impl ClientPool {
         self.attempts.get(task)?.call.as_ref()?.host
     }
 
-    /// Returns the replicas that `task` should not go to: those that have a hedged copy of the same
-    /// call, and under `avoid_failed` the one on which the previous attempt failed.
-    pub fn hosts_to_avoid(&self, task: TaskId) -> impl Iterator<Item = Host> {
-        let request =
-            self.attempts.get(task).and_then(|attempt| self.requests.get(attempt.request));
-        let copies = request.map_or(&[][..], |request| &request.live_attempts);
-        let hosts = copies
-            .iter()
-            .filter(move |copy| **copy != task)
-            .filter_map(|copy| self.call_host(*copy));
-        hosts.chain(request.and_then(|request| request.failed_host))
+    /// Returns the live attempts at the request of `task`, and the replica that a retry should
+    /// avoid. Returns `None` if `task` is the request's only attempt so far.
+    #[inline]
+    pub fn related_attempts(&self, task: TaskId) -> Option<(&[TaskId], Option<Host>)> {
+        let request = self.requests.get(self.attempts.get(task)?.request)?;
+        (request.attempts > 1).then(|| (&request.live_attempts[..], request.failed_host))
     }
 
     /// Returns the delivery of `task`, if that is a call which has not ended.
@@ -158,9 +152,6 @@ impl World {
         record.attempt += 1;
         let caller = call.caller.node;
         let attempt = record.attempt;
-        if record.attributes.key != TaskKey::Unique {
-            self.count_key_remapping(task, node);
-        }
         let kind = EventKind::TaskAssigned { task, node, attempt, why: reason };
         let cause = self.timeline.emit_frequent(sink, Site::Worker(caller), cause, kind);
         self.send_direct(

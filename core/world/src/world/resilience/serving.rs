@@ -21,7 +21,7 @@ use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, TaskId};
 use switchyard_policies::admit::{Admitter, Arrival, QueueHead};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, RejectReason, ResilienceEvent, Site};
@@ -31,6 +31,15 @@ pub(super) type AdmissionRules = Vec<(u8, Box<dyn Admitter>)>;
 
 /// The reason for refusing an attempt, and the index of the policy that decided it, if any.
 pub(in crate::world) type Refusal = (Failure, Option<u8>);
+
+/// A queue for which admission rules keep separate state.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum QueueId {
+    Central,
+    Shared(usize),
+    Server(ServerId),
+    Container(ContainerId),
+}
 
 impl World {
     /// Marks `task` as dropped and returns the drop event. `admit` is the admission rule that
@@ -126,9 +135,10 @@ impl World {
         self.on_submit(ReplicaId(0), task, cause, sink);
     }
 
-    /// Recalls a task from its worker, if it has one and a dispatcher is active.
+    /// Recalls a task from its shared queue, or from its worker if a dispatcher is active.
     pub(super) fn recall_task(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if let Some(control) = self.control_plane.serving_control()
+        if !self.withdraw_request(task, sink)
+            && let Some(control) = self.control_plane.serving_control()
             && let Some(&record) = self.control_plane.nodes[control.index()].ledger.get(task)
             && let (Some(TaskStatus::Assigned), Some(node)) = (record.status, record.node)
         {
@@ -272,21 +282,29 @@ impl World {
     }
 
     /// Describes the queue that `item` has just left to start on server `id`.
-    fn queue_head(&self, id: ServerId, item: &Item) -> QueueHead {
-        let source = self.tasks.get(item.task).and_then(|task| task.source);
-        let tier = source.map(|source| self.setup.sources[usize::from(source)].tier);
-        let (queue, behind, since) = if self.active_policies.is_late_binding() {
-            (0, self.control_plane.shown_dispatcher().central_queue.len(), item.arrival)
-        } else if let Some(tier) = tier.filter(|tier| self.setup.tiers[*tier].has_shared_queue) {
-            (3 * tier + 2, self.backlog(item.task) as usize, item.arrival)
+    fn queue_head(&mut self, id: ServerId, item: &Item) -> QueueHead {
+        let (key, behind, since) = if self.waits_centrally(id, item.task) {
+            (
+                QueueId::Central,
+                self.control_plane.shown_dispatcher().central_queue.len(),
+                item.arrival,
+            )
+        } else if let Some((number, queue)) = self.shared_queue_of(item.task) {
+            (QueueId::Shared(number), queue.len(), item.arrival)
         } else {
-            // Workers, containers and tiers are all numbered from 0, so their queues take turns.
-            let number = self
+            let key = self
                 .workers
                 .replica_at(id)
-                .map_or(3 * id.node.index(), |replica| 3 * replica.container.index() + 1);
-            (number, self.workers[id].waiting_count(), item.queued)
+                .map_or(QueueId::Server(id), |replica| QueueId::Container(replica.container));
+            (key, self.workers[id].queue.len(), item.queued)
         };
+        let numbers = &mut self.extensions.expect_resilience_mut().queue_numbers;
+        let index =
+            numbers.binary_search_by_key(&key, |(other, _)| *other).unwrap_or_else(|index| {
+                numbers.insert(index, (key, numbers.len()));
+                index
+            });
+        let (_, queue) = numbers[index];
         let now = self.timeline.now;
         QueueHead { now, queue, sojourn: now.since(since), behind }
     }
@@ -437,11 +455,5 @@ impl Extensions {
         let attempts = self.clients().into_iter().flat_map(|clients| clients.attempts.values());
         attempts.filter(|attempt| !attempt.awaited && attempt.stage == AttemptStage::Open).count()
             as u64
-    }
-
-    /// Returns whether any admission rule is installed.
-    pub fn admission_reads_backlog(&self) -> bool {
-        self.resilience()
-            .is_some_and(|state| state.admission_rules.iter().any(|rules| !rules.is_empty()))
     }
 }

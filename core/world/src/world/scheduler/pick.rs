@@ -128,15 +128,17 @@ impl World {
     #[inline(never)]
     pub(super) fn avoid_hosts(&mut self, control: ReplicaId, task: TaskId, group: Option<usize>) {
         let Some(clients) = self.extensions.clients() else { return };
-        let mut hosts = Vec::new();
-        for copy in clients.other_live_attempts(task) {
-            let node = self.control_plane.nodes[control.index()]
-                .ledger
-                .get(copy)
-                .and_then(|record| record.node);
-            hosts.extend(node.zip(self.tasks.get(copy).map(|copy| copy.container)));
+        let related = clients.related_attempts(task);
+        if related.is_none() && self.tasks.flags.is_empty() {
+            return;
         }
-        clients.hosts_to_avoid(task).for_each(|host| hosts.push(host));
+        let (copies, failed_host) = related.unwrap_or_default();
+        let ledger = &self.control_plane.nodes[control.index()].ledger;
+        let mut hosts = Vec::new();
+        for copy in copies.iter().filter(|copy| **copy != task) {
+            hosts.extend(self.host_according_to(ledger, *copy));
+        }
+        hosts.extend(failed_host);
         if let Some(node) =
             self.tasks.flags.get_mut(&task).and_then(|flags| flags.migration_source.take())
         {

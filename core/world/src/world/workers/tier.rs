@@ -137,7 +137,7 @@ impl World {
     }
 
     /// Returns whether `task` goes back to the central queue when it leaves its processor.
-    pub(super) fn waits_centrally(&self, id: ServerId, task: TaskId) -> bool {
+    pub(in crate::world) fn waits_centrally(&self, id: ServerId, task: TaskId) -> bool {
         self.active_policies.is_late_binding()
             && self.workers[id].threads.is_none()
             && !self.tasks.get(task).is_some_and(|task| task.is_call)
