@@ -93,11 +93,11 @@ def predicted(program: str, case: Case, text: dict[str, object], seconds: float)
         file = Path(folder, "scenario.json")
         file.write_text(json.dumps(text))
         report = subprocess.run([program, "run", file, "--format", "json"], check=True, stdout=subprocess.PIPE).stdout
-    clients = json.loads(report)["metrics"]["resilience"]["clients"]
-    last_class = clients["layers"][-1]
-    subject = last_class if case.backend == "consumers" else clients
-    latency = subject["latency"]
-    return Figures(latency["p50"], latency["p99"], subject["answered"] / seconds, last_class.get("hit_ratio"))
+    result = json.loads(report)
+    last_class = result["layers"][-1] if case.backend else {}
+    subject = last_class if case.backend == "consumers" else result["metrics"]["resilience"]["clients"]
+    hit_ratio = last_class["cache"]["hit_ratio"] if case.backend == "cache" else None
+    return Figures(subject["latency"]["p50"], subject["latency"]["p99"], subject["answered"] / seconds, hit_ratio)
 
 
 def overhead(seed: int, folder: Path | None) -> float:

@@ -56,6 +56,7 @@ impl Model for Shop {
     }
 }
 
+#[expect(clippy::disallowed_methods, reason = "a peer's results may differ between hosts")]
 fn log_normal(median: f64, p99: f64, context: &SimulationContext) -> f64 {
     let score: f64 = context.sample_from_distribution(&StandardNormal);
     median * (score * (p99 / median).ln() / Z_SCORE_P99).exp()
