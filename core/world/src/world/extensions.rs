@@ -149,6 +149,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         self.stats.counts.last_change_at = self.timeline.now;
+        self.workers.mark_uncounted(node);
         self.recheck_consumers(node);
         if let Some(detection) = self.extensions.detection_mut() {
             detection.record_worker_health(node, &self.workers, self.timeline.now);

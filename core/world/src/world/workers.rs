@@ -25,7 +25,7 @@ pub(super) mod table;
 pub(super) mod worker;
 pub(super) mod server;
 pub(super) mod replica;
-mod tier;
+pub(super) mod tier;
 mod cpu_shares;
 pub(super) mod meters;
 pub(super) mod run;

@@ -349,23 +349,4 @@ impl Extensions {
             endpoints.ready().map(|entry| entry.node).collect(),
         ))
     }
-
-    /// Returns the number of recorded requests that are neither running nor in I/O, for one service
-    /// or, with `None`, for all.
-    pub fn waiting_requests(&self, service: Option<ServiceId>, workers: &Workers) -> u32 {
-        let waiting = |endpoints: &Endpoints| {
-            let replicas = workers.iter().flat_map(|worker| &worker.replicas);
-            let servers = replicas
-                .filter(|replica| replica.service == endpoints.service)
-                .map(|replica| &replica.server);
-            // A task in a context switch is in `running`, but has not started yet.
-            let busy: usize =
-                servers.map(|server| server.in_progress() - server.switches.len()).sum();
-            endpoints.backlog.count.saturating_sub(busy as u32)
-        };
-        self.all_endpoints()
-            .filter(|endpoints| service.is_none_or(|service| service == endpoints.service))
-            .map(waiting)
-            .sum()
-    }
 }

@@ -188,7 +188,10 @@ impl World {
             MessageBody::Reply { .. } => {
                 clients.on_client_message(&envelope.body, cause, &mut self.timeline)
             }
-            _ if self.workers[node].paused => self.workers[node].inbox.push(*envelope),
+            _ if self.workers[node].paused => {
+                self.workers[node].inbox.push(*envelope);
+                self.workers.mark_uncounted(node);
+            }
             MessageBody::Call { item } => self.on_order(node, item, cause, sink),
             &MessageBody::Cancel { task } if clients.open_call_mut(task).is_some() => {
                 let cause =

@@ -173,6 +173,7 @@ impl World {
         // of the events of a drop.
         let node = id.node;
         let task = item.task;
+        self.workers.mark_uncounted(node);
         let compared = std::mem::take(&mut self.timeline.decisions.candidates);
         if let Some(store) = self.extensions.shards_mut()
             && self.tasks.drop_reason(task).is_none()

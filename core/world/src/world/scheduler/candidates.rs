@@ -13,6 +13,7 @@ use crate::world::scheduler::nodes::{NodeTable, combine_resources};
 use crate::world::scheduler::route::Host;
 use crate::world::scheduler::tiers::TierGroup;
 use crate::world::workers::table::Workers;
+use crate::world::workers::tier::has_own_servers;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, Resources, TaskId};
 use switchyard_policies::balance::{Balancer, NodeState};
@@ -206,11 +207,11 @@ impl Dispatcher {
         state.up &= !state.removed && (!is_consumer || inputs.workers.is_alive(host));
         state.active = 0;
         state.backlog = Duration::ZERO;
-        let has_server =
-            inputs.settings.is_some_and(|tier| tier.threads.is_some() || tier.queue.is_some());
         let key = match inputs.group.configured_tier {
             _ if inputs.endpoints.is_some() => container.map(ServerKey::Container),
-            Some(tier) if has_server => Some(ServerKey::Tier(tier)),
+            Some(tier) if inputs.settings.is_some_and(has_own_servers) => {
+                Some(ServerKey::Tier(tier))
+            }
             _ => Some(ServerKey::Host),
         };
         let Router { lists, loads, .. } = &mut self.router;

@@ -2,8 +2,22 @@
 //! many requests wait.
 
 use crate::world::World;
+use crate::world::workers::replica::ContainerServer;
+use crate::world::workers::worker::Worker;
 use switchyard_base::failure::Failure;
-use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_base::ids::{ServiceId, TaskId};
+
+/// Sums over the workers, from which backlogs follow. Only the workers whose tasks have moved are
+/// counted again.
+#[derive(Clone, Default)]
+pub(super) struct BacklogCounts {
+    /// The started requests of each service, and then the waiting tasks of each group.
+    sums: Vec<usize>,
+    /// The part that each node contributes to `sums`, by index there.
+    terms: Vec<Vec<(usize, usize)>>,
+    /// One tier of each group that has a node as a member, by node.
+    tiers: Vec<Vec<usize>>,
+}
 
 impl World {
     /// Returns a failure if no worker would accept a connection for `task`. A shared queue always
@@ -30,31 +44,50 @@ impl World {
     }
 
     /// Returns the number of tasks that wait for the servers that could run `task`.
-    pub(in crate::world) fn backlog(&self, task: TaskId) -> u32 {
-        self.backlog_in(self.group_of(task), self.source_tier(task))
+    pub(in crate::world) fn backlog(&mut self, task: TaskId) -> u32 {
+        if self.routes.has_lists {
+            self.recount_backlogs();
+        }
+        self.backlog_in(self.group_of(task), self.source_tier(task), &self.routes.backlogs.sums)
     }
 
     /// Returns the backlog that the next request of `source` would find.
     pub(in crate::world) fn backlog_of(&self, source: usize) -> u32 {
         let tier = self.setup.sources[source].tier;
-        self.backlog_in(self.routes.group_of_tier[tier], Some(tier))
+        self.backlog_in(self.routes.group_of_tier[tier], Some(tier), &[])
     }
 
-    fn backlog_in(&self, group: usize, tier: Option<usize>) -> u32 {
-        let group = &self.routes.groups[group];
+    /// Returns the backlog of a group. Without current `sums`, the workers are counted.
+    fn backlog_in(&self, number: usize, tier: Option<usize>, sums: &[usize]) -> u32 {
+        let sum = |index: usize, count: &dyn Fn() -> usize| {
+            debug_assert!(
+                sums.get(index).is_none_or(|sum| *sum == count()),
+                "every worker whose tasks have moved is marked"
+            );
+            sums.get(index).copied().unwrap_or_else(count) as u32
+        };
+        let waiting_requests = |service: ServiceId| {
+            let started = sum(service.index(), &|| {
+                let replicas = self.workers.iter().flat_map(|worker| &worker.replicas);
+                replicas.filter(|replica| replica.service == service).map(started_count).sum()
+            });
+            self.extensions
+                .service_endpoints(service)
+                .map_or(0, |endpoints| endpoints.backlog.count.saturating_sub(started))
+        };
+        let group = &self.routes.groups[number];
         if let Some(queue) = group.queue.filter(|_| !self.active_policies.is_late_binding()) {
             return self.routes.queues.get(queue).len() as u32;
         }
-        if group.service.is_some() {
-            return self.extensions.waiting_requests(group.service, &self.workers);
+        if let Some(service) = group.service {
+            return waiting_requests(service);
         }
         if let Some(tier) = tier.filter(|tier| {
             group.configured_tier.is_some() || !self.setup.tiers[*tier].nodes.is_empty()
         }) {
-            let waiting = |node: NodeId| {
-                self.workers[node].server_of_tier(tier).queue.len() + self.workers[node].inbox.len()
-            };
-            return self.tier_nodes(tier).map(waiting).sum::<usize>() as u32;
+            return sum(self.setup.services.len() + number, &|| {
+                self.tier_nodes(tier).map(|node| waiting_count(&self.workers[node], tier)).sum()
+            });
         }
         let waiting = self.tally().waiting as u32;
         if self.stats.flow.blocked() == 0 && !self.extensions.is_elastic() {
@@ -62,6 +95,65 @@ impl World {
         }
         let in_io = self.workers.iter().flat_map(|worker| worker.blocked()).count()
             + self.control_plane.shown_dispatcher().blocked.len();
-        waiting.saturating_sub(in_io as u32 + self.extensions.waiting_requests(None, &self.workers))
+        let requests: u32 = self
+            .extensions
+            .all_endpoints()
+            .map(|endpoints| waiting_requests(endpoints.service))
+            .sum();
+        waiting.saturating_sub(in_io as u32 + requests)
     }
+
+    fn recount_backlogs(&mut self) {
+        // Tiers change their members only when a worker joins.
+        if self.routes.backlogs.terms.len() < self.workers.len() {
+            self.reset_backlogs();
+        }
+        let BacklogCounts { sums, terms, tiers } = &mut self.routes.backlogs;
+        while let Some(node) = self.workers.pop_uncounted() {
+            let worker = &self.workers[node];
+            let terms = &mut terms[node.index()];
+            terms.iter().for_each(|(index, term)| sums[*index] -= term);
+            terms.clear();
+            for replica in &worker.replicas {
+                terms.push((replica.service.index(), started_count(replica)));
+            }
+            for &tier in &tiers[node.index()] {
+                terms.push((
+                    self.setup.services.len() + self.routes.group_of_tier[tier],
+                    waiting_count(worker, tier),
+                ));
+            }
+            terms.iter().for_each(|(index, term)| sums[*index] += term);
+        }
+    }
+
+    #[cold]
+    fn reset_backlogs(&mut self) {
+        let mut tiers = vec![Vec::new(); self.workers.len()];
+        let mut is_pending: Vec<_> =
+            self.routes.groups.iter().map(|group| group.service.is_none()).collect();
+        for (tier, group) in self.routes.group_of_tier.iter().enumerate() {
+            if std::mem::take(&mut is_pending[*group]) {
+                self.tier_nodes(tier).for_each(|node| tiers[node.index()].push(tier));
+            }
+        }
+        self.routes.backlogs = BacklogCounts {
+            sums: vec![0; self.setup.services.len() + is_pending.len()],
+            terms: vec![Vec::new(); tiers.len()],
+            tiers,
+        };
+        for node in self.workers.ids() {
+            self.workers[node].is_counted = true;
+            self.workers.mark_uncounted(node);
+        }
+    }
+}
+
+fn started_count(replica: &ContainerServer) -> usize {
+    // A task in a context switch is in progress, but has not started yet.
+    replica.server.in_progress() - replica.server.switches.len()
+}
+
+fn waiting_count(worker: &Worker, tier: usize) -> usize {
+    worker.server_of_tier(tier).queue.len() + worker.inbox.len()
 }

@@ -6,6 +6,7 @@
 use crate::world::World;
 use crate::world::scheduler::route::Host;
 use crate::world::scheduler::shared_queue::SharedQueues;
+use crate::world::scheduler::tier_status::BacklogCounts;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{NodeId, ServiceId, TaskId};
@@ -75,6 +76,7 @@ pub(in crate::world) struct Routes {
     set_count: usize,
     /// The node whose tiers the next new node joins, while it is being replaced.
     pub replaced_node: Option<NodeId>,
+    pub(super) backlogs: BacklogCounts,
     pub queues: SharedQueues,
 }
 

@@ -31,6 +31,7 @@ impl World {
         }
         let lacks_capacity = self.is_crowded_out(id, &item);
         self.workers[id.node].must_recheck_fit |= lacks_capacity;
+        self.workers.mark_uncounted(id.node);
         self.workers[id].queue.enqueue(self.timeline.now, item, reason);
     }
 

@@ -58,6 +58,7 @@ impl World {
                 self.emit_ordered_stop(id, &awaiting.item, cause.or(awaiting.start_event), sink);
             Some(awaiting.item)
         } else {
+            self.workers.mark_uncounted(id.node);
             self.workers[id].queue.remove(task)
         };
         if let Some(item) = item {
@@ -153,6 +154,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        self.workers.mark_uncounted(id.node);
         self.workers[id].queue.remove(task);
         while let Some(index) = self.workers[id].blocked_index(task, None) {
             self.workers.take_blocked(id, index, self.timeline.now);

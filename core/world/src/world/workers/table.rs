@@ -22,6 +22,8 @@ pub(in crate::world) struct Workers {
     by_name: Vec<NodeId>,
     /// The workers that have to decide what to run, in the order in which the need arose.
     undecided: Vec<NodeId>,
+    /// The workers whose tasks have moved since the backlogs of tiers were last counted.
+    uncounted: Vec<NodeId>,
     /// The number of workers that were removed.
     pub removed_count: usize,
     /// The time until which each I/O device is busy.
@@ -82,6 +84,28 @@ impl Workers {
     pub fn pop_undecided(&mut self) -> Option<NodeId> {
         let node = self.undecided.pop()?;
         self[node].needs_scheduling = false;
+        Some(node)
+    }
+
+    /// Records that the host server's queue or the inbox of `node` changes. Any mutable access to
+    /// another server does this by itself.
+    #[inline]
+    pub fn mark_uncounted(&mut self, node: NodeId) {
+        if self[node].is_counted {
+            self.push_uncounted(node);
+        }
+    }
+
+    #[cold]
+    fn push_uncounted(&mut self, node: NodeId) {
+        self[node].is_counted = false;
+        self.uncounted.push(node);
+    }
+
+    /// Takes a worker whose part in the backlogs must be counted again.
+    pub fn pop_uncounted(&mut self) -> Option<NodeId> {
+        let node = self.uncounted.pop()?;
+        self[node].is_counted = true;
         Some(node)
     }
 
@@ -176,8 +200,7 @@ impl Index<ServerId> for Workers {
 impl IndexMut<ServerId> for Workers {
     #[inline]
     fn index_mut(&mut self, id: ServerId) -> &mut Server {
-        let worker = &mut self[id.node];
-        if id.slot == 0 { &mut worker.host_server } else { worker.server_beside_host_mut(id) }
+        if id.slot == 0 { &mut self[id.node].host_server } else { self.server_beside_host_mut(id) }
     }
 }
 
@@ -189,13 +212,17 @@ impl Worker {
             None => &self.tier_servers[id.tier_index()],
         }
     }
+}
 
+impl Workers {
     #[inline(never)]
     fn server_beside_host_mut(&mut self, id: ServerId) -> &mut Server {
-        if usize::from(id.slot) <= self.replicas.len() {
-            &mut self.change_replica(id.slot).server
+        self.mark_uncounted(id.node);
+        let worker = &mut self[id.node];
+        if usize::from(id.slot) <= worker.replicas.len() {
+            &mut worker.change_replica(id.slot).server
         } else {
-            &mut self.tier_servers[id.tier_index()]
+            &mut worker.tier_servers[id.tier_index()]
         }
     }
 }

@@ -25,7 +25,7 @@ pub(super) struct Timing {
     pub switch_cost: Duration,
 }
 
-fn has_own_servers(tier: &TierSetup) -> bool {
+pub(in crate::world) fn has_own_servers(tier: &TierSetup) -> bool {
     tier.threads.is_some() || tier.queue.is_some()
 }
 

@@ -71,6 +71,8 @@ pub(in crate::world) struct Worker {
     pub removed: bool,
     /// Messages that arrived while the worker was frozen.
     pub inbox: Vec<Envelope>,
+    /// Whether the backlogs of tiers have been counted since the worker's tasks last moved.
+    pub is_counted: bool,
     /// Whether the worker is listed for the next scheduling pass, in which it decides what to run.
     pub needs_scheduling: bool,
     /// Requests that found no container. They are returned in the next scheduling pass. If they
@@ -149,6 +151,7 @@ impl Worker {
             paused: false,
             removed: false,
             inbox: Vec::new(),
+            is_counted: false,
             needs_scheduling: false,
             refused_requests: Vec::new(),
             next_refusal: Time::ZERO,
@@ -264,7 +267,7 @@ impl World {
         }
         if worker.paused {
             worker.inbox.push(*envelope);
-            return;
+            return self.workers.mark_uncounted(node);
         }
         if self.control_plane.is_replicated() && !self.accept_from_leader(node, envelope, sink) {
             return;
