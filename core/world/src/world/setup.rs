@@ -1,6 +1,8 @@
 //! The immutable configuration of a run: names, workload sources, distances. Shared by all clones
 //! of a world (a simulation's state).
 
+mod sources;
+
 use super::scripts::pass_names_to_script;
 use crate::world::clients::keys::{KeyNames, TaskKey};
 use crate::world::containers::services::ServiceSetup;
@@ -11,7 +13,6 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{ClassId, RegionId, Resources, ServiceId, TenantId};
-use switchyard_base::order::sort_by_key;
 use switchyard_base::policy::Stack;
 use switchyard_policies::admit::Admit;
 use switchyard_policies::guard::Guard;
@@ -19,8 +20,7 @@ use switchyard_policies::internals::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::{
-    AddedScenarioKeys, Arrivals, Batch, CacheSpec, DeclaredAttributes, IoBurst, OnCrash, Policies,
-    Scenario, Source, TaskSpec, Tiers,
+    AddedScenarioKeys, CacheSpec, DeclaredAttributes, IoBurst, Policies, Scenario, Tiers,
 };
 use switchyard_text::localise;
 
@@ -38,6 +38,7 @@ pub(in crate::world) struct Setup {
     pub policies: Policies,
     /// The names of the task classes.
     pub classes: Vec<String>,
+    class_indices: BTreeMap<String, usize>,
     /// Tenant names. The first is for tasks that name no tenant.
     pub tenants: Vec<String>,
     tenant_ids: BTreeMap<String, TenantId>,
@@ -154,6 +155,7 @@ impl Setup {
             script_steps: scenario.script.len(),
             policies: Policies { binding: tiers.binding, ..scenario.policies.clone() },
             classes: Vec::new(),
+            class_indices: BTreeMap::new(),
             tenants: vec![String::new()],
             tenant_ids: BTreeMap::new(),
             regions: vec![String::new()],
@@ -185,14 +187,14 @@ impl Setup {
                 .map_or(Duration::ZERO, |batch| batch.locality_wait),
         };
         setup.read_regions(scenario);
-        for source in &scenario.workload {
-            let source = setup.add_source(source, additions, &tiers)?;
-            setup.sources.push(source);
+        for class in scenario.classes() {
+            setup.class_indices.insert(class.to_owned(), setup.classes.len());
+            setup.classes.push(class.to_owned());
+        }
+        for (index, source) in scenario.workload.iter().enumerate() {
+            setup.add_source(source, additions.source(index), &tiers)?;
         }
         setup.tiers = tiers.tiers;
-        if let Some(batch) = &scenario.batch {
-            setup.add_classes(batch);
-        }
         if setup.graph.is_some() {
             setup.vertices = setup.vertex_sources();
             let predictor = scenario.policies.predict.build();
@@ -283,13 +285,6 @@ impl Setup {
         }
     }
 
-    #[inline(never)]
-    fn add_classes(&mut self, batch: &Batch) {
-        for class in batch.classes() {
-            intern(&mut self.classes, class);
-        }
-    }
-
     fn read_regions(&mut self, scenario: &Scenario) {
         let network = &scenario.network;
         let named =
@@ -359,114 +354,8 @@ impl Setup {
         (listed.class, listed)
     }
 
-    fn add_source(
-        &mut self,
-        source: &Source,
-        additions: &AddedScenarioKeys,
-        tiers: &Tiers,
-    ) -> Result<SourceSetup, String> {
-        let class = ClassId(intern(&mut self.classes, &source.class));
-        for class_name in source.tasks.iter().filter_map(|task| task.class.as_ref()) {
-            intern(&mut self.classes, class_name);
-        }
-        for tenant in std::iter::once(&source.tenant)
-            .chain(source.tasks.iter().map(|task| &task.tenant))
-            .flatten()
-        {
-            if !self.tenant_ids.contains_key(tenant) {
-                let id = u16::try_from(self.tenants.len())
-                    .map_err(|_| localise!("more than 65535 tenants", "租户超过 65535 个"))?;
-                self.tenant_ids.insert(tenant.clone(), TenantId(id));
-                self.tenants.push(tenant.clone());
-            }
-        }
-        for key in
-            std::iter::once(&source.key).chain(source.tasks.iter().map(|task| &task.key)).flatten()
-        {
-            Arc::make_mut(&mut self.keys).intern(key);
-        }
-        let mut attributes =
-            self.task_attributes(source.declared_attributes(), TaskAttributes::DEFAULT);
-        if let Some(Arrivals::Deterministic { every }) = source.arrivals {
-            attributes.period = attributes.period.or(Some(every));
-        }
-        let added = additions.source(self.sources.len());
-        let service = match &added.service {
-            Some(time) => Some(time.sampler().map_err(|(_, message)| message)?),
-            None => source.service.as_ref().map(Sampler::new).transpose()?,
-        };
-        let generator = match (&source.arrivals, &service) {
-            (Some(arrivals), Some(_)) => Some(TaskGenerator {
-                arrivals: match &added.arrivals {
-                    Some(table) => ArrivalSampler::from_table(table)?,
-                    None => ArrivalSampler::new(arrivals)?,
-                },
-                keys: source.keys.as_ref().map(KeySampler::new),
-                limit: source.limit.unwrap_or(u64::MAX),
-                start: source.start,
-                end: source.end.unwrap_or(Time::NEVER),
-            }),
-            (Some(_), None) => {
-                return Err(localise!(
-                    "class {}: arrivals need a service distribution",
-                    "类别 {}：有 arrivals 就要有 service 分布",
-                    source.class
-                ));
-            }
-            (None, _) => None,
-        };
-        let mut io_plans = BTreeMap::new();
-        for (index, extra) in added.tasks.iter().enumerate() {
-            if !extra.io_bursts.is_empty() {
-                io_plans.insert(index, IoPlan::Bursts(self.bursts.len()));
-                self.bursts.push(extra.io_bursts.clone());
-            }
-        }
-        let class_of = |task: &TaskSpec| {
-            let index = task
-                .class
-                .as_ref()
-                .and_then(|name| self.classes.iter().position(|existing| existing == name));
-            index.map_or(class, |index| ClassId(index as u16))
-        };
-        let first_vertex =
-            self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
-        let listed_tasks = source.tasks.iter().enumerate().map(|(index, task)| ListedTask {
-            vertex: (first_vertex + index) as u32,
-            name: task.name.clone(),
-            class: class_of(task),
-            arrival: task.arrival,
-            work: task.work,
-            attributes: self.task_attributes(
-                task.declared_attributes(),
-                TaskAttributes {
-                    io: io_plans.get(&index).copied().unwrap_or(attributes.io),
-                    ..attributes
-                },
-            ),
-            output: (task.output * 1_000.0 + 0.5) as u64,
-        });
-        let mut listed_tasks: Vec<_> = listed_tasks.collect();
-        sort_by_key(&mut listed_tasks, |task| (task.arrival.0, 0));
-        let keys = &tiers.keys[self.sources.len()];
-        Ok(SourceSetup {
-            class,
-            generator,
-            service,
-            listed_tasks,
-            attributes,
-            tier: tiers.tier_of[self.sources.len()],
-            holds_worker: added.holds_worker,
-            fails_on_crash: keys.on_crash == Some(OnCrash::Fail),
-            avoids_failed: keys.avoid_failed,
-            cache: keys.cache,
-            admit: keys.admit.clone(),
-            guard: keys.guard.clone(),
-        })
-    }
-
     pub fn class_by_name(&self, name: &str) -> Option<ClassId> {
-        self.classes.iter().position(|class| class == name).map(|index| ClassId(index as u16))
+        self.class_indices.get(name).map(|index| ClassId(*index as u16))
     }
 
     /// Returns the ID of the service called `name`.
@@ -514,12 +403,10 @@ pub(in crate::world) fn to_thousandths(amount: f64) -> u32 {
     (amount * 1_000.0 + 0.5) as u32
 }
 
-fn intern(names: &mut Vec<String>, name: &str) -> u16 {
-    let index = names.iter().position(|existing| existing == name).unwrap_or_else(|| {
+fn intern(names: &mut Vec<String>, name: &str) {
+    if !names.iter().any(|existing| existing == name) {
         names.push(name.to_owned());
-        names.len() - 1
-    });
-    index as u16
+    }
 }
 
 /// Returns a node's resources in thousandths, the simulation's units.

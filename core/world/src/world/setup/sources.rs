@@ -1,0 +1,132 @@
+//! Converts the workload sources of a scenario to the simulation's units.
+
+use super::{ListedTask, Setup, SourceSetup, TaskAttributes, TaskGenerator};
+use crate::world::workers::io::IoPlan;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use switchyard_base::clock::Time;
+use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
+use switchyard_base::ids::{ClassId, TenantId};
+use switchyard_base::order::sort_by_key;
+use switchyard_scenario::{Arrivals, OnCrash, Source, SourceAdditions, TaskSpec, Tiers};
+use switchyard_text::localise;
+
+impl Setup {
+    /// Appends the next source of the workload.
+    pub(super) fn add_source(
+        &mut self,
+        source: &Source,
+        added: &SourceAdditions,
+        tiers: &Tiers,
+    ) -> Result<(), String> {
+        self.add_tenants_and_keys(source)?;
+        let class = self.class_by_name(&source.class).expect("the scenario lists every class");
+        let mut attributes =
+            self.task_attributes(source.declared_attributes(), TaskAttributes::DEFAULT);
+        if let Some(Arrivals::Deterministic { every }) = source.arrivals {
+            attributes.period = attributes.period.or(Some(every));
+        }
+        let service = match &added.service {
+            Some(time) => Some(time.sampler().map_err(|(_, message)| message)?),
+            None => source.service.as_ref().map(Sampler::new).transpose()?,
+        };
+        let generator = task_generator(source, added)?;
+        let listed_tasks = self.list_tasks(source, added, class, attributes);
+        let keys = &tiers.keys[self.sources.len()];
+        self.sources.push(SourceSetup {
+            class,
+            generator,
+            service,
+            listed_tasks,
+            attributes,
+            tier: tiers.tier_of[self.sources.len()],
+            holds_worker: added.holds_worker,
+            fails_on_crash: keys.on_crash == Some(OnCrash::Fail),
+            avoids_failed: keys.avoid_failed,
+            cache: keys.cache,
+            admit: keys.admit.clone(),
+            guard: keys.guard.clone(),
+        });
+        Ok(())
+    }
+
+    fn add_tenants_and_keys(&mut self, source: &Source) -> Result<(), String> {
+        for tenant in std::iter::once(&source.tenant)
+            .chain(source.tasks.iter().map(|task| &task.tenant))
+            .flatten()
+        {
+            if !self.tenant_ids.contains_key(tenant) {
+                let id = u16::try_from(self.tenants.len())
+                    .map_err(|_| localise!("more than 65535 tenants", "租户超过 65535 个"))?;
+                self.tenant_ids.insert(tenant.clone(), TenantId(id));
+                self.tenants.push(tenant.clone());
+            }
+        }
+        for key in
+            std::iter::once(&source.key).chain(source.tasks.iter().map(|task| &task.key)).flatten()
+        {
+            Arc::make_mut(&mut self.keys).intern(key);
+        }
+        Ok(())
+    }
+
+    /// Returns the tasks that `source` lists, with `class` and `attributes` as their defaults.
+    fn list_tasks(
+        &mut self,
+        source: &Source,
+        added: &SourceAdditions,
+        class: ClassId,
+        attributes: TaskAttributes,
+    ) -> Vec<ListedTask> {
+        if source.tasks.is_empty() {
+            return Vec::new();
+        }
+        let mut io_plans = BTreeMap::new();
+        for (index, extra) in added.tasks.iter().enumerate() {
+            if !extra.io_bursts.is_empty() {
+                io_plans.insert(index, IoPlan::Bursts(self.bursts.len()));
+                self.bursts.push(extra.io_bursts.clone());
+            }
+        }
+        let class_of = |task: &TaskSpec| {
+            task.class.as_ref().and_then(|name| self.class_by_name(name)).unwrap_or(class)
+        };
+        let first_vertex =
+            self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
+        let listed_tasks = source.tasks.iter().enumerate().map(|(index, task)| ListedTask {
+            vertex: (first_vertex + index) as u32,
+            name: task.name.clone(),
+            class: class_of(task),
+            arrival: task.arrival,
+            work: task.work,
+            attributes: self.task_attributes(
+                task.declared_attributes(),
+                TaskAttributes {
+                    io: io_plans.get(&index).copied().unwrap_or(attributes.io),
+                    ..attributes
+                },
+            ),
+            output: (task.output * 1_000.0 + 0.5) as u64,
+        });
+        let mut listed_tasks: Vec<_> = listed_tasks.collect();
+        sort_by_key(&mut listed_tasks, |task| (task.arrival.0, 0));
+        listed_tasks
+    }
+}
+
+fn task_generator(
+    source: &Source,
+    added: &SourceAdditions,
+) -> Result<Option<TaskGenerator>, String> {
+    let Some(arrivals) = &source.arrivals else { return Ok(None) };
+    Ok(Some(TaskGenerator {
+        arrivals: match &added.arrivals {
+            Some(table) => ArrivalSampler::from_table(table)?,
+            None => ArrivalSampler::new(arrivals)?,
+        },
+        keys: source.keys.as_ref().map(KeySampler::new),
+        limit: source.limit.unwrap_or(u64::MAX),
+        start: source.start,
+        end: source.end.unwrap_or(Time::NEVER),
+    }))
+}
