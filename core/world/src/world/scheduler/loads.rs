@@ -78,7 +78,7 @@ pub(super) struct Assignment {
 }
 
 /// A hash table of assignments by task. Tasks are numbered consecutively, so the low bits of an ID
-/// serve as its hash.
+/// serve as its hash. Unlike an `IdMap`, the table takes IDs in any order, as tasks leave queues.
 #[derive(Clone, Default)]
 pub(super) struct Assignments {
     /// Invariant: the number of buckets is 0 or a power of two.

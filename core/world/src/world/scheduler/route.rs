@@ -5,6 +5,7 @@
 //! counts as load on the chosen replica until it is released.
 
 use crate::world::World;
+use crate::world::clients::keys::TaskKey;
 use crate::world::scheduler::candidates::ListInputs;
 use crate::world::scheduler::loads::{Assignment, Choice, ServerKey};
 use crate::world::scheduler::nodes::Eligibility;
@@ -282,6 +283,9 @@ impl World {
         }
         task.dispatched_at = self.timeline.now;
         task.queue_mark = item.mark;
+        if task.attributes.key != TaskKey::Unique {
+            self.count_key_remapping(item.task, node);
+        }
         self.send_call(item, node, DecisionReason { rule: pick.rule, among }, cause, sink);
     }
 

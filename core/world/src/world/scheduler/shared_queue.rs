@@ -364,14 +364,15 @@ impl World {
 impl Workers {
     /// Returns whether a replica is able to ask for work, whatever the control plane believes.
     pub(super) fn is_alive(&self, (node, container): Host) -> bool {
-        let worker = &self[node];
-        worker.is_healthy()
-            && container.is_none_or(|container| {
-                worker
-                    .agent
-                    .hosted
-                    .by_id(container)
-                    .is_some_and(|hosted| hosted.phase == Phase::Running && !hosted.run.hung)
-            })
+        let is_running = |container| {
+            // A container has no server until its first request.
+            match self.server_of(node, container) {
+                Some(server) => !self[server].is_suspended,
+                None => self[node].agent.hosted.iter().any(|hosted| {
+                    hosted.id == container && hosted.phase == Phase::Running && !hosted.run.hung
+                }),
+            }
+        };
+        self[node].is_healthy() && container.is_none_or(is_running)
     }
 }
