@@ -29,6 +29,7 @@ mod scripts;
 mod reference;
 mod run;
 mod serve;
+mod spans;
 mod store;
 mod sweep;
 #[cfg(unix)]
@@ -76,6 +77,8 @@ enum Command {
     List(list::Options),
     /// Run a scenario and print its summary, metrics or trace
     Run(run::Options),
+    /// Show how one request spent its time, with its critical path
+    Spans(spans::Options),
     /// Run the same tasks under several policies and compare the results
     Race(race::Options),
     /// Compare many settings over many seeds, on all cores or on a cluster
@@ -167,6 +170,7 @@ pub fn main() -> ExitCode {
 fn execute(command: Command) -> Result<ExitCode> {
     match command {
         Command::Run(options) => run::run(&options),
+        Command::Spans(options) => spans::spans(&options),
         Command::Race(options) => race::race(&options),
         Command::Sweep(options) => sweep::sweep(&options),
         Command::Merge(options) => sweep::merge::merge(&options),

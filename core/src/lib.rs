@@ -36,7 +36,7 @@
 //! | give times, IDs and distributions | [`clock`], [`ids`], [`dist`], [`graph`] |
 //! | simulate | [`world`]; [`swarm`] for random faults |
 //! | read the state and the metrics | [`view`], [`ledger`], [`stats`], [`cost`] |
-//! | follow and explain events | [`trace`], [`causality`], [`failure`] |
+//! | follow and explain events | [`trace`], [`causality`], [`spans`], [`failure`] |
 //! | check a run | [`expect`], [`predicate`], [`check`], [`progress`] |
 //! | write tables, traces and summaries | [`export`] |
 //!
@@ -131,8 +131,8 @@ pub use switchyard_playground::{
     admit, balance, batch, builtin, causality, check, class, clock, cluster, consensus, cost,
     detect, dist, event_queue, exercise, expect, export, failure, graph, guard, heal, hint,
     homework, ids, import, jobs, kube, ledger, link, markup, optimize, partition, place, policy,
-    predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, standby,
-    stats, subject, swarm, trace, view, world,
+    predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, spans,
+    standby, stats, subject, swarm, trace, view, world,
 };
 pub use switchyard_solve as solve;
 

@@ -8,6 +8,7 @@ pub mod swarm;
 pub mod view;
 pub mod expect;
 pub mod progress;
+pub mod spans;
 pub mod ledger;
 pub mod stats;
 pub mod world;

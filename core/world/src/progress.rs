@@ -138,6 +138,7 @@ causes! {
     Overload: "work has arrived faster than its workers finish it",
     InProgress: "the run ended while work was in progress",
     DeafLeader: "the leader can send but hears no majority, and without a quorum check it is never replaced",
+    PausedReplica: "{0} is paused, and its calls wait until it resumes",
 }
 
 impl UnfinishedWork {

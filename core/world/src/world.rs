@@ -65,6 +65,7 @@ mod failover;
 mod view;
 
 pub use elastic::Sharding;
+pub use resilience::SpanReplay;
 #[doc(hidden)]
 pub use resilience::{ClientGroupView, UnitState};
 pub use view::log::ReplicaLog;

@@ -10,9 +10,10 @@ use switchyard::clock::Time;
 use switchyard::export::Report;
 use switchyard::progress::Progress;
 use switchyard::scenario::{Note, RunConfig};
+use switchyard::spans::SpanError;
 use switchyard::trace::Fingerprint;
 use switchyard::view::{LayerView, View};
-use switchyard::world::World;
+use switchyard::world::{SpanReplay, World};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -50,6 +51,7 @@ struct RunOptions {
 #[cfg(test)]
 pub fn declare_types(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Outcome>();
+    out.declare_output::<switchyard::spans::SpanTree>();
 }
 
 /// Returns the `Outcome` for the current state of `world` as a JavaScript object. `fingerprint` is
@@ -104,6 +106,45 @@ pub fn run(
         (world.run_with_step_limit(Time::NEVER, steps, &mut fingerprint), world.next_seq().0)
     });
     outcome_to_js(&config, &world.view(), &world, fingerprint)
+}
+
+/// Replays a scenario to show how one request spent its time.
+///
+/// Returns the request's spans and its critical path.
+///
+/// @throws {ScenarioError} The first problem in the scenario.
+#[wasm_bindgen(js_name = requestSpans, unchecked_return_type = "SpanTree")]
+pub fn request_spans(
+    #[wasm_bindgen(
+        unchecked_param_type = "ScenarioSource",
+        param_description = "a built-in scenario's name, YAML or JSON, an object, or a link"
+    )]
+    scenario: JsValue,
+    #[wasm_bindgen(
+        unchecked_param_type = "string",
+        param_description = "median, p99, slowest, failed, or a request's name such as R17"
+    )]
+    request: JsValue,
+    #[wasm_bindgen(
+        unchecked_optional_param_type = "Options & Limits",
+        param_description = "the values to replace, and the limit on events"
+    )]
+    given: JsValue,
+) -> Result<JsValue, JsException> {
+    record_call_for_panic_report("requestSpans".to_owned())?;
+    let to_exception = |error: SpanError| JsException::invalid_argument(&error.to_string());
+    let choice = request.as_string().unwrap_or_default().parse().map_err(to_exception)?;
+    let RunOptions { seed, until, set, max_events } = parse_options(&given)?;
+    let config = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
+    let mut replay = SpanReplay::new(World::from_config(&config)?, choice).map_err(to_exception)?;
+    let limits = Limits { max_events };
+    if !limits.run_within(0, |steps| (replay.advance(steps), replay.world().next_seq().0)) {
+        return Err(JsException::invalid_argument(
+            "the run is too long: lower until, or raise maxEvents",
+        ));
+    }
+    replay.world().check_scripts()?;
+    to_js(&replay.finish().map_err(to_exception)?)
 }
 
 /// Parses and validates a scenario.

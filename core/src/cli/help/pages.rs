@@ -20,7 +20,7 @@ pub const TOP_LEVEL_EXAMPLES: &[&str] = &[
 ];
 
 pub const GROUPS: &[(&str, &[HelpPage])] = &[
-    ("Simulate and compare", &[SERVE, LIST, RUN, RACE, SWEEP, IMPORT]),
+    ("Simulate and compare", &[SERVE, LIST, RUN, SPANS, RACE, SWEEP, IMPORT]),
     ("Look at stored results", &[SHOW, MERGE]),
     ("Find bugs in protocols", &[HUNT, EXPLORE, FUTURES, DRAW, NODE]),
     ("Examine your own system", &[TEST, CHECK, CLUSTER]),
@@ -73,6 +73,12 @@ const RUN: HelpPage = HelpPage {
         (3, "safety or progress was violated"),
     ],
 };
+
+const SPANS: HelpPage = page(
+    "spans",
+    "manual/en/services",
+    &["spans connection-pool --request p99", "spans retry-layers --request R1 --json"],
+);
 
 /// The page of `race`, which runs the same tasks under several policies.
 const RACE: HelpPage = page(

@@ -134,6 +134,10 @@ impl World {
                 _ => {}
             }
         }
+        // Nothing is left to end the calls or to free the connections that all tasks wait for.
+        if is_over && self.setup.has_calls && dependents == tasks && tasks > 0 {
+            overdue = Some(Group { cause: Cause::Idle, tasks: 0, since: oldest.arrival, first });
+        }
         // A task that fits nowhere holds up the queue behind it.
         if let Some(blocked) = &mut blocked {
             blocked.tasks += undispatched.take().map_or(0, |undispatched| undispatched.tasks);
@@ -176,15 +180,10 @@ impl World {
         let Some((_, oldest)) = self.tasks.unfinished().next() else { return Cause::InProgress };
         let is_long = |since: Time| self.timeline.now.since(since) > bound;
         let has_backlog = task_counts.waiting > BACKLOG_RATIO * task_counts.running.max(1);
-        // The ledger (the replicated state) records how much of a task's work remains.
         let keeps_restarting = |(id, task): (TaskId, &Task)| {
             // The record's `remaining` is the work left to do, as last reported.
             task.attempt >= LIVELOCK_ATTEMPTS
-                && self
-                    .control_plane
-                    .ledger()
-                    .get(id)
-                    .is_some_and(|record| record.remaining == record.work)
+                && self.task_record(id).is_some_and(|record| record.remaining == record.work)
         };
         if is_long(self.stats.last_completion) && self.tasks.unfinished().any(keeps_restarting) {
             Cause::Restarted
@@ -216,6 +215,11 @@ impl World {
             // A worker is down, and the failure detector misses it or there is no detector.
             Cause::Unnoticed | Cause::Undetected => {
                 Some(self.node_name(self.control_plane.ledger().get(task)?.node?))
+            }
+            Cause::PausedReplica => {
+                let caller =
+                    self.extensions.clients()?.connecting_server(task).map(|server| server.node);
+                Some(self.node_name(self.task_record(task)?.node.or(caller)?))
             }
             Cause::NoContainer => self
                 .extensions

@@ -14,6 +14,7 @@
 //! | `client_metrics` | the metrics that clients observe |
 //! | `tier_stats`, `layer_metrics` | the measurements of each source; the metrics of each class |
 //! | `outage` | the seconds of outage |
+//! | `whereabouts` | where a task or call is, and what it waits for |
 //! | `stalls`, `backlog` | open requests that cannot make progress, and those that pile up under overload |
 //! | `serving` | the server's side: admission, deadlines, errors |
 //! | `detection`, `membership_protocol` | the failure detector and its metrics; the host of a membership protocol |
@@ -22,6 +23,7 @@
 //! | `redundancy`, `availability` | units that fail, repair crews and spares; measured and predicted availability |
 //! | `inputs` | the inputs that change these parts during a run |
 //! | `introspection` | the inner state of guards and detectors, for visualisation |
+//! | `span_replay`, `span_recorder` | the replay that finds a request; the spans of that request |
 
 mod client_groups;
 mod requests;
@@ -37,7 +39,8 @@ mod client_metrics;
 mod tier_stats;
 mod layer_metrics;
 mod outage;
-mod stalls;
+mod whereabouts;
+pub(super) mod stalls;
 mod backlog;
 mod serving;
 mod detection;
@@ -48,9 +51,12 @@ mod redundancy;
 mod availability;
 mod inputs;
 mod introspection;
+mod span_recorder;
+mod span_replay;
 
 pub use introspection::ClientGroupView;
 pub use redundancy::UnitState;
+pub use span_replay::SpanReplay;
 
 use super::World;
 use crate::view::ResilienceView;
@@ -97,6 +103,8 @@ pub(super) struct ClientPool {
     caller_steps: Vec<(ServerId, calls::CallerStep, Option<Seq>)>,
     /// Whether a `Timer::CallerSteps` is pending.
     has_caller_timer: bool,
+    /// The calls begun in the current step, which only a [`SpanReplay`] collects.
+    begun_calls: Option<Vec<calls::BegunCall>>,
     stats: client_metrics::ClientStats,
 }
 

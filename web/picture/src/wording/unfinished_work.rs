@@ -60,6 +60,7 @@ fn chinese_template(cause: Cause) -> Option<&'static str> {
         Cause::Abandoned => "工作节点忙于客户端早已放弃的请求",
         Cause::Overload => "到达的工作超出了工作节点的处理能力",
         Cause::InProgress => "运行结束时它们还在处理中",
+        Cause::PausedReplica => "{0} 已暂停，它上面的调用要等它恢复",
         Cause::DeafLeader => {
             "领导者发得出消息，却收不到多数派的回应；没有法定人数检查，它就永远不会被替换"
         }

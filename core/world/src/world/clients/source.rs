@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::ArrivalSampler;
 use switchyard_base::event_queue::EventRank;
-use switchyard_base::ids::{ClassId, ContainerId, Resources, Seq, TaskId};
+use switchyard_base::ids::{ClassId, ContainerId, NodeId, Resources, Seq, TaskId};
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::{Item, RemainingWork};
 use switchyard_text::localise;
@@ -29,6 +29,8 @@ pub(in crate::world) struct Task {
     pub source: Option<u16>,
     /// Whether the task is a call between replicas, of which the control plane knows nothing.
     pub is_call: bool,
+    /// The worker that has completed the task, if it is a call.
+    pub answered_by: Option<NodeId>,
     pub arrival: Time,
     pub work: Duration,
     pub attributes: TaskAttributes,
@@ -346,6 +348,7 @@ impl World {
             class,
             source: None,
             is_call: false,
+            answered_by: None,
             arrival,
             work,
             attributes,

@@ -48,25 +48,43 @@ impl ReorderWindow {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use crate::world::World;
     use switchyard_base::clock::Time;
-    use switchyard_scenario::Scenario;
+    use switchyard_scenario::RunConfig;
 
-    /// Runs 3,000 requests with 2 calls each, and one request that is sent at 1 s.
-    fn run(settings: &str) -> World {
+    const RAFT: &str = "control: {raft: {snapshot_entries: 500}}
+script: [{at: 2s, crash: n2}, {at: 3s, restart: n2}, {at: 9s, crash: n3}, {at: 10s, restart: n3}]";
+
+    /// Runs 1,000 requests with 9 calls each, and one request that about 1,500 tasks overtake.
+    fn run(control: &str) -> World {
         let text = format!(
             "version: 1
-nodes: [{{name: w, cpu: 8}}]
+until: 15s
+network: {{region: near, regions: {{near: {{far: 1500ms}}}}}}
+nodes: [{{cpu: 8, region: near}}]
 workload:
-- {{class: web, arrivals: {{poisson: {{rate: 300}}}}, limit: 3000, service: {{fixed: 1ms}},
-   calls: [{{to: db}}, {{to: db}}]}}
+- {{class: web, region: near, arrivals: {{deterministic: {{every: 10ms}}}}, limit: 1000,
+   service: {{fixed: 1ms}}, calls: [db, db, db, db, db, db, db, db, db]}}
 - {{class: db, service: {{fixed: 1ms}}}}
-- {{class: far, region: far, tasks: [{{at: 1s, work: 1ms}}]}}
-{settings}"
+- {{class: late, region: far, tasks: [{{arrival: 4s, work: 1ms}}]}}
+{control}"
         );
-        let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
-        world.run(Time(20_000_000), &mut ());
+        let mut world = World::from_config(&RunConfig::parse(&text).unwrap()).unwrap();
+        world.run(Time::NEVER, &mut ());
         world
+    }
+
+    #[test]
+    fn ledgers_forget_calls_alike_and_still_record_a_late_submission() {
+        for control in ["", RAFT] {
+            let world = run(control);
+            assert_eq!(world.tally().completed, 10_001, "{control}");
+            let plane = &world.control_plane;
+            assert!(plane.nodes.iter().all(|node| node.ledger == plane.nodes[0].ledger));
+            for ledger in [plane.ledger(), &plane.nodes[0].ledger] {
+                // A record for each task would take 320,000 bytes.
+                assert!(ledger.snapshot_bytes() < 80_000, "{}", ledger.snapshot_bytes());
+            }
+        }
     }
 }

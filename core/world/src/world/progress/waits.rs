@@ -7,6 +7,8 @@ use crate::progress::Cause;
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::clients::source::Task;
+use crate::world::resilience::stalls::StallAnalysis;
+use crate::world::workers::server::{Server, ServerId};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId};
 
@@ -14,7 +16,7 @@ use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId};
 pub(super) enum Wait {
     /// The task is running, is in transit, or waits for running tasks.
     Progressing,
-    /// The task waits for another task of its graph.
+    /// The task waits for another task: one of its graph, a call, or the holder of a connection.
     Dependency,
     /// The task has been blocked since the given time, for a legitimate reason.
     Blocked(Cause, Time),
@@ -37,8 +39,13 @@ enum TaskLocation {
     },
     /// A suspended server.
     Hung,
-    /// A server whose tasks all wait for their downstream calls.
-    BehindCalls,
+    /// The queue of a server that is held by tasks which wait for their downstream calls.
+    BehindCalls {
+        /// The time since which the server has been held, if all those calls are stuck.
+        blocked_since: Option<Time>,
+    },
+    /// A server on which the task has waited for its own calls since the given time.
+    AwaitingCalls(Time),
     /// The worker has sent its report about the task, which is not yet acknowledged.
     Reported,
 }
@@ -46,9 +53,10 @@ enum TaskLocation {
 /// Facts about the world, collected once and used to classify the waits of all tasks.
 pub(super) struct LivenessSurvey<'a> {
     world: &'a World,
-    /// Location of each task, indexed by its ID minus `first_task_id`.
+    /// The stuck requests and blocked servers, in a run with calls.
+    stalls: Option<StallAnalysis<'a>>,
+    /// Location of each task, indexed by its ID minus that of the oldest retained task.
     locations: Vec<TaskLocation>,
-    first_task_id: u32,
     /// Whether a task is making progress on any worker.
     pub is_busy: bool,
     /// Whether any task occupies its worker while it waits for its downstream calls.
@@ -67,55 +75,8 @@ pub(super) struct LivenessSurvey<'a> {
 
 impl<'a> LivenessSurvey<'a> {
     pub fn new(world: &'a World) -> Self {
-        let first_task_id = world.tasks.first_id().0;
-        let mut locations = vec![TaskLocation::Nowhere; world.tasks.len()];
-        let mut set_location = |task: TaskId, location| {
-            if let Some(entry) = task
-                .0
-                .checked_sub(first_task_id)
-                .and_then(|index| locations.get_mut(index as usize))
-            {
-                *entry = location;
-            }
-        };
-        world
-            .network
-            .in_flight()
-            .filter_map(|flight| flight.envelope.body.task())
-            .for_each(|task| set_location(task, TaskLocation::Network));
-        for (node, worker) in (0..).map(NodeId).zip(world.workers.iter()) {
-            // The ledger is the control plane's record of the tasks and their assignments.
-            let is_assigned = |task: &TaskId| {
-                world
-                    .control_plane
-                    .ledger()
-                    .get(*task)
-                    .is_some_and(|record| record.node == Some(node))
-            };
-            let reported = world
-                .control_plane
-                .replicated
-                .iter()
-                .flat_map(|plane| plane.outboxes[node.index()].unacked_tasks());
-            reported
-                .filter(is_assigned)
-                .for_each(|task| set_location(task, TaskLocation::Reported));
-            for server in worker.servers() {
-                let location = if server.is_suspended {
-                    TaskLocation::Hung
-                } else if !server.has_scheduled_task_event() && server.awaits_calls() {
-                    TaskLocation::BehindCalls
-                } else {
-                    TaskLocation::Server { advances: server.has_scheduled_task_event() }
-                };
-                server.find(|item| {
-                    if is_assigned(&item.task) {
-                        set_location(item.task, location);
-                    }
-                    false
-                });
-            }
-        }
+        let clients = world.extensions.clients().filter(|_| world.setup.has_calls);
+        let stalls = clients.map(|clients| StallAnalysis::new(world, clients));
         let is_busy = world
             .workers
             .iter()
@@ -141,14 +102,14 @@ impl<'a> LivenessSurvey<'a> {
             .any(|(member, worker)| member.suspected && worker.is_healthy());
         Self {
             world,
-            locations,
-            first_task_id,
+            locations: world.locate_tasks(stalls.as_ref()),
+            stalls,
             is_busy,
             has_held_workers: world
                 .workers
                 .iter()
                 .flat_map(|worker| worker.servers())
-                .any(|server| server.awaits_calls()),
+                .any(Server::is_only_held),
             last_active,
             has_false_alarm,
             lost_quorum: world.control_plane.lost_quorum(&world.stats.counts),
@@ -159,9 +120,14 @@ impl<'a> LivenessSurvey<'a> {
 
     pub fn wait_of(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
-        match world.control_plane.ledger().get(id).map(|record| (record.status, record.node)) {
+        match world.task_record(id).map(|record| (record.status, record.node)) {
             Some((Some(TaskStatus::Assigned), Some(node))) => self.wait_at_worker(id, task, node),
-            Some(_) => self.wait_at_dispatcher(id, task),
+            Some(_) if task.is_call && !task.is_in_shared_queue => self.wait_at_caller(id, task),
+            Some(_) => match self.wait_for_node(id, task) {
+                // A call needs no log entry, unless an idle replica is missing from its list.
+                wait if task.is_call && !matches!(wait, Wait::Dispatch(_)) => wait,
+                wait => self.wait_for_commit(task, wait),
+            },
             None => match world
                 .control_plane
                 .replicated
@@ -202,8 +168,9 @@ impl<'a> LivenessSurvey<'a> {
 
     /// Returns the wait of a task behind workers that await downstream calls. A call may be in
     /// transit or backing off, so the workers count as permanently held only after a while.
-    fn wait_behind_calls(&self, since: Time) -> Wait {
-        let is_stuck = !self.is_busy
+    /// `is_blocked` is whether their calls are known to be stuck, however busy other workers are.
+    fn wait_behind_calls(&self, since: Time, is_blocked: bool) -> Wait {
+        let is_stuck = (is_blocked || !self.is_busy)
             && (self.world.can_stop()
                 || self.world.timeline.now.since(since) > FIXED_TIMER_ALLOWANCE);
         if is_stuck {
@@ -213,10 +180,23 @@ impl<'a> LivenessSurvey<'a> {
         }
     }
 
-    fn wait_at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
+    /// Returns the wait of a call that has neither a replica nor a position in a shared queue.
+    fn wait_at_caller(&self, id: TaskId, task: &Task) -> Wait {
+        match self.world.extensions.clients().and_then(|clients| clients.connecting_server(id)) {
+            Some(caller) if self.world.workers[caller].is_suspended => {
+                Wait::Blocked(Cause::PausedReplica, task.arrival)
+            }
+            Some(_) => Wait::Dependency,
+            // A timer routes the call.
+            None => Wait::Progressing,
+        }
+    }
+
+    /// Returns the wait of a task at the dispatcher or in a shared queue.
+    fn wait_for_node(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
         let since = task.dispatched_at.max(task.io_until);
-        let wait = if world.dependencies.count_unmet(
+        if world.dependencies.count_unmet(
             world.control_plane.ledger(),
             id,
             &world.tasks,
@@ -228,14 +208,17 @@ impl<'a> LivenessSurvey<'a> {
             Wait::Blocked(cause, since.min(world.timeline.now))
         } else if let Some(cause) = self.gang_obstacle.filter(|_| world.batch_jobs.contains(id)) {
             Wait::Blocked(cause, since.max(self.last_active).min(world.timeline.now))
+        } else if self.has_held_workers
+            && self.stalls.as_ref().is_some_and(|stalls| stalls.is_in_blocked_queue(id))
+        {
+            self.wait_behind_calls(since, true)
         } else if self.is_busy {
             Wait::Progressing
         } else if self.has_held_workers {
-            self.wait_behind_calls(since.max(self.last_active))
+            self.wait_behind_calls(since.max(self.last_active), false)
         } else {
             Wait::Dispatch(since.max(self.last_active))
-        };
-        self.wait_for_commit(task, wait)
+        }
     }
 
     fn wait_at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
@@ -243,7 +226,16 @@ impl<'a> LivenessSurvey<'a> {
         let worker = &self.world.workers[node];
         let since = task.dispatched_at.max(worker.last_active());
         let policies = &world.active_policies.policies;
-        match self.locations[(id.0 - self.first_task_id) as usize] {
+        match self.locations[(id.0 - world.tasks.first_id().0) as usize] {
+            TaskLocation::Network if task.is_call && world.network.is_fault_free() => {
+                Wait::Progressing
+            }
+            TaskLocation::Network if task.is_call => {
+                Wait::Due(Cause::Partition, task.dispatched_at)
+            }
+            _ if task.is_call && worker.paused => Wait::Blocked(Cause::PausedReplica, since),
+            // A call ends when its worker crashes or leaves.
+            _ if task.is_call && !worker.is_healthy() => Wait::Due(Cause::Idle, since),
             _ if worker.removed => self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since)),
             // Neither kind of failure detector is configured, so the failure stays undetected.
             _ if !worker.is_healthy()
@@ -259,7 +251,17 @@ impl<'a> LivenessSurvey<'a> {
             ),
             TaskLocation::Hung => Wait::Blocked(Cause::NoContainer, task.dispatched_at),
             TaskLocation::Server { advances: true } => Wait::Progressing,
-            TaskLocation::BehindCalls => self.wait_behind_calls(since),
+            TaskLocation::BehindCalls { blocked_since } => {
+                self.wait_behind_calls(blocked_since.unwrap_or(since), blocked_since.is_some())
+            }
+            // A call whose reply is cut off has ended, so only its caller can report the fault.
+            TaskLocation::AwaitingCalls(since)
+                if !world.network.is_fault_free()
+                    && self.stalls.as_ref().is_some_and(|stalls| stalls.awaits_stuck_call(id)) =>
+            {
+                Wait::Due(Cause::Partition, since)
+            }
+            TaskLocation::AwaitingCalls(_) => Wait::Dependency,
             TaskLocation::Network if world.network.is_fault_free() => Wait::Progressing,
             TaskLocation::Server { .. } | TaskLocation::Network => Wait::Due(Cause::Idle, since),
             TaskLocation::Reported => self.wait_for_commit(
@@ -297,6 +299,57 @@ impl<'a> LivenessSurvey<'a> {
 }
 
 impl World {
+    /// Returns the location of each retained task, oldest first.
+    fn locate_tasks(&self, stalls: Option<&StallAnalysis>) -> Vec<TaskLocation> {
+        let mut locations = vec![TaskLocation::Nowhere; self.tasks.len()];
+        let mut set_location = |task: TaskId, location| {
+            let index = task.0.wrapping_sub(self.tasks.first_id().0);
+            if let Some(entry) = locations.get_mut(index as usize) {
+                *entry = location;
+            }
+        };
+        for task in self.network.in_flight().filter_map(|flight| flight.envelope.body.task()) {
+            set_location(task, TaskLocation::Network);
+        }
+        for node in self.workers.ids() {
+            let mut set_if_assigned = |task, location| {
+                if self.task_record(task).is_some_and(|record| record.node == Some(node)) {
+                    set_location(task, location);
+                }
+            };
+            let planes = self.control_plane.replicated.iter();
+            for task in planes.flat_map(|plane| plane.outboxes[node.index()].unacked_tasks()) {
+                set_if_assigned(task, TaskLocation::Reported);
+            }
+            for id in self.workers.server_ids(node) {
+                let server = &self.workers[id];
+                let location = self.location_on(id, stalls);
+                server.find(|item| {
+                    set_if_assigned(item.task, location);
+                    false
+                });
+                for task in server.awaiting.iter().filter(|_| !server.is_suspended) {
+                    set_if_assigned(task.item.task, TaskLocation::AwaitingCalls(task.item.queued));
+                }
+            }
+        }
+        locations
+    }
+
+    /// Returns the location of the tasks that have work left on server `id`.
+    fn location_on(&self, id: ServerId, stalls: Option<&StallAnalysis>) -> TaskLocation {
+        let server = &self.workers[id];
+        if server.is_suspended {
+            TaskLocation::Hung
+        } else if server.is_only_held() {
+            let held_since = server.holders().map(|holder| holder.item.queued).max();
+            let is_blocked = stalls.is_some_and(|stalls| stalls.is_blocked(id));
+            TaskLocation::BehindCalls { blocked_since: held_since.filter(|_| is_blocked) }
+        } else {
+            TaskLocation::Server { advances: server.has_scheduled_task_event() }
+        }
+    }
+
     /// Returns the reason why none of `candidates` can take `task`, or `None` if one can. It uses
     /// the workers' actual health, so that a false suspicion by the dispatcher does not excuse a
     /// stall.

@@ -6,8 +6,9 @@
 //! The length of the queues tells the two apart.
 
 use super::ClientPool;
-use super::requests::{AttemptStage, Request};
+use super::requests::Request;
 use crate::stats::max_stable_queue;
+use crate::view::TaskStatus;
 use crate::world::World;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{RequestId, TaskId};
@@ -46,19 +47,21 @@ impl World {
     /// Returns whether `request` or one of its calls waits for capacity. A request without an
     /// attempt waits at its client.
     fn is_queued(&self, clients: &ClientPool, request: &Request) -> bool {
-        request.live_attempts.iter().all(|task| {
-            clients.attempts.get(*task).is_some_and(|attempt| {
-                clients.open_calls(attempt).any(|call| self.is_queued(clients, call))
-                    || attempt.stage == AttemptStage::Open && self.lacks_processor(*task)
-            })
+        request.live_attempts.iter().all(|&task| {
+            if self.awaiting_server(task).is_some() {
+                clients.awaited_calls(task).any(|call| self.is_queued(clients, call))
+            } else {
+                self.lacks_capacity(task)
+            }
         })
     }
 
-    fn lacks_processor(&self, task: TaskId) -> bool {
+    /// Returns whether `task` waits for a connection, a replica, a thread or a processor.
+    fn lacks_capacity(&self, task: TaskId) -> bool {
         let Some(server) = self.assigned_server(task) else {
-            // An unassigned task waits once the ledger (the control plane's record of tasks) has
-            // it.
-            return self.control_plane.ledger().get(task).is_some();
+            return self
+                .task_record(task)
+                .is_some_and(|record| record.status == Some(TaskStatus::Waiting));
         };
         let server = &self.workers[server];
         server.is_oversubscribed() || self.tasks.is_waiting(task) && !server.queue.is_empty()

@@ -57,6 +57,15 @@ pub(super) struct CallOrigin {
     pub fills: Option<CacheAddress>,
 }
 
+/// The link between a call and its caller, which no event has.
+#[derive(Clone, Copy)]
+pub(super) struct BegunCall {
+    pub request: RequestId,
+    pub caller: TaskId,
+    pub is_optional: bool,
+    pub is_async: bool,
+}
+
 /// A step that a replica takes as soon as it is not frozen.
 #[derive(Clone, Copy)]
 pub(super) enum CallerStep {
@@ -252,6 +261,10 @@ impl World {
             && let Some(caller) = self.tasks.get(task)
         {
             spec.attributes.key = caller.attributes.key;
+        }
+        if let Some(begun_calls) = &mut clients.begun_calls {
+            let request = RequestId(clients.next_request);
+            begun_calls.push(BegunCall { request, caller: task, is_optional, is_async });
         }
         self.begin_request(&spec, deadline, cause, sink);
     }

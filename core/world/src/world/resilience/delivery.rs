@@ -212,6 +212,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        if let Some(record) = self.tasks.get_mut(task) {
+            record.answered_by = Some(id.node);
+        }
         let cause = self.complete_task(Site::Worker(id.node), task, id.node, cause, sink);
         self.end_call(task, true, cause, sink);
     }

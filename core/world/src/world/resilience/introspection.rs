@@ -2,9 +2,9 @@
 //! and failure detectors. Visualisations query it on demand; it is not part of a view.
 
 use super::Resilience;
+use super::attempts::AttemptStage;
 use super::client_groups::ClientGroup;
 use super::detection::SuspicionCurve;
-use super::requests::AttemptStage;
 use crate::world::World;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
@@ -44,7 +44,8 @@ impl<'a> ClientGroupView<'a> {
 
     /// Returns the workers that serve these clients. An empty slice means all workers.
     pub fn nodes(self) -> &'a [NodeId] {
-        &self.group.spec.nodes
+        let source = self.world.setup.sources.get(self.source);
+        source.and_then(|source| self.world.routes.tier_nodes(source.tier)).unwrap_or_default()
     }
 
     /// Returns the timeout of one attempt.
@@ -113,12 +114,13 @@ impl<'a> ClientGroupView<'a> {
         let priority = self.world.setup.sources.get(self.source)?.attributes.priority;
         let arrival = Arrival {
             now: world.timeline.now,
-            queue: world.backlog_of(self.class(), self.nodes()),
+            queue: world.backlog_of(self.source),
             priority,
             // A fixed value in place of the random number with which a rule sheds load.
             draw: 1.0,
         };
-        let (_, rule) = self.state.admission_rules.get(self.tier_depth())?.get(index)?;
+        let (_, rule) =
+            self.state.admission_rules.get(self.group.spec.admission_index)?.get(index)?;
         rule.gauge_reading(&arrival)
     }
 }
@@ -143,9 +145,8 @@ impl World {
     /// Returns the admitted attempts that wait for a worker, oldest first, as
     /// `(task, class, attempt number)`.
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
-        // The ledger is the control plane's record of unfinished tasks.
         let is_waiting = |task| {
-            self.control_plane.ledger().get(task).is_some()
+            self.task_record(task).is_some()
                 && self.tasks.get(task).is_some_and(|task| task.running_count == 0)
         };
         let attempts =

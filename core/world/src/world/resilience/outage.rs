@@ -118,5 +118,5 @@ impl World {
 /// Returns the open top-level requests that are not marked as stalled, oldest first.
 fn unmarked_requests(clients: &ClientPool) -> impl Iterator<Item = (RequestId, &Request)> {
     let later = clients.requests.iter_from(RequestId(clients.stats.outages.first_unmarked));
-    later.filter(|(_, request)| !request.is_stalled && request.spec.parent.is_none())
+    later.filter(|(_, request)| !request.is_stalled && !request.spec.is_call())
 }

@@ -4,21 +4,13 @@
 //! no event, so the phases are read from the world whenever its clock is about to advance.
 
 use super::ClientPool;
+use super::calls::BegunCall;
 use crate::spans::{SPANS_MAX, Span, SpanKind, SpanTree};
 use crate::world::World;
 use switchyard_base::clock::Time;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, RequestId, Seq, TaskId};
 use switchyard_trace::trace::{DropReason, Event, EventKind, MessageKind, ResilienceEvent, Site};
-
-/// The link between a call and its caller, which no event has.
-#[derive(Clone, Copy)]
-pub(super) struct BegunCall {
-    pub request: RequestId,
-    pub caller: TaskId,
-    pub is_optional: bool,
-    pub is_async: bool,
-}
 
 pub(super) struct SpanRecorder {
     root: RequestId,

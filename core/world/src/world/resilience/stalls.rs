@@ -1,19 +1,27 @@
 //! Finds the open requests that are *stuck*: they wait for a retry, for something that is down, or
 //! for a blocked server.
 //!
-//! A server is *blocked* when each of its running tasks holds its processors for a call that is
-//! stuck. The two definitions refer to each other, and a deadlock is a cycle through them. The
-//! analysis therefore reduces the wait-for graph, as deadlock detection does: it assumes that every
-//! server which only waits for calls is blocked, and then releases each server that has a call
-//! which can still end, until nothing changes.
+//! A server is *blocked* when none of its tasks works, and each that holds a thread or processors
+//! waits for a call that is stuck. The two definitions refer to each other, and a deadlock is a
+//! cycle through them. The analysis therefore reduces the wait-for graph, as deadlock detection
+//! does: it assumes that every server which only waits for calls is blocked, and then releases each
+//! server that has a call which can still end, until nothing changes.
+//!
+//! Other waits only pass on the verdict: a shared queue has that of its replicas, a connection pool
+//! that of the calls which hold its connections, and a coalesced miss that of the calls it shares.
 
 use super::ClientPool;
-use super::requests::{AttemptStage, Request};
-use crate::view::TaskStatus;
+use super::attempts::{Attempt, AttemptStage};
+use super::connections::PoolId;
+use super::delivery::{CallDelivery, CallState};
+use super::requests::Request;
 use crate::world::World;
+use crate::world::scheduler::route::Host;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
-use switchyard_base::ids::{NodeId, TaskId};
+use std::cell::RefCell;
+use switchyard_base::ids::TaskId;
+use switchyard_base::order::sort_by_key;
 use switchyard_policies::balance::NodeState;
 use switchyard_trace::trace::Site;
 
@@ -25,27 +33,40 @@ pub(super) enum RetryTreatment {
 }
 
 /// Decides which requests are stuck at one instant.
-pub(super) struct StallAnalysis<'a> {
+pub(in crate::world) struct StallAnalysis<'a> {
     world: &'a World,
     clients: &'a ClientPool,
     /// The blocked servers. Invariant: sorted in ascending order.
     blocked_servers: Vec<ServerId>,
     /// Whether some node can still take a task from the central queue.
     has_working_node: bool,
+    /// Whether each tier has tasks in a shared queue that no replica can take.
+    has_blocked_queue: Vec<bool>,
+    /// The pools examined so far, in ascending order, each with whether it is blocked.
+    pool_verdicts: RefCell<Vec<(PoolId, bool)>>,
 }
 
 impl<'a> StallAnalysis<'a> {
     pub fn new(world: &'a World, clients: &'a ClientPool) -> Self {
-        let mut analysis =
-            Self { world, clients, blocked_servers: Vec::new(), has_working_node: false };
-        // Servers can block only if some tasks keep their worker's CPU while awaiting calls.
-        if clients.groups.iter().any(|group| group.spec.holds_worker) {
-            let servers = (0..world.workers.len() as u16)
-                .flat_map(|node| world.workers.server_ids(NodeId(node)));
-            let only_waits = |id: &ServerId| {
-                world.workers[*id].awaits_calls() && !world.workers[*id].has_scheduled_task_event()
-            };
-            analysis.blocked_servers = servers.filter(only_waits).collect();
+        let mut analysis = Self {
+            world,
+            clients,
+            blocked_servers: Vec::new(),
+            has_working_node: false,
+            has_blocked_queue: Vec::new(),
+            pool_verdicts: RefCell::default(),
+        };
+        let setup = &world.setup;
+        // Servers can block only if some tasks keep a thread or processors while awaiting calls.
+        if setup
+            .sources
+            .iter()
+            .any(|source| source.holds_worker || setup.tiers[source.tier].threads.is_some())
+        {
+            let servers = world.workers.ids().flat_map(|node| world.workers.server_ids(node));
+            analysis.blocked_servers =
+                servers.filter(|id| world.workers[*id].is_only_held()).collect();
+            sort_by_key(&mut analysis.blocked_servers, |id| (id.node.0.into(), id.slot.into()));
         }
         // Each round but the last releases at least one server. The shown dispatcher is the
         // scheduler of the current leader, or of the first control node if none leads.
@@ -56,8 +77,15 @@ impl<'a> StallAnalysis<'a> {
                 .nodes
                 .iter()
                 .any(|node| node.up && analysis.is_working(ServerId::of_worker(node.id)));
+            analysis.has_blocked_queue =
+                (0..setup.tiers.len()).map(|tier| analysis.lacks_consumer(tier)).collect();
+            analysis.pool_verdicts.get_mut().clear();
             let mut still_blocked = analysis.blocked_servers.clone();
-            still_blocked.retain(|id| analysis.holds_only_stuck_tasks(*id));
+            still_blocked.retain(|id| {
+                world.workers[*id]
+                    .holders()
+                    .all(|holder| analysis.awaits_stuck_call(holder.item.task))
+            });
             if still_blocked.len() == analysis.blocked_servers.len() {
                 return analysis;
             }
@@ -69,55 +97,119 @@ impl<'a> StallAnalysis<'a> {
     pub fn may_be_stuck(&self) -> bool {
         let dispatcher = self.world.control_plane.shown_dispatcher();
         let is_faulty = |(worker, node): (&Worker, &NodeState)| {
-            node.active > 0 && worker.servers().any(|server| server.is_suspended)
+            // The dispatcher counts neither calls nor all the tasks that wait for them.
+            (node.active > 0 || self.world.setup.has_calls && !worker.removed)
+                && worker.servers().any(|server| server.is_suspended)
         };
         // A task is parked at the dispatcher while no node is eligible for it.
         self.clients.groups.iter().any(|group| group.metrics.retrying > 0)
             || self.is_control_down()
             || !(dispatcher.parked.is_empty() && self.world.network.is_fault_free())
             || !self.has_working_node
+            || self.has_blocked_queue.contains(&true)
             || !self.blocked_servers.is_empty()
             || self.world.workers.iter().zip(dispatcher.nodes.iter()).any(is_faulty)
     }
 
     /// Returns whether none of the attempts of `request` can make progress.
-    pub fn is_stuck(&self, request: &Request, retries: RetryTreatment) -> bool {
+    pub(super) fn is_stuck(&self, request: &Request, retries: RetryTreatment) -> bool {
         let has_failed = retries == RetryTreatment::Stuck
             && request.attempts as usize > request.live_attempts.len();
-        let is_attempt_stuck = |task: &TaskId| {
-            let Some(attempt) = self.clients.attempts.get(*task) else { return false };
-            let mut calls = self.clients.open_calls(attempt).peekable();
-            if calls.peek().is_some() {
-                calls.any(|call| self.is_stuck(call, retries))
-            } else if self.is_cut(Site::Client(attempt.class), Site::Gateway) {
-                true
-            } else if attempt.stage != AttemptStage::Open {
-                // The reply is in flight.
-                retries == RetryTreatment::Stuck && attempt.failure.is_some()
-            } else {
-                self.is_stranded(*task) || has_failed && self.world.tasks.is_waiting(*task)
-            }
+        let is_attempt_stuck = |&task: &TaskId| {
+            self.clients.attempts.get(task).is_some_and(|attempt| {
+                self.is_attempt_stuck(task, attempt, retries)
+                    || has_failed
+                        && attempt.stage == AttemptStage::Open
+                        && self.world.tasks.is_waiting(task)
+            })
         };
         (has_failed || !request.live_attempts.is_empty())
             && request.live_attempts.iter().all(is_attempt_stuck)
     }
 
-    fn holds_only_stuck_tasks(&self, server: ServerId) -> bool {
-        self.world.workers[server].running.iter().all(|running| {
-            let attempt = self.clients.attempts.get(running.item.task);
-            attempt.is_some_and(|attempt| {
-                self.clients
-                    .open_calls(attempt)
-                    .any(|call| self.is_stuck(call, RetryTreatment::NotStuck))
-            })
-        })
+    /// Returns whether `task` waits for a call that is stuck for another reason than a retry.
+    pub fn awaits_stuck_call(&self, task: TaskId) -> bool {
+        self.clients.awaited_calls(task).any(|call| self.is_stuck(call, RetryTreatment::NotStuck))
+    }
+
+    /// Returns whether `task` is in a shared queue from which no replica can take it.
+    pub fn is_in_blocked_queue(&self, task: TaskId) -> bool {
+        self.world.tasks.get(task).is_some_and(|task| task.is_in_shared_queue)
+            && self.world.source_tier(task).is_some_and(|tier| self.has_blocked_queue[tier])
+    }
+
+    fn is_attempt_stuck(&self, task: TaskId, attempt: &Attempt, retries: RetryTreatment) -> bool {
+        let is_open = attempt.stage == AttemptStage::Open;
+        if let Some(server) = self.world.awaiting_server(task) {
+            self.world.workers[server].is_suspended
+                || self.clients.awaited_calls(task).any(|call| self.is_stuck(call, retries))
+        } else if !is_open && retries == RetryTreatment::Stuck && attempt.failure.is_some() {
+            // The reply with the failure is in flight.
+            true
+        } else if let Some(call) = &attempt.call {
+            self.is_call_stranded(task, attempt, call)
+        } else {
+            self.is_cut(Site::Client(attempt.class), Site::Gateway)
+                || is_open && self.is_stranded(task)
+        }
+    }
+
+    /// Returns whether a call waits for a connection, a link or a replica that will not serve it.
+    fn is_call_stranded(&self, task: TaskId, attempt: &Attempt, call: &CallDelivery) -> bool {
+        if call.state == CallState::Connecting && call.connection.is_none() {
+            let origin =
+                self.clients.requests.get(attempt.request).and_then(|request| request.spec.origin);
+            return origin.is_some_and(|origin| {
+                self.is_pool_blocked((origin.server, origin.class, origin.position))
+            });
+        }
+        let Some((node, _)) = call.host else { return self.is_in_blocked_queue(task) };
+        let server = self.world.expected_server(node, task);
+        node != call.caller.node && self.is_cut(Site::Worker(call.caller.node), Site::Worker(node))
+            || call.state == CallState::Received
+                && (self.world.workers[server].is_suspended
+                    || self.is_blocked(server) && self.has_no_capacity_for(task, server))
+    }
+
+    /// Returns whether all connections of `pool` are held by calls that are stuck. The recursion
+    /// ends, because those calls can only wait for the pools of later tiers.
+    fn is_pool_blocked(&self, pool @ (server, ..): PoolId) -> bool {
+        let search = || self.pool_verdicts.borrow().binary_search_by_key(&pool, |(id, _)| *id);
+        if let Ok(index) = search() {
+            return self.pool_verdicts.borrow()[index].1;
+        }
+        let callers = self.world.workers[server].awaiting.iter();
+        let calls = callers.flat_map(|caller| self.clients.awaited_calls(caller.item.task));
+        let is_blocked = calls.flat_map(|call| &call.live_attempts).all(|&task| {
+            let holder =
+                self.clients.attempts.get(task).filter(|attempt| {
+                    attempt.call.is_some_and(|call| call.connection == Some(pool))
+                });
+            holder
+                .is_none_or(|holder| self.is_attempt_stuck(task, holder, RetryTreatment::NotStuck))
+        });
+        let (Ok(index) | Err(index)) = search();
+        self.pool_verdicts.borrow_mut().insert(index, (pool, is_blocked));
+        is_blocked
+    }
+
+    /// Returns whether `tier` has tasks in a shared queue, and only replicas that are down or
+    /// blocked.
+    fn lacks_consumer(&self, tier: usize) -> bool {
+        let world = self.world;
+        let is_consumer = |host: Host| {
+            let server = world.workers.server_at(host, Some(tier));
+            !world.workers[server].is_suspended && !self.is_blocked(server)
+        };
+        world.routes.tier_queue(tier).is_some_and(|queue| !queue.is_empty())
+            && !world.tier_replicas(tier).into_iter().any(is_consumer)
     }
 
     /// Returns whether `task` waits for a control plane, a worker or a container that is down, cut
     /// off or blocked.
     fn is_stranded(&self, task: TaskId) -> bool {
         let world = self.world;
-        if self.is_control_down() {
+        if self.is_control_down() || self.is_in_blocked_queue(task) {
             true
         } else if let Some(server) = world.assigned_server(task) {
             !self.is_reachable(server)
@@ -162,7 +254,7 @@ impl<'a> StallAnalysis<'a> {
         self.is_reachable(server) && !self.is_blocked(server)
     }
 
-    fn is_blocked(&self, server: ServerId) -> bool {
+    pub fn is_blocked(&self, server: ServerId) -> bool {
         self.blocked_servers.binary_search(&server).is_ok()
     }
 
@@ -177,21 +269,5 @@ impl<'a> StallAnalysis<'a> {
 
     fn is_cut(&self, a: Site, b: Site) -> bool {
         self.world.network.is_dead(a, b) || self.world.network.is_dead(b, a)
-    }
-}
-
-impl World {
-    /// Returns the server to which the ledger (the control plane's task records) has assigned
-    /// `task`: its container's, or else its worker's.
-    pub(super) fn assigned_server(&self, task: TaskId) -> Option<ServerId> {
-        let node = self
-            .control_plane
-            .ledger()
-            .get(task)
-            .filter(|record| record.status == Some(TaskStatus::Assigned))?
-            .node?;
-        let replica =
-            self.tasks.get(task).and_then(|task| self.workers.server_of(node, task.container?));
-        Some(replica.unwrap_or(ServerId::of_worker(node)))
     }
 }

@@ -23,7 +23,11 @@ impl World {
     /// Returns the completed fraction of a task's work, from 0 to 1, or `None` if it is not running
     /// on `node`.
     pub fn task_progress(&self, node: NodeId, task: TaskId) -> Option<f64> {
-        let (server, running) = self.workers.running_on(node, task)?;
+        let Some((server, running)) = self.workers.running_on(node, task) else {
+            // A task that waits for calls has done all its work.
+            let mut servers = self.workers.get(node)?.servers();
+            return servers.any(|server| server.awaiting_task(task).is_some()).then_some(1.0);
+        };
         let left = server.remaining_work(running, self.timeline.now);
         Some(1.0 - left.0 as f64 / self.tasks.get(task)?.work.0.max(1) as f64)
     }

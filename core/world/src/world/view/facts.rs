@@ -20,10 +20,11 @@ impl Facts for World {
         self.timeline.next_seq.0
     }
 
-    /// Returns the number of tasks that wait at the leader's dispatcher: in the central queue, or
-    /// parked because no node is eligible.
+    /// Returns the number of tasks that wait for a node: in the central queue, in a tier's shared
+    /// queue, or parked because no node is eligible.
     fn queue(&self) -> u64 {
         (self.control_plane.shown_dispatcher().central_queue.len()
+            + self.routes.queues.iter().map(|queue| queue.len()).sum::<usize>()
             + self.control_plane.shown_dispatcher().parked().count()) as u64
     }
 
@@ -70,7 +71,7 @@ impl Facts for World {
         };
         Some(match gauge {
             NodeGauge::Queue => worker()?.waiting_count() as f64,
-            NodeGauge::Running => worker()?.running().count() as f64,
+            NodeGauge::Running => worker()?.current_items(self.timeline.now).count() as f64,
             NodeGauge::Finished => worker()?.finished_count as f64,
             NodeGauge::Utilisation => worker()?.utilisation(self.timeline.now),
             NodeGauge::Speed => f64::from(worker()?.speed.0) / 1_000.0,
@@ -86,7 +87,7 @@ impl Facts for World {
             // The task ended so long ago that it is no longer stored.
             return Some(matches!(state, TaskState::Arrived | TaskState::Finished));
         };
-        let status = self.control_plane.ledger().get(id).and_then(|record| record.status);
+        let status = self.task_record(id).and_then(|record| record.status);
         Some(match state {
             TaskState::Arrived => true,
             TaskState::Waiting => {
@@ -176,6 +177,7 @@ impl World {
 impl Worker {
     fn is_in_state(&self, index: u16, state: NodeState, ledger: &Ledger) -> Option<bool> {
         let record = || ledger.node(NodeId(index));
+        let is_busy = || self.running().next().is_some() || self.awaiting().next().is_some();
         Some(match state {
             NodeState::Up => self.is_healthy(),
             NodeState::Down => !self.up && !self.removed,
@@ -184,8 +186,8 @@ impl Worker {
             NodeState::Removed => self.removed,
             NodeState::Suspected => record().down,
             NodeState::Draining => record().cordoned,
-            NodeState::Busy => self.is_healthy() && self.running().next().is_some(),
-            NodeState::Idle => self.is_healthy() && self.running().next().is_none(),
+            NodeState::Busy => self.is_healthy() && is_busy(),
+            NodeState::Idle => self.is_healthy() && !is_busy(),
             NodeState::Leader | NodeState::Candidate | NodeState::Follower => return None,
         })
     }

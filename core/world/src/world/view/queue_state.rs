@@ -9,7 +9,7 @@ use switchyard_policies::queue::Item;
 impl World {
     /// Returns the current sort key of each of `tasks`, in the discipline's
     /// [`switchyard_base::policy::ScoreUnit`]. The key is `None` for a task that is neither in the
-    /// central queue nor waiting, running or doing I/O on `node`.
+    /// central or a shared queue nor waiting, running or doing I/O on `node`.
     pub fn queue_keys(&self, node: NodeId, tasks: &[TaskId]) -> Vec<Option<i64>> {
         let mut keys = vec![None; tasks.len()];
         let mut missing = tasks.len();
@@ -21,6 +21,8 @@ impl World {
                 if self.active_policies.is_late_binding() { central } else { &*server.queue };
             let mut record_key = |item: &Item| {
                 if let Some(index) = tasks.iter().position(|task| *task == item.task) {
+                    let discipline =
+                        self.shared_queue_of(item.task).map_or(discipline, |(_, queue)| queue);
                     missing -= usize::from(
                         keys[index].replace(discipline.key(self.timeline.now, item)).is_none(),
                     );
@@ -33,7 +35,8 @@ impl World {
                 .any(|running| record_key(&server.current_item(running, self.timeline.now)))
                 || server.blocked.iter().any(|blocked| record_key(&blocked.item))
                 || server.queue.any(&mut record_key)
-                || central.any(&mut record_key);
+                || central.any(&mut record_key)
+                || self.routes.queues.iter().any(|queue| queue.any(&mut record_key));
         }
         keys
     }
@@ -43,10 +46,10 @@ impl World {
     pub fn time_slice(&self, node: NodeId, task: TaskId) -> Option<[Duration; 2]> {
         let (server, running) = self.workers.running_on(node, task)?;
         let left = running.slice.map(|_| server.unspent_slice(running, self.timeline.now))?;
-        let discipline = if self.active_policies.is_late_binding() {
-            &self.active_policies.discipline
-        } else {
-            &server.queue
+        let discipline = match self.shared_queue_of(task) {
+            Some((_, queue)) => queue,
+            None if self.active_policies.is_late_binding() => &*self.active_policies.discipline,
+            None => &*server.queue,
         };
         Some([discipline.slice(&running.item)?.max(left), left])
     }

@@ -165,7 +165,7 @@ impl World {
     /// Returns the details of a task, or `None` if it does not exist or ended long ago.
     pub fn task_detail(&self, id: TaskId) -> Option<TaskDetail> {
         let task = self.tasks.get(id)?;
-        let record = self.control_plane.ledger().get(id);
+        let record = self.task_record(id);
         let status = record.and_then(|record| record.status).unwrap_or(TaskStatus::Waiting);
         let attempt = record.map_or(0, |record| record.attempt);
         let is_current_attempt = |item: &Item| item.task == id && item.attempt == attempt;
@@ -226,10 +226,13 @@ impl World {
             .collect()
     }
 
-    /// Returns the tasks that wait at the control plane, including the parked ones, for which no
-    /// node is eligible.
+    /// Returns the tasks that wait for a node, including those in the shared queues of tiers and
+    /// the parked ones, for which no node is eligible.
     fn central_view(&self) -> QueueView {
         let mut view = self.queue_view(&*self.control_plane.shown_dispatcher().central_queue);
+        for queue in self.routes.queues.iter() {
+            self.append_queue(&mut view, queue);
+        }
         let parked = self
             .control_plane
             .shown_dispatcher()
@@ -269,7 +272,9 @@ impl World {
 
     fn queue_view(&self, queue: &dyn QueueDiscipline) -> QueueView {
         let mut items = Vec::new();
-        if self.active_policies.policies.queue.script().is_some() {
+        let tier_policies = self.setup.tiers.iter().filter_map(|tier| tier.queue.as_ref());
+        let mut policies = tier_policies.chain([&self.active_policies.policies.queue]);
+        if !queue.is_empty() && policies.any(|policy| policy.script().is_some()) {
             // A script's keys are expensive to compute and more precise than integer scores, so use
             // the queue's own order.
             items.extend(
@@ -287,6 +292,32 @@ impl World {
         QueueView { length: items.len(), limit: None, tasks, blocked: Vec::new() }
     }
 
+    /// Adds the tasks of `queue` behind those of `view`.
+    fn append_queue(&self, view: &mut QueueView, queue: &dyn QueueDiscipline) {
+        view.length += queue.len();
+        let free_slots = MAX_ITEMS_SHOWN - view.tasks.len();
+        view.tasks.extend(self.queue_view(queue).tasks.into_iter().take(free_slots));
+    }
+
+    /// Returns the limit of a worker's queue, unless it has several queues or several limits.
+    fn shown_queue_limit(&self, node: NodeId) -> Option<u32> {
+        let default = self.active_policies.policies.queue_limit;
+        let tiers = self.setup.tiers.iter().enumerate().filter(|(tier, _)| {
+            self.routes.tier_nodes(*tier).is_none_or(|nodes| nodes.binary_search(&node).is_ok())
+        });
+        let worker = &self.workers[node];
+        let has_one_queue = worker.replicas.len() < 2
+            && (worker.tier_servers.is_empty() || tiers.clone().count() == 1);
+        let mut limits =
+            tiers.map(|(_, tier)| tier.queue_limit.or(default).filter(|_| !tier.has_shared_queue));
+        let limit = limits.next().unwrap_or(default);
+        limit.filter(|_| {
+            has_one_queue
+                && !self.active_policies.is_late_binding()
+                && limits.all(|other| other == limit)
+        })
+    }
+
     fn worker_view(&self, node: NodeId) -> WorkerView {
         let worker = &self.workers[node];
         let running =
@@ -298,20 +329,13 @@ impl World {
         used.reserve(&worker.host_server.free);
         used.cpu = worker.host_server.cpu_in_use() + worker.host_server.cpu_beyond_requests;
         let mut queue = self.queue_view(&*worker.host_server.queue);
-        for replica in &worker.replicas {
-            let free_slots = MAX_ITEMS_SHOWN - queue.tasks.len();
-            queue
-                .tasks
-                .extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(free_slots));
+        for server in worker.servers().skip(1) {
+            self.append_queue(&mut queue, &*server.queue);
         }
         queue.length = worker.waiting_count();
         let tasks_in_inbox = worker.unread_orders().filter_map(|item| self.task_view(item));
         queue.tasks.extend(tasks_in_inbox.take(MAX_ITEMS_SHOWN - queue.tasks.len()));
-        queue.limit = self
-            .active_policies
-            .policies
-            .queue_limit
-            .filter(|_| !self.active_policies.is_late_binding() && worker.replicas.len() < 2);
+        queue.limit = self.shown_queue_limit(node);
         let blocked = worker.blocked();
         queue.blocked = blocked_views(
             blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))),

@@ -6,6 +6,7 @@
 
 use crate::world::World;
 use crate::world::scheduler::policies::local_policy;
+use crate::world::scheduler::route::Host;
 use crate::world::setup::TierSetup;
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
@@ -73,18 +74,25 @@ impl Worker {
     }
 }
 
+impl Workers {
+    /// Returns the server of `tier` at a host, or the host server if there is no other.
+    pub fn server_at(&self, (node, container): Host, tier: Option<usize>) -> ServerId {
+        let server = match container {
+            Some(container) => self.server_of(node, container),
+            None => tier
+                .and_then(|tier| self[node].tier_server_index(tier))
+                .map(|index| ServerId::of_tier(node, index)),
+        };
+        server.unwrap_or(ServerId::of_worker(node))
+    }
+}
+
 impl World {
     /// Returns the server to which the latest attempt at `task` belongs on `node`. That is the host
     /// server if the task's own does not exist, or accepts no more requests.
     pub(in crate::world) fn expected_server(&self, node: NodeId, task: TaskId) -> ServerId {
-        let server = match self.tasks.get(task).and_then(|task| task.container) {
-            Some(container) => self.workers.server_of(node, container),
-            None => self
-                .source_tier(task)
-                .and_then(|tier| self.workers[node].tier_server_index(tier))
-                .map(|index| ServerId::of_tier(node, index)),
-        };
-        server.unwrap_or(ServerId::of_worker(node))
+        let container = self.tasks.get(task).and_then(|task| task.container);
+        self.workers.server_at((node, container), self.source_tier(task))
     }
 
     /// Returns the server for a task outside containers, creating it if needed.
