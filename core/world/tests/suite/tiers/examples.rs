@@ -74,3 +74,8 @@ fn thread_pools_share_a_node_and_meet_its_faults() {
 fn containers_limit_their_threads_and_return_from_zero() {
     assert_examples(include_str!("containers.yaml"));
 }
+
+#[test]
+fn routes_follow_members_policies_and_leaders() {
+    assert_examples(include_str!("routing.yaml"));
+}
