@@ -223,17 +223,17 @@ impl<'a> CausalHistory<'a> {
     /// Returns the event in which a task released the processor at the instant when the task of
     /// `event` started.
     fn processor_release(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
-        let EventKind::TaskStarted { .. } = event.kind else { return None };
+        let EventKind::TaskStarted { task: started, .. } = event.kind else { return None };
         let simultaneous =
             events_before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
         let mut at_same_site = simultaneous.filter(|earlier| earlier.site == event.site);
-        let release = at_same_site.find(|earlier| {
-            matches!(
-                earlier.kind,
-                EventKind::TaskFinished { .. }
-                    | EventKind::TaskPreempted { .. }
-                    | EventKind::TaskBlocked { .. }
-            )
+        let release = at_same_site.find(|earlier| match earlier.kind {
+            EventKind::TaskFinished { .. }
+            | EventKind::TaskPreempted { .. }
+            | EventKind::TaskBlocked { .. } => true,
+            // The only event of a task that stops working to wait for a call is that call.
+            EventKind::TaskSubmitted { task } => task != started,
+            _ => false,
         })?;
         Some((EdgeKind::Room, release.seq))
     }

@@ -200,3 +200,15 @@ fn cone_contains_causes_and_its_past_mirrors_the_future() {
     assert!(seen > 20, "{seen}");
     assert!(trace.iter().any(|event| matches!(event.site, Site::Control(_))));
 }
+
+#[test]
+fn a_call_leads_back_to_the_outermost_request() {
+    let session = run("retry-layers", 3);
+    let call = find_event(&session, 1, |event| {
+        matches!((&event.kind, event.site), (EventKind::TaskAssigned { .. }, Site::Worker(_)))
+    });
+    let chain = chain(&session, call).unwrap();
+    let origin = session.trace().get(chain.links.last().unwrap().seq).unwrap();
+    assert_eq!(chain.origin, Origin::Workload);
+    assert!(matches!(origin.site, Site::Client(class) if class.index() == 0), "{origin:?}");
+}

@@ -45,12 +45,15 @@ struct Group {
 
 /// Adds `task` to `group` if their causes match. Otherwise keeps only the cause that sorts first.
 fn add_to_group(group: &mut Option<Group>, cause: Cause, since: Time, task: TaskId) {
+    // A paused replica is declared last for compatibility, but explains the workers held behind it.
+    let rank =
+        |cause| (if cause == Cause::PausedReplica { Cause::Undetected } else { cause }, cause);
     match group {
         Some(group) if group.cause == cause => {
             group.tasks += 1;
             group.since = group.since.min(since);
         }
-        Some(group) if group.cause < cause => {}
+        Some(group) if rank(group.cause) < rank(cause) => {}
         _ => *group = Some(Group { cause, tasks: 1, since, first: task }),
     }
 }

@@ -2,6 +2,8 @@
 //! simulator: `examples` has small cases with exact values, and `theory` has queueing formulas.
 
 mod examples;
+mod spans;
+mod stalls;
 mod theory;
 
 use switchyard_base::clock::Time;

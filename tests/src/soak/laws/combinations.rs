@@ -7,6 +7,7 @@
 mod accounts;
 mod catalog;
 mod observation;
+mod spans;
 
 use crate::soak::{Report, run_seeds_in_parallel};
 use catalog::{CATALOG, Combination};

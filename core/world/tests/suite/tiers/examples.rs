@@ -2,6 +2,7 @@
 
 use super::run;
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
@@ -10,39 +11,51 @@ const TOLERANCE: f64 = 5e-6;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct ExampleFile {
+struct ExampleFile<T> {
     /// The scenario that each example changes.
     base: Value,
     /// The examples, keyed by the rule that each shows.
-    examples: BTreeMap<String, Example>,
+    examples: BTreeMap<String, Example<T>>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Example {
+struct Example<T> {
     /// Values keyed by dotted path, as in the `--set` option.
     #[serde(default)]
     set: Map<String, Value>,
-    /// The exact value of each metric. Times are in seconds.
-    expect: BTreeMap<String, f64>,
+    /// The exact value of each metric, with times in seconds, or the path of each request.
+    expect: BTreeMap<String, T>,
 }
 
-fn assert_examples(text: &str) {
-    let file: ExampleFile = switchyard_scenario::from_text(text).unwrap();
+/// Asserts that `find_mismatches` returns nothing for the scenario, overrides and expected values of
+/// each example in the file `text`.
+pub fn check_examples<T: DeserializeOwned>(
+    text: &str,
+    find_mismatches: impl Fn(&str, &[(&str, &str)], &BTreeMap<String, T>) -> Vec<String>,
+) {
+    let file: ExampleFile<T> = switchyard_scenario::from_text(text).unwrap();
     let mut failures = Vec::new();
     for (rule, Example { set, expect }) in &file.examples {
         let values: Vec<_> = set.values().map(Value::to_string).collect();
         let overrides: Vec<_> =
             set.keys().zip(&values).map(|(path, value)| (path.as_str(), value.as_str())).collect();
-        let metric = run(&file.base.to_string(), &overrides);
-        for (name, expected) in expect {
-            let actual = metric(name);
-            if actual.is_nan() || (actual - expected).abs() > TOLERANCE {
-                failures.push(format!("{rule}: {name} is {actual}, not {expected}"));
-            }
-        }
+        let mismatches = find_mismatches(&file.base.to_string(), &overrides, expect);
+        failures.extend(mismatches.iter().map(|mismatch| format!("{rule}: {mismatch}")));
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+fn assert_examples(text: &str) {
+    check_examples::<f64>(text, |base, overrides, expect| {
+        let metric = run(base, overrides);
+        let mismatches = expect.iter().filter_map(|(name, expected)| {
+            let actual = metric(name);
+            (actual.is_nan() || (actual - expected).abs() > TOLERANCE)
+                .then(|| format!("{name} is {actual}, not {expected}"))
+        });
+        mismatches.collect()
+    });
 }
 
 #[test]

@@ -15,6 +15,7 @@ const MIDWAY: Time = Time(900_000);
 const STEPS_MAX: u64 = 200_000;
 
 pub struct Run {
+    pub config: RunConfig,
     /// The world at `MIDWAY`.
     pub midway: World,
     pub world: World,
@@ -67,7 +68,7 @@ impl Run {
             world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut history),
             "the run does not end"
         );
-        Self { midway, layers: world.layers(), world, history }
+        Self { config: config.clone(), midway, layers: world.layers(), world, history }
     }
 
     /// Checks that both runs have the same requests, with the same times and results.
