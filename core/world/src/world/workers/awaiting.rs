@@ -50,6 +50,16 @@ impl TaskEntry for AwaitingTask {
 }
 
 impl Server {
+    /// Returns the tasks that hold a thread or cores while they wait for calls.
+    pub fn holders(&self) -> impl Iterator<Item = &AwaitingTask> {
+        self.awaiting.iter().filter(|task| task.hold != Hold::Nothing)
+    }
+
+    /// Returns whether the server has [`Self::holders`], and no task that advances.
+    pub fn is_only_held(&self) -> bool {
+        !self.has_scheduled_task_event() && self.holders().next().is_some()
+    }
+
     /// Returns `task`, if it waits for its calls on this server.
     pub fn awaiting_task(&self, task: TaskId) -> Option<&AwaitingTask> {
         self.awaiting.position_from(task, 0).map(|index| &self.awaiting[index])
