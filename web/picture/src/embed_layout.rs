@@ -134,7 +134,7 @@ fn height_at([wide, phone]: [u32; 2], width: f64) -> u32 {
 /// a row's height in a wide window and on a phone.
 const fn row_heights(declaration: &str) -> [u32; 2] {
     let mut rest = include_str!("../../../static/styles/rows.css").as_bytes();
-    let mut heights = None;
+    let mut heights: Option<[u32; 2]> = None;
     while let Some((start, mut value)) = rest.split_at_checked(declaration.len()) {
         // Slices have no `==` in a constant.
         if start.eq_ignore_ascii_case(declaration.as_bytes()) {

@@ -1,6 +1,6 @@
 use super::cell::{EntryState, StorageKind};
 use super::model::Logs;
-use super::{PICTURE, columns, knob};
+use super::{PICTURE, columns};
 use crate::frame::Frame;
 use crate::player::Player;
 use crate::subject::test_support::{self, DESKTOP_SIZE, RenderedPicture};
