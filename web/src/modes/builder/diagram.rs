@@ -6,6 +6,7 @@ use crate::browser;
 use crate::state::builder::{BuildRequest, BuilderState, SystemPart};
 use crate::state::{Command, Scene};
 use switchyard::consensus::Consensus;
+use switchyard::scenario::SourceAdditions;
 use switchyard::view::{Health, WorkerView};
 use switchyard_picture::builder::{
     Column, DistributionForm, Edit, Slot, TierLoad, Wire, format_load, layout_columns,
@@ -163,8 +164,7 @@ impl Diagram<'_> {
         let utilisation = self.load.utilisations[index];
         let is_bottleneck = self.load.bottleneck() == Some(index);
         let first_source = tier.sources.first().copied();
-        // Whether a task keeps its worker while it waits for downstream calls.
-        let holds_worker = first_source.is_some_and(|source| system.holds_worker(source));
+        let added = system.config.additions.source(first_source.unwrap_or_default());
         let service_time = first_source
             .filter(|_| tier.sources.len() == 1)
             .and_then(|source| system.scenario().workload[source].service.as_ref());
@@ -188,12 +188,12 @@ impl Diagram<'_> {
                     </div>
                     <div class="builder-meter"><i ~style={format!("width:{}%", format_percent(utilisation.min(1.0)))}></i></div>
                     if is_expanded {
-                        <div class="builder-replicas">{ for replicas.iter().take(ROWS_MAX).map(|worker| self.replica(worker, holds_worker, is_off(worker))) }</div>
+                        <div class="builder-replicas">{ for replicas.iter().take(ROWS_MAX).map(|worker| self.replica(worker, added, is_off(worker))) }</div>
                     }
                     <div class="builder-foot">
                         <small>{ scene.translate_with(Text::BuildWaiting, &[&waiting.to_string()]) }</small>
                         if !is_expanded {
-                            { dots(&replicas, holds_worker) }
+                            { dots(&replicas, added) }
                         } else if replicas.len() > ROWS_MAX {
                             <small>{ scene.translate_with(Text::BuildMore, &[&(replicas.len() - ROWS_MAX).to_string()]) }</small>
                         } else if holds_worker {
@@ -207,7 +207,7 @@ impl Diagram<'_> {
         }
     }
 
-    fn replica(self, worker: &WorkerView, holds_worker: bool, is_off: bool) -> Html {
+    fn replica(self, worker: &WorkerView, added: &SourceAdditions, is_off: bool) -> Html {
         let state = match worker.health {
             Health::Crashed => Some(Text::BuildDown),
             Health::Paused => Some(Text::BuildPaused),
@@ -227,7 +227,7 @@ impl Diagram<'_> {
                         { for (0..QUEUE_MAX).rev().map(|i| html! { <i class={(i < waiting).then_some("taken")}></i> }) }
                     }
                 </span>
-                { dots(&[worker], holds_worker) }
+                { dots(&[worker], added) }
                 if let Some(text) = state { <small>{ self.form.scene.translate(text) }</small> } else { <span>{ utilisation.map(|share| format!("CPU {} %", format_percent(share))) }</span> }
             </div>
         }
@@ -236,12 +236,15 @@ impl Diagram<'_> {
 
 /// Renders a dot for each worker of `replicas`: working, blocked on a downstream call, or idle.
 /// More than `DOTS_MAX` workers are shown as a count.
-fn dots(replicas: &[&WorkerView], holds_worker: bool) -> Html {
+fn dots(replicas: &[&WorkerView], added: &SourceAdditions) -> Html {
     let running = || replicas.iter().flat_map(|worker| &worker.running);
-    // A replica has one worker per CPU, which is resource 0.
-    let total = replicas.iter().map(|worker| worker.capacity[0].ceil() as usize).sum::<usize>();
-    let busy = running().count();
-    let working = running().filter(|task| !holds_worker || !task.remaining.is_zero()).count();
+    // Without `threads`, a replica has one worker per CPU, which is resource 0.
+    let size =
+        |worker: &&WorkerView| added.threads.unwrap_or(worker.capacity[0].ceil() as u32) as usize;
+    let total = replicas.iter().map(size).sum::<usize>();
+    let working = running().filter(|task| !task.remaining.is_zero()).count();
+    let is_held_during_calls = added.holds_worker || added.threads.is_some();
+    let busy = if is_held_during_calls { running().count() } else { working };
     let class = |i: usize| (i < busy).then_some(if i < working { "taken" } else { "held" });
     html! {
         <span class="builder-dots">
