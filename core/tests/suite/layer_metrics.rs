@@ -185,3 +185,11 @@ fn an_unknown_metric_lists_those_of_its_group() {
     let error = scenario.check_metric_name("layers.db.cache").unwrap_err();
     assert!(error.contains("cache.hit_ratio, cache.hits, cache.misses"), "{error}");
 }
+
+#[test]
+fn an_asynchronous_call_is_not_a_request_of_the_clients() {
+    assert_metrics(
+        &[("workload.0.calls.0.async", "true"), ("until", "4s")],
+        &[("clients.requests", 3.0), ("clients.attempts", 3.0), ("requests.latency.max", 2.0)],
+    );
+}

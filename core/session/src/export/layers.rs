@@ -23,7 +23,7 @@ const USAGE_COLUMNS: &[Column] = &[
     ("CPU", |layer| Some(format_share(layer.cpu?.utilisation))),
     ("threads", |layer| Some(format_share(layer.threads?.utilisation))),
     ("connections", |layer| Some(format_share(layer.connections?.utilisation))),
-    ("mean wait for one", |layer| Some(format_seconds(layer.connection_wait?.mean))),
+    ("connection wait", |layer| Some(format_seconds(layer.connection_wait?.mean))),
 ];
 
 const BACKLOG_COLUMNS: &[Column] = &[

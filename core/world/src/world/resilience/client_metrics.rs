@@ -140,7 +140,7 @@ impl ClientPool {
     pub(super) fn count_request(&mut self, spec: &RequestSpec, now: Time) {
         self.client_group_mut(spec.client).metrics.requests += 1;
         self.client_mut(spec.client).view.open += 1;
-        if spec.parent.is_none() {
+        if !spec.is_call() {
             self.stats.counters.requests += 1;
             self.stats.add_to_trend(now, TrendLine::Requests);
         }
@@ -148,7 +148,7 @@ impl ClientPool {
 
     pub(super) fn count_attempt(&mut self, spec: &RequestSpec, now: Time) {
         self.client_group_mut(spec.client).metrics.attempts += 1;
-        if spec.parent.is_none() {
+        if !spec.is_call() {
             self.stats.counters.attempts += 1;
             self.stats.add_to_trend(now, TrendLine::Attempts);
         }
@@ -193,7 +193,7 @@ impl Request {
     /// Returns whether the request counts in the clients' statistics: it is not a call, and began
     /// after the warm-up.
     pub(super) fn is_measured(&self, setup: &Setup) -> bool {
-        self.spec.parent.is_none() && self.began >= setup.warm_up_end
+        !self.spec.is_call() && self.began >= setup.warm_up_end
     }
 }
 
