@@ -68,6 +68,18 @@ fn lanes_must_have_the_same_arrivals_and_calls() {
 }
 
 #[test]
+fn the_load_of_tiers_is_varied_by_a_sweep() {
+    let folder = shop("tier-load");
+    folder.assert_fails("race shop.yaml --policy queue=fcfs,lifo --load 0.5", "switchyard sweep");
+    let settings =
+        "vary: {workload.0.arrivals.table.1.rate: [10, 60]}, metrics: [layers.web.goodput]";
+    folder
+        .write("plan.yaml", &format!("{{version: 1, scenario: shop.yaml, seeds: 3, {settings}}}"));
+    let report = folder.run_ok("sweep plan.yaml");
+    assert!(report.contains("rate=60 is best"), "{report}");
+}
+
+#[test]
 fn the_higher_hit_ratio_wins_a_race_and_a_sweep() {
     let folder = shop("tier-winner");
     let metric = "layers.cache.cache.hit_ratio";

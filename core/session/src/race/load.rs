@@ -9,6 +9,12 @@
 use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
 use switchyard_text::{Phrase, phrase};
 
+const CALLED_CLASS: Phrase = phrase!(
+    "this class is only called, and tiers have no single load: vary the rate of the arrivals with \
+     switchyard sweep",
+    "这个类别只被调用，而多层系统没有统一的负载：请用 switchyard sweep 改变到达速率"
+);
+
 /// Returns the offered load ρ of `scenario`.
 ///
 /// # Errors
@@ -28,6 +34,9 @@ pub fn offered_load(scenario: &Scenario) -> Result<f64, Problem> {
     let source_demand = |(index, source): (usize, &Source)| {
         let source_problem =
             |path: &str, message: Phrase| problem(format!("workload.{index}{path}"), message);
+        if source.arrivals.is_none() && source.think.is_none() && source.tasks.is_empty() {
+            return Err(source_problem("", CALLED_CLASS));
+        }
         let (Some(arrivals), Some(service)) = (&source.arrivals, &source.service) else {
             return Err(source_problem(
                 "",

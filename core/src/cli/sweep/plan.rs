@@ -259,13 +259,12 @@ fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
     } else {
         base.clone().into_overridden(&override_pairs(setting))?
     };
-    let scenario = &mut config.scenario;
     let mut policies = setting.clone();
     policies.sets.retain(|(path, _)| path.starts_with("policies."));
-    if !scenario.script.is_empty() {
+    if !config.scenario.script.is_empty() {
         // A race (a comparison of policies) filters the script, but needs two lanes (competitors).
-        scenario.script =
-            race::lanes(scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
+        let mut lanes = race::lane_configs(&config, &[policies.clone(), policies])?;
+        config.scenario.script = lanes.swap_remove(0).config.scenario.script;
     }
     Ok(config)
 }
