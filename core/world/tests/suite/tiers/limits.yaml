@@ -113,6 +113,9 @@ examples:
     set: {workload.0.calls: [{class: db, async: true}], workload.1.binding: late,
           script: [{at: 50ms, crash: db}, {at: 200ms, restart: db}]}
     expect: {layers.db.answered: 3, layers.db.latency.mean: 0.28}
+  simultaneous calls that find a free core do not count towards a shared limit:
+    set: {workload.0.tasks: [{work: 10ms}, {work: 10ms}, {work: 10ms}], nodes.1.cpu: 2, workload.1.binding: late, workload.1.queue_limit: 1}
+    expect: {clients.answered: 3}
   a shared queue has one limit:
     set: {nodes.1.cpu: 1, workload.1.binding: late, workload.1.queue_limit: 1}
     expect: {clients.answered: 2, layers.db.failures.shed: 1}

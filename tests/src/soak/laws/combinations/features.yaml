@@ -45,6 +45,7 @@ features:
     two cores: {nodes.0.cpu: 2, nodes.2.cpu: 2}
     endpoints: {workload.1.nodes: [], workload.1.tier: db, workload.1.calls: null, workload.1.holds_worker: false}
     shared nodes: {workload.1.nodes: [tier=db], workload.1.holds_worker: false}
+    scarce memory: {nodes.0.memory: 2, nodes.2.memory: 1, workload.0.memory: 1, workload.2.memory: 1}
     io: {workload.0.io: {every: 20ms, length: 5ms}, workload.2.io: {every: 40ms, length: 5ms}}
   binding:
     shared db queue: {workload.2.binding: late}
@@ -114,6 +115,14 @@ features:
       services: [*web, *db]
       services.0.fails: {after: {uniform: {low: 0.6s, high: 1.2s}}, times: 1}
       services.1.fails: {after: {uniform: {low: 0.6s, high: 1.2s}}, times: 1}
+      workload.0.served_by: front
+      workload.2.served_by: store
+    hanging containers:
+      services: [*web, *db]
+      services.0.fails: &hang {after: {uniform: {low: 0.6s, high: 1.2s}}, how: hang, times: 1}
+      services.0.liveness: {interval: 300ms, timeout: 100ms}
+      services.1.fails: *hang
+      services.1.liveness: {interval: 300ms, timeout: 100ms}
       workload.0.served_by: front
       workload.2.served_by: store
     autoscaler:
@@ -189,12 +198,12 @@ exceptions:
   the recovery: [errors, loss, timeouts, cancellation, deadline, propagated deadline, patience, scale to zero]
   # These features run a task twice, change its speed, or put two classes on one meter.
   the count of lookups: [cache at the edge]
-  Little's law for threads: [caller fault, endpoints, failing containers, isolation]
-  the CPU time of a tier: [caller fault, endpoints, failing containers, isolation, slow db, fast errors, context switches]
+  Little's law for threads: [caller fault, endpoints, failing containers, hanging containers, isolation]
+  the CPU time of a tier: [caller fault, endpoints, failing containers, hanging containers, isolation, slow db, fast errors, context switches]
   # These features make calls without a pool, or hold a call before it asks for a connection.
   Little's law for connections: [cache, optional calls, asynchronous pool, backpressure]
   one thread equal to a held worker: [web threads, two cores, io, queue]
-  a cache that never hits: [cache, retry, caller fault, failing containers, isolation]
+  a cache that never hits: [cache, retry, caller fault, failing containers, hanging containers, isolation]
   a call after a certain miss: [cache]
   an optional call that never fails: [queue limit, admit, guard, client, errors, caller fault, callee fault, link fault, services]
   the same balancer in every tier: [balance]
@@ -203,4 +212,4 @@ exceptions:
   the same admission in every class: [admit]
   the same guard in every class: [guard]
   a shared queue of one replica: [binding, network, control, queue, layout, services, caller fault, callee fault, link fault]
-  on_crash without a crash: [caller fault, failing containers]
+  on_crash without a crash: [caller fault, failing containers, hanging containers]
