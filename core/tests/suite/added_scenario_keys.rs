@@ -9,8 +9,11 @@ use super::store_cli::TestFolder;
 use serde_json::Value;
 use switchyard::clock::Time;
 use switchyard::link::{self, RunLink};
+use switchyard::queue::QueuePolicy;
 use switchyard::scenario::{RunConfig, Scenario};
+use switchyard::script::Script;
 use switchyard::session::Session;
+use switchyard::world::World;
 
 /// A scenario with I/O bursts and context switches. P1 runs during seconds 0-3 and 6-8. P2 runs
 /// 4-5, does I/O until 9, and runs 10-11. Without context switches, P2 would run 3-4 and 8-9.
@@ -49,6 +52,33 @@ fn added_keys_survive_files_overrides_links_and_databases() {
     assert_eq!(opened.config(), &config);
     assert_eq!(divergence, None);
     assert!(link::decode(&text).is_err());
+}
+
+#[test]
+fn keys_of_tiers_survive_links_and_databases() {
+    for text in [
+        include_str!("../../../static/manual/scenarios/look-aside-cache.yaml"),
+        include_str!("../../../static/manual/scenarios/rising-load.yaml"),
+    ] {
+        let config = RunConfig::parse(text).unwrap();
+        let link = RunLink::from_config(config.clone()).try_encode().unwrap();
+        let folder = TestFolder::new("tier_keys");
+        folder.run_ok(&format!("run {link} --store runs.db"));
+        let stored = folder.run_ok("show runs.db 1 --format scenario");
+        assert_eq!(RunConfig::parse(&stored).unwrap(), config);
+    }
+}
+
+#[test]
+fn a_script_of_one_class_is_metered_and_known_to_its_link() {
+    switchyard_script::install();
+    let mut config = RunConfig::parse(IO_BURST_SCENARIO).unwrap();
+    let endless = QueuePolicy::scripted(Script::new("fn key(task, now) { loop {} }"));
+    config.edit_source(0, |_, added| added.queue = endless);
+    let mut world = World::from_config(&config).unwrap();
+    world.run(Time::NEVER, &mut ());
+    assert!(world.script_fault().is_some());
+    assert!(RunLink::from_config(config).has_script());
 }
 
 #[test]

@@ -79,7 +79,8 @@ fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt:
     if !scenario.summary.is_empty() {
         writeln!(out, "{}", scenario.summary)?;
     }
-    let binding = match view.binding {
+    // The view has the dispatcher's binding, which is early if the tiers have the shared queues.
+    let binding = match scenario.policies.binding {
         Binding::Early => "early binding",
         Binding::Late => "late binding",
     };

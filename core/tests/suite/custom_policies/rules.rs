@@ -62,6 +62,16 @@ fn override_of_another_field_keeps_custom_policies() {
 }
 
 #[test]
+fn custom_policy_of_one_class_survives_an_override_but_gets_no_link() {
+    let mut config = config(&[]);
+    config.edit_source(0, |_, added| added.queue = Some(queue("mine")));
+    let changed = config.clone().into_overridden(&[("workload.0.threads", "2")]).unwrap();
+    assert_eq!(changed.additions.source(0).queue, config.additions.source(0).queue);
+    let error = RunLink::from_config(config).try_encode().unwrap_err().to_string();
+    assert!(error.contains("mine"), "{error}");
+}
+
+#[test]
 fn override_refuses_two_entries_with_one_key() {
     let error = switching_to("mine").into_overridden(&[("seed", "7")]).unwrap_err();
     assert_eq!(error.message, "two custom queue policies have the key \"mine\": rename one");
