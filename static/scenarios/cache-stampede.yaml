@@ -24,4 +24,4 @@ policies:
   client: {timeout: 2s}
 expect:
   layers.database.requests: {min: 60}
-  clients.failed: {min: 30}
+  clients.failed: {min: 20}

@@ -10,12 +10,12 @@ workload:
   - class: web
     nodes: [web]
     arrivals:
-      table: [{at: 0s, rate: 20}, {at: 5s, rate: 60}, {at: 15s, rate: 20}]
+      table: [{at: 0s, rate: 20}, {at: 5s, rate: 60}, {at: 11s, rate: 20}]
     service: {fixed: 5ms}
     calls: [{class: database, connections: 4}]
   - {class: database, nodes: [database], service: {fixed: 100ms}, timeout: 10s}
 policies:
   client: {timeout: 1s}
 expect:
-  clients.failed: {min: 300}
+  clients.failed: {min: 200}
   layers.database.cpu.utilisation: {max: 0.25}
