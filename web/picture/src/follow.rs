@@ -191,6 +191,10 @@ fn replication_step(view: &View, leader: &ControlView, entry: &EntryView) -> Tas
 fn worker_step(frame: &Frame, task: TaskId, node: NodeId, elapsed: Duration) -> Option<TaskStep> {
     let worker = frame.worker(node).filter(|it| matches!(it.health, Health::Up | Health::Slow))?;
     if let Some(running) = worker.running.iter().find(|running| running.id == task) {
+        let makes_calls = || frame.world().clients().any(|source| source.tier_depth() > 0);
+        if running.remaining.is_zero() && makes_calls() {
+            return Some(TaskStep::Calling(node, elapsed));
+        }
         return Some(TaskStep::Running(node, elapsed + running.remaining));
     }
     let queue = &worker.queue;

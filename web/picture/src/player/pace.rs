@@ -41,9 +41,11 @@ impl Pace {
         }
         let is_idle = is_sandbox && step.is_none() && frame.effective_leader().is_some();
         let base_rate = match step {
-            Some(TaskStep::Queued(_, length) | TaskStep::Running(_, length)) => {
-                rate_for(length, CAPTION_TIME)
-            }
+            Some(
+                TaskStep::Queued(_, length)
+                | TaskStep::Running(_, length)
+                | TaskStep::Calling(_, length),
+            ) => rate_for(length, CAPTION_TIME),
             Some(TaskStep::Done(_) | TaskStep::Rejected | TaskStep::Written(_)) => {
                 rate_for(LINGER, CAPTION_TIME + MESSAGE_TIME)
             }

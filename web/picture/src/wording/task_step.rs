@@ -54,6 +54,7 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
         TaskStep::Unassigned => plain(Text::FollowUnassigned, Text::FollowDurable),
         TaskStep::Ordered(node) => at_worker(Text::FollowOrdered, Text::FollowOrderedWhy, node),
         TaskStep::Queued(node, _) => at_worker(Text::FollowQueued, Text::FollowQueuedWhy, node),
+        TaskStep::Calling(node, _) => at_worker(Text::FollowCalling, Text::FollowCallingWhy, node),
         TaskStep::Running(node, _) => at_worker(Text::FollowRunning, Text::FollowRunningWhy, node),
         TaskStep::Interrupted(node) => {
             at_worker(Text::FollowInterrupted, Text::FollowInterruptedWhy, node)

@@ -277,3 +277,29 @@ fn verdict_claims(before: &Frame, after: &Frame, message: &MessageView) -> Vec<C
     ];
     claims.map(|(phrase, holds)| (phrase.to_owned(), holds)).into()
 }
+
+#[test]
+fn only_the_outermost_request_is_recorded_and_ordered() {
+    let text = "version: 1
+nodes: [{name: web}, {name: db}]
+network: {latency: {fixed: 1ms}}
+workload:
+  - {class: web, nodes: [web], tasks: [{work: 1ms}], calls: db}
+  - {class: db, nodes: [db], service: {fixed: 1ms}}";
+    let mut player = Player::new(crate::library::parse(text).unwrap()).unwrap();
+    player.seek(Time::NEVER);
+    let frame = player.frame();
+    let sentences: Vec<_> =
+        frame.trace().iter().map(|event| super::sentence(&frame, Lang::En, event)).collect();
+    for phrase in [
+        "in the ledger",
+        "is assigned",
+        "order reaches",
+        "web makes the call",
+        "goes to db",
+        "call reaches db",
+    ] {
+        let count = sentences.iter().filter(|sentence| sentence.contains(phrase)).count();
+        assert_eq!(count, 1, "{phrase}: {sentences:#?}");
+    }
+}

@@ -81,6 +81,8 @@ texts! {
     FollowQueuedWhy: "The worker is still busy.", "这个工作节点还在忙。";
     FollowRunning: "{2} runs {0}.", "{2} 正在运行 {0}。";
     FollowRunningWhy: "A worker needs no leader to finish a task.", "运行手头的任务不需要领导者。";
+    FollowCalling: "{0} waits on {2} for its calls.", "{0} 在 {2} 上等待调用返回。";
+    FollowCallingWhy: "Calls go straight to another worker, without the leader.", "调用直接发往其他工作节点，不经过领导者。";
     FollowInterrupted: "{2} has stopped working on {0}.", "{2} 中断了 {0}。";
     FollowInterruptedWhy: "The log still has the task, so it is not lost.", "日志里仍有这个任务，它不会丢失。";
     FollowReporting: "{2} has finished {0}.", "{2} 运行完了 {0}。";

@@ -231,3 +231,19 @@ fn each_knob_changes_the_result() {
         );
     }
 }
+
+#[test]
+fn captions_name_the_cause_of_a_failure_in_a_tier() {
+    for (key, millis, expected) in [
+        ("cache-flush", 15_200, "The cache was flushed"),
+        ("cache-flush", 30_500, "The fault ended 15 s ago"),
+        ("connection-pool", 9_000, "Calls to database wait for a connection: 4 of 4"),
+        ("consumer-backlog", 12_000, "The consumers have a backlog"),
+        ("calls-without-leader", 10_000, "No leader has a majority"),
+    ] {
+        let mut player = player(key);
+        player.seek(Time(millis * 1_000));
+        let text = (PICTURE.caption)(&player.frame(), Lang::En).text.replace('\u{a0}', " ");
+        assert!(text.starts_with(expected), "{key}: {text}");
+    }
+}
