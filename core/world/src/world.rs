@@ -400,6 +400,7 @@ impl World {
                 * WORKER_BYTES
             + self.tasks.len() * size_of::<clients::source::Task>()
             + ledgers
+            + self.control_plane.current_router().size_bytes()
             + self.extensions.size_bytes(self.workers.len())
             + self.batch_jobs.get().map_or(0, Batch::size_bytes)
             + logs.sum::<usize>() * LOG_ENTRY_BYTES

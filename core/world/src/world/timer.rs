@@ -94,8 +94,8 @@ pub(super) enum Timer {
     Datagram(u32),
     /// The healing policies are due to run.
     Heal,
-    /// Replicas take tasks from the shared queue with this number.
-    ServeQueue(u16),
+    /// Replicas take tasks from shared queues.
+    ServeQueues,
     /// The alarm with this index is evaluated.
     Alarm(u16),
     /// A unit of a redundant service may fail.
@@ -183,7 +183,7 @@ impl World {
             Timer::Expire(node, task) => self.on_expiry(node, task, sink),
             Timer::DetectorHalfPeriod => self.on_detector_half_period(sink),
             Timer::Datagram(number) => self.on_datagram(number, sink),
-            Timer::ServeQueue(number) => self.serve_queue(number.into(), sink),
+            Timer::ServeQueues => self.serve_queues(sink),
             Timer::Heal => self.signal_healers(Signal::Due, None, sink),
             Timer::Alarm(alarm) => self.evaluate_alarm(alarm, sink),
             Timer::UnitFailure(node) => self.on_failure_timer(node, sink),

@@ -14,6 +14,7 @@ mod work_prediction;
 mod probes;
 mod random_services;
 mod recovery;
+mod routing;
 mod sessions;
 mod tiers;
 

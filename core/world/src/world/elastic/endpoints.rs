@@ -26,8 +26,6 @@ use switchyard_policies::balance::NodeState;
 #[derive(Clone)]
 pub(in crate::world) struct Endpoints {
     pub service: ServiceId,
-    /// The class that the autoscaler or `served_by` names.
-    pub(super) class: ClassId,
     /// All classes that the service serves.
     pub classes: Vec<ClassId>,
     /// A container's limits, or else its requests.
@@ -37,7 +35,8 @@ pub(in crate::world) struct Endpoints {
     pub entries: Vec<Endpoint>,
     /// The entries that have changed.
     pub changes: ChangeLog,
-    /// The entries of each node in ascending order, for the nodes that have been given a first entry.
+    /// The entries of each node in ascending order, for the nodes that have been given a first
+    /// entry.
     by_node: Vec<Vec<usize>>,
     by_container: BTreeMap<ContainerId, usize>,
     /// The number of ready containers.
@@ -92,7 +91,6 @@ impl Endpoints {
         let size = Resources { cpu: limits.cpu.map_or(requests.cpu, to_thousandths), memory, disk };
         Self {
             service,
-            class,
             size,
             request_max,
             entries: Vec::new(),
@@ -186,8 +184,8 @@ impl Endpoints {
         self.changes.push(index as u16);
     }
 
-    /// Returns the index of a vacant entry for `node`, creating one if necessary. Entries of removed
-    /// nodes are reused, which bounds their number.
+    /// Returns the index of a vacant entry for `node`, creating one if necessary. Entries of
+    /// removed nodes are reused, which bounds their number.
     fn vacant_on(&mut self, workers: &Workers, node: NodeId) -> usize {
         let on_node = &self.by_node[node.index()];
         if let Some(index) = on_node.iter().find(|index| self.entries[**index].container.is_none())

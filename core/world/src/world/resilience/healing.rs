@@ -168,13 +168,11 @@ impl World {
         else {
             return;
         };
-        let dispatcher = self
+        let Choice { set, candidate } = self
             .control_plane
-            .data_plane
-            .as_deref()
-            .unwrap_or(self.control_plane.shown_dispatcher());
-        let Choice { set, candidate } =
-            dispatcher.router.choice_for(task).unwrap_or(Choice { set: 0, candidate: node });
+            .current_router()
+            .choice_for(task)
+            .unwrap_or(Choice { set: 0, candidate: node });
         let state = self.extensions.expect_resilience_mut();
         let canary = self.tasks.flags.get(&task).is_some_and(|flags| flags.canary);
         if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {

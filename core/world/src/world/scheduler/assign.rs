@@ -131,8 +131,8 @@ impl World {
         self.propose_explained(control, item, node, (rule, None), cause, sink);
     }
 
-    /// Proposes like [`Self::propose_assignment`]. `among` is the number of candidates if the choice
-    /// has been explained already.
+    /// Proposes like [`Self::propose_assignment`]. `among` is the number of candidates if the
+    /// choice has been explained already.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn propose_explained(
         &mut self,

@@ -115,6 +115,12 @@ impl CandidateList {
 }
 
 impl Router {
+    /// Returns the approximate size of a clone in bytes.
+    pub fn size_bytes(&self) -> usize {
+        const CANDIDATE_BYTES: usize = 256;
+        self.lists.iter().map(|list| list.candidates.len() * CANDIDATE_BYTES).sum()
+    }
+
     /// Returns the balancer's choice for `task`, while the task loads a server.
     pub fn choice_for(&self, task: TaskId) -> Option<Choice> {
         self.assignments.get(task)?.choice

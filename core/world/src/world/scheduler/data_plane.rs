@@ -1,7 +1,7 @@
 //! The data plane: the routing state of calls and shared queues, which need no leader.
 //!
-//! Without replication, the only dispatcher holds that state. A leader's dispatcher is lost with its
-//! leadership, so under replication a separate one holds it and follows the committed ledger.
+//! Without replication, the only dispatcher holds that state. A leader's dispatcher is lost with
+//! its leadership, so under replication a separate one holds it and follows the committed ledger.
 //! Leaders route the outermost requests through it too, so that a replica has one load. The same
 //! holds beside a central queue, whose dispatcher keeps its own account of free resources.
 
@@ -9,6 +9,7 @@ use crate::ledger::{Command, ContainerCommand, Ledger};
 use crate::world::World;
 use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::balancers::BalancerRngs;
+use crate::world::scheduler::candidates::Router;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::loads::{Assignment, ServerKey};
 use crate::world::scheduler::policies::PolicyChoice;
@@ -26,6 +27,11 @@ impl ControlPlane {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn routing_mut(&mut self, control: ReplicaId) -> &mut Dispatcher {
         self.choosing_mut(control, true)
+    }
+
+    /// Returns the router of the data plane, or else that of the latest leader.
+    pub fn current_router(&self) -> &Router {
+        &self.data_plane.as_deref().unwrap_or(self.shown_dispatcher()).router
     }
 
     /// Returns the dispatcher that chooses for a task of `control`, which may have a route.
@@ -58,7 +64,8 @@ impl ControlPlane {
             .for_each(|dispatcher| dispatcher.must_recheck_barred = true);
     }
 
-    /// Returns the separate dispatcher of the data plane, if there is one, with the committed ledger.
+    /// Returns the separate dispatcher of the data plane, if there is one, with the committed
+    /// ledger.
     fn data_plane_and_ledger(&mut self) -> Option<(&mut Dispatcher, &Ledger)> {
         let ledger = self.replicated.as_ref().map_or(&self.nodes[0].ledger, |plane| &plane.ledger);
         Some((self.data_plane.as_deref_mut()?, ledger))

@@ -46,7 +46,8 @@ impl Eligibility {
 
     #[inline]
     pub fn admits(&self, node: &NodeState) -> bool {
-        // A node takes `limit` waiting tasks plus one for each thread or processor (1,000 CPU units).
+        // A node takes `limit` waiting tasks plus one for each thread or processor (1,000 CPU
+        // units).
         let max_tasks = |limit: u32| {
             limit.saturating_add(self.threads.unwrap_or((node.capacity.cpu / 1_000).max(1)))
         };

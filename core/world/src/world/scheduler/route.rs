@@ -1,5 +1,5 @@
-//! Routing: the choice of a replica for an outermost request, for a call, or for any other task that
-//! not every node may run.
+//! Routing: the choice of a replica for an outermost request, for a call, or for any other task
+//! that not every node may run.
 //!
 //! The candidates are those of the task's tier that hold its shard and are large enough. The task
 //! counts as load on the chosen replica until it is released.
@@ -39,8 +39,8 @@ pub(super) struct Route {
 }
 
 impl World {
-    /// Sends the call `task`, of which `remaining` is left to do, to a replica or to the shared queue
-    /// of its tier, or refuses it.
+    /// Sends the call `task`, of which `remaining` is left to do, to a replica or to the shared
+    /// queue of its tier, or refuses it.
     pub(in crate::world) fn route_call(
         &mut self,
         task: TaskId,

@@ -1,7 +1,7 @@
 //! The explanation of a choice from a list of candidates, in terms of nodes.
 //!
-//! A trace event has one candidate for each node. A scheduler's choice is explained among all nodes,
-//! with those of other tiers as ruled out. In a run with calls or shared queues, a choice is
+//! A trace event has one candidate for each node. A scheduler's choice is explained among all
+//! nodes, with those of other tiers as ruled out. In a run with calls or shared queues, a choice is
 //! explained among the replicas of its tier.
 
 use crate::world::World;

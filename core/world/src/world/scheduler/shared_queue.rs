@@ -24,7 +24,11 @@ use switchyard_policies::queue::{EnqueueReason, Item, PlacedTask, QueueDisciplin
 use switchyard_trace::trace::{AnySink, EventKind, RejectReason, Site};
 
 #[derive(Clone, Default)]
-pub(in crate::world) struct SharedQueues(Vec<SharedQueue>);
+pub(in crate::world) struct SharedQueues {
+    all: Vec<SharedQueue>,
+    /// The queues to serve. Invariant: a [`Timer::ServeQueues`] is pending unless this is empty.
+    due: Vec<usize>,
+}
 
 #[derive(Clone)]
 struct SharedQueue {
@@ -33,7 +37,10 @@ struct SharedQueue {
     tier: usize,
     /// Maximum number of waiting tasks.
     limit: Option<u32>,
-    /// Whether the queue's [`Timer::ServeQueue`] is pending.
+    /// The new tasks since the queue was last served, if it has a limit. Replicas may take them at
+    /// once, so they count towards the limit only afterwards.
+    arrivals: Vec<TaskId>,
+    /// Whether the queue is among those to serve.
     is_due: bool,
     /// The tasks that were preempted and have not come back yet.
     recalled: Vec<TaskId>,
@@ -42,6 +49,15 @@ struct SharedQueue {
 }
 
 impl SharedQueue {
+    /// Takes the latest arrival while the queue is over its limit. Arrivals stay while a replica is
+    /// being freed for them.
+    fn pop_excess(&mut self) -> Option<TaskId> {
+        if self.discipline.len() <= self.limit? as usize {
+            self.arrivals.clear();
+        }
+        self.arrivals.pop_if(|_| self.recalled.is_empty() && !self.is_due)
+    }
+
     /// Applies a priority boost that has become due since the queue was last used.
     fn catch_up_on_boosts(&mut self, now: Time) {
         let since = std::mem::replace(&mut self.boosted_until, now);
@@ -59,29 +75,30 @@ impl SharedQueues {
     /// Returns whether the run has no shared queue.
     #[inline]
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.all.is_empty()
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &dyn QueueDiscipline> {
-        (0..self.0.len()).map(|number| self.get(number))
+        (0..self.all.len()).map(|number| self.get(number))
     }
 
     pub(super) fn get(&self, number: usize) -> &dyn QueueDiscipline {
-        &*self.0[number].discipline
+        &*self.all[number].discipline
     }
 
     /// Adds a queue with the settings of `tier`, and returns its number.
     pub(super) fn add(&mut self, tier: usize, setup: &Setup) -> usize {
         let settings = &setup.tiers[tier];
-        let number = self.0.len();
+        let number = self.all.len();
         // The first queue takes the place of the central queue, and its random stream.
         let stream =
             if number == 0 { "queue".to_owned() } else { format!("queue/shared/{number}") };
         let policy = settings.queue.as_ref().unwrap_or(&setup.policies.queue);
-        self.0.push(SharedQueue {
+        self.all.push(SharedQueue {
             discipline: build_queue(policy, Rng::stream(setup.seed, &stream)),
             tier,
             limit: settings.queue_limit.or(setup.policies.queue_limit),
+            arrivals: Vec::new(),
             is_due: false,
             recalled: Vec::new(),
             boosted_until: Time::ZERO,
@@ -98,7 +115,7 @@ impl SharedQueues {
         setup: &Setup,
         now: Time,
     ) {
-        for (number, queue) in self.0.iter_mut().enumerate() {
+        for (number, queue) in self.all.iter_mut().enumerate() {
             if setup.tiers[queue.tier].queue.is_none() {
                 let rng = Rng::stream(setup.seed, &format!("queue/shared/{number}/{choice}"));
                 move_queue(&mut queue.discipline, build_queue(policy, rng), now);
@@ -108,19 +125,18 @@ impl SharedQueues {
 
     /// Has a queue served at the end of this instant, if tasks wait in it.
     pub(super) fn wake(&mut self, number: usize, timeline: &mut Timeline) {
-        let queue = &mut self.0[number];
+        let queue = &mut self.all[number];
         if !queue.is_due && !queue.discipline.is_empty() {
             queue.is_due = true;
-            timeline.event_queue.push(
-                timeline.now,
-                EventRank::Timer,
-                Timer::ServeQueue(number as u16),
-            );
+            if self.due.is_empty() {
+                serve_later(timeline);
+            }
+            self.due.push(number);
         }
     }
 
     pub(super) fn wake_all(&mut self, timeline: &mut Timeline) {
-        (0..self.0.len()).for_each(|number| self.wake(number, timeline));
+        (0..self.all.len()).for_each(|number| self.wake(number, timeline));
     }
 }
 
@@ -142,7 +158,7 @@ impl World {
         tier: usize,
     ) -> Option<&mut Box<dyn QueueDiscipline>> {
         let number = self.routes.groups[self.routes.group_of_tier[tier]].queue?;
-        Some(&mut self.routes.queues.0[number].discipline)
+        Some(&mut self.routes.queues.all[number].discipline)
     }
 
     /// Takes `task` out of its shared queue. Returns whether it was waiting there.
@@ -153,7 +169,7 @@ impl World {
             .get_mut(task)
             .is_some_and(|task| std::mem::take(&mut task.is_in_shared_queue));
         if was_queued {
-            self.routes.queues.0[number].discipline.remove(task);
+            self.routes.queues.all[number].discipline.remove(task);
             // A smaller task may have waited behind this one.
             self.routes.queues.wake(number, &mut self.timeline);
         }
@@ -192,18 +208,17 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let now = self.timeline.now;
-        let queue = &mut self.routes.queues.0[number];
+        let queue = &mut self.routes.queues.all[number];
         // A new leader dispatches all waiting requests again.
         let Some(task) = self.tasks.get_mut(item.task).filter(|task| !task.is_in_shared_queue)
         else {
             return;
         };
-        if task.attempt == 0
-            && queue
-                .limit
-                .is_some_and(|limit| limit > 0 && queue.discipline.len() >= limit as usize)
-        {
-            return self.shed(item.task, cause, sink);
+        if let Some(limit) = queue.limit.filter(|_| task.attempt == 0) {
+            if limit > 0 && queue.discipline.len() >= limit as usize + queue.arrivals.len() {
+                return self.shed(item.task, cause, sink);
+            }
+            queue.arrivals.push(item.task);
         }
         task.is_in_shared_queue = true;
         queue.catch_up_on_boosts(now);
@@ -230,10 +245,22 @@ impl World {
         self.routes.queues.wake(number, &mut self.timeline);
     }
 
-    /// Hands the waiting tasks of a queue to replicas, for as long as one can take the next.
+    /// Serves a queue that is due, once nothing else happens at this instant.
     #[inline(never)]
-    pub(in crate::world) fn serve_queue(&mut self, number: usize, sink: &mut AnySink<'_>) {
-        let queue = &mut self.routes.queues.0[number];
+    pub(in crate::world) fn serve_queues(&mut self, sink: &mut AnySink<'_>) {
+        let is_last_event = self.timeline.event_queue.peek() != Some(self.timeline.now);
+        let number = self.routes.queues.due.pop_if(|_| is_last_event);
+        if !self.routes.queues.due.is_empty() {
+            serve_later(&mut self.timeline);
+        }
+        if let Some(number) = number {
+            self.serve_queue(number, sink);
+        }
+    }
+
+    /// Hands the waiting tasks of a queue to replicas, for as long as one can take the next.
+    fn serve_queue(&mut self, number: usize, sink: &mut AnySink<'_>) {
+        let queue = &mut self.routes.queues.all[number];
         queue.is_due = false;
         queue.catch_up_on_boosts(self.timeline.now);
         // A preempted task may have ended instead of coming back.
@@ -241,17 +268,9 @@ impl World {
             self.control_plane.routing(CALLERS).router.assignments.get(*task).is_some()
         });
         while self.serve_head(number, sink).is_some() {}
-        let queue = &self.routes.queues.0[number];
-        // A limit of 0 refuses the new tasks that found no replica, unless one is being freed.
-        if queue.limit == Some(0) && queue.recalled.is_empty() && !queue.is_due {
-            let mut waiting = Vec::new();
-            queue.discipline.for_each(&mut |item| waiting.push(item.task));
-            for task in waiting {
-                if self.tasks.get(task).is_some_and(|task| task.attempt == 0)
-                    && self.withdraw_call(task)
-                {
-                    self.shed(task, None, sink);
-                }
+        while let Some(task) = self.routes.queues.all[number].pop_excess() {
+            if self.withdraw_call(task) {
+                self.shed(task, None, sink);
             }
         }
     }
@@ -259,19 +278,19 @@ impl World {
     /// Tries to hand the first task of a queue to a replica. Returns `None` if the queue must wait.
     fn serve_head(&mut self, number: usize, sink: &mut AnySink<'_>) -> Option<()> {
         let now = self.timeline.now;
-        let queue = &self.routes.queues.0[number];
+        let queue = &self.routes.queues.all[number];
         if queue.discipline.watches() {
             let group = self.routes.group_of_tier[queue.tier];
             self.update_candidates(CALLERS, group);
             let running = self.running_from(group);
             pass_cluster(
-                &mut *self.routes.queues.0[number].discipline,
+                &mut *self.routes.queues.all[number].discipline,
                 self.control_plane.routing_mut(CALLERS).table_mut(group),
                 &running,
                 now,
             );
         }
-        let head = *self.routes.queues.0[number].discipline.peek(now)?;
+        let head = *self.routes.queues.all[number].discipline.peek(now)?;
         let route = self.find_route(CALLERS, self.group_of(head.task), &head);
         if !route.has_eligible {
             self.preempt_for(number, route.group, &head, sink);
@@ -291,7 +310,7 @@ impl World {
             self.recheck_consumers(node);
             return Some(());
         }
-        let item = self.routes.queues.0[number].discipline.dequeue(now)?;
+        let item = self.routes.queues.all[number].discipline.dequeue(now)?;
         self.tasks.get_mut(item.task)?.is_in_shared_queue = false;
         self.follow_route(leader, &item, &route, &pick, None, sink);
         Some(())
@@ -319,7 +338,7 @@ impl World {
     /// Recalls working tasks that rank behind `head`, if the discipline is preemptive. A request
     /// never loses its thread.
     fn preempt_for(&mut self, number: usize, group: usize, head: &Item, sink: &mut AnySink<'_>) {
-        let queue = &self.routes.queues.0[number];
+        let queue = &self.routes.queues.all[number];
         if !queue.discipline.preemptive()
             || !queue.recalled.is_empty()
             || self.setup.tiers[queue.tier].threads.is_some()
@@ -331,7 +350,7 @@ impl World {
         for index in victims(&*queue.discipline, &running, table, head, self.timeline.now) {
             let PlacedTask { item, node: id, .. } = running[index];
             let (node, _) = self.control_plane.routing(CALLERS).host_of(group, id);
-            self.routes.queues.0[number].recalled.push(item.task);
+            self.routes.queues.all[number].recalled.push(item.task);
             self.on_recall(node, item.task, item.attempt, None, sink);
         }
     }
@@ -375,4 +394,8 @@ impl Workers {
         };
         self[node].is_healthy() && container.is_none_or(is_running)
     }
+}
+
+fn serve_later(timeline: &mut Timeline) {
+    timeline.event_queue.push(timeline.now, EventRank::Timer, Timer::ServeQueues);
 }

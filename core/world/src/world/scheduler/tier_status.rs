@@ -48,17 +48,32 @@ impl World {
         if self.routes.has_lists {
             self.recount_backlogs();
         }
-        self.backlog_in(self.group_of(task), self.source_tier(task), &self.routes.backlogs.sums)
+        // The tally counts a call as waiting even before it is admitted.
+        let is_new_call =
+            self.tasks.get(task).is_some_and(|task| task.is_call && task.attempt == 0);
+        self.backlog_in(
+            self.group_of(task),
+            self.source_tier(task),
+            &self.routes.backlogs.sums,
+            is_new_call.into(),
+        )
     }
 
     /// Returns the backlog that the next request of `source` would find.
     pub(in crate::world) fn backlog_of(&self, source: usize) -> u32 {
         let tier = self.setup.sources[source].tier;
-        self.backlog_in(self.routes.group_of_tier[tier], Some(tier), &[])
+        self.backlog_in(self.routes.group_of_tier[tier], Some(tier), &[], 0)
     }
 
     /// Returns the backlog of a group. Without current `sums`, the workers are counted.
-    fn backlog_in(&self, number: usize, tier: Option<usize>, sums: &[usize]) -> u32 {
+    /// `unadmitted` tasks of the tally are left out.
+    fn backlog_in(
+        &self,
+        number: usize,
+        tier: Option<usize>,
+        sums: &[usize],
+        unadmitted: u32,
+    ) -> u32 {
         let sum = |index: usize, count: &dyn Fn() -> usize| {
             debug_assert!(
                 sums.get(index).is_none_or(|sum| *sum == count()),
@@ -89,7 +104,7 @@ impl World {
                 self.tier_nodes(tier).map(|node| waiting_count(&self.workers[node], tier)).sum()
             });
         }
-        let waiting = self.tally().waiting as u32;
+        let waiting = (self.tally().waiting as u32).saturating_sub(unadmitted);
         if self.stats.flow.blocked() == 0 && !self.extensions.is_elastic() {
             return waiting;
         }

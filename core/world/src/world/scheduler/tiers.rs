@@ -273,11 +273,6 @@ impl World {
         Some(self.setup.sources[usize::from(self.tasks.get(task)?.source?)].tier)
     }
 
-    /// Returns the workers that serve the task's source. An empty slice means all workers.
-    pub(in crate::world) fn source_workers(&self, task: TaskId) -> &[NodeId] {
-        self.routes.groups[self.group_of(task)].nodes.as_deref().unwrap_or_default()
-    }
-
     /// Returns whether `node` is ejected, a spare, or not in the tier of `task`.
     pub(in crate::world) fn is_excluded(&self, task: TaskId, node: NodeId) -> bool {
         !self.routes.groups[self.group_of(task)].contains(node)
