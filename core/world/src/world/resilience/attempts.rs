@@ -167,7 +167,10 @@ impl World {
         }
         let guards = &mut clients.client_mut(spec.client).guards;
         guards.iter_mut().for_each(|(_, guard)| guard.on_sent(call));
-        if !self.network.is_fault_free() && self.network.is_dead(site, Site::Gateway) {
+        if !self.network.is_fault_free()
+            && !spec.is_call()
+            && self.network.is_dead(site, Site::Gateway)
+        {
             let ended = EndedAttempt { sent: now, now, ok: false, in_flight: call.in_flight + 1 };
             guards.iter_mut().for_each(|(_, guard)| guard.on_ended(&ended));
             return self.on_attempt_failed(id, None, Failure::Unreachable, cause, sink);

@@ -101,9 +101,11 @@ features:
   on crash:
     failing requests: {workload.0.on_crash: fail}
   services:
-    served web: {services: [&web {name: front, replicas: 2, requests: {cpu: 1}, placed_on: [web1, web2], node_selector: {tier: web}}],
+    served web: {services: [&web {name: front, replicas: 2, requests: {cpu: 1}, placed_on: [web1, web2], node_selector: {tier: web},
+                                  restart: {backoff: 300ms}}],
                  workload.0.served_by: front, workload.3.served_by: front}
-    served db: {services: [&db {name: store, replicas: 2, requests: {cpu: 1}, placed_on: [db1, db2], node_selector: {tier: db}}],
+    served db: {services: [&db {name: store, replicas: 2, requests: {cpu: 1}, placed_on: [db1, db2], node_selector: {tier: db},
+                                restart: {backoff: 300ms}}],
                 workload.2.served_by: store}
     scaling by hand:
       services: [*web, *db]
