@@ -198,6 +198,18 @@ export function homework(given: HomeworkOptions): HomeworkPages;
 export function policies(): Families;
 
 /**
+ * Replays a scenario to show how one request spent its time.
+ *
+ * Returns the request's spans and its critical path.
+ *
+ * @throws {ScenarioError} The first problem in the scenario.
+ * @param scenario - a built-in scenario's name, YAML or JSON, an object, or a link
+ * @param request - median, p99, slowest, failed, or a request's name such as R17
+ * @param given - the values to replace, and the limit on events
+ */
+export function requestSpans(scenario: ScenarioSource, request: string, given?: Options & Limits): SpanTree;
+
+/**
  * Runs a scenario to its end without keeping its history. This is several times as fast as a
  * session, and suits sweeps.
  *

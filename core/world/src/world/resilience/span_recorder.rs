@@ -24,7 +24,7 @@ pub(super) struct SpanRecorder {
 /// A request or an attempt that is being followed.
 #[derive(Clone, Copy, Default)]
 struct Track {
-    /// The index of its span.
+    /// The index of the request's or attempt's span.
     span: usize,
     /// The index of the span of its current phase.
     phase: Option<usize>,
@@ -73,13 +73,10 @@ impl SpanRecorder {
             return self.on_request_event(request_event, event.site, world, clients);
         }
         if let EventKind::TaskArrived { task, .. } = event.kind
-            && let Some(parent) =
-                clients.attempts.get(task).and_then(|attempt| self.span_of_request(attempt.request))
+            && let Some(attempt) = clients.attempts.get(task)
+            && let Some(span) = self.begin_attempt(attempt.request, event.at)
         {
-            self.follow(Span {
-                task: Some(task),
-                ..self.child(parent, SpanKind::Attempt, event.at)
-            });
+            self.follow(Span { task: Some(task), ..span });
         }
         let task = event.kind.task();
         for index in 0..self.tracks.len() {
@@ -148,9 +145,7 @@ impl SpanRecorder {
             }
             // An attempt that cannot be sent has no task.
             (ResilienceEvent::AttemptFailed { request, reason, .. }, _) => {
-                let attempt = self
-                    .span_of_request(request)
-                    .and_then(|parent| self.add(self.child(parent, SpanKind::Attempt, now)));
+                let attempt = self.begin_attempt(request, now).and_then(|span| self.add(span));
                 self.close(attempt, Some(reason), now);
             }
             (ResilienceEvent::RequestAnswered { request, task, .. }, _) => {
@@ -162,6 +157,14 @@ impl SpanRecorder {
             }
             _ => {}
         }
+    }
+
+    /// Returns the span of a new attempt if `request` is followed. The request's own phase ends,
+    /// even if the attempt fails in the same instant.
+    fn begin_attempt(&mut self, request: RequestId, now: Time) -> Option<Span> {
+        let parent = self.span_of_request(request)?;
+        self.set_phase(self.tracks.iter().position(|track| track.span == parent)?, None, now);
+        Some(self.child(parent, SpanKind::Attempt, now))
     }
 
     /// Notes the worker of an attempt. A replicated control plane reports an assignment only when

@@ -71,7 +71,7 @@ impl Facts for World {
         };
         Some(match gauge {
             NodeGauge::Queue => worker()?.waiting_count() as f64,
-            NodeGauge::Running => worker()?.current_items(self.timeline.now).count() as f64,
+            NodeGauge::Running => worker()?.occupant_count() as f64,
             NodeGauge::Finished => worker()?.finished_count as f64,
             NodeGauge::Utilisation => worker()?.utilisation(self.timeline.now),
             NodeGauge::Speed => f64::from(worker()?.speed.0) / 1_000.0,
@@ -175,9 +175,13 @@ impl World {
 }
 
 impl Worker {
+    /// Returns the number of tasks that work, or hold a thread or cores while they wait for calls.
+    fn occupant_count(&self) -> usize {
+        self.servers().map(|server| server.running.len() + server.holders().count()).sum()
+    }
+
     fn is_in_state(&self, index: u16, state: NodeState, ledger: &Ledger) -> Option<bool> {
         let record = || ledger.node(NodeId(index));
-        let is_busy = || self.running().next().is_some() || self.awaiting().next().is_some();
         Some(match state {
             NodeState::Up => self.is_healthy(),
             NodeState::Down => !self.up && !self.removed,
@@ -186,8 +190,8 @@ impl Worker {
             NodeState::Removed => self.removed,
             NodeState::Suspected => record().down,
             NodeState::Draining => record().cordoned,
-            NodeState::Busy => self.is_healthy() && is_busy(),
-            NodeState::Idle => self.is_healthy() && !is_busy(),
+            NodeState::Busy => self.is_healthy() && self.occupant_count() > 0,
+            NodeState::Idle => self.is_healthy() && self.occupant_count() == 0,
             NodeState::Leader | NodeState::Candidate | NodeState::Follower => return None,
         })
     }

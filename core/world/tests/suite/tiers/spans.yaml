@@ -27,6 +27,9 @@ examples:
   a retry queues behind the abandoned attempt:
     set: {workload.1.timeout: 60ms, workload.1.retry: {fixed: {attempts: 2, base: 15ms}}}
     expect: {failed: "web Work 10ms, db Work 60ms, db Backoff 15ms, db Queue 25ms, db Work 35ms"}
+  attempts that fail at once:
+    set: {errors: {rate: 1, fast: true}, workload.1.retry: {fixed: {attempts: 3, base: 15ms}}}
+    expect: {failed: "web Work 10ms, db Backoff 15ms, db Backoff 15ms"}
   a timeout cuts the calls short:
     set: {workload.0.timeout: 50ms}
     expect: {failed: "web Work 10ms, db Work 40ms"}
