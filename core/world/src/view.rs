@@ -98,7 +98,7 @@ pub struct View {
     pub broken: Option<Violation>,
     /// The event that reported the first safety violation.
     pub broken_at: Option<Seq>,
-    /// The central queue; always empty with early binding.
+    /// The tasks that wait for a node: the central queue, followed by the shared queues of tiers.
     pub central: QueueView,
     /// The workers, indexed by ID, including removed ones.
     pub workers: Vec<WorkerView>,
@@ -231,7 +231,7 @@ pub struct WorkerView {
     pub capacity: [f64; 3],
     /// The part of `capacity` that running tasks hold.
     pub used: [f64; 3],
-    /// The running tasks.
+    /// The running tasks, including those that wait for their calls.
     pub running: Vec<TaskView>,
     /// The worker's local queue.
     pub queue: QueueView,

@@ -256,7 +256,7 @@ impl ControlPlane {
         self.replicated.as_ref().is_some_and(|plane| index > plane.last_applied)
     }
 
-    /// Lets a node that has applied the submission of `task` at `index` forget the IDs of old calls.
+    /// Lets a node that has applied the submission of `task` at `index` forget old calls.
     #[inline(never)]
     fn forget_calls(&mut self, control: ReplicaId, index: Index, task: TaskId, tasks: &Tasks) {
         let is_first_apply = self.is_first_apply(index);

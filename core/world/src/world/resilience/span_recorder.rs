@@ -168,7 +168,7 @@ impl SpanRecorder {
     }
 
     /// Notes the worker of an attempt. A replicated control plane reports an assignment only when
-    /// it is committed, so the time since its decision is moved from the queue to the control plane.
+    /// it is committed, so the time since its decision moves from the queue to the control plane.
     fn on_assigned(&mut self, track: usize, task: TaskId, node: NodeId, world: &World) {
         self.spans[self.tracks[track].span].node = Some(world.node_name(node));
         let Some((phase, task)) = self.tracks[track].phase.zip(world.tasks.get(task)) else {

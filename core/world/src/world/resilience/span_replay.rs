@@ -115,7 +115,7 @@ impl SpanReplay {
                 if world.now() >= world.setup.warm_up_end {
                     self.events.0.iter().for_each(|event| candidates.on_event(event, clients));
                 }
-                // A run that a script has stopped stays as it is, so that the caller sees the fault.
+                // A run that a script has stopped stays as it is, so the caller sees the fault.
                 let chosen =
                     candidates.choose(self.choice, is_over && world.script_fault().is_none());
                 let Some(request) = chosen else { return is_over };

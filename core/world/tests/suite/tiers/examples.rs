@@ -28,8 +28,8 @@ struct Example<T> {
     expect: BTreeMap<String, T>,
 }
 
-/// Asserts that `find_mismatches` returns nothing for the scenario, overrides and expected values of
-/// each example in the file `text`.
+/// Asserts that `find_mismatches` returns nothing for the scenario, overrides and expected values
+/// of each example in the file `text`.
 pub fn check_examples<T: DeserializeOwned>(
     text: &str,
     find_mismatches: impl Fn(&str, &[(&str, &str)], &BTreeMap<String, T>) -> Vec<String>,
