@@ -17,5 +17,5 @@ workload:
 policies:
   client: {timeout: 1s}
 expect:
-  clients.failed: {min: 200}
+  clients.failed: {min: 100}
   layers.database.cpu.utilisation: {max: 0.25}

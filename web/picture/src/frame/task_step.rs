@@ -29,6 +29,8 @@ pub(crate) enum TaskStep {
     Queued(NodeId, Duration),
     /// The task runs on this worker, for about this long in all.
     Running(NodeId, Duration),
+    /// The task has done its own work and waits for its calls, this long after it started.
+    Calling(NodeId, Duration),
     /// The task's worker has stopped or lost it.
     Interrupted(NodeId),
     /// This worker has finished the task, and the leader has no entry for that yet.
