@@ -48,9 +48,9 @@ class Case:
         keys = draw.choices(range(KEYS), [1 / rank for rank in range(1, KEYS + 1)], k=len(times))
         return [Request(arrival, work, key) for (arrival, work), key in zip(times, keys, strict=True)]
 
-
-def flush_time(requests: list[Request]) -> float:
-    return requests[len(requests) // 2].arrival
+    def warm_up(self, requests: list[Request]) -> float:
+        """Returns the time from which latencies count. A cache is flushed then, so its cold start hides nothing."""
+        return requests[len(requests) // 2].arrival if self.backend == "cache" else 0
 
 
 # The requests per second that the 4 default servers can answer.

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import real
-from cases import BACKEND_WORK, CALIBRATION, CASES, RETRY_DELAY, Case, Request, flush_time
+from cases import BACKEND_WORK, CALIBRATION, CASES, RETRY_DELAY, Case, Request
 
 
 class Figures(NamedTuple):
@@ -47,10 +47,12 @@ def measure(case: Case, seconds: float, seed: int, folder: Path | None) -> real.
     return measurement
 
 
-def summarise(measurement: real.Measurement, seconds: float) -> Figures:
-    answered = sorted(latency for latency in measurement.latencies if latency is not None)
-    median, p99 = (answered[math.ceil(share * len(answered)) - 1] for share in (0.5, 0.99))
-    return Figures(median, p99, len(answered) / seconds, measurement.hit_ratio)
+def summarise(measurement: real.Measurement, skipped: int, seconds: float) -> Figures:
+    """The percentiles leave out the first `skipped` requests."""
+    counted = sorted(latency for latency in measurement.latencies[skipped:] if latency is not None)
+    median, p99 = (counted[math.ceil(share * len(counted)) - 1] for share in (0.5, 0.99))
+    answered = sum(latency is not None for latency in measurement.latencies)
+    return Figures(median, p99, answered / seconds, measurement.hit_ratio)
 
 
 def scenario(case: Case, requests: list[Request], overhead: float) -> dict[str, object]:
@@ -84,7 +86,8 @@ def scenario(case: Case, requests: list[Request], overhead: float) -> dict[str, 
         nodes.append({"name": "cache"})
         cache = {"capacity": real.cache_capacity()}
         workload.append({"class": "cache", "nodes": ["cache"], "cache": cache, "service": {"fixed": "1us"}})
-        text["script"] = [{"at": flush_time(requests), "flush": "cache"}]
+        warm_up = case.warm_up(requests)
+        text |= {"warm_up": warm_up, "script": [{"at": warm_up, "flush": "cache"}]}
     return text
 
 
@@ -164,7 +167,9 @@ def main() -> int:
     print("| --- |" + " --- |" * len(COLUMNS))
     for case in (case for case in CASES if options.only in case.name):
         requests = case.requests(options.seconds, options.seed)
-        seen = summarise(measure(case, options.seconds, options.seed, options.measurements), options.seconds)
+        measurement = measure(case, options.seconds, options.seed, options.measurements)
+        skipped = sum(request.arrival < case.warm_up(requests) for request in requests)
+        seen = summarise(measurement, skipped, options.seconds)
         told = predicted(options.program, case, scenario(case, requests, fitted), options.seconds)
         is_close &= print_row(case, seen, told)
         rows.append((case, seen, told))

@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
-from cases import BACKEND_WORK, KEYS, RETRY_DELAY, Case, Request, flush_time
+from cases import BACKEND_WORK, KEYS, RETRY_DELAY, Case, Request
 from ports import LOOPBACK, reserve_port
 from server import Settings
 from stores import Memcached, RedisList
@@ -122,7 +122,7 @@ async def send(case: Case, port: int, requests: list[Request], cache: Memcached 
     # Time for HAProxy to start.
     start, sent = time.monotonic() + 1, []
     if cache:
-        asyncio.get_running_loop().call_at(start + flush_time(requests), cache.flush)
+        asyncio.get_running_loop().call_at(start + case.warm_up(requests), cache.flush)
     for arrival, work, key in requests:
         await asyncio.sleep(start + arrival - time.monotonic())
         sent.append(asyncio.create_task(request(case, port, f"/{work:.6f}/{key}")))
@@ -145,4 +145,7 @@ def measure(case: Case, requests: list[Request]) -> Measurement:
             for _ in consumers:
                 RedisList(redis).push(NO_MORE_JOBS)
             return Measurement([latency for consumer in consumers for latency in consumer.result()])
-        return Measurement(latencies, cache.counters()["get_hits"] / len(requests) if cache else None)
+        if cache:
+            counters = cache.counters()
+            return Measurement(latencies, counters["get_hits"] / counters["cmd_get"])
+        return Measurement(latencies)

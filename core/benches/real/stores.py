@@ -44,7 +44,9 @@ class Memcached(Store):
         assert answer == b"STORED", answer
 
     def flush(self) -> None:
+        """Empties the cache and resets its counters."""
         self.ask(b"flush_all")
+        self.ask(b"stats reset")
 
     def counters(self) -> dict[str, int]:
         lines = [self.ask(b"stats"), *iter(self.stream.readline, b"END\r\n")]
