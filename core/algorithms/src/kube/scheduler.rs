@@ -116,6 +116,20 @@ impl Scheduler {
         decision
     }
 
+    /// Works like [`Self::schedule`], and also returns the outcomes of the chosen node and of the
+    /// nodes with IDs below `count`. This costs much less than a [`Self::funnel`].
+    #[doc(hidden)]
+    pub fn schedule_with_verdicts(
+        &mut self,
+        template: TemplateId,
+        count: usize,
+    ) -> (Decision, Vec<NodeVerdict>) {
+        let start = self.scan_start;
+        let decision = self.schedule(template);
+        let is_wanted = |node: NodeId| node.index() < count || Some(node) == decision.node;
+        (decision, verdicts(&self.cluster, &self.profile, template, start, &is_wanted))
+    }
+
     /// Scans the nodes until enough are feasible, scores them, and chooses the best.
     fn find_node(&mut self, template: TemplateId) -> Decision {
         let Scratch { nodes, totals, column, top_nodes } = &mut self.scratch;
@@ -171,7 +185,7 @@ impl Scheduler {
     pub fn funnel(&self, ago: usize) -> Option<Funnel> {
         let (past, cluster) = self.history.reconstruct_decision(&self.cluster, ago)?;
         let Decision { node: winner, score } = past.decision;
-        let nodes = verdicts(&cluster, &self.profile, past.template, past.scan_start);
+        let nodes = verdicts(&cluster, &self.profile, past.template, past.scan_start, &|_| true);
         let is_tie = |verdict: &&NodeVerdict| verdict.total().is_some_and(|total| total == score);
         let ties = nodes.iter().filter(is_tie).count() as u32;
         Some(Funnel { template: past.template, nodes, winner, score, ties, tie: self.profile.tie })
@@ -179,7 +193,7 @@ impl Scheduler {
 
     /// Returns the outcome for every node if a pod of `template` were scheduled now.
     pub fn verdicts(&self, template: TemplateId) -> Vec<NodeVerdict> {
-        verdicts(&self.cluster, &self.profile, template, self.scan_start)
+        verdicts(&self.cluster, &self.profile, template, self.scan_start, &|_| true)
     }
 
     /// Returns the scores that `plugin` gives `nodes`, whether or not they are feasible. Returns
@@ -248,12 +262,16 @@ fn verdicts(
     profile: &Profile,
     template: TemplateId,
     start: usize,
+    is_wanted: &dyn Fn(NodeId) -> bool,
 ) -> Vec<NodeVerdict> {
     let pod_filters = Attempt::new(cluster, template);
     let mut feasible = Vec::new();
     let examined = pod_filters.for_each_feasible(profile, start, |node, _| feasible.push(node));
-    let scores =
-        Scorer { cluster, template: cluster.template(template), profile }.explain(&feasible);
+    let scorer = Scorer { cluster, template: cluster.template(template), profile };
+    if !scorer.has_relative_scores() {
+        feasible.retain(|node| is_wanted(*node));
+    }
+    let scores = scorer.explain(&feasible);
     let mut outcomes: Vec<Option<Outcome>> = vec![None; cluster.node_id_count()];
     for (node, plugins) in feasible.into_iter().zip(scores) {
         let total = plugins.iter().map(|plugin| plugin.weighted).sum();
@@ -272,7 +290,7 @@ fn verdicts(
         });
         NodeVerdict { node: id, name: node.name.clone(), outcome }
     };
-    cluster.nodes().map(verdict).collect()
+    cluster.nodes().filter(|(id, _)| is_wanted(*id)).map(verdict).collect()
 }
 
 /// Methods that modify the cluster.

@@ -90,6 +90,11 @@ proptest! {
                     prop_assert_eq!(plugins.iter().map(weighted).sum::<i64>(), *total);
                 }
             }
+            let mut next = scheduler.clone();
+            let (chosen, verdicts) = next.schedule_with_verdicts(funnel.template, 2);
+            let mut expected = next.funnel(0).expect("it was just decided").nodes;
+            expected.retain(|verdict| verdict.node.0 < 2 || Some(verdict.node) == chosen.node);
+            prop_assert_eq!(verdicts, expected);
             funnels.push(funnel);
         }
         prop_assert_eq!(scheduler.retained_decision_count(), funnels.len());

@@ -162,6 +162,17 @@ impl Containers {
         self.records.iter().map(|(container, record)| (*container, record))
     }
 
+    /// Returns whether at least `count` containers match.
+    pub(crate) fn has_at_least(
+        &self,
+        count: usize,
+        matches: impl Fn(&ContainerRecord) -> bool,
+    ) -> bool {
+        // The newest containers start last, so the search ends early while a service starts.
+        let mut others = self.records.values().rev().filter(|record| !matches(record));
+        self.records.len().checked_sub(count).is_some_and(|spare| others.nth(spare).is_none())
+    }
+
     /// Returns the ID that the next new container will get.
     pub fn next_id(&self) -> ContainerId {
         ContainerId(self.created)

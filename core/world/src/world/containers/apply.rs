@@ -371,10 +371,10 @@ pub(in crate::world) fn is_service_ready(
 ) -> bool {
     let containers = ledger.containers();
     let is_job = setup.services[service.index()].is_job();
-    let done =
-        containers.iter().filter(|(_, record)| record.service == service).filter(|(_, record)| {
-            if is_job { record.status == ContainerStatus::Completed } else { record.is_ready() }
-        });
-    let desired = containers.services()[service.index()].replicas;
-    desired > 0 && done.count() >= usize::from(desired)
+    let is_done = |record: &ContainerRecord| {
+        if is_job { record.status == ContainerStatus::Completed } else { record.is_ready() }
+    };
+    let desired = usize::from(containers.services()[service.index()].replicas);
+    desired > 0
+        && containers.has_at_least(desired, |record| record.service == service && is_done(record))
 }

@@ -76,7 +76,7 @@ impl World {
             let cause = orchestrator.cause;
             // Daemon services must learn of the workers that were added since the last round.
             self.services.match_daemons(&self.workers, &self.setup);
-            let mut plan = self.reconcile_plan(control);
+            let mut plan = self.reconcile_plan(control, sink.is_enabled);
             self.control_plane.dispatcher_mut(control).emit_obstacles(
                 control,
                 &mut plan,

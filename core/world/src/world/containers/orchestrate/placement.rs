@@ -12,7 +12,7 @@ use super::census::ContainerCensus;
 use super::pod;
 use crate::world::World;
 use crate::world::containers::services::ServiceSetup;
-use crate::world::scheduler::dispatcher::NodeLiveness;
+use crate::world::scheduler::dispatcher::{Dispatcher, NodeLiveness};
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
     self, DisruptionBudget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler,
@@ -20,8 +20,7 @@ use switchyard_algorithms::kube::{
 };
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use switchyard_base::order::{CollectOrdered as _, Sort as _};
-use switchyard_policies::balance::NodeState;
-use switchyard_trace::trace::{CandidateVerdict, DecisionCandidate};
+use switchyard_trace::trace::{CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX};
 
 /// The taint of a node that is believed to be down.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
@@ -38,12 +37,14 @@ pub(super) type TemplateKey = (ServiceId, u16, u16);
 pub(super) type ComparedNodes = Vec<DecisionCandidate>;
 
 /// A round of placements: the cluster, and what was decided so far.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(in crate::world) struct PlacementRound {
     scheduler: Scheduler,
     /// The world's ID of each node, indexed by the node's ID in `scheduler`.
     nodes: Vec<NodeId>,
     attempts: usize,
+    /// The candidates that the event of each attempt records. Empty if the run emits no events.
+    candidates: Vec<ComparedNodes>,
 }
 
 /// A placement round in progress.
@@ -80,25 +81,25 @@ impl<'a> RoundBuilder<'a> {
             .collect();
         taints.order_by(Ord::cmp);
         taints.dedup();
-        let round =
-            PlacementRound { scheduler: Scheduler::default(), nodes: Vec::new(), attempts: 0 };
+        let round = PlacementRound::default();
         let templates = BTreeMap::new();
         let containers = BTreeMap::new();
         let mut builder = Self { world, round, taints, templates, containers };
         let reservations = &dispatcher.orchestrator.reservations;
+        let held_by_tasks = held_by_tasks(dispatcher);
         for (state, liveness) in included_nodes() {
             let mut node =
                 builder.kube_node(control, state.id, &state.name, &state.capacity, liveness);
             // All tasks on a node are modelled as one extra pod, which must not count against the
             // pod limit.
-            let has_tasks = node.pods_max.is_some()
-                && held_by_tasks(state, reservations) != Resources::default();
+            let has_tasks =
+                node.pods_max.is_some() && held_by_tasks[state.id.index()] != Resources::default();
             node.pods_max = node.pods_max.map(|max| max.saturating_add(u32::from(has_tasks)));
             builder.round.scheduler.add_node(node).expect("names differ, and amounts are small");
             builder.round.nodes.push(state.id);
         }
         for (state, _) in included_nodes() {
-            let by_tasks = held_by_tasks(state, reservations);
+            let by_tasks = held_by_tasks[state.id.index()];
             if by_tasks != Resources::default() {
                 let template = builder
                     .round
@@ -204,11 +205,11 @@ impl<'a> RoundBuilder<'a> {
         &mut self,
         census: &ContainerCensus,
         key: TemplateKey,
+        emits_events: bool,
     ) -> (Option<NodeId>, u32) {
         let attempt = self.round.attempts as u32;
         let template = self.template(census, key);
-        self.round.attempts += 1;
-        let Some(node) = self.round.scheduler.schedule(template).node else {
+        let Some(node) = self.round.schedule(template, emits_events) else {
             return (None, attempt);
         };
         let pod = self.round.scheduler.bind(template, node, self.world.timeline.now.0 as i64);
@@ -270,18 +271,30 @@ impl PlacementRound {
         self.scheduler.profile()
     }
 
-    /// Returns the nodes that `attempt` compared, with the chosen one first.
+    /// Returns the first nodes that `attempt` compared, with the chosen one first. An attempt that
+    /// is too old to be explained has none.
     pub fn compared_nodes(&self, attempt: u32) -> ComparedNodes {
-        let Some(funnel) = self.funnel(attempt) else { return ComparedNodes::new() };
+        let is_retained = self.attempts - attempt as usize <= MAX_PLACEMENTS_PER_ROUND;
+        self.candidates.get(attempt as usize).filter(|_| is_retained).cloned().unwrap_or_default()
+    }
+
+    fn schedule(&mut self, template: TemplateId, emits_events: bool) -> Option<kube::NodeId> {
+        self.attempts += 1;
+        if !emits_events {
+            return self.scheduler.schedule(template).node;
+        }
+        let (decision, verdicts) =
+            self.scheduler.schedule_with_verdicts(template, RECORDED_CANDIDATES_MAX);
         let mut compared: ComparedNodes =
-            funnel.nodes.iter().map(|verdict| self.candidate(verdict)).collect();
-        let winner = |verdict: &NodeVerdict| Some(verdict.node) == funnel.winner;
-        if let Some(index) = funnel.nodes.iter().position(winner) {
+            verdicts.iter().map(|verdict| self.candidate(verdict)).collect();
+        if let Some(index) = verdicts.iter().position(|verdict| Some(verdict.node) == decision.node)
+        {
             compared[index].verdict = CandidateVerdict::Chosen;
             compared.swap(0, index);
         }
-        compared.truncate(switchyard_trace::trace::RECORDED_CANDIDATES_MAX);
-        compared
+        compared.truncate(RECORDED_CANDIDATES_MAX);
+        self.candidates.push(compared);
+        decision.node
     }
 
     fn candidate(&self, verdict: &NodeVerdict) -> DecisionCandidate {
@@ -297,16 +310,17 @@ impl PlacementRound {
     }
 }
 
-/// Returns the resources that tasks, as opposed to containers, hold on a node.
-fn held_by_tasks(
-    state: &NodeState,
-    reservations: &BTreeMap<ContainerId, (NodeId, Resources)>,
-) -> Resources {
-    let mut by_tasks = state.capacity;
-    // `reserve` subtracts.
-    by_tasks.reserve(&state.free);
-    for (_, (_, demand)) in reservations.iter().filter(|(_, (node, _))| *node == state.id) {
-        by_tasks.reserve(demand);
+/// Returns the resources that tasks, as opposed to containers, hold on each node.
+fn held_by_tasks(dispatcher: &Dispatcher) -> Vec<Resources> {
+    let mut by_tasks = Vec::new();
+    for state in dispatcher.nodes.iter() {
+        let mut used = state.capacity;
+        // `reserve` subtracts.
+        used.reserve(&state.free);
+        by_tasks.push(used);
+    }
+    for (node, demand) in dispatcher.orchestrator.reservations.values() {
+        by_tasks[node.index()].reserve(demand);
     }
     by_tasks
 }

@@ -50,7 +50,11 @@ impl ReconcilePlan {
 }
 
 impl World {
-    pub(super) fn reconcile_plan(&self, control_node: ReplicaId) -> ReconcilePlan {
+    pub(super) fn reconcile_plan(
+        &self,
+        control_node: ReplicaId,
+        emits_events: bool,
+    ) -> ReconcilePlan {
         let ledger = &self.control_plane.nodes[control_node.index()].ledger;
         // The census groups the containers by service.
         let mut census = ContainerCensus::new(ledger.containers(), &self.setup.services);
@@ -71,7 +75,7 @@ impl World {
         let (changes, blocked) =
             census.plan_drains(&self.control_plane.nodes[control_node.index()].ledger);
         let mut plan = if changes.is_empty() {
-            self.plan_placements(control_node, &census)
+            self.plan_placements(control_node, &census, emits_events)
         } else {
             ReconcilePlan::from_changes(changes)
         };
@@ -88,7 +92,12 @@ impl World {
 
     /// Plans the placement of pending containers, highest priority first, and preempts others for
     /// one that fits nowhere.
-    fn plan_placements(&self, control_node: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
+    fn plan_placements(
+        &self,
+        control_node: ReplicaId,
+        census: &ContainerCensus,
+        emits_events: bool,
+    ) -> ReconcilePlan {
         let mut waiting: Vec<_> = census.containers.iter().collect();
         waiting.retain(|(_, record)| {
             record.status == ContainerStatus::Pending && record.stop.is_none()
@@ -122,7 +131,7 @@ impl World {
                 break;
             }
             if !plan.ruled_out.contains_key(&group) {
-                let (chosen, attempt) = builder.choose_node(census, template_key);
+                let (chosen, attempt) = builder.choose_node(census, template_key, emits_events);
                 if let Some(node) = chosen {
                     plan.steps.push(Step {
                         change: ContainerCommand::Place { container, node },
@@ -166,7 +175,10 @@ impl World {
                 record.is_wanted() && !census.setup[record.service.index()].is_daemon();
             if is_movable
                 && record.occupied_node().is_some_and(|node| nodes.contains(&node))
-                && builder.choose_node(&census, (record.service, record.version, 0)).0.is_none()
+                && builder
+                    .choose_node(&census, (record.service, record.version, 0), false)
+                    .0
+                    .is_none()
             {
                 unplaced_services.push(record.service);
             }

@@ -61,15 +61,13 @@ impl<'a> RolloutPlanner<'_, 'a> {
 
     /// Creates `count` containers with the lowest unused replica numbers.
     fn create_some(&mut self, count: u16) {
-        let mut taken: Vec<u16> =
-            self.containers().iter().map(|(_, record)| record.replica).collect();
+        let taken: Vec<u16> = self.containers().iter().map(|(_, record)| record.replica).collect();
         let mut replica = 0;
         for _ in 0..count {
             replica += 1;
             while taken.contains(&replica) {
                 replica += 1;
             }
-            taken.push(replica);
             self.create(replica);
         }
     }
@@ -86,6 +84,9 @@ impl<'a> RolloutPlanner<'_, 'a> {
         count: usize,
         reason: StopReason,
     ) {
+        if count == 0 {
+            return;
+        }
         let stop_order = |(container, record): &ContainerEntry| {
             let rank = if record.node.is_none() {
                 0
