@@ -88,7 +88,7 @@ features:
   errors:
     late errors: {errors.rate: 0.3}
     fast errors: {errors: {nodes: {db1: 0.8, web1: 0.2}, fast: true}}
-    ejection: {errors.nodes: {db1: 1}, policies.heal: {consecutive_errors: {errors: 2, max_percent: 50}}}
+    ejection: {errors.nodes: {db1: 1}, policies.heal: {consecutive_errors: {errors: 2, max_percent: 50, base: 300ms, cap: 300ms, interval: 300ms}}}
   network:
     fixed latency: {network.latency: 3ms}
     random latency: {network.latency: {uniform: {low: 1ms, high: 8ms}}}
@@ -208,10 +208,11 @@ exceptions:
   a cache that never hits: [cache, retry, caller fault, failing containers, hanging containers, isolation]
   a call after a certain miss: [cache]
   an optional call that never fails: [queue limit, admit, guard, client, errors, caller fault, callee fault, link fault, services]
-  the same balancer in every tier: [balance]
+  the same balancer in every tier: [balance, shared nodes]
   the same discipline in every tier: [queue, shared nodes]
   the same queue limit in every tier: [queue limit]
   the same admission in every class: [admit]
   the same guard in every class: [guard]
   a shared queue of one replica: [binding, network, control, queue, layout, services, caller fault, callee fault, link fault]
+  avoid_failed with one replica: [autoscaler, scale to zero]
   on_crash without a crash: [caller fault, failing containers, hanging containers]
