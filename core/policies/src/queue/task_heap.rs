@@ -64,12 +64,29 @@ impl<K: Ord + Copy> TaskHeap<K> {
     }
 
     pub(crate) fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let index = self.heap.position(task)?;
+        self.heap.position(task).map(|index| self.take(index))
+    }
+
+    /// Returns the index and the item of the first attempt at `task` that satisfies `predicate`.
+    pub(super) fn find_where(
+        &mut self,
+        task: TaskId,
+        predicate: impl Fn(&Item) -> bool,
+    ) -> Option<(usize, &Item)> {
+        let mut index = self.heap.position(task)?;
+        while !predicate(&self.heap[index].item) {
+            index = self.heap.position_from(task, index + 1)?;
+        }
+        Some((index, &self.heap[index].item))
+    }
+
+    /// Removes the task at `index`.
+    pub(super) fn take(&mut self, index: usize) -> Item {
         let removed = self.heap.swap_remove(index);
         // Only the path from the gap to the root can be out of order.
         std::iter::successors(Some(index), |index| parent(*index))
             .for_each(|index| self.sift_down(index));
-        Some(removed.item)
+        removed.item
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -77,7 +94,7 @@ impl<K: Ord + Copy> TaskHeap<K> {
     }
 
     /// Returns the entries in arbitrary order.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &HeapEntry<K>> {
+    pub(crate) fn iter(&self) -> impl ExactSizeIterator<Item = &HeapEntry<K>> {
         self.heap.iter()
     }
 
@@ -110,7 +127,7 @@ impl<K: Ord + Copy> TaskHeap<K> {
 
 /// Returns the index of the parent of `index` in a binary heap.
 #[inline]
-pub(super) fn parent(index: usize) -> Option<usize> {
+fn parent(index: usize) -> Option<usize> {
     Some(index.checked_sub(1)? / 2)
 }
 

@@ -7,13 +7,11 @@
 //!
 //! A binary heap by the priorities before aging defines the order in which tasks are listed. The
 //! first few appear in the trace as a decision's candidates, so the heap's layout affects every
-//! trace fingerprint. The layout is that of [`TaskHeap`](crate::queue::task_heap::TaskHeap).
+//! trace fingerprint.
 
 use super::search_tree::SearchTree;
 use crate::queue::Item;
-use crate::queue::task_heap::{HeapEntry, parent};
-use crate::queue::task_vec::{TaskEntry, TaskVec};
-use std::collections::BTreeMap;
+use crate::queue::task_heap::{HeapEntry, TaskHeap};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 
@@ -26,12 +24,7 @@ pub(super) struct AgingQueue {
     /// The tasks by phase, ranked by their priority number as of the run's first interval, then
     /// tie-breaker, then ID.
     tree: SearchTree<(i128, i64, TaskId)>,
-    /// Tasks with their keys in `tree`.
-    heap: TaskVec<(HeapEntry, u128)>,
-    /// Invariant: maps each key to its index in `heap`.
-    positions: BTreeMap<u128, usize>,
-    /// The number of pushes so far, which makes each key in `tree` unique.
-    pushes: u64,
+    heap: TaskHeap,
 }
 
 /// Builds a tree key from a `phase` and a `count` that distinguishes equal phases. The count's bits
@@ -40,17 +33,15 @@ fn key(phase: u64, count: u64) -> u128 {
     u128::from(phase) << 64 | u128::from(count.reverse_bits())
 }
 
+/// Returns the tree key of an attempt at a task.
+fn key_of(item: &Item, interval: Duration) -> u128 {
+    key(item.queued.0 % interval.0, u64::from(item.attempt) << 32 | u64::from(item.task.0))
+}
+
 impl AgingQueue {
     pub fn new(interval: Duration, step: i64) -> Self {
         let tree = SearchTree::new(key(interval.0 - 1, u64::MAX));
-        Self {
-            interval,
-            step,
-            tree,
-            heap: TaskVec::default(),
-            positions: BTreeMap::new(),
-            pushes: 0,
-        }
+        Self { interval, step, tree, heap: TaskHeap::default() }
     }
 
     /// Returns how far aging has lowered a waiting task's priority number.
@@ -60,101 +51,50 @@ impl AgingQueue {
 
     /// Adds a task. `tie` breaks ties between equal priority numbers.
     pub fn push(&mut self, priority: i64, tie: i64, item: Item) {
-        self.pushes += 1;
-        let key = key(item.queued.0 % self.interval.0, self.pushes);
+        let key = key_of(&item, self.interval);
         let number = i128::from(priority)
             + i128::from(item.queued.0 / self.interval.0) * i128::from(self.step);
         self.tree.insert(((number, tie, item.task), key));
-        let mut index = self.heap.len();
-        self.positions.insert(key, index);
-        self.heap.push((HeapEntry { key: priority, tie, item }, key));
-        while let Some(parent) =
-            parent(index).filter(|parent| self.entry(index) > self.entry(*parent))
-        {
-            self.swap(index, parent);
-            index = parent;
-        }
+        self.heap.push(priority, tie, item);
     }
 
-    pub fn first(&self, now: Time) -> Option<&Item> {
-        Some(&self.entry(self.index_of_first(now)?).item)
+    pub fn first(&mut self, now: Time) -> Option<&Item> {
+        self.find_first(now).map(|(_, item)| item)
     }
 
     pub fn pop(&mut self, now: Time) -> Option<Item> {
-        self.take(self.index_of_first(now)?)
+        let (index, _) = self.find_first(now)?;
+        let item = self.heap.take(index);
+        self.tree.remove(key_of(&item, self.interval));
+        Some(item)
     }
 
     pub fn find(&mut self, task: TaskId) -> Option<Item> {
-        self.heap.find(task).map(|(waiting, _)| waiting.item)
+        self.heap.find(task)
     }
 
     pub fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let index = self.heap.position(task)?;
-        self.take(index)
+        self.heap.remove(task).inspect(|item| self.tree.remove(key_of(item, self.interval)))
     }
 
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &HeapEntry> {
-        self.heap.iter().map(|(waiting, _)| waiting)
+        self.heap.iter()
     }
 
-    fn entry(&self, index: usize) -> &HeapEntry {
-        let (entry, _) = &self.heap[index];
-        entry
-    }
-
-    fn index_of_first(&self, now: Time) -> Option<usize> {
+    /// Returns the task that runs next, with its index in the heap.
+    fn find_first(&mut self, now: Time) -> Option<(usize, &Item)> {
         let passed = self.tree.min_up_to(key(now.0 % self.interval.0, u64::MAX));
         // A point of the tree is a task's rank and its key.
         let ((number, tie, task), key) = self.tree.min_point()?;
         let behind = ((number + i128::from(self.step), tie, task), key);
-        let (_, first) = passed.map_or(behind, |passed| passed.min(behind));
-        self.positions.get(&first).copied()
-    }
-
-    /// Removes the entry at `index`, with the result of swapping in the last entry and running
-    /// Floyd's heap construction. Only the path from the gap to the root can be out of order.
-    fn take(&mut self, index: usize) -> Option<Item> {
-        self.swap(index, self.heap.len() - 1);
-        let (taken, key) = self.heap.pop()?;
-        self.positions.remove(&key);
-        self.tree.remove(key);
-        std::iter::successors(Some(index), |index| parent(*index))
-            .for_each(|index| self.sift_down(index));
-        Some(taken.item)
-    }
-
-    fn sift_down(&mut self, mut index: usize) {
-        loop {
-            let children = 2 * index + 1..self.heap.len().min(2 * index + 3);
-            let first = children.max_by_key(|child| self.entry(*child));
-            let Some(child) = first.filter(|child| self.entry(*child) > self.entry(index)) else {
-                return;
-            };
-            self.swap(index, child);
-            index = child;
-        }
-    }
-
-    fn swap(&mut self, a: usize, b: usize) {
-        self.heap.swap(a, b);
-        self.positions.extend([a, b].map(|index| {
-            let (_, key) = &self.heap[index];
-            (*key, index)
-        }));
-    }
-}
-
-impl TaskEntry for (HeapEntry, u128) {
-    fn task(&self) -> TaskId {
-        let (entry, _) = self;
-        entry.task()
+        let ((.., task), first) = passed.map_or(behind, |passed| passed.min(behind));
+        self.heap.find_where(task, |item| key_of(item, self.interval) == first)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::queue::task_heap::TaskHeap;
     use crate::queue::worker_harness::queue_item;
     use switchyard_base::rng::Rng;
 

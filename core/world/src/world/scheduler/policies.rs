@@ -89,8 +89,8 @@ impl ActivePolicies {
         self.uses_cpu_bursts = self.discipline.tracks_bursts();
     }
 
-    /// Builds the queue of a server: that of its `tier`, or else the active discipline, or FCFS under
-    /// late binding, where tasks wait at the control plane. `stream` selects its random stream.
+    /// Builds the queue of a server: that of its `tier`, or else the active discipline, or FCFS
+    /// under late binding, where tasks wait centrally. `stream` selects its random stream.
     pub fn build_local_queue(
         &self,
         ServerId { node, slot }: ServerId,
@@ -219,8 +219,8 @@ impl World {
         self.active_policies.build_local_queue(id, tier, boot_count, stream, &self.setup)
     }
 
-    /// Switches all servers to a new queue discipline, except those of tiers with their own. A switch
-    /// to or from processor sharing preempts all running tasks.
+    /// Switches all servers to a new queue discipline, except those of tiers with their own. A
+    /// switch to or from processor sharing preempts all running tasks.
     fn switch_queue_discipline(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
         let rule = Rule::Queue(policy.index() as u8);
         self.active_policies.set_queue(policy);

@@ -35,7 +35,7 @@ impl World {
         self.workers[id].queue.enqueue(self.timeline.now, item, reason);
     }
 
-    /// Returns whether `item` is a task outside containers for which they leave too little capacity.
+    /// Returns whether `item` is a task outside containers that does not fit beside them.
     /// That happens if a container was placed while the order to run the task was in flight.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn is_crowded_out(&self, id: ServerId, item: &Item) -> bool {

@@ -126,7 +126,7 @@ impl World {
 }
 
 impl Workers {
-    /// Adds the run of the task at `index` to the meters of its tier. Call it before the task stops.
+    /// Adds the run of the task at `index` to the meters of its tier, before the task stops.
     pub(super) fn end_metered_run(&mut self, id: ServerId, index: usize, now: Time) {
         let server = &self[id];
         if let Some((tier, cpu_time)) = server.cpu_time_of(&server.running[index], now) {

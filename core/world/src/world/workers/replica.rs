@@ -43,7 +43,7 @@ pub(in crate::world) struct ContainerServer {
 pub(in crate::world) struct ReplicaIndex {
     /// The containers whose replicas accept requests, in ascending order, with their slots.
     accepting: Vec<(ContainerId, u16)>,
-    /// The slots of the replicas that need scheduling or a new share of the CPU, in ascending order.
+    /// The slots of the replicas that need scheduling or a new CPU share, in ascending order.
     pub(super) changed: Vec<u16>,
     pub(super) cpu: CpuAccount,
     /// Whether the replicas claimed more CPU than there was, at the last division.
@@ -210,7 +210,7 @@ impl World {
     pub(super) fn schedule_replicas(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let mut id = ServerId::of_worker(node);
         let count = self.workers[node].replicas.len();
-        // Requests that are sent back may change other replicas at once. New ones wait for the next pass.
+        // Returned requests may change other replicas at once. New ones wait for the next pass.
         while let Some(slot) = self.workers[node].replica_index.next_changed(id.slot)
             && usize::from(slot) <= count
         {

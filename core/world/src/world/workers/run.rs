@@ -423,7 +423,7 @@ impl Workers {
         self[id].running[index].timer = timer;
     }
 
-    /// Requests a scheduling pass, if anything on `node` may use the capacity that a task has freed.
+    /// Requests a scheduling pass, if anything on `node` may use what a task has freed.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn offer_free_capacity(&mut self, node: NodeId) {
         let worker = &self[node];

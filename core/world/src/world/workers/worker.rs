@@ -342,8 +342,8 @@ impl World {
         }
     }
 
-    /// Queues a task on its server. If the central or a shared queue has chosen it (`is_chosen`), the
-    /// task starts at once where possible.
+    /// Queues a task on its server. If the central or a shared queue has chosen it (`is_chosen`),
+    /// the task starts at once where possible.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn accept_task(
         &mut self,
