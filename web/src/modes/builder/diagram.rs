@@ -196,7 +196,7 @@ impl Diagram<'_> {
                             { dots(&replicas, added) }
                         } else if replicas.len() > ROWS_MAX {
                             <small>{ scene.translate_with(Text::BuildMore, &[&(replicas.len() - ROWS_MAX).to_string()]) }</small>
-                        } else if holds_worker {
+                        } else if added.holds_worker {
                             <small class="builder-dots"><i class="held"></i>{ scene.translate(Text::BuildBlockedOnCall) }</small>
                         }
                         if let Some(service_time) = service_time { <small class="builder-each">{ scene.translate_with(Text::BuildTimePerRequest, &[&format_duration(service_time.mean())]) }</small> }
