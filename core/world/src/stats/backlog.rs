@@ -4,10 +4,11 @@ use super::{Gauge, Mean};
 use crate::view::BacklogMetrics;
 use switchyard_base::clock::{Duration, Time};
 
-/// A meter of tasks that have arrived and not started. Its methods take the time `from` which to
-/// measure, which is the end of the warm-up.
-#[derive(Clone, Copy, Debug, Default)]
+/// A meter of tasks that have arrived and not started.
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct BacklogMeter {
+    /// The end of the warm-up, at which the measurement begins.
+    from: Time,
     length: Gauge,
     /// The greatest earlier length that lasted for some time. A task that starts at the instant of
     /// its arrival therefore does not count.
@@ -18,30 +19,36 @@ pub(crate) struct BacklogMeter {
 }
 
 impl BacklogMeter {
-    pub fn enter(&mut self, now: Time, from: Time) {
-        self.set_length(self.length.count + 1, now, from);
+    pub fn new(from: Time) -> Self {
+        let mut length = Gauge::default();
+        length.set(from, 0);
+        Self { from, length, peak: 0, ages: Mean::default(), peak_age: Duration::ZERO }
     }
 
-    pub fn leave(&mut self, arrival: Time, now: Time, from: Time) {
-        self.set_length(self.length.count - 1, now, from);
-        if now >= from {
+    pub fn enter(&mut self, now: Time) {
+        self.set_length(self.length.count + 1, now);
+    }
+
+    pub fn leave(&mut self, arrival: Time, now: Time) {
+        self.set_length(self.length.count - 1, now);
+        if now >= self.from {
             self.ages.record(now.since(arrival));
             self.peak_age = self.peak_age.max(now.since(arrival));
         }
     }
 
     /// Returns the metrics at `now`, when the oldest task in the backlog has this `age`.
-    pub fn metrics(&self, age: Duration, now: Time, from: Time) -> BacklogMetrics {
+    pub fn metrics(&self, age: Duration, now: Time) -> BacklogMetrics {
         let current = BacklogMetrics {
             length: self.length.count.into(),
             age: age.as_secs_f64(),
             ..BacklogMetrics::default()
         };
-        if now < from {
+        if now < self.from {
             return current;
         }
         BacklogMetrics {
-            mean: self.length.integral(now) / now.since(from).0.max(1) as f64,
+            mean: self.length.integral(now) / now.since(self.from).0.max(1) as f64,
             peak: self.peak.max(self.length.count).into(),
             mean_age: (!self.ages.is_empty()).then(|| self.ages.mean()),
             peak_age: self.peak_age.max(age).as_secs_f64(),
@@ -50,10 +57,10 @@ impl BacklogMeter {
     }
 
     #[inline]
-    fn set_length(&mut self, length: u32, now: Time, from: Time) {
-        if now.max(from) > self.length.since {
+    fn set_length(&mut self, length: u32, now: Time) {
+        if now > self.length.since {
             self.peak = self.peak.max(self.length.count);
-            self.length.set(now.max(from), length);
+            self.length.set(now, length);
         } else {
             self.length.count = length;
         }

@@ -32,19 +32,19 @@ impl Distribution {
         Self { unit, sum, max, exact: Vec::new(), histogram }
     }
 
+    #[inline]
     pub fn record(&mut self, duration: Duration) {
         self.add(duration.0);
     }
 
+    #[inline]
     pub(super) fn add(&mut self, sample: u64) {
         self.sum += u128::from(sample);
         self.max = self.max.max(sample);
         if self.histogram.total > 0 {
-            return self.histogram.add(sample);
-        }
-        self.exact.push(sample);
-        if self.exact.len() > MAX_EXACT_SAMPLES {
-            self.move_to_histogram();
+            self.histogram.add(sample);
+        } else {
+            self.add_exact(sample);
         }
     }
 
@@ -95,6 +95,14 @@ impl Distribution {
 
     fn mean(&self) -> f64 {
         self.sum as f64 / self.count() as f64 / self.unit
+    }
+
+    #[inline(never)]
+    fn add_exact(&mut self, sample: u64) {
+        self.exact.push(sample);
+        if self.exact.len() > MAX_EXACT_SAMPLES {
+            self.move_to_histogram();
+        }
     }
 
     #[cold]

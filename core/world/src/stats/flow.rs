@@ -132,6 +132,10 @@ impl TaskFlow {
 
     #[inline]
     fn advance(&mut self, now: Time) {
+        // Most changes follow another in the same instant.
+        if now == self.integrated_until {
+            return;
+        }
         if now >= self.end {
             self.close_buckets(now);
         }

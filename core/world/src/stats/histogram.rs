@@ -23,7 +23,8 @@ impl Histogram {
     /// Counts one value.
     #[inline]
     pub fn add(&mut self, value: u64) {
-        self.extend(std::iter::once(value), value);
+        self.total += 1;
+        add_count(&mut self.counts, Self::bucket(value), 1);
     }
 
     pub fn size_bytes(&self) -> usize {
@@ -67,6 +68,20 @@ impl Histogram {
             seen >= rank
         });
         bucket.map_or(u64::MAX, Self::upper_bound)
+    }
+}
+
+/// Adds `count` to `counts[index]`, growing the vector if necessary.
+#[inline]
+pub(super) fn add_count(counts: &mut Vec<u32>, index: usize, count: u32) {
+    #[cold]
+    fn append(counts: &mut Vec<u32>, index: usize, count: u32) {
+        counts.resize(index, 0);
+        counts.push(count);
+    }
+    match counts.get_mut(index) {
+        Some(sum) => *sum += count,
+        None => append(counts, index, count),
     }
 }
 

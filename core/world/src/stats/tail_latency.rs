@@ -4,7 +4,7 @@
 //! can be merged and their percentiles still be computed to within 1/16 of their value. Closed
 //! buckets are shared between clones of the simulation, which serve as checkpoints.
 
-use super::histogram::Histogram;
+use super::histogram::{Histogram, add_count};
 use crate::view::{LATENCY_BUCKETS, Latency};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -32,8 +32,6 @@ pub struct TailLatencies {
     end: Time,
     /// The width of each time bucket.
     width: Duration,
-    /// The number of values in each bar since the start of the run.
-    bars: Vec<u32>,
 }
 
 /// The older name of [`TailLatencies`].
@@ -49,13 +47,7 @@ struct Bucket {
 impl Default for TailLatencies {
     fn default() -> Self {
         let width = Duration(super::INITIAL_BUCKET_WIDTH.0 * WIDTH_FACTOR);
-        Self {
-            buckets: Vec::new(),
-            open: Vec::new(),
-            end: Time::ZERO + width,
-            width,
-            bars: Vec::new(),
-        }
+        Self { buckets: Vec::new(), open: Vec::new(), end: Time::ZERO + width, width }
     }
 }
 
@@ -66,9 +58,7 @@ impl TailLatencies {
         if now >= self.end {
             self.close_buckets(now);
         }
-        let fine_bin = Histogram::bucket(turnaround.0);
-        add_count(&mut self.open, fine_bin / BUCKETS_PER_BIN, 1);
-        add_count(&mut self.bars, fine_bin / BUCKETS_PER_BAR, 1);
+        add_count(&mut self.open, Histogram::bucket(turnaround.0) / BUCKETS_PER_BIN, 1);
     }
 
     #[cold]
@@ -97,11 +87,11 @@ impl TailLatencies {
         let percentile_series = |n: usize| {
             tails.buckets.iter().map(|bucket| (bucket.percentiles[n] as f64 / 1e6) as f32).collect()
         };
-        let bars = tails.bars.iter().enumerate().filter(|(_, count)| **count > 0);
+        let bars = self.bar_counts().into_iter().enumerate().filter(|(_, count)| *count > 0);
         let bars = bars.map(|(bar, count)| {
             (
                 Histogram::upper_bound(bar * BUCKETS_PER_BAR + BUCKETS_PER_BAR - 1) as f64 / 1e6,
-                *count,
+                count,
             )
         });
         Latency {
@@ -111,6 +101,16 @@ impl TailLatencies {
             p99: percentile_series(2),
             bars: bars.collect(),
         }
+    }
+
+    /// Returns the number of values in each bar since the start of the run.
+    fn bar_counts(&self) -> Vec<u32> {
+        let closed = self.buckets.iter().flat_map(|bucket| bucket.bins.iter().copied());
+        let mut bars = Vec::new();
+        for (bin, count) in closed.chain((0..).zip(self.open.iter().copied())) {
+            add_count(&mut bars, usize::from(bin) * BUCKETS_PER_BIN / BUCKETS_PER_BAR, count);
+        }
+        bars
     }
 }
 
@@ -144,15 +144,6 @@ impl Bucket {
         }
         Self::from_counts(&counts)
     }
-}
-
-/// Adds `count` to `counts[index]`, growing the vector if necessary.
-#[inline]
-fn add_count(counts: &mut Vec<u32>, index: usize, count: u32) {
-    if counts.len() <= index {
-        counts.resize(index + 1, 0);
-    }
-    counts[index] += count;
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 //! adjacent pairs are merged.
 
 use crate::view::Trend;
+use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
 
 /// The maximum number of buckets in a time series.
@@ -11,6 +12,8 @@ const BUCKETS: u64 = 128;
 #[derive(Clone, Debug)]
 pub struct TrendBuilder {
     trend: Trend,
+    /// The times that the last bucket of every series covers.
+    last_bucket: Range<u64>,
     /// The function that combines two values of one bucket, such as the sum or the maximum.
     merge: fn(f32, f32) -> f32,
 }
@@ -19,15 +22,17 @@ impl TrendBuilder {
     /// Creates a builder with `lines` time series and an initial bucket `width`, which must be
     /// positive.
     pub fn new(lines: usize, width: Duration, merge: fn(f32, f32) -> f32) -> Self {
-        Self { trend: Trend { width, lines: vec![Vec::new(); lines] }, merge }
+        Self { trend: Trend { width, lines: vec![Vec::new(); lines] }, last_bucket: 0..0, merge }
     }
 
     /// Adds `value` to the time series with index `line`. Does nothing if there is no such series.
+    #[inline]
     pub fn add(&mut self, now: Time, line: usize, value: f32) {
-        if line < self.trend.lines.len() {
-            let bucket = self.extend_to(now);
-            let line = &mut self.trend.lines[line];
-            line[bucket] = (self.merge)(line[bucket], value);
+        if !self.last_bucket.contains(&now.0) && line < self.trend.lines.len() {
+            self.extend_to(now);
+        }
+        if let Some(bucket) = self.trend.lines.get_mut(line).and_then(|line| line.last_mut()) {
+            *bucket = (self.merge)(*bucket, value);
         }
     }
 
@@ -45,6 +50,7 @@ impl TrendBuilder {
     }
 
     /// Extends every series up to the bucket that contains `now`, and returns that bucket's index.
+    #[cold]
     fn extend_to(&mut self, now: Time) -> usize {
         let Trend { width, lines } = &mut self.trend;
         while now.0 / width.0 >= BUCKETS {
@@ -56,6 +62,8 @@ impl TrendBuilder {
         }
         let bucket = (now.0 / width.0) as usize;
         lines.iter_mut().for_each(|line| line.resize(bucket + 1, 0.0));
+        let start = bucket as u64 * width.0;
+        self.last_bucket = start..start.saturating_add(width.0);
         bucket
     }
 }

@@ -90,7 +90,7 @@ impl Statistics {
     pub fn new(setup: &Setup) -> Self {
         Self {
             by_class: vec![ClassStats::default(); setup.classes.len()],
-            backlogs: vec![BacklogMeter::default(); setup.classes.len()],
+            backlogs: vec![BacklogMeter::new(setup.warm_up_end); setup.classes.len()],
             tenant_slowdowns: vec![(0, 0); setup.tenants.len()],
             ..Self::default()
         }
@@ -107,9 +107,9 @@ impl Statistics {
     /// Takes `task` out of its class's backlog, if it is there. Call this before the task starts
     /// or is rejected.
     #[inline]
-    pub fn leave_backlog(&mut self, task: &Task, setup: &Setup, now: Time) {
+    pub fn leave_backlog(&mut self, task: &Task, now: Time) {
         if task.is_in_backlog() {
-            self.backlogs[task.class.index()].leave(task.arrival, now, setup.warm_up_end);
+            self.backlogs[task.class.index()].leave(task.arrival, now);
         }
     }
 

@@ -471,7 +471,7 @@ impl World {
         if task.ended_at.is_some() {
             return cause; // recorded again after a disk had lost the first record
         }
-        self.stats.leave_backlog(task, &self.setup, self.timeline.now);
+        self.stats.leave_backlog(task, self.timeline.now);
         task.end(&mut self.stats.flow, self.timeline.now);
         self.stats.record_rejection(task, self.timeline.now);
         self.dependencies.record_vertex_end(id, None, &self.tasks, &self.setup);

@@ -175,7 +175,7 @@ impl World {
             latency: outcomes.latencies.stat(),
             failures: outcomes.failures.clone(),
             cache: layer.is_cache.then_some(CacheMetrics { hits, misses, hit_ratio }),
-            backlog: self.stats.backlogs[class.index()].metrics(layer.backlog_age, now, from),
+            backlog: self.stats.backlogs[class.index()].metrics(layer.backlog_age, now),
             cpu: resource_usage(layer.cpu, now.since(from)),
             threads: resource_usage(layer.threads, now.since(from)),
             connections: resource_usage(pools, now.since(from)),

@@ -76,6 +76,7 @@ impl TierStats {
 impl Outcomes {
     /// Records the end of a request, which `event` reported. `outcome` holds whether its answer is
     /// degraded, or the reason for its failure.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn record(
         &mut self,
         began: Time,
@@ -122,6 +123,7 @@ impl Outcomes {
         other.failures.iter().for_each(|count| self.add_failures(*count));
     }
 
+    #[inline(never)]
     fn add_failures(&mut self, added: FailureCount) {
         let index = self.failures.iter().take_while(|count| count.reason < added.reason).count();
         match self.failures.get_mut(index).filter(|count| count.reason == added.reason) {

@@ -214,7 +214,7 @@ impl World {
         // `stats.flow` tracks the numbers of waiting and running tasks, and `item.left` is the
         // task's remaining work.
         if let Some(task) = self.tasks.get_mut(item.task) {
-            self.stats.leave_backlog(task, &self.setup, now);
+            self.stats.leave_backlog(task, now);
             task.begin_run(&mut self.stats.flow, now);
             source = task.source;
             work_left_at_io =
