@@ -71,7 +71,7 @@ fn keys_of_tiers_survive_links_and_databases() {
 
 #[test]
 fn a_script_of_one_class_is_metered_and_known_to_its_link() {
-    switchyard_script::install();
+    switchyard::script::install();
     let mut config = RunConfig::parse(IO_BURST_SCENARIO).unwrap();
     let endless = QueuePolicy::scripted(Script::new("fn key(task, now) { loop {} }"));
     config.edit_source(0, |_, added| added.queue = endless);
@@ -139,8 +139,7 @@ fn a_task_that_begins_and_ends_with_io_is_done_once_whatever_happens_to_its_work
         )
     };
     let run_to_end = |step: &str| {
-        let mut world =
-            switchyard::world::World::from_config(&RunConfig::parse(&text(step)).unwrap()).unwrap();
+        let mut world = World::from_config(&RunConfig::parse(&text(step)).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         (world.tally().completed, world.view().metrics.all.wait.mean)
     };
