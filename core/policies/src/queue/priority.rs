@@ -181,7 +181,7 @@ impl QueueDiscipline for Priority {
     }
 
     fn len(&self) -> usize {
-        match &mut self.waiting {
+        match &self.waiting {
             Waiting::Fixed(waiting) => waiting.len(),
             Waiting::Aging(waiting) => waiting.iter().len(),
         }
