@@ -54,6 +54,22 @@ impl Tier {
 }
 
 impl TieredSystem {
+    /// Returns the number of requests that wait for a worker of `tier`.
+    pub fn waiting_count(&self, tier: &Tier, frame: &Frame) -> usize {
+        let view = &frame.view;
+        if tier.has_shared_queue {
+            let workload = &self.scenario().workload;
+            let is_served = |name: &str| tier.sources.iter().any(|it| workload[*it].class == name);
+            let world = frame.world();
+            let classes = world
+                .waiting_attempts()
+                .filter_map(|(_, class, _)| view.classes.get(class.index()));
+            return classes.filter(|class| is_served(&class.name)).count();
+        }
+        let central = if tier.runs_on_every_node { view.central.length } else { 0 };
+        central + tier.replicas(view).map(|worker| worker.queue.length).sum::<usize>()
+    }
+
     /// Returns the first workload source of `tier` if its tasks run in containers.
     fn containerised_source(&self, tier: &Tier) -> Option<usize> {
         // The `additions` are the scenario keys added after the first release.

@@ -39,6 +39,8 @@ pub struct Tier {
     pub workers: Vec<usize>,
     /// Whether the tier also runs on workers that are added later.
     pub runs_on_every_node: bool,
+    /// Whether requests wait in one queue for all replicas.
+    pub has_shared_queue: bool,
     /// The name of the first replica, in the form that stays valid when the number of replicas
     /// changes.
     pub first_replica: Option<String>,
@@ -358,14 +360,14 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     for (index, source) in scenario.workload.iter().enumerate() {
         let mut scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
         let autoscaler = scalers.position(|scaler| scaler.class == source.class);
-        let nodes =
-            resolved.as_ref().map_or(&source.nodes, |it| &it.tiers[it.tier_of[index]].nodes);
+        let setup = resolved.as_ref().map(|it| &it.tiers[it.tier_of[index]]);
         let tier = Tier {
             name: source.class.clone(),
             sources: vec![index],
             depth: graph.depths[index],
             autoscaler,
-            ..tier_for_selectors(nodes)
+            has_shared_queue: setup.is_some_and(|setup| setup.has_shared_queue),
+            ..tier_for_selectors(setup.map_or(&source.nodes, |setup| &setup.nodes))
         };
         let can_merge = |existing: &&mut Tier| {
             (&existing.workers, existing.autoscaler) == (&tier.workers, autoscaler)

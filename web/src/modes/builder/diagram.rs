@@ -168,9 +168,7 @@ impl Diagram<'_> {
         let service_time = first_source
             .filter(|_| tier.sources.len() == 1)
             .and_then(|source| system.scenario().workload[source].service.as_ref());
-        let central_queue_length = if tier.runs_on_every_node { view.central.length } else { 0 };
-        let waiting =
-            central_queue_length + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
+        let waiting = system.waiting_count(tier, &scene.frame);
         let is_off = |worker: &WorkerView| {
             tier.autoscaler.is_some()
                 && view.containers.iter().all(|container| container.node != Some(worker.id))
@@ -196,7 +194,7 @@ impl Diagram<'_> {
                             { dots(&replicas, added) }
                         } else if replicas.len() > ROWS_MAX {
                             <small>{ scene.translate_with(Text::BuildMore, &[&(replicas.len() - ROWS_MAX).to_string()]) }</small>
-                        } else if added.holds_worker {
+                        } else if is_held_during_calls(added) {
                             <small class="builder-dots"><i class="held"></i>{ scene.translate(Text::BuildBlockedOnCall) }</small>
                         }
                         if let Some(service_time) = service_time { <small class="builder-each">{ scene.translate_with(Text::BuildTimePerRequest, &[&format_duration(service_time.mean())]) }</small> }
@@ -234,6 +232,11 @@ impl Diagram<'_> {
     }
 }
 
+/// Returns whether a request with these keys keeps its worker while it waits for its calls.
+fn is_held_during_calls(added: &SourceAdditions) -> bool {
+    added.holds_worker || added.threads.is_some()
+}
+
 /// Renders a dot for each worker of `replicas`: working, blocked on a downstream call, or idle.
 /// More than `DOTS_MAX` workers are shown as a count.
 fn dots(replicas: &[&WorkerView], added: &SourceAdditions) -> Html {
@@ -243,8 +246,7 @@ fn dots(replicas: &[&WorkerView], added: &SourceAdditions) -> Html {
         |worker: &&WorkerView| added.threads.unwrap_or(worker.capacity[0].ceil() as u32) as usize;
     let total = replicas.iter().map(size).sum::<usize>();
     let working = running().filter(|task| !task.remaining.is_zero()).count();
-    let is_held_during_calls = added.holds_worker || added.threads.is_some();
-    let busy = if is_held_during_calls { running().count() } else { working };
+    let busy = if is_held_during_calls(added) { running().count() } else { working };
     let class = |i: usize| (i < busy).then_some(if i < working { "taken" } else { "held" });
     html! {
         <span class="builder-dots">
