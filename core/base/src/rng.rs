@@ -20,12 +20,29 @@ pub(crate) fn fnv(hash: u64, part: u64) -> u64 {
     (hash ^ part).wrapping_mul(FNV_PRIME)
 }
 
-/// Returns the first output of a generator that is seeded with `seed`. That depends on only 2 of
-/// the 4 words which SplitMix64 derives from the seed.
+/// Returns the state that SplitMix64 derives from `seed`. The generator's crate does the same, but
+/// out of line, so that unused words would be computed too.
+#[inline(always)]
+fn spread(seed: u64) -> [u64; 4] {
+    let word = |step: u64| {
+        let z = seed.wrapping_add(step.wrapping_mul(0x9e37_79b9_7f4a_7c15));
+        let z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        z ^ (z >> 31)
+    };
+    [word(1), word(2), word(3), word(4)]
+}
+
+/// Returns the first output of a generator that is seeded with `seed`.
+#[inline]
 fn first_output(seed: u64) -> u64 {
-    let mut words = rand_xoshiro::SplitMix64::seed_from_u64(seed);
-    let [first, _, _, last] = [(); 4].map(|()| words.next_u64());
+    let [first, _, _, last] = spread(seed);
     first.wrapping_add(last).rotate_left(23).wrapping_add(first)
+}
+
+#[inline]
+fn keyed_seed(seed: u64, [first, second]: [u64; 2]) -> u64 {
+    first_output(first_output(seed) ^ first) ^ second
 }
 
 impl Rng {
@@ -41,8 +58,14 @@ impl Rng {
     /// regardless of earlier draws.
     #[inline(never)]
     pub fn from_key(seed: u64, key: [u64; 2]) -> Self {
-        let seed = key.into_iter().fold(seed, |seed, part| first_output(seed) ^ part);
-        Self(Xoshiro256PlusPlus::seed_from_u64(seed))
+        let mut bytes = [0; 32];
+        bytes.copy_from_slice(spread(keyed_seed(seed, key)).map(u64::to_le_bytes).as_flattened());
+        Self(Xoshiro256PlusPlus::from_seed(bytes))
+    }
+
+    /// Returns the first number of the stream [`Self::from_key`], for use as another seed.
+    pub fn derive_seed(seed: u64, key: [u64; 2]) -> u64 {
+        first_output(keyed_seed(seed, key))
     }
 
     /// The older name of [`Self::from_key`].

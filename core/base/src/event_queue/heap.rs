@@ -83,15 +83,15 @@ impl<T: Copy> Heap<T> {
         let heap = &mut self.0[..];
         loop {
             let first = index * 4 + 1;
-            let (child, child_entry) = match heap.get(first..first + 4) {
-                Some([a, b, c, d]) => earlier(
+            let (child, child_entry) = match heap.get(first..) {
+                Some([a, b, c, d, ..]) => earlier(
                     earlier((first, a), (first + 1, b)),
                     earlier((first + 2, c), (first + 3, d)),
                 ),
-                _ => match (first..).zip(heap.get(first..).unwrap_or_default()).reduce(earlier) {
-                    Some(earliest) => earliest,
-                    None => break,
-                },
+                Some([a, b, c]) => earlier(earlier((first, a), (first + 1, b)), (first + 2, c)),
+                Some([a, b]) => earlier((first, a), (first + 1, b)),
+                Some([a]) => (first, a),
+                _ => break,
             };
             if !child_entry.is_before(&entry) {
                 break;

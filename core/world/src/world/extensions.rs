@@ -95,13 +95,21 @@ impl Extensions {
 impl World {
     /// Reacts to `command` being applied for the first time to the ledger (the control plane's
     /// state machine). `cause` is the event emitted for it.
-    #[inline(never)]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn update_extensions(
         &mut self,
         command: Command,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        let is_routine = matches!(command, Command::Submit { .. } | Command::Assign { .. });
+        if !is_routine || self.extensions.is_elastic() || self.control_plane.data_plane.is_some() {
+            self.notify_extensions(command, cause, sink);
+        }
+    }
+
+    #[inline(never)]
+    fn notify_extensions(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if let Some(elastic) = self.extensions.elastic_mut() {
             elastic.on_recorded(
                 command,
@@ -171,6 +179,7 @@ impl World {
     }
 
     /// Reacts to the completion or rejection of `task`, on which the work `worked` was spent.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn on_task_ended(
         &mut self,
         task: TaskId,

@@ -13,7 +13,7 @@
 
 pub(super) mod link;
 mod link_table;
-pub(super) mod slots;
+mod slots;
 pub(super) mod site;
 pub(super) mod message;
 pub(super) mod stream;

@@ -6,7 +6,7 @@
 //! | module | holds |
 //! | --- | --- |
 //! | `client_groups` | the clients of each task source with their guards (such as circuit breakers); closed loops |
-//! | `requests`, `attempts`, `id_map` | the life of a request and of its attempts; the table of their records |
+//! | `requests`, `attempts`, `replies`, `id_map` | the life of a request and of its attempts; the table of their records |
 //! | `calls` | the requests that an attempt makes to other tiers |
 //! | `delivery`, `connections` | a call's journey to a replica and back; connection pools |
 //! | `caches`, `lru` | the caches of replicas |
@@ -28,6 +28,7 @@
 mod client_groups;
 mod requests;
 mod attempts;
+mod replies;
 mod id_map;
 mod calls;
 mod delivery;
@@ -78,6 +79,8 @@ pub(super) struct Resilience {
     admission_rules: Vec<serving::AdmissionRules>,
     /// The number by which admission rules know each queue, in the order of the queues' IDs.
     queue_numbers: Vec<(serving::QueueId, usize)>,
+    /// Whether the run has had errors, poison or admission rules, which act when a task starts.
+    checks_starts: bool,
     /// The injected rates at which workers answer with an error.
     errors: Errors,
     detection: Option<Detection>,
@@ -103,6 +106,7 @@ pub(super) struct ClientPool {
     caller_steps: Vec<(ServerId, calls::CallerStep, Option<Seq>)>,
     /// Whether a `Timer::CallerSteps` is pending.
     has_caller_timer: bool,
+    instant_reply: replies::InstantReply,
     /// The calls begun in the current step, which only a [`SpanReplay`] collects.
     begun_calls: Option<Vec<calls::BegunCall>>,
     stats: client_metrics::ClientStats,
@@ -169,7 +173,9 @@ impl Resilience {
             .detection
             .as_ref()
             .map_or(0, |_| workers * workers.clamp(500, 1_000) * DETECTOR_ENTRY_BYTES);
-        (self.clients.requests.len() + self.clients.attempts.len() + clients) * CLIENT_RECORD_BYTES
+        self.clients.requests.size_bytes()
+            + self.clients.attempts.size_bytes()
+            + clients * CLIENT_RECORD_BYTES
             + self.clients.caches.size_bytes()
             + tables
             + self.clients.groups.iter().map(|group| group.stats.size_bytes()).sum::<usize>()

@@ -27,18 +27,20 @@ pub(super) struct Timeline {
 impl Timeline {
     /// Sets a timer, unless `at` is beyond the longest possible run. At equal times, answers come
     /// before timeouts.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn set_timer_at(&mut self, at: Time, timer: Timer) -> TimerId {
-        let rank = if matches!(timer, Timer::Answer(_) | Timer::CallerSteps) {
-            EventRank::Completion
-        } else {
-            EventRank::Timer
-        };
         if at.0 >= switchyard_base::clock::LONGEST_MICROS {
             TimerId::NONE
         } else {
-            self.event_queue.set_timer(at.max(self.now), rank, timer)
+            self.set_reachable_timer(at, timer)
         }
+    }
+
+    #[inline(never)]
+    fn set_reachable_timer(&mut self, at: Time, timer: Timer) -> TimerId {
+        let is_answer = matches!(timer, Timer::Answer(_) | Timer::CallerSteps);
+        let rank = if is_answer { EventRank::Completion } else { EventRank::Timer };
+        self.event_queue.set_timer(at.max(self.now), rank, timer)
     }
 
     pub fn set_timer_after(&mut self, delay: Duration, timer: Timer) {

@@ -13,7 +13,7 @@ use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
     /// Sends a message from one worker to another.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send_direct(
         &mut self,
         sender: NodeId,
@@ -29,6 +29,17 @@ impl World {
         } else {
             self.send_on_own_connection(&envelope, sink)
         }
+    }
+
+    /// Calls [`Self::on_direct_message`], which is inlined only where the kind of message is known.
+    #[inline(never)]
+    pub(super) fn deliver_direct(
+        &mut self,
+        node: NodeId,
+        envelope: &Envelope,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.on_direct_message(node, envelope, sink)
     }
 
     /// Returns whether `envelope` belongs to a call for which the caller no longer waits.

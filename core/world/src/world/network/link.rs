@@ -154,7 +154,7 @@ impl Network {
     /// Returns the message in `slot` and its link.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn message_and_link(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
-        let flight = self.in_flight.get_mut(slot)?;
+        let flight = self.in_flight.get(slot)?;
         let link = &mut self.links[flight.link_index as usize];
         Some((flight, link))
     }

@@ -58,19 +58,8 @@ impl<T> Slots<T> {
     }
 
     #[inline]
-    pub fn get(&self, slot: u32) -> Option<&T> {
-        if let Slot::Taken(value) = self.slots.get(slot as usize)? { Some(value) } else { None }
-    }
-
-    #[inline]
-    pub fn get_mut(&mut self, slot: u32) -> Option<&mut T> {
-        if let Slot::Taken(value) = self.slots.get_mut(slot as usize)? { Some(value) } else { None }
-    }
-
-    /// Frees a slot that is taken, without moving its value.
-    #[inline]
-    pub fn discard(&mut self, slot: u32) {
-        self.slots[slot as usize] = Slot::Free { next: std::mem::replace(&mut self.free, slot) };
+    pub fn get(&mut self, slot: u32) -> Option<&mut T> {
+        if let Slot::Taken(value) = &mut self.slots[slot as usize] { Some(value) } else { None }
     }
 
     /// Frees a slot, and returns its value.

@@ -293,7 +293,7 @@ impl World {
                 }
             }
             Site::Worker(node) if matches!(envelope.from, Site::Worker(_)) => {
-                self.on_direct_message(node, envelope, sink)
+                self.deliver_direct(node, envelope, sink)
             }
             Site::Worker(node) => self.on_control_message(node, envelope, sink),
             Site::Client(_) if let Some(clients) = self.extensions.clients_mut() => {
@@ -319,7 +319,7 @@ impl World {
                 }
             }
             (Site::Control(control), _) => self.receive_envelope(control, envelope, sink),
-            (Site::Worker(node), Site::Worker(_)) => self.on_direct_message(node, envelope, sink),
+            (Site::Worker(node), Site::Worker(_)) => self.deliver_direct(node, envelope, sink),
             (Site::Worker(node), _) => self.on_control_message(node, envelope, sink),
             (Site::Client(_), _) if let Some(clients) = self.extensions.clients_mut() => {
                 clients.on_client_message(body, cause, &mut self.timeline)

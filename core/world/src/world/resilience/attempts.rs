@@ -1,4 +1,4 @@
-//! One attempt at a request, as its client sees it: sending it, its timeout, and its reply.
+//! One attempt at a request, as its client sees it: sending it, and giving it up.
 //!
 //! Each attempt is a task of its own. So a request that is retried after a timeout may be worked on
 //! twice, as it is by a server that does not remember the IDs of requests.
@@ -6,9 +6,9 @@
 use super::ClientPool;
 use super::caches::CacheAddress;
 use super::calls::CallProgress;
-use super::client_groups::{ClientId, DrawPurpose};
+use super::client_groups::{ClientGroup, ClientId, DrawPurpose};
 use super::delivery::CallDelivery;
-use super::requests::RequestSpec;
+use super::requests::{Request, RequestSpec};
 use crate::ledger::Ledger;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::route::Host;
@@ -21,6 +21,7 @@ use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ClassId, RequestId, Seq, TaskId};
 use switchyard_base::rng::Rng;
 use switchyard_policies::guard::{Call, EndedAttempt};
+use switchyard_scenario::Policies;
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 /// An attempt, until its reply reaches the client.
@@ -79,36 +80,48 @@ impl Attempt {
     pub fn rng_for(&self, purpose: DrawPurpose) -> Rng {
         purpose.rng(self.key, self.number)
     }
+
+    /// Sets the timers of the hedged copy, the timeout and the client's patience.
+    #[inline(never)]
+    fn set_timers(
+        &mut self,
+        task: TaskId,
+        request: &mut Request,
+        group: &ClientGroup,
+        policies: &Policies,
+        timeline: &mut Timeline,
+    ) {
+        let now = timeline.now;
+        let after = |delay: Option<Duration>| delay.map_or(Time::NEVER, |delay| now + delay);
+        let policy = policies.client.unwrap_or_default();
+        let hedge_delay = group.retry.hedge.filter(|_| self.number < group.retry.attempts);
+        request.set_timer(after(hedge_delay), Timer::Attempt(self.request), timeline);
+        let timeout = after(group.spec.timeout.or(policy.timeout));
+        self.timeout_timer = timeline.set_timer_at(timeout, Timer::Timeout(task));
+        if let Some(patience) = &group.spec.abandon_after {
+            let at = now + patience.sample(&mut self.rng_for(DrawPurpose::Patience));
+            self.reneging_timer = timeline.set_timer_at(at, Timer::Renege(task));
+        }
+        if policy.propagate {
+            self.deadline = request.deadline.min(timeout);
+        }
+    }
 }
 
 impl ClientPool {
-    /// Receives a reply at its client. The reply is handled in a separate step, since it may arrive
-    /// in the middle of a dispatcher's decision.
-    #[inline(never)]
-    pub fn on_client_message(
-        &mut self,
-        body: &MessageBody,
-        cause: Option<Seq>,
-        timeline: &mut Timeline,
-    ) {
-        if let MessageBody::Reply { task } = *body
-            && let Some(attempt) = self.attempts.get_mut(task)
-        {
-            attempt.cause = cause;
-            timeline.set_timer_at(timeline.now, Timer::Answer(task));
-        }
-    }
-
-    /// Stops the client's wait for an attempt, and returns the attempt if the client was waiting.
+    /// Stops the client's wait for an attempt, if the client is still waiting.
     /// `ok` is whether the attempt succeeded, or `None` if the client withdrew it.
-    fn stop_waiting(
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn stop_waiting(
         &mut self,
         task: TaskId,
         ok: Option<bool>,
         setup: &Setup,
         timeline: &mut Timeline,
-    ) -> Option<&Attempt> {
-        let attempt = self.attempts.get_mut(task).filter(|attempt| attempt.awaited)?;
+    ) {
+        let Some(attempt) = self.attempts.get_mut(task).filter(|attempt| attempt.awaited) else {
+            return;
+        };
         attempt.awaited = false;
         timeline.event_queue.cancel(attempt.timeout_timer);
         timeline.event_queue.cancel(attempt.reneging_timer);
@@ -134,7 +147,6 @@ impl ClientPool {
             group.stats.change_connections(-1, timeline.now, setup);
             self.release_connection(pool, setup, timeline);
         }
-        self.attempts.get(task)
     }
 }
 
@@ -175,59 +187,47 @@ impl World {
             guards.iter_mut().for_each(|(_, guard)| guard.on_ended(&ended));
             return self.on_attempt_failed(id, None, Failure::Unreachable, cause, sink);
         }
-        self.open_attempt(id, cause);
-        let (task, cause) =
-            self.create_task(spec.class, work, spec.attributes, spec.listed_position, cause, sink);
-        if let Some(record) = self.tasks.get_mut(task) {
-            record.source = Some(spec.client.source);
-            self.stats.backlogs[record.class.index()].enter(record.arrival);
-            record.is_call = spec.is_call();
-        }
-        match &spec.origin {
-            Some(origin) => self.submit_call(task, origin, work, cause, sink),
-            None => self.send(site, Site::Gateway, MessageBody::Submit { task }, cause, sink),
-        }
+        clients.set_request_timer(id, Time::NEVER, Timer::Attempt(id), &mut self.timeline);
+        self.open_attempt(id, spec, work, cause, sink);
     }
 
-    /// Registers the next task as an attempt at request `id`, and sets its timers.
-    fn open_attempt(&mut self, id: RequestId, cause: Option<Seq>) {
-        let task = self.tasks.next_id();
-        let timeline = &mut self.timeline;
-        let now = timeline.now;
-        let after = |delay: Option<Duration>| delay.map_or(Time::NEVER, |delay| now + delay);
-        let client_policy = self.active_policies.policies.client.as_ref();
+    /// Creates the task of the latest attempt at request `id`, and sends it on its way.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn open_attempt(
+        &mut self,
+        id: RequestId,
+        spec: &RequestSpec,
+        work: Duration,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let RequestSpec { client, class, key, .. } = *spec;
+        let (task, arrival) =
+            self.create_task(class, work, spec.attributes, spec.listed_position, cause, sink);
+        if let Some(record) = self.tasks.get_mut(task) {
+            record.source = Some(client.source);
+            self.stats.backlogs[record.class.index()].enter(record.arrival, self.setup.warm_up_end);
+            record.is_call = spec.is_call();
+        }
         let clients = self.extensions.expect_clients_mut();
         let Some(request) = clients.requests.get_mut(id) else { return };
         request.live_attempts.push(task);
-        let RequestSpec { client, class, key, .. } = request.spec;
         let number = request.attempts;
         let group = &mut clients.groups[usize::from(client.source)];
         let load = &mut group.clients[client.number as usize].load;
         load.in_flight += 1;
         load.unanswered += 1;
         load.retrying += u32::from(number > 1);
-        let hedge_delay = group.retry.hedge.filter(|_| number < group.retry.attempts);
-        request.set_timer(after(hedge_delay), Timer::Attempt(id), timeline);
-        let timeout = after(group.spec.timeout.or_else(|| client_policy?.timeout));
-        let patience = group
-            .spec
-            .abandon_after
-            .as_ref()
-            .map(|patience| patience.sample(&mut DrawPurpose::Patience.rng(key, number)));
-        let timeout_timer = timeline.set_timer_at(timeout, Timer::Timeout(task));
-        let reneging_timer = timeline.set_timer_at(after(patience), Timer::Renege(task));
-        let propagates = client_policy.is_some_and(|policy| policy.propagate);
-        let deadline = if propagates { request.deadline.min(timeout) } else { Time::NEVER };
-        clients.attempts.insert_with(task, || Attempt {
+        let attempt = clients.attempts.insert_with(task, || Attempt {
             request: id,
             client,
             class,
             key,
             number,
-            sent: now,
-            deadline,
-            timeout_timer,
-            reneging_timer,
+            sent: self.timeline.now,
+            deadline: Time::NEVER,
+            timeout_timer: TimerId::NONE,
+            reneging_timer: TimerId::NONE,
             expiry_timer: TimerId::NONE,
             awaited: true,
             stage: AttemptStage::Open,
@@ -237,17 +237,37 @@ impl World {
             calls: CallProgress::default(),
             cause,
         });
+        let policies = &self.active_policies.policies;
+        if policies.client.is_some()
+            || group.retry.hedge.is_some()
+            || group.spec.timeout.is_some()
+            || group.spec.abandon_after.is_some()
+        {
+            attempt.set_timers(task, request, group, policies, &mut self.timeline);
+        }
+        match &spec.origin {
+            Some(origin) => self.submit_call(task, origin, work, arrival, sink),
+            None => self.send(
+                Site::Client(class),
+                Site::Gateway,
+                MessageBody::Submit { task },
+                arrival,
+                sink,
+            ),
+        }
     }
 
     /// Stops waiting for an attempt that has no reply. A `late` attempt is cancelled only if the
     /// client policy requires it; one that is no longer needed is always cancelled.
+    #[inline(never)]
     pub(super) fn abandon(&mut self, task: TaskId, late: bool, sink: &mut AnySink<'_>) {
         let clients = self.extensions.expect_clients_mut();
-        let Some(&Attempt { stage, class, call, cause, .. }) =
-            clients.stop_waiting(task, late.then_some(false), &self.setup, &mut self.timeline)
+        let Some(&Attempt { awaited: true, stage, class, call, cause, .. }) =
+            clients.attempts.get(task)
         else {
             return;
         };
+        clients.stop_waiting(task, late.then_some(false), &self.setup, &mut self.timeline);
         if late && stage == AttemptStage::Open {
             self.signal_outcome_to_healing_rules(task, false, cause, sink);
         }
@@ -295,35 +315,14 @@ impl World {
         self.wake_held_requests(client, sink);
     }
 
-    #[inline(never)]
-    pub(in crate::world) fn on_reply(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
-        let Some(&Attempt { request, client, class, awaited, failure, answer, cause, .. }) =
-            self.extensions.expect_clients_mut().attempts.get(task)
-        else {
-            return;
-        };
-        if awaited && failure.is_some() {
-            self.remember_failed_host(task, request, client);
-        }
-        let clients = self.extensions.expect_clients_mut();
-        clients.stop_waiting(task, Some(failure.is_none()), &self.setup, &mut self.timeline);
-        clients.attempts.remove(task);
-        clients.client_mut(client).load.unanswered -= 1;
-        if (!awaited || failure.is_some()) && !answer.work.is_zero() {
-            clients.stats.wasted += answer.work;
-            let event = ResilienceEvent::WorkWasted { task, work: answer.work };
-            self.timeline.emit_resilience_event(sink, Site::Client(class), cause, event);
-        }
-        match failure {
-            _ if !awaited => {}
-            Some(reason) => self.on_attempt_failed(request, Some(task), reason, cause, sink),
-            None => self.end_request(request, Ok((task, &answer)), cause, sink),
-        }
-        self.wake_held_requests(client, sink);
-    }
-
     /// Makes the next attempt at `request` avoid the replica of `task`, under `avoid_failed`.
-    fn remember_failed_host(&mut self, task: TaskId, request: RequestId, client: ClientId) {
+    #[cold]
+    pub(super) fn remember_failed_host(
+        &mut self,
+        task: TaskId,
+        request: RequestId,
+        client: ClientId,
+    ) {
         if self.setup.sources[usize::from(client.source)].avoids_failed
             && let Some(host) = self.last_host(task)
         {

@@ -97,6 +97,7 @@ impl ClientPool {
 
 impl World {
     /// Looks up the key of `task` in the cache of `server`. Returns whether it is a hit.
+    #[inline(never)]
     pub(super) fn look_up_key(
         &mut self,
         server: ServerId,
@@ -125,6 +126,7 @@ impl World {
 
     /// Stores the key that `task` missed if all its calls have succeeded, and passes their outcome
     /// to the tasks that share them.
+    #[inline(never)]
     pub(super) fn end_read_through(&mut self, task: TaskId, cause: Option<Seq>) {
         let clients = self.extensions.expect_clients_mut();
         let Some(attempt) = clients.attempts.get_mut(task) else { return };
@@ -139,7 +141,7 @@ impl World {
                 attempt.answer.is_degraded = is_degraded;
                 attempt.calls.has_failed = has_failed;
                 attempt.calls.is_coalesced = false;
-                attempt.calls.stages = u16::MAX;
+                attempt.calls.next = u16::MAX;
             });
             clients.defer_step(
                 address.server,
@@ -155,6 +157,7 @@ impl World {
     }
 
     /// Stores a key, unless the worker of its cache is down.
+    #[inline(never)]
     pub(super) fn store_key(&mut self, address: CacheAddress) {
         if let Some(spec) = &self.setup.sources[usize::from(address.source)].cache
             && self.workers[address.server.node].is_reachable()

@@ -18,7 +18,7 @@ use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ClassId, RequestId, Seq, TaskId};
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::Item;
-use switchyard_scenario::ResolvedCall;
+use switchyard_scenario::{CallStage, ResolvedCall};
 use switchyard_trace::trace::AnySink;
 
 /// The progress of an attempt's downstream calls.
@@ -26,8 +26,13 @@ use switchyard_trace::trace::AnySink;
 pub(super) struct CallProgress {
     /// The server on which the task waits, and the task's attempt number there.
     pub waits_on: Option<(ServerId, u32)>,
-    /// Number of stages that have begun.
-    pub stages: u16,
+    /// The position of the next call in the class's list.
+    pub next: u16,
+    /// The seed of the calls' random draws.
+    key: u64,
+    /// Whether a call is being started. A guard may refuse it at once, and the loop that started it
+    /// then goes on by itself.
+    is_calling: bool,
     /// Number of requests in the latest stage. Their IDs are consecutive, starting at `first`.
     count: u16,
     first: u32,
@@ -39,6 +44,38 @@ pub(super) struct CallProgress {
     /// The positions of the calls that missed a cache or failed, each with the entry that a later
     /// call may fill.
     misses: Vec<(u16, Option<CacheAddress>)>,
+}
+
+/// A call in the list of a class.
+#[derive(Clone, Copy)]
+pub(super) struct PlannedCall {
+    pub call: ResolvedCall,
+    stage: u16,
+    index_in_stage: u16,
+}
+
+impl PlannedCall {
+    pub fn list(stages: &[CallStage]) -> Vec<Self> {
+        let mut list = Vec::new();
+        for (stage, calls) in (0..).zip(stages) {
+            for (index_in_stage, &call) in (0..).zip(calls) {
+                list.push(Self { call, stage, index_in_stage });
+            }
+        }
+        list
+    }
+
+    /// Draws whether an attempt makes this call. Returns the seed of the call's own draws if it does.
+    #[inline]
+    fn draw(&self, attempt_key: u64) -> Option<u64> {
+        let is_first = self.call.position == 0;
+        if is_first && self.call.probability >= 1.0 {
+            return Some(attempt_key);
+        }
+        let mut rng = Rng::from_key(attempt_key, [self.stage.into(), self.index_in_stage.into()]);
+        let key = if is_first { attempt_key } else { rng.next_u64() };
+        (rng.next_f64() < self.call.probability).then_some(key)
+    }
 }
 
 /// The caller's side of a request that is a call.
@@ -86,6 +123,36 @@ impl CallProgress {
     }
 }
 
+impl Attempt {
+    /// Counts `call` as begun from `server`, and returns its origin. Returns `None` if the cache
+    /// before the call has hit.
+    #[inline]
+    fn add_call(&mut self, server: ServerId, call: &ResolvedCall) -> Option<CallOrigin> {
+        let ResolvedCall { connections, is_optional, is_async, on_miss, .. } = *call;
+        let mut fills = None;
+        if let Some(cache_call) = on_miss {
+            (_, fills) = *self
+                .calls
+                .misses
+                .iter()
+                .find(|(position, _)| usize::from(*position) == cache_call)?;
+        }
+        self.calls.count += 1;
+        self.calls.pending += u16::from(!is_async);
+        self.calls.is_calling = true;
+        let position = call.position as u16;
+        Some(CallOrigin {
+            server,
+            class: self.class,
+            position,
+            connections,
+            is_optional,
+            is_async,
+            fills,
+        })
+    }
+}
+
 impl ClientPool {
     /// Returns the calls that `attempt` waits for.
     pub(super) fn open_calls(&self, attempt: &Attempt) -> impl Iterator<Item = &Request> {
@@ -97,7 +164,7 @@ impl ClientPool {
 impl World {
     /// Consults the cache of a task whose own work is done. Returns whether the task must wait on
     /// server `id` for calls, which [`Self::continue_attempt`] then makes.
-    #[inline(never)]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn must_await_calls(&mut self, id: ServerId, item: &Item) -> bool {
         let clients = self.extensions.expect_clients_mut();
         let Some(attempt) = clients.attempts.get(item.task) else { return false };
@@ -114,16 +181,22 @@ impl World {
         if self.tasks.get(item.task).is_none_or(|task| task.attempt != item.attempt) {
             return false;
         }
-        self.recall_outdated_copy(item.task);
+        if attempt.calls.waits_on.is_some() {
+            self.recall_outdated_copy(item.task);
+        }
         if has_cache && self.look_up_key(id, item.task, has_calls) || !has_calls {
             return false;
         }
         let attempts = &mut self.extensions.expect_clients_mut().attempts;
-        attempts.modify(item.task, |attempt| attempt.calls.waits_on = Some((id, item.attempt)));
+        let Some(attempt) = attempts.get_mut(item.task) else { return false };
+        attempt.calls.waits_on = Some((id, item.attempt));
+        attempt.calls.key =
+            Rng::derive_seed(attempt.key, [attempt.number.into(), DrawPurpose::Call as u64]);
         true
     }
 
     /// Records the end of a call, for which `parent` may wait. `answer` is `None` if the call failed.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn on_call_ended(
         &mut self,
         parent: Option<TaskId>,
@@ -154,7 +227,9 @@ impl World {
             None => attempt.calls.has_failed = true,
         }
         attempt.calls.pending -= 1;
-        self.continue_attempt(task, cause, sink);
+        if attempt.calls.pending == 0 && !attempt.calls.is_calling {
+            self.continue_attempt(task, cause, sink);
+        }
     }
 
     /// Begins stages of calls until `task` has to wait, and finishes the task after the last one.
@@ -164,120 +239,71 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        let mut began_call = false;
         loop {
             let clients = self.extensions.expect_clients_mut();
             let Some(attempt) = clients.attempts.get_mut(task) else { return };
             let calls = &mut attempt.calls;
             let Some((server, _)) = calls.waits_on else { return };
-            if calls.pending > 0 || calls.is_coalesced {
-                return;
+            calls.is_calling = false;
+            let spec = &clients.groups[usize::from(attempt.client.source)].spec;
+            let mut next = spec.calls.get(usize::from(calls.next));
+            if next.is_none_or(|planned| planned.index_in_stage == 0) {
+                if calls.pending > 0 || calls.is_coalesced {
+                    return;
+                }
+                if !began_call && self.workers[server].is_suspended {
+                    return clients.caller_steps.push((server, CallerStep::Continue(task), cause));
+                }
+                next = next.filter(|_| !calls.has_failed);
+                calls.first = clients.next_request;
+                calls.count = 0;
             }
-            if self.workers[server].is_suspended {
-                return clients.caller_steps.push((server, CallerStep::Continue(task), cause));
-            }
-            let stages = &clients.groups[usize::from(attempt.client.source)].spec.calls;
-            if !calls.has_failed && usize::from(calls.stages) < stages.len() {
-                self.begin_stage_of_calls(task, server, cause, sink);
-                continue;
-            }
-            attempt.failure = calls.has_failed.then_some(Failure::Downstream);
-            *calls = CallProgress::default();
-            if attempt.answer.missed.is_some() {
-                self.end_read_through(task, cause);
-            }
-            return self.finish_waiting_task(server, task, cause, sink);
-        }
-    }
-
-    fn begin_stage_of_calls(
-        &mut self,
-        task: TaskId,
-        server: ServerId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let clients = self.extensions.expect_clients_mut();
-        let Some(attempt) = clients.attempts.get_mut(task) else { return };
-        let source = usize::from(attempt.client.source);
-        let stage = usize::from(attempt.calls.stages);
-        let attempt_key = attempt.rng_for(DrawPurpose::Call).next_u64();
-        attempt.calls.stages += 1;
-        attempt.calls.first = clients.next_request;
-        attempt.calls.count = 0;
-        // A guard, such as a circuit breaker, may refuse a call at once. This extra count keeps the
-        // stage open until all its calls have begun.
-        attempt.calls.pending = 1;
-        for index in 0..clients.groups[source].spec.calls[stage].len() {
-            let call = self.extensions.expect_clients_mut().groups[source].spec.calls[stage][index];
-            if let Some(key) =
-                draw_call(attempt_key, [stage as u64, index as u64], call.probability)
+            let Some(planned) = next else {
+                attempt.failure = calls.has_failed.then_some(Failure::Downstream);
+                *calls = CallProgress::default();
+                if attempt.answer.missed.is_some() {
+                    self.end_read_through(task, cause);
+                }
+                return self.finish_waiting_task(server, task, cause, sink);
+            };
+            calls.next += 1;
+            began_call = true;
+            if let Some(key) = planned.draw(calls.key)
+                && let Some(origin) = attempt.add_call(server, &planned.call)
             {
-                self.begin_call(task, server, &call, key, cause, sink);
+                let deadline = if origin.is_async { Time::NEVER } else { attempt.deadline };
+                let callee = planned.call.callee as u16;
+                let spec = self.draw_call_spec(task, origin, callee, key);
+                self.begin_request(&spec, deadline, cause, sink);
             }
         }
-        self.extensions
-            .expect_clients_mut()
-            .attempts
-            .modify(task, |attempt| attempt.calls.pending -= 1);
     }
 
-    /// Starts the request for `call`, unless the cache before it has hit. `key` seeds its draws.
-    fn begin_call(
+    /// Returns the request with which `task` calls the source `callee`. `key` seeds its draws.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn draw_call_spec(
         &mut self,
         task: TaskId,
-        server: ServerId,
-        call: &ResolvedCall,
+        origin: CallOrigin,
+        callee: u16,
         key: u64,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
+    ) -> RequestSpec {
+        let CallOrigin { server, is_optional, is_async, .. } = origin;
         let clients = self.extensions.expect_clients_mut();
-        let Some(attempt) = clients.attempts.get_mut(task) else { return };
-        let mut fills = None;
-        if let Some(cache_call) = call.on_miss {
-            match attempt
-                .calls
-                .misses
-                .iter()
-                .find(|(position, _)| usize::from(*position) == cache_call)
-            {
-                Some((_, address)) => fills = *address,
-                None => return,
-            }
+        if let Some(begun_calls) = &mut clients.begun_calls {
+            let request = RequestId(clients.next_request);
+            begun_calls.push(BegunCall { request, caller: task, is_optional, is_async });
         }
-        let ResolvedCall { connections, is_optional, is_async, .. } = *call;
-        attempt.calls.count += 1;
-        attempt.calls.pending += u16::from(!is_async);
-        let deadline = if is_async { Time::NEVER } else { attempt.deadline };
-        let class = attempt.class;
-        let position = call.position as u16;
-        let mut spec =
-            clients.draw_request_spec(clients.next_client(call.callee as u16), key, &self.setup);
+        let mut spec = clients.draw_request_spec(clients.next_client(callee), key, &self.setup);
         spec.parent = (!is_async).then_some(task);
-        spec.origin =
-            Some(CallOrigin { server, class, position, connections, is_optional, is_async, fills });
+        spec.origin = Some(origin);
         spec.attributes.region = self.workers[server.node].region;
         if spec.attributes.key == TaskKey::Unique
             && let Some(caller) = self.tasks.get(task)
         {
             spec.attributes.key = caller.attributes.key;
         }
-        if let Some(begun_calls) = &mut clients.begun_calls {
-            let request = RequestId(clients.next_request);
-            begun_calls.push(BegunCall { request, caller: task, is_optional, is_async });
-        }
-        self.begin_request(&spec, deadline, cause, sink);
+        spec
     }
-}
-
-/// Draws whether an attempt makes the call with this stage and index. Returns the seed of the
-/// call's own draws if it does.
-fn draw_call(attempt_key: u64, stage_and_index: [u64; 2], probability: f64) -> Option<u64> {
-    let is_first = stage_and_index == [0, 0];
-    if is_first && probability >= 1.0 {
-        return Some(attempt_key);
-    }
-    let mut rng = Rng::from_key(attempt_key, stage_and_index);
-    let key = if is_first { attempt_key } else { rng.next_u64() };
-    (rng.next_f64() < probability).then_some(key)
 }

@@ -6,6 +6,7 @@
 //! compare policies therefore see the same requests.
 
 use super::ClientPool;
+use super::calls::PlannedCall;
 use super::requests::RequestSpec;
 use super::tier_stats::TierStats;
 use crate::view::{ClientView, TierMetrics};
@@ -24,7 +25,7 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::guard::{Call, Gate, Permit};
 use switchyard_policies::retry::{RetryPolicy, Schedule};
 use switchyard_policies::script::retry::ScriptedRetry;
-use switchyard_scenario::{AddedScenarioKeys, CallGraph, CallStage, Scenario};
+use switchyard_scenario::{AddedScenarioKeys, CallGraph, Scenario};
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 /// Minimum think time of a closed-loop client after a failure. A refusal takes no time, so without
@@ -51,8 +52,8 @@ pub(super) struct ClientSpec {
     /// The maximum number of requests.
     limit: Option<u64>,
     end: Option<Time>,
-    /// The calls that a request makes to other tiers, in groups that start together.
-    pub calls: Vec<CallStage>,
+    /// The calls that a request makes to other tiers, in order.
+    pub calls: Vec<PlannedCall>,
     /// The sampler of a client's patience: the time after which it withdraws an attempt that has
     /// not started.
     pub abandon_after: Option<Sampler>,
@@ -142,20 +143,23 @@ impl ClientPool {
 
     /// Returns the random key of the next request that `client` starts itself.
     fn next_key(&mut self, client: ClientId) -> u64 {
-        Rng::from_key(
+        Rng::derive_seed(
             self.client_group_mut(client).spec.seed,
             [
                 u64::from(client.source) << 32 | u64::from(client.number),
                 self.client_mut(client).requests_started,
             ],
         )
-        .next_u64()
     }
 
     /// Returns the client that takes the next request of `source`, in round-robin order.
     pub(super) fn next_client(&self, source: u16) -> ClientId {
         let group = &self.groups[usize::from(source)];
-        ClientId { source, number: (group.metrics.requests % group.clients.len() as u64) as u32 }
+        let count = group.clients.len() as u64;
+        ClientId {
+            source,
+            number: if count > 1 { (group.metrics.requests % count) as u32 } else { 0 },
+        }
     }
 
     fn add_group(&mut self, spec: ClientSpec, clients: u32, setup: &Setup) {
@@ -213,7 +217,6 @@ impl ClientPool {
     }
 
     /// Emits an event if the client's circuit breaker has changed state.
-    #[inline]
     pub(super) fn emit_circuit_change(
         &mut self,
         client: ClientId,
@@ -222,9 +225,6 @@ impl ClientPool {
         sink: &mut AnySink<'_>,
     ) {
         let ClientState { guards, view, .. } = self.client_mut(client);
-        if guards.is_empty() {
-            return;
-        }
         let circuit = guards.iter().filter_map(|(_, guard)| guard.circuit()).max();
         if let Some(state) =
             circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit)
@@ -261,7 +261,7 @@ impl ClientPool {
         }
     }
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn draw_request_spec(
         &mut self,
         client: ClientId,
@@ -301,7 +301,7 @@ impl World {
         additions: &AddedScenarioKeys,
         seed: u64,
     ) -> Result<(), String> {
-        let mut graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
+        let graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
         let admission_indices =
             self.extensions.expect_resilience_mut().add_class_admission(&graph.depths, &self.setup);
         for (source_index, source) in scenario.workload.iter().enumerate() {
@@ -314,7 +314,7 @@ impl World {
                 think: source.think.as_ref().map(Sampler::new).transpose()?,
                 limit: source.limit,
                 end: source.end,
-                calls: std::mem::take(&mut graph.stages[source_index]),
+                calls: PlannedCall::list(&graph.stages[source_index]),
                 abandon_after: source_additions.patience.as_ref().map(Sampler::new).transpose()?,
                 depth: graph.depths[source_index],
                 admission_index: admission_indices[source_index],
@@ -323,6 +323,7 @@ impl World {
                 retry: source.retry.clone(),
                 poison_probability: source.poison,
             };
+            self.extensions.expect_resilience_mut().checks_starts |= source.poison > 0.0;
             let count = source.clients.unwrap_or(1);
             let clients = self.extensions.expect_clients_mut();
             clients.add_group(spec, count, &self.setup);

@@ -3,10 +3,10 @@
 //! A call is a task with the usual events, but no gateway, leader or ledger takes part. The callee's
 //! admission rules and queue limit are applied before the call leaves, so a refusal takes no time.
 
-use super::ClientPool;
 use super::attempts::AttemptStage;
 use super::calls::{CallOrigin, CallerStep};
 use super::connections::PoolId;
+use super::{ClientPool, Resilience};
 use crate::world::network::link::Envelope;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::route::Host;
@@ -61,6 +61,7 @@ impl ClientPool {
     }
 
     /// Returns the delivery of `task`, if that is a call which has not ended.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn open_call_mut(&mut self, task: TaskId) -> Option<&mut CallDelivery> {
         self.attempts.get_mut(task)?.call.as_mut().filter(|call| call.state != CallState::Ended)
     }
@@ -68,6 +69,7 @@ impl ClientPool {
 
 impl World {
     /// Starts the delivery of a call whose task has just been created.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn submit_call(
         &mut self,
         task: TaskId,
@@ -80,18 +82,23 @@ impl World {
         let site = Site::Worker(origin.server.node);
         let cause =
             self.timeline.emit_frequent(sink, site, cause, EventKind::TaskSubmitted { task });
-        let clients = self.extensions.expect_clients_mut();
-        clients.attempts.modify(task, |attempt| {
-            attempt.cause = cause;
-            attempt.call = Some(CallDelivery {
-                caller: origin.server,
-                is_async: origin.is_async,
-                state: CallState::Connecting,
-                host: None,
-                remaining: work,
-                connection: None,
-            });
+        let is_elastic = self.extensions.is_elastic();
+        let Resilience { clients, checks_starts, .. } = self.extensions.expect_resilience_mut();
+        let Some(attempt) = clients.attempts.get_mut(task) else { return };
+        let is_routed_at_once = origin.connections.is_none() && !*checks_starts && !is_elastic;
+        let state = if is_routed_at_once { CallState::Unassigned } else { CallState::Connecting };
+        attempt.cause = cause;
+        attempt.call = Some(CallDelivery {
+            caller: origin.server,
+            is_async: origin.is_async,
+            state,
+            host: None,
+            remaining: work,
+            connection: None,
         });
+        if is_routed_at_once {
+            return self.route_call(task, work, cause, sink);
+        }
         let pool = (origin.server, origin.class, origin.position);
         if origin.connections.is_none_or(|size| {
             clients.acquire_connection(task, pool, size, &self.setup, &self.timeline)
@@ -164,7 +171,7 @@ impl World {
     }
 
     /// Handles a message from another worker at `node`.
-    #[inline(never)]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn on_direct_message(
         &mut self,
         node: NodeId,
@@ -237,6 +244,7 @@ impl World {
     }
 
     /// Ends a call that was dropped or found the queues full.
+    #[inline(never)]
     pub(super) fn reject_call(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(site) = self.site_of_call(task) else { return };
         let reason =
@@ -279,6 +287,7 @@ impl World {
     }
 
     /// Releases what a completed or rejected call holds, and replies to its caller.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn end_call(
         &mut self,
         task: TaskId,
@@ -312,6 +321,7 @@ impl World {
         }
     }
 
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn adjust_service_backlog(&mut self, task: TaskId, change: i32) {
         if let Some(elastic) = self.extensions.elastic_mut() {
             elastic.adjust_backlog(task, change, &self.workers, &mut self.tasks, self.timeline.now);

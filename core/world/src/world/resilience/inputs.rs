@@ -52,7 +52,9 @@ impl World {
                 *highest = highest.max(rate);
             }
         }
-        self.extensions.expect_resilience_mut().errors = Errors { nodes, ..*errors };
+        let state = self.extensions.expect_resilience_mut();
+        state.errors = Errors { nodes, ..*errors };
+        state.checks_starts = true;
     }
 
     /// Validates an input that configures or tests resilience (see [`Input::resilience_key`]).
@@ -133,9 +135,8 @@ impl World {
                     .expect_clients_mut()
                     .requests
                     .iter()
-                    .rev()
                     .filter(|(_, request)| Some(request.spec.class) == class);
-                for request in open.map(|(id, _)| id).collect::<Vec<_>>() {
+                for request in open.map(|(id, _)| id).collect::<Vec<_>>().into_iter().rev() {
                     self.give_up_request(request, Failure::Cancelled, sink);
                 }
             }

@@ -104,7 +104,7 @@ impl World {
     }
 
     /// Ends the wait of a copy of `task` on a worker that was wrongly declared dead, if there is one.
-    #[inline]
+    #[cold]
     pub(super) fn recall_outdated_copy(&mut self, task: TaskId) {
         let clients = self.extensions.expect_clients_mut();
         if let Some((server, attempt)) =

@@ -120,7 +120,7 @@ impl World {
                 add_scaled(&mut layer.cpu, tier.cpu, 1.0);
                 add_scaled(&mut layer.threads, tier.threads.unwrap_or_default(), 1.0);
             }
-            for call in group.spec.calls.iter().flatten() {
+            for call in group.spec.calls.iter().map(|planned| &planned.call) {
                 let callee = &mut layers[self.setup.sources[call.callee].class.index()];
                 let pool = (source.class, source.tier, call.position);
                 if let Some(size) = call.connections.filter(|_| !callee.pool_ids.contains(&pool)) {

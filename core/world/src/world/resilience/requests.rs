@@ -77,7 +77,7 @@ impl RequestSpec {
 
 impl Request {
     /// Replaces the request's timer.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn set_timer(&mut self, at: Time, timer: Timer, timeline: &mut Timeline) {
         let timer = timeline.set_timer_at(at, timer);
         timeline.event_queue.cancel(std::mem::replace(&mut self.timer, timer));
@@ -129,12 +129,16 @@ impl World {
             self.timeline.set_timer_at(deadline, Timer::GiveUp(id, Failure::Deadline));
         let event = ResilienceEvent::RequestStarted { request: id, client: spec.client.number };
         let cause = self.timeline.emit_request_event(sink, Site::Client(spec.class), cause, event);
+        // Without guards or faults, nothing can keep the first attempt from leaving.
+        let leaves_at_once = clients.client_mut(spec.client).guards.is_empty()
+            && now < deadline
+            && self.network.is_fault_free();
         clients.requests.insert_with(id, || Request {
             spec: *spec,
             began: now,
             is_stalled: false,
             deadline,
-            attempts: 0,
+            attempts: leaves_at_once.into(),
             live_attempts: SmallVec::new(),
             failed_host: None,
             is_deferred: false,
@@ -144,7 +148,12 @@ impl World {
             deadline_timer,
             cause,
         });
-        self.ask_guards(id, spec, sink);
+        if leaves_at_once {
+            clients.count_attempt(spec, now);
+            self.open_attempt(id, spec, spec.work, cause, sink);
+        } else {
+            self.ask_guards(id, spec, sink);
+        }
     }
 
     /// Tries the next attempt at a request that has waited, if its caller is able to.
@@ -185,6 +194,7 @@ impl World {
 
     /// Sends the next attempt if the client's guards permit it. A request that is already waiting
     /// keeps its position.
+    #[inline(never)]
     fn ask_guards(&mut self, id: RequestId, spec: &RequestSpec, sink: &mut AnySink<'_>) {
         let clients = self.extensions.expect_clients_mut();
         let Some(&Request { attempts, cause, deadline, ref live_attempts, .. }) =
@@ -227,6 +237,7 @@ impl World {
         }
     }
 
+    #[inline(never)]
     pub(super) fn on_attempt_failed(
         &mut self,
         id: RequestId,
@@ -308,7 +319,8 @@ impl World {
         let Some(request) = requests.get_mut(id) else { return };
         let RequestSpec { client, class, parent, origin, is_closed_loop, .. } = request.spec;
         let Request { began, attempts, retrying, is_stalled, .. } = *request;
-        let live_attempts = std::mem::take(&mut request.live_attempts);
+        let unanswered =
+            (!request.live_attempts.is_empty()).then(|| request.live_attempts.to_vec());
         self.timeline.event_queue.cancel(request.timer);
         self.timeline.event_queue.cancel(request.deadline_timer);
         requests.remove(id);
@@ -323,12 +335,14 @@ impl World {
         };
         let cause = self.timeline.emit_request_event(sink, Site::Client(class), cause, event);
         let outcome = outcome.map(|(_, answer)| answer).map_err(|(reason, _)| reason);
-        for &task in &live_attempts {
-            self.abandon(task, matches!(outcome, Err(Failure::Deadline)), sink);
+        if let Some(tasks) = unanswered {
+            for task in tasks {
+                self.abandon(task, matches!(outcome, Err(Failure::Deadline)), sink);
+            }
         }
         let clients = self.extensions.expect_clients_mut();
-        clients.emit_circuit_change(client, cause, &mut self.timeline, sink);
-        if outcome.is_err() {
+        if !clients.client_mut(client).guards.is_empty() {
+            clients.emit_circuit_change(client, cause, &mut self.timeline, sink);
             clients.client_mut(client).held_requests.remove(&id);
         }
         clients.count_request_end(client, retrying, outcome.is_ok());
@@ -347,7 +361,7 @@ impl World {
     }
 
     /// Tries a client's held requests again, oldest first, since capacity may have become free.
-    #[inline]
+    #[inline(never)]
     pub(super) fn wake_held_requests(&mut self, client_id: ClientId, sink: &mut AnySink<'_>) {
         let mut last_tried = None;
         while let Some(&first) = self

@@ -44,6 +44,7 @@ pub(super) enum QueueId {
 impl World {
     /// Marks `task` as dropped and returns the drop event. `admit` is the admission rule that
     /// decided it, if any. A task that is already dropped keeps its first reason.
+    #[inline(never)]
     pub(in crate::world) fn drop_task(
         &mut self,
         site: Site,
@@ -99,7 +100,10 @@ impl World {
         attempt.cause = cause;
         match self.connect_failure(task) {
             Some(reason) => Err((reason, None)),
-            None => self.apply_admission_rules(task),
+            None if self.extensions.expect_resilience_mut().checks_starts => {
+                self.apply_admission_rules(task)
+            }
+            None => Ok(Duration::ZERO),
         }
     }
 
@@ -162,18 +166,28 @@ impl World {
 
     /// Checks a task that a server is about to run. Returns `true` if the server sends it back
     /// instead.
-    #[inline(never)]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn try_decline_task(
         &mut self,
         id: ServerId,
         item: &Item,
         sink: &mut AnySink<'_>,
     ) -> bool {
+        self.workers.mark_uncounted(id.node);
+        let needs_check = item.attempt > 1
+            || !self.tasks.flags.is_empty()
+            || self.active_policies.policies.client.is_some()
+            || self.extensions.shards().is_some()
+            || self.extensions.resilience().is_some_and(|state| state.checks_starts);
+        needs_check && self.check_start(id, item, sink)
+    }
+
+    #[inline(never)]
+    fn check_start(&mut self, id: ServerId, item: &Item, sink: &mut AnySink<'_>) -> bool {
         // The candidates that the queue compared belong to the task's start event, so keep them out
         // of the events of a drop.
         let node = id.node;
         let task = item.task;
-        self.workers.mark_uncounted(node);
         let compared = std::mem::take(&mut self.timeline.decisions.candidates);
         if let Some(store) = self.extensions.shards_mut()
             && self.tasks.drop_reason(task).is_none()
@@ -329,6 +343,7 @@ impl World {
 
     /// Reports to the client and the self-healing rules that `task` was completed or rejected,
     /// after the work `worked`.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn record_task_outcome(
         &mut self,
         task: TaskId,
@@ -337,7 +352,6 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.recall_outdated_copy(task);
         let refusal = (!is_completed)
             .then(|| self.tasks.drop_reason(task).map_or(Failure::Shed, |(reason, _)| reason));
         let clients = self.extensions.expect_clients_mut();
@@ -355,8 +369,12 @@ impl World {
             if is_completed && clients.groups[usize::from(attempt.client.source)].spec.depth == 0 {
                 clients.stats.add_to_trend(self.timeline.now, TrendLine::Served);
             }
+            if attempt.calls.waits_on.is_some() {
+                self.recall_outdated_copy(task);
+            }
         }
-        if is_client_waiting
+        if self.extensions.expect_resilience_mut().healing.metrics.is_some()
+            && is_client_waiting
             && matches!(failure, None | Some(Failure::Error | Failure::Unreachable))
         {
             self.signal_outcome_to_healing_rules(task, failure.is_none(), cause, sink);
@@ -387,7 +405,7 @@ impl World {
 
     /// Notifies the gateway that `task` has ended. Returns `false` if the task is not an attempt of
     /// a request.
-    #[inline(never)]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn forward_reply(
         &mut self,
         task: TaskId,
@@ -429,6 +447,7 @@ impl Resilience {
         let rules = &mut self.admission_rules;
         rules.resize(rules.len().max(depths), Vec::new());
         rules[..depths].fill(active_policies.policies.admit.build());
+        self.checks_starts |= rules.iter().any(|rules| !rules.is_empty());
     }
 
     /// Builds the admission rules that classes set themselves. Returns the index of each source's
