@@ -206,7 +206,7 @@ impl World {
             self.create_task(class, work, spec.attributes, spec.listed_position, cause, sink);
         if let Some(record) = self.tasks.get_mut(task) {
             record.source = Some(client.source);
-            self.stats.backlogs[record.class.index()].enter(record.arrival, self.setup.warm_up_end);
+            self.stats.backlogs[record.class.index()].enter(record.arrival);
             record.is_call = spec.is_call();
         }
         let clients = self.extensions.expect_clients_mut();

@@ -290,9 +290,8 @@ impl World {
             {
                 self.block_on_io(id, index, sink)
             }
-            Duration::ZERO if self.extensions.has_clients() => {
-                self.on_request_worked(id, index, sink)
-            }
+            Duration::ZERO if self.extensions.has_clients() => self
+                .with_instant_replies(sink, |world, sink| world.on_request_worked(id, index, sink)),
             Duration::ZERO => self.finish_running_task(id, index, sink),
             left if left == running.work_left_at_next_io => self.block_on_io(id, index, sink),
             _ => self.on_slice_end(id, index, sink),
