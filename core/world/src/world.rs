@@ -238,7 +238,7 @@ impl World {
             routes: Routes::default(),
             control_plane: ControlPlane::standalone(dispatcher),
             network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
-            workers: Workers::default(),
+            workers: Workers::new(&setup),
             services: Services::new(scenario)?,
             extensions: Extensions::default(),
             batch_jobs: OptionalBatch::default(),

@@ -60,7 +60,7 @@ impl QueueDiscipline for Fcfs {
     // Inlining spares `record_candidates` an indirect call for each waiting task.
     #[inline(always)]
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(predicate)
+        self.waiting.any(predicate)
     }
 
     fn first(&self, now: Time, count: usize) -> Vec<Item> {

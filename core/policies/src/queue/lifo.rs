@@ -72,7 +72,7 @@ impl QueueDiscipline for Lifo {
         if self.is_reversed() {
             self.waiting.iter_from_back().any(predicate)
         } else {
-            self.waiting.iter().any(predicate)
+            self.waiting.any(predicate)
         }
     }
 

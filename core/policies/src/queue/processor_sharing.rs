@@ -58,7 +58,7 @@ impl QueueDiscipline for ProcessorSharing {
     }
 
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(predicate)
+        self.waiting.any(predicate)
     }
 
     /// Returns the task's sort key: the time at which it was queued.

@@ -90,7 +90,7 @@ impl QueueDiscipline for RoundRobin {
     }
 
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(predicate)
+        self.waiting.any(predicate)
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {

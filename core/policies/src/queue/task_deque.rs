@@ -79,6 +79,22 @@ impl TaskDeque {
         self.list.walk(End::Front).map(|(_, item)| item).chain(&self.buffer)
     }
 
+    /// Returns whether any task satisfies `predicate`. This is faster than [`Self::iter`].
+    #[inline(always)]
+    pub fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        for (_, item) in self.list.walk(End::Front) {
+            if predicate(item) {
+                return true;
+            }
+        }
+        for item in &self.buffer {
+            if predicate(item) {
+                return true;
+            }
+        }
+        false
+    }
+
     pub fn iter_from_back(&self) -> impl Iterator<Item = &Item> {
         self.buffer.iter().rev().chain(self.list.walk(End::Back).map(|(_, item)| item))
     }

@@ -95,6 +95,8 @@ pub(in crate::world) struct SourceSetup {
     pub tier: usize,
     /// Whether a request keeps its cores until its calls are answered.
     pub holds_worker: bool,
+    /// Whether calls or a cache follow the work of a request.
+    pub has_followup: bool,
     /// Whether an outermost request fails when its replica crashes, instead of running again.
     pub fails_on_crash: bool,
     /// Whether a retry avoids the replica that just failed.

@@ -9,6 +9,7 @@
 //! | `tier` | thread pools, and the queues of tiers |
 //! | `cpu_shares` | the division of the processors among servers |
 //! | `meters` | the CPU and threads that each tier uses |
+//! | `arrival` | tasks that arrive, and start or are queued |
 //! | `run` | starts, time slices and ends of tasks |
 //! | `stop` | preemptions, recalls and losses of tasks |
 //! | `awaiting` | tasks that wait for their calls |
@@ -28,6 +29,7 @@ pub(super) mod replica;
 pub(super) mod tier;
 mod cpu_shares;
 pub(super) mod meters;
+mod arrival;
 pub(super) mod run;
 mod stop;
 pub(super) mod awaiting;

@@ -20,6 +20,9 @@ use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline, QueuePoli
 use switchyard_scenario::{Binding, Detect, Policies};
 use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 
+/// The rule of first come, first served, which is the first discipline of the table.
+pub(in crate::world) const FCFS_RULE: Rule = Rule::Queue(0);
+
 #[derive(Clone)]
 pub(in crate::world) struct ActivePolicies {
     pub policies: Policies,

@@ -41,6 +41,7 @@ impl Setup {
             attributes,
             tier: tiers.tier_of[self.sources.len()],
             holds_worker: added.holds_worker,
+            has_followup: source.calls.is_some() || keys.cache.is_some(),
             fails_on_crash: keys.on_crash == Some(OnCrash::Fail),
             avoids_failed: keys.avoid_failed,
             cache: keys.cache,

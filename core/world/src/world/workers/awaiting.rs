@@ -4,9 +4,9 @@
 
 use crate::world::World;
 use crate::world::network::message::ReturnReason;
-use crate::world::workers::server::{RunningTask, Server, ServerId};
+use crate::world::workers::server::{RunningTask, Server, ServerId, set_work_left};
 use crate::world::workers::table::Workers;
-use switchyard_base::clock::Time;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{Resources, Seq, TaskId};
 use switchyard_policies::queue::Item;
 use switchyard_policies::queue::task_vec::TaskEntry;
@@ -20,7 +20,7 @@ pub(in crate::world) struct AwaitingTask {
     pub hold: Hold,
     /// The event that started the task's last run, or ended its trailing I/O.
     pub start_event: Option<Seq>,
-    tier: usize,
+    pub(super) tier: usize,
 }
 
 /// The part of its server that a task keeps from others while it does not work.
@@ -64,6 +64,15 @@ impl Server {
     pub fn awaiting_task(&self, task: TaskId) -> Option<&AwaitingTask> {
         self.awaiting.position_from(task, 0).map(|index| &self.awaiting[index])
     }
+
+    /// Reserves what a task holds while it does not work. The CPU in use stays the same.
+    #[inline]
+    pub(super) fn begin_hold(&mut self, item: &Item, hold: Hold) {
+        if let Some(resources) = hold.resources(item) {
+            self.free.reserve(&resources);
+            self.held_cpu += resources.cpu;
+        }
+    }
 }
 
 impl World {
@@ -76,27 +85,30 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if let Some(AwaitingTask { item, start_event, .. }) = self.take_awaiting(id, task) {
-            self.finish_request(id, &item, cause.or(start_event), sink);
+            self.finish_request(id, task, item.attempt, cause.or(start_event), sink);
         }
     }
 
-    /// Finishes a running task that has no work left, or lets it wait for its calls. The run must
-    /// have clients.
+    /// Lets a running request of `source` that has no work left wait for its calls, if it has any.
+    /// Returns whether it waits.
     #[inline(never)]
-    pub(super) fn on_request_worked(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
-        let now = self.timeline.now;
-        let server = &self.workers[id];
-        let item = server.current_item(&server.running[index], now);
-        let has_cores = server.processor_share.is_none();
-        let RunningTask { start_event, .. } = server.running[index];
-        self.workers.end_metered_run(id, index, now);
-        self.workers[id].release_running(index, now);
-        if self.must_await_calls(id, &item) {
-            self.await_calls(id, &item, has_cores, start_event, sink);
-        } else {
-            self.tasks.end_run(item.task, &mut self.stats.flow, now);
-            self.finish_request(id, &item, start_event, sink);
+    pub(super) fn try_await_calls(
+        &mut self,
+        id: ServerId,
+        index: usize,
+        source: u16,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let RunningTask { mut item, start_event, .. } = self.workers[id].running[index];
+        set_work_left(&mut item, Duration::ZERO);
+        if !self.must_await_calls(id, &item) {
+            return false;
         }
+        let server = &mut self.workers[id];
+        let had_cores = server.processor_share.is_none();
+        server.release_running(index, self.timeline.now);
+        self.await_calls(id, &item, source, had_cores, start_event, sink);
+        true
     }
 
     /// Finishes a task after its trailing I/O, or lets it wait for its calls.
@@ -107,16 +119,18 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if !(self.extensions.has_clients() && self.must_await_calls(id, item)) {
-            return self.finish_request(id, item, cause, sink);
-        }
+        let source = self.tasks.get(item.task).and_then(|task| task.source);
+        let Some(source) = source.filter(|_| self.must_await_calls(id, item)) else {
+            return self.finish_request(id, item.task, item.attempt, cause, sink);
+        };
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.stats.flow, self.timeline.now);
         }
-        self.await_calls(id, item, false, cause, sink);
+        self.await_calls(id, item, source, false, cause, sink);
     }
 
     /// Removes `task` from those that wait for calls, frees what it holds, and ends its run.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn take_awaiting(&mut self, id: ServerId, task: TaskId) -> Option<AwaitingTask> {
         let index = self.workers[id].awaiting.position(task)?;
         self.tasks.end_run(task, &mut self.stats.flow, self.timeline.now);
@@ -133,16 +147,17 @@ impl World {
 
     /// Lets a task that has just released its resources wait, and begins its calls. `had_cores`
     /// says whether it had cores of its own.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn await_calls(
         &mut self,
         id: ServerId,
         item: &Item,
+        source: u16,
         had_cores: bool,
         start_event: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let source = self.tasks.get(item.task).and_then(|task| task.source);
-        let source = &self.setup.sources[usize::from(source.expect("only requests make calls"))];
+        let source = &self.setup.sources[usize::from(source)];
         let hold = if self.workers[id].threads.is_some() {
             Hold::Thread
         } else if had_cores && source.holds_worker {
@@ -160,15 +175,20 @@ impl World {
         {
             self.withdraw(id, &first.item, ReturnReason::Recalled, None, sink);
         }
-        self.workers.arm_sharing_timer(id, &mut self.timeline);
-        self.workers.offer_free_capacity(id.node);
+        // Held cores are of use only to the worker's other servers.
+        if hold != Hold::Cores || self.workers[id.node].has_several_servers() {
+            self.workers.arm_sharing_timer(id, &mut self.timeline);
+            self.workers.offer_free_capacity(id.node);
+        }
         self.continue_attempt(item.task, start_event, sink);
     }
 
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn add_awaiting(&mut self, id: ServerId, awaiting: AwaitingTask) {
-        let AwaitingTask { item, hold, tier, .. } = &awaiting;
-        self.workers.begin_hold(id, *tier, item, *hold, self.timeline.now);
-        self.workers[id].awaiting.push(awaiting);
+        let AwaitingTask { item, hold, .. } = &awaiting;
+        let server = &mut self.workers[id];
+        server.begin_hold(item, *hold);
+        server.awaiting.push(awaiting);
         if *hold == Hold::Nothing {
             self.release_load(
                 item.task,
@@ -178,37 +198,23 @@ impl World {
         }
     }
 
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn finish_request(
         &mut self,
         id: ServerId,
-        item: &Item,
+        task: TaskId,
+        attempt: u32,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let is_call = self.tasks.get(item.task).is_some_and(|task| task.is_call);
-        self.report_finished(id, item.task, item.attempt, is_call, cause, sink);
+        let is_call = self.tasks.get(task).is_some_and(|task| task.is_call);
+        self.report_finished(id, task, attempt, is_call, cause, sink);
     }
 }
 
 impl Workers {
-    /// Reserves what a task of `tier` holds while it does not work. The CPU in use stays the same.
-    pub(super) fn begin_hold(
-        &mut self,
-        id: ServerId,
-        tier: usize,
-        item: &Item,
-        hold: Hold,
-        now: Time,
-    ) {
-        if let Some(resources) = hold.resources(item) {
-            let server = &mut self[id];
-            server.free.reserve(&resources);
-            server.held_cpu += resources.cpu;
-            self.count_threads(tier, 1, now);
-        }
-    }
-
-    /// Frees what [`Self::begin_hold`] reserved.
+    /// Frees what [`Server::begin_hold`] reserved for a task of `tier` at `item.queued`.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn end_hold(
         &mut self,
         id: ServerId,
@@ -221,10 +227,11 @@ impl Workers {
             let server = &mut self[id];
             server.free.release(&resources);
             server.held_cpu -= resources.cpu;
-            self.count_threads(tier, -1, now);
+            self.meter_thread(tier, item.queued, now);
         }
     }
 
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn remove_awaiting(&mut self, id: ServerId, index: usize, now: Time) -> AwaitingTask {
         let awaiting = self[id].awaiting.swap_remove(index);
         self.end_hold(id, awaiting.tier, &awaiting.item, awaiting.hold, now);

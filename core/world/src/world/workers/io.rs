@@ -144,8 +144,8 @@ impl World {
         } else {
             item.queued = self.timeline.now;
             self.workers[id].blocked.push(BlockedTask { item, until, cause });
-            if let Some(tier) = self.workers[id].pool_tier() {
-                self.workers.begin_hold(id, tier, &item, Hold::Thread, self.timeline.now);
+            if self.workers[id].threads.is_some() {
+                self.workers[id].begin_hold(&item, Hold::Thread);
             } else if self.shared_queue_of(task).is_some() {
                 self.release_load(task, id.node, None);
             }

@@ -6,12 +6,13 @@
 
 use crate::stats::Gauge;
 use crate::world::World;
-use crate::world::setup::{TierSetup, to_thousandths};
+use crate::world::setup::{Setup, TierSetup, to_thousandths};
 use crate::world::workers::server::{FULL_SPEED, RunningTask, Server, ServerId};
 use crate::world::workers::table::Workers;
 use crate::world::workers::tier::CORE;
 use crate::world::workers::worker::Worker;
 use switchyard_base::clock::Time;
+use switchyard_policies::queue::Item;
 
 /// The resources of a tier, summed over its replicas.
 #[derive(Clone, Copy, Debug, Default)]
@@ -33,17 +34,19 @@ pub(in crate::world) struct Usage {
     pub capacity_time: f64,
 }
 
+/// The sums over a tier's runs and waits that have ended, in microseconds.
 #[derive(Clone, Copy, Default)]
 pub(super) struct TierMeter {
-    /// The CPU time of the runs that have ended, in cores times microseconds.
+    /// The CPU time, times thousandths of a processor.
     cpu_time: f64,
-    /// The number of requests that run, or hold a thread or cores.
-    threads: Gauge,
+    /// The time for which requests ran, or held a thread or cores.
+    thread_time: f64,
 }
 
-/// The tier of a running request, and the reading of its server's [`CpuClock`] at its start.
+/// The origin of a running request, and the reading of its server's [`CpuClock`] at its start.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct RunMeter {
+    pub(super) source: u16,
     tier: usize,
     start: f64,
 }
@@ -61,29 +64,15 @@ impl World {
         let mut usages: Vec<_> =
             (0..self.setup.tiers.len()).map(|tier| self.tier_capacity(tier, at)).collect();
         for (usage, meter) in usages.iter_mut().zip(&self.workers.tier_meters) {
-            usage.cpu.busy_time = meter.cpu_time;
+            usage.cpu.busy_time = meter.cpu_time / f64::from(CORE);
             if let Some(threads) = &mut usage.threads {
-                threads.busy = meter.threads.count.into();
-                threads.busy_time = meter.threads.integral(at);
+                threads.busy_time = meter.thread_time;
             }
         }
-        for (server, running) in self.workers.iter().flat_map(Worker::running) {
-            if let Some((tier, cpu_time)) = server.cpu_time_of(running, at) {
-                usages[tier].cpu.busy += cores(running.item.demand.cpu) * server.granted_fraction();
-                usages[tier].cpu.busy_time += cpu_time;
-            }
+        for server in self.workers.iter().flat_map(Worker::servers) {
+            server.add_open_usage(&mut usages, at);
         }
         usages
-    }
-
-    /// Begins to meter the running task at `index`, a request of `source`.
-    #[inline(never)]
-    pub(super) fn begin_metered_run(&mut self, id: ServerId, index: usize, source: u16) {
-        let tier = self.setup.sources[usize::from(source)].tier;
-        let server = &mut self.workers[id];
-        let start = server.read_cpu_clock(self.timeline.now);
-        server.running[index].meter = Some(RunMeter { tier, start });
-        self.workers.count_threads(tier, 1, self.timeline.now);
     }
 
     /// Returns the capacities of a tier, with nothing in use.
@@ -127,44 +116,80 @@ impl World {
 
 impl Workers {
     /// Adds the run of the task at `index` to the meters of its tier, before the task stops.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn end_metered_run(&mut self, id: ServerId, index: usize, now: Time) {
         let server = &self[id];
-        if let Some((tier, cpu_time)) = server.cpu_time_of(&server.running[index], now) {
-            self.count_threads(tier, -1, now);
+        let RunningTask { item, meter, .. } = &server.running[index];
+        if let Some(RunMeter { tier, start, .. }) = *meter {
+            let cpu_time = f64::from(item.demand.cpu) * (server.read_cpu_clock(now) - start);
+            self.meter_thread(tier, item.queued, now);
             self.tier_meters[tier].cpu_time += cpu_time;
         }
     }
 
-    pub(super) fn count_threads(&mut self, tier: usize, change: i32, now: Time) {
-        if self.tier_meters.len() <= tier {
-            self.tier_meters.resize(tier + 1, TierMeter::default());
-        }
-        let threads = &mut self.tier_meters[tier].threads;
-        threads.set(now, threads.count.saturating_add_signed(change));
+    /// Records that a request of `tier` has had a thread or cores from `since` until `now`.
+    #[inline]
+    pub(super) fn meter_thread(&mut self, tier: usize, since: Time, now: Time) {
+        self.tier_meters[tier].thread_time += micros_between(since, now);
     }
 }
 
 impl Server {
+    /// Returns the meter for a request of `source` that starts to run.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn start_meter(&self, source: u16, setup: &Setup, now: Time) -> RunMeter {
+        let tier = setup.sources[usize::from(source)].tier;
+        RunMeter { source, tier, start: self.read_cpu_clock(now) }
+    }
+
     /// Brings the CPU clock up to `now`. Call it before the granted fraction changes.
     pub(super) fn advance_cpu_clock(&mut self, now: Time) {
         self.cpu_clock = CpuClock { reading: self.read_cpu_clock(now), at: now };
     }
 
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn read_cpu_clock(&self, now: Time) -> f64 {
-        self.cpu_clock.reading + now.since(self.cpu_clock.at).0 as f64 * self.granted_fraction()
+        self.cpu_clock.reading + micros_between(self.cpu_clock.at, now) * self.granted_fraction()
     }
 
     /// Returns the fraction of the CPU that it demands which each running task gets.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn granted_fraction(&self) -> f64 {
-        let share = if self.is_suspended { 0 } else { self.cpu_share };
-        self.speed_fraction() * share as f64 / FULL_SPEED as f64
+        if self.is_suspended {
+            0.0
+        } else if self.cpu_share == FULL_SPEED && self.processor_share.is_none() {
+            1.0
+        } else {
+            self.speed_fraction() * self.cpu_share as f64 / FULL_SPEED as f64
+        }
     }
 
-    /// Returns the tier of a running request, and the CPU time of its run until `now`.
-    fn cpu_time_of(&self, running: &RunningTask, now: Time) -> Option<(usize, f64)> {
-        let RunMeter { tier, start } = running.meter?;
-        Some((tier, cores(running.item.demand.cpu) * (self.read_cpu_clock(now) - start)))
+    /// Adds the runs and waits that have not ended to the `usages` of their tiers.
+    fn add_open_usage(&self, usages: &mut [TierUsage], at: Time) {
+        let add_thread = |usage: &mut TierUsage, item: &Item| {
+            if let Some(threads) = &mut usage.threads {
+                threads.busy += 1.0;
+                threads.busy_time += micros_between(item.queued, at);
+            }
+        };
+        for RunningTask { item, meter, .. } in &self.running {
+            let Some(RunMeter { tier, start, .. }) = *meter else { continue };
+            let usage = &mut usages[tier];
+            usage.cpu.busy += cores(item.demand.cpu) * self.granted_fraction();
+            usage.cpu.busy_time += cores(item.demand.cpu) * (self.read_cpu_clock(at) - start);
+            add_thread(usage, item);
+        }
+        self.holders().for_each(|holder| add_thread(&mut usages[holder.tier], &holder.item));
+        if let Some(tier) = self.pool_tier() {
+            self.blocked.iter().for_each(|blocked| add_thread(&mut usages[tier], &blocked.item));
+        }
     }
+}
+
+#[inline]
+fn micros_between(since: Time, now: Time) -> f64 {
+    // A signed integer converts in one instruction.
+    now.since(since).0 as i64 as f64
 }
 
 fn cores(thousandths: u32) -> f64 {

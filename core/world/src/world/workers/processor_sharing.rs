@@ -116,6 +116,7 @@ impl Server {
     }
 
     /// Returns the CPU in use, in thousandths of a processor.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn cpu_in_use(&self) -> u32 {
         let held = self.capacity.cpu - self.free.cpu - self.held_cpu;
         match self.processor_share {
@@ -174,6 +175,13 @@ impl Server {
     /// service.
     #[inline]
     pub fn accrue_shared_service(&mut self, now: Time) {
+        if self.processor_share.is_some() {
+            self.advance_shared_clocks(now);
+        }
+    }
+
+    #[inline(never)]
+    fn advance_shared_clocks(&mut self, now: Time) {
         if let Some(share) = &self.processor_share {
             let served = self.served(share, now);
             if let Some(share) = &mut self.processor_share {

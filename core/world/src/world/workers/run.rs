@@ -8,6 +8,7 @@
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::timeline::Timeline;
+use crate::world::workers::meters::RunMeter;
 use crate::world::workers::server::{RunningTask, ServerId};
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
@@ -141,7 +142,7 @@ impl World {
     }
 
     /// Starts a task, after a context switch if one is needed. The task must fit on the server.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn start_task(
         &mut self,
         id: ServerId,
@@ -242,16 +243,15 @@ impl World {
         // Under processor sharing, the task is done when the server's cumulative service reaches
         // this.
         let service_goal = server.served_target(item.left.get() + input_fetch_time, now);
+        let meter = source.map(|source| server.start_meter(source, &self.setup, now));
         let index = server.running.len();
         server.add_running(RunningTask {
             work_left_at_next_io: work_left_at_io,
             service_goal,
+            meter,
             start_event,
             ..RunningTask::new(item, slice, now, now + input_fetch_time)
         });
-        if let Some(source) = source {
-            self.begin_metered_run(id, index, source);
-        }
         self.workers.arm_run_timer(id, index, &self.active_policies, &mut self.timeline);
     }
 
@@ -265,16 +265,30 @@ impl World {
         attempt: u8,
         sink: &mut AnySink<'_>,
     ) {
+        // Separate calls let the compiler specialise the one for the host server.
+        match self.workers[node].host_server.index_of_due(task, attempt) {
+            Some(index) => self.on_run_due(ServerId::of_worker(node), index, sink),
+            None => self.on_task_timer_beside_host(node, task, attempt, sink),
+        }
+    }
+
+    #[inline(never)]
+    fn on_task_timer_beside_host(
+        &mut self,
+        node: NodeId,
+        task: TaskId,
+        attempt: u8,
+        sink: &mut AnySink<'_>,
+    ) {
+        let due = self.find_in_servers(node, task, |server| server.index_of_due(task, attempt));
+        if let Some((id, index)) = due {
+            self.on_run_due(id, index, sink);
+        }
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn on_run_due(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let now = self.timeline.now;
-        let on_own_server = self.workers[node]
-            .host_server
-            .index_of_due(task, attempt)
-            .map(|index| (ServerId::of_worker(node), index));
-        let Some((id, index)) = on_own_server.or_else(|| {
-            self.find_in_servers(node, task, |server| server.index_of_due(task, attempt))
-        }) else {
-            return;
-        };
         let server = &self.workers[id];
         let running = &server.running[index];
         if server.context_switch_index(&running.item).is_some() {
@@ -290,9 +304,12 @@ impl World {
             {
                 self.block_on_io(id, index, sink)
             }
-            Duration::ZERO if self.extensions.has_clients() => self
-                .with_instant_replies(sink, |world, sink| world.on_request_worked(id, index, sink)),
-            Duration::ZERO => self.finish_running_task(id, index, sink),
+            Duration::ZERO if self.extensions.has_clients() => self.with_instant_replies(
+                sink,
+                #[cfg_attr(inline_hot_paths, inline(always))]
+                |world, sink| world.on_work_done(id, index, sink),
+            ),
+            Duration::ZERO => self.on_work_done(id, index, sink),
             left if left == running.work_left_at_next_io => self.block_on_io(id, index, sink),
             _ => self.on_slice_end(id, index, sink),
         }
@@ -337,15 +354,27 @@ impl World {
         self.workers.arm_run_timer(id, index, &self.active_policies, &mut self.timeline);
     }
 
-    #[inline]
-    fn finish_running_task(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+    /// Finishes a running task that has no work left, unless it must wait for calls.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn on_work_done(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let now = self.timeline.now;
-        let server = &mut self.workers[id];
-        let RunningTask { item: Item { task, attempt, .. }, start_event, .. } =
-            server.running[index];
-        server.release_running(index, now);
-        self.tasks.end_run(task, &mut self.stats.flow, self.timeline.now);
-        self.report_finished(id, task, attempt, false, start_event, sink);
+        let RunningTask { item: Item { task, attempt, .. }, start_event, meter, .. } =
+            self.workers[id].running[index];
+        if let Some(RunMeter { source, .. }) = meter {
+            self.workers.end_metered_run(id, index, now);
+            if self.setup.sources[usize::from(source)].has_followup
+                && self.try_await_calls(id, index, source, sink)
+            {
+                return;
+            }
+        }
+        self.workers[id].release_running(index, now);
+        let mut is_call = false;
+        if let Some(task) = self.tasks.get_mut(task) {
+            task.end_run(&mut self.stats.flow, now);
+            is_call = task.is_call;
+        }
+        self.report_finished(id, task, attempt, is_call, start_event, sink);
     }
 
     /// Reports the completion of a task that has already released its resources: to its caller

@@ -171,7 +171,7 @@ impl Server {
     }
 
     /// Returns the busy time until `now`, in thousandths of a processor times microseconds.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn busy_time_until(&self, now: Time) -> u128 {
         let used = if self.is_suspended {
             0
@@ -182,7 +182,7 @@ impl Server {
     }
 
     /// Accumulates the busy time up to `now`. Call it before the CPU usage changes.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn accrue_busy_time(&mut self, now: Time) {
         self.accrue_shared_service(now);
         if self.cpu_in_use() + self.cpu_beyond_requests > 0 {
@@ -234,16 +234,9 @@ impl Server {
     /// Returns a running task's item with its progress updated to `now`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn current_item(&self, running: &RunningTask, now: Time) -> Item {
-        let left = self.remaining_work(running, now);
-        let progress = running.item.left.get().saturating_sub(left);
-        let Item { remaining, done, .. } = running.item;
-        let left = RemainingWork::with_class(left, running.item.left.class());
-        Item {
-            remaining: remaining.saturating_sub(progress),
-            done: done + progress,
-            left,
-            ..running.item
-        }
+        let mut item = running.item;
+        set_work_left(&mut item, self.remaining_work(running, now));
+        item
     }
 
     /// Passes the server's resources and the tasks that hold them to its queue discipline. A thread
@@ -395,4 +388,13 @@ pub(super) fn time_at_speed(work: Duration, speed: u64) -> Duration {
 /// Returns whether `item` is the given attempt at `task`, or any attempt if that is `None`.
 pub(super) fn is_attempt(item: &Item, task: TaskId, attempt: Option<u32>) -> bool {
     item.task == task && attempt.is_none_or(|attempt| attempt == item.attempt)
+}
+
+/// Records the progress of a task that now has `left` work remaining.
+#[inline]
+pub(super) fn set_work_left(item: &mut Item, left: Duration) {
+    let progress = item.left.get().saturating_sub(left);
+    item.remaining = item.remaining.saturating_sub(progress);
+    item.done += progress;
+    item.left = RemainingWork::with_class(left, item.left.class());
 }

@@ -3,8 +3,10 @@
 
 use crate::stats::CpuMeters;
 use crate::world::network::link::Network;
+use crate::world::setup::Setup;
 use crate::world::workers::meters::TierMeter;
 use crate::world::workers::server::{RunningTask, Server, ServerId};
+use crate::world::workers::tier::has_own_servers;
 use crate::world::workers::worker::Worker;
 use std::collections::BTreeMap;
 use std::ops::{Index, IndexMut};
@@ -28,11 +30,21 @@ pub(in crate::world) struct Workers {
     pub removed_count: usize,
     /// The time until which each I/O device is busy.
     pub(super) device_busy_until: BTreeMap<String, Time>,
-    /// The meters by tier, up to the last tier that has run a request.
+    /// The meters of each tier.
     pub(super) tier_meters: Vec<TierMeter>,
+    /// Whether any tier has servers of its own.
+    pub(super) has_tier_servers: bool,
 }
 
 impl Workers {
+    pub fn new(setup: &Setup) -> Self {
+        Self {
+            tier_meters: vec![TierMeter::default(); setup.tiers.len()],
+            has_tier_servers: setup.tiers.iter().any(has_own_servers),
+            ..Self::default()
+        }
+    }
+
     #[inline]
     pub fn len(&self) -> usize {
         self.by_id.len()

@@ -19,18 +19,17 @@ use crate::world::workers::agent::Agent;
 use crate::world::workers::awaiting::AwaitingTask;
 use crate::world::workers::io::BlockedTask;
 use crate::world::workers::replica::{ContainerServer, ReplicaIndex};
-use crate::world::workers::server::{RunningTask, Server, ServerId};
+use crate::world::workers::server::{RunningTask, Server};
 use crate::world::workers::table::Workers;
-use crate::world::workers::tier::CORE;
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::EventRank;
-use switchyard_base::ids::{NodeId, RegionId, Seq, Speed};
-use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline};
+use switchyard_base::ids::{NodeId, RegionId, Speed};
+use switchyard_policies::queue::{Item, QueueDiscipline};
 use switchyard_scenario::{HOSTNAME, NodeGroup, NodeSpec, REGION, Taint};
-use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
+use switchyard_trace::trace::{AnySink, Site};
 
 /// The number of evenly spaced offsets within the heartbeat interval at which new workers send
 /// their first heartbeat.
@@ -293,96 +292,6 @@ impl World {
             }
             _ => {}
         }
-    }
-
-    /// Starts or queues `item`, a task that the control plane or a caller has sent to this worker.
-    #[inline]
-    pub(in crate::world) fn on_order(
-        &mut self,
-        node: NodeId,
-        item: &Item,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        if self.extensions.is_active() {
-            return self.on_request(node, *item, cause, sink);
-        }
-        let is_chosen = self.active_policies.is_late_binding();
-        self.accept_task(ServerId::of_worker(node), item, is_chosen, cause, sink);
-    }
-
-    /// Handles an order that may be for the server of a container or a tier.
-    #[inline(never)]
-    fn on_request(
-        &mut self,
-        node: NodeId,
-        mut item: Item,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let id =
-            if self.extensions.is_elastic() && self.extensions.is_request(item.task, &self.tasks) {
-                self.replica_for(node, item.task)
-            } else {
-                Some(self.node_server_for(node, item.task))
-            };
-        let Some(id) = id else {
-            self.workers[node].refused_requests.push(item);
-            return self.workers.request_fit_check(node);
-        };
-        if self.workers[id].threads.is_some() {
-            item.demand.cpu = item.demand.cpu.min(CORE);
-        }
-        let is_chosen = self.active_policies.is_late_binding()
-            || self.shared_queue_of(item.task).is_some()
-                && !self.tasks.has_leading_or_trailing_io(&item, item.left.get(), &self.setup);
-        self.accept_task(id, &item, is_chosen, cause, sink);
-        if self.workers[node].has_several_servers() {
-            self.workers.request_scheduling(node);
-        }
-    }
-
-    /// Queues a task on its server. If the central or a shared queue has chosen it (`is_chosen`),
-    /// the task starts at once where possible.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    fn accept_task(
-        &mut self,
-        id: ServerId,
-        item: &Item,
-        is_chosen: bool,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let node = id.node;
-        let server = &self.workers[id];
-        if is_chosen
-            && server.queue.is_empty()
-            && !server.is_suspended
-            && server.has_capacity(&item.demand)
-            && !self.is_crowded_out(id, item)
-        {
-            // The order decides what runs, so the choice is among one candidate.
-            self.start_task(id, item, DecisionReason { rule: Rule::Order, among: 1 }, cause, sink);
-            return;
-        }
-        if self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup)
-            && server.threads.is_none()
-        {
-            return self.begin_io(id, *item, cause, sink);
-        }
-        self.enqueue_local(id, Item { queued: self.timeline.now, ..*item }, EnqueueReason::Arrived);
-        // Some disciplines periodically boost the priority of their tasks.
-        self.workers.schedule_boost(id, &mut self.timeline);
-        if sink.is_enabled {
-            let length = self.workers[id].queue.len() as u32;
-            self.timeline.emit_frequent(
-                sink,
-                Site::Worker(node),
-                cause,
-                EventKind::TaskQueued { task: item.task, length },
-            );
-        }
-        self.workers.request_scheduling(node);
     }
 
     pub(in crate::world) fn on_heartbeat_due(&mut self, node: NodeId, sink: &mut AnySink<'_>) {

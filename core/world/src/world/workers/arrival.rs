@@ -1,0 +1,131 @@
+//! The arrival of a task at a worker: the choice of its server, where it starts or is queued.
+
+use crate::world::World;
+use crate::world::scheduler::policies::FCFS_RULE;
+use crate::world::workers::server::ServerId;
+use crate::world::workers::tier::CORE;
+use switchyard_base::ids::{NodeId, Seq};
+use switchyard_policies::queue::{EnqueueReason, Item};
+use switchyard_trace::trace::{
+    AnySink, CandidateVerdict, DecisionCandidate, DecisionReason, EventKind, Rule, Site,
+};
+
+impl World {
+    /// Starts or queues `item`, a task that the control plane or a caller has sent to this worker.
+    #[inline]
+    pub(in crate::world) fn on_order(
+        &mut self,
+        node: NodeId,
+        item: &Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if self.workers.has_tier_servers || self.extensions.is_elastic() {
+            self.on_request(node, *item, cause, sink);
+        } else {
+            self.accept_task(ServerId::of_worker(node), item, cause, sink);
+        }
+    }
+
+    /// Handles an order that may be for the server of a container or a tier.
+    #[inline(never)]
+    fn on_request(
+        &mut self,
+        node: NodeId,
+        mut item: Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let id =
+            if self.extensions.is_elastic() && self.extensions.is_request(item.task, &self.tasks) {
+                self.replica_for(node, item.task)
+            } else {
+                Some(self.node_server_for(node, item.task))
+            };
+        let Some(id) = id else {
+            self.workers[node].refused_requests.push(item);
+            return self.workers.request_fit_check(node);
+        };
+        if self.workers[id].threads.is_some() {
+            item.demand.cpu = item.demand.cpu.min(CORE);
+        }
+        self.accept_task(id, &item, cause, sink);
+        if self.workers[node].has_several_servers() {
+            self.workers.request_scheduling(node);
+        }
+    }
+
+    /// Starts a task on its server if it can skip the queue, and otherwise queues it.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn accept_task(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let node = id.node;
+        let server = &self.workers[id];
+        if let Some(rule) = self.rule_of_direct_start(id, item)
+            && !server.is_suspended
+            && server.has_capacity(&item.demand)
+            && server.queue.is_empty()
+            && !self.is_crowded_out(id, item)
+        {
+            let mut item = *item;
+            if rule == FCFS_RULE {
+                item.queued = self.timeline.now;
+                if sink.is_enabled {
+                    let candidate = DecisionCandidate::task(item.task, item.queued.0 as i64);
+                    self.timeline
+                        .decisions
+                        .candidates
+                        .push(DecisionCandidate { verdict: CandidateVerdict::Chosen, ..candidate });
+                }
+            }
+            return self.start_task(id, &item, DecisionReason { rule, among: 1 }, cause, sink);
+        }
+        if self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup)
+            && server.threads.is_none()
+        {
+            return self.begin_io(id, *item, cause, sink);
+        }
+        self.enqueue_local(id, Item { queued: self.timeline.now, ..*item }, EnqueueReason::Arrived);
+        // Some disciplines periodically boost the priority of their tasks.
+        self.workers.schedule_boost(id, &mut self.timeline);
+        if sink.is_enabled {
+            let length = self.workers[id].queue.len() as u32;
+            self.timeline.emit_frequent(
+                sink,
+                Site::Worker(node),
+                cause,
+                EventKind::TaskQueued { task: item.task, length },
+            );
+        }
+        self.workers.request_scheduling(node);
+    }
+
+    /// Returns the rule by which a task may skip the empty queue of its server, if any.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn rule_of_direct_start(&self, id: ServerId, item: &Item) -> Option<Rule> {
+        // The central or a shared queue has already chosen the task.
+        if self.active_policies.is_late_binding() {
+            return Some(Rule::Order);
+        }
+        if !self.extensions.is_active()
+            || self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup)
+        {
+            return None;
+        }
+        if self.shared_queue_of(item.task).is_some() {
+            return Some(Rule::Order);
+        }
+        // Under FCFS, only a container could go first. Runs without calls still use the queue,
+        // because its event is part of their released fingerprints.
+        let hosted = &self.workers[id.node].agent.hosted;
+        let is_first = self.setup.has_calls
+            && self.active_policies.rule_of(&self.workers[id]) == FCFS_RULE
+            && (hosted.is_empty() || hosted.summary(&self.setup).first_waiting.is_none());
+        is_first.then_some(FCFS_RULE)
+    }
+}
