@@ -54,7 +54,7 @@ impl ClientPool {
 impl World {
     /// Runs `action`, which must be the last part of a step, and then handles the replies that it
     /// has caused.
-    #[inline(never)]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn with_instant_replies(
         &mut self,
         sink: &mut AnySink<'_>,
