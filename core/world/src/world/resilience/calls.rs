@@ -9,7 +9,7 @@ use super::ClientPool;
 use super::attempts::{Answer, Attempt, AttemptStage};
 use super::caches::CacheAddress;
 use super::client_groups::DrawPurpose;
-use super::requests::Request;
+use super::requests::{Request, RequestSpec};
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::workers::server::ServerId;
