@@ -78,6 +78,12 @@ impl Decisions {
     /// Puts `chosen` and any bound first, and drops the candidates that an event cannot keep.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn put_chosen_first(&mut self, chosen: NodeId) {
+        if let [only] = &mut self.candidates[..]
+            && only.who == CandidateId::Node(chosen)
+        {
+            only.verdict = CandidateVerdict::Chosen;
+            return;
+        }
         let has_bound =
             self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
         let bound = has_bound.then(|| self.candidates.remove(0));

@@ -100,6 +100,8 @@ pub(super) struct ClientPool {
     requests: IdMap<RequestId, requests::Request>,
     attempts: IdMap<TaskId, attempts::Attempt>,
     next_request: u32,
+    /// Whether any request has had a second attempt.
+    pub has_repeated_attempts: bool,
     pub caches: caches::Caches,
     pools: AscendingMap<connections::PoolId, connections::ConnectionPool>,
     /// The deferred steps of calling replicas, each with its cause.

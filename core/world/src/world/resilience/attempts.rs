@@ -165,6 +165,7 @@ impl World {
         let Some(request) = clients.requests.get_mut(id) else { return };
         request.attempts += 1;
         let number = request.attempts;
+        clients.has_repeated_attempts |= number > 1;
         let hedged = !request.live_attempts.is_empty();
         let mut cause = request.cause;
         let mut work = spec.work;
@@ -213,6 +214,7 @@ impl World {
         let Some(request) = clients.requests.get_mut(id) else { return };
         request.live_attempts.push(task);
         let number = request.attempts;
+        clients.has_repeated_attempts |= number > 1;
         let group = &mut clients.groups[usize::from(client.source)];
         let load = &mut group.clients[client.number as usize].load;
         load.in_flight += 1;

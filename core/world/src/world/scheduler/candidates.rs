@@ -44,7 +44,18 @@ pub(super) struct CandidateList {
     /// The node and the ID of each candidate, in ascending order.
     by_node: Vec<(NodeId, NodeId)>,
     /// The versions of the dispatcher's nodes and of the endpoints that the list shows.
-    versions: [u64; 2],
+    pub versions: [u64; 2],
+    pub settled: Option<Settled>,
+}
+
+/// The result of checking a list in which eligibility does not depend on load. The table's marks
+/// hold for every task with this `demand`, until a candidate changes or is ruled out.
+#[derive(Clone)]
+pub(super) struct Settled {
+    pub demand: Resources,
+    pub is_restricted: bool,
+    /// The table's [`NodeTable::eligibility_counts`].
+    pub counts: [usize; 2],
 }
 
 #[derive(Clone, Copy)]
@@ -76,7 +87,7 @@ impl CandidateList {
         node
     }
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn show_load(&mut self, id: NodeId, load: &ServerLoad) {
         let state = self.table.load_mut(id);
         state.active = load.active;
@@ -126,24 +137,28 @@ impl Router {
         self.assignments.get(task)?.choice
     }
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn add_load(&mut self, assignment: Assignment) {
         self.assignments.insert(assignment);
         let load = self.loads.get_mut(assignment.node, assignment.slot);
         load.active += 1;
         load.backlog += assignment.work;
         load.reserved = combine_resources(&load.reserved, &assignment.reserved, u32::wrapping_add);
-        load.listings.iter().for_each(|(group, id)| self.lists[*group].show_load(*id, load));
+        for &(group, id) in &load.listings {
+            self.lists[group].show_load(id, load);
+        }
     }
 
     /// Takes a removed assignment off its server, and returns the load that remains there.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn subtract_load(&mut self, assignment: &Assignment) -> &ServerLoad {
         let load = self.loads.get_mut(assignment.node, assignment.slot);
         load.active -= 1;
         load.backlog = load.backlog.saturating_sub(assignment.work);
         load.reserved = combine_resources(&load.reserved, &assignment.reserved, u32::wrapping_sub);
-        load.listings.iter().for_each(|(group, id)| self.lists[*group].show_load(*id, load));
+        for &(group, id) in &load.listings {
+            self.lists[group].show_load(id, load);
+        }
         load
     }
 }
@@ -160,24 +175,14 @@ impl Dispatcher {
         self.router.lists.get(group).map_or((id, None), |list| list.candidates[id.index()].host)
     }
 
-    /// Brings the list of `group` up to date.
-    #[inline]
-    pub(super) fn update_list(&mut self, group: usize, inputs: &ListInputs) {
-        let versions = [
-            self.node_changes.version(),
-            inputs.endpoints.map_or(0, |endpoints| endpoints.changes.version()),
-        ];
-        if self.router.lists.get(group).is_none_or(|list| list.versions != versions) {
-            self.apply_changes(group, inputs, versions);
-        }
-    }
-
+    /// Brings the list of `group` up to the current `versions`.
     #[cold]
-    fn apply_changes(&mut self, group: usize, inputs: &ListInputs, versions: [u64; 2]) {
+    pub(super) fn update_list(&mut self, group: usize, inputs: &ListInputs, versions: [u64; 2]) {
         let lists = &mut self.router.lists;
         lists.resize_with(lists.len().max(group + 1), CandidateList::default);
         let list = &mut lists[group];
         let [nodes_seen, endpoints_seen] = std::mem::replace(&mut list.versions, versions);
+        list.settled = None;
         let old_len = list.candidates.len();
         // A new worker is in its tier at once, but a candidate only when its join is committed.
         let (len, entries) = match inputs.endpoints {

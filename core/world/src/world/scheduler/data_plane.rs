@@ -205,7 +205,7 @@ impl World {
                         dispatcher.set_balancer(policy)
                     }
                     (Some(PolicyChoice::Predict(policy)), Some(dispatcher)) => {
-                        dispatcher.predictor = policy.build()
+                        dispatcher.set_predictor(policy)
                     }
                     _ => {}
                 }

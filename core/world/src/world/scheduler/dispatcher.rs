@@ -5,7 +5,7 @@
 
 use crate::ledger::Ledger;
 use crate::world::change_log::ChangeLog;
-use crate::world::clients::source::Tasks;
+use crate::world::clients::source::{Task, Tasks};
 use crate::world::containers::orchestrate::Orchestrator;
 use crate::world::scheduler::balancers::{BalancerRngs, Balancers};
 use crate::world::scheduler::candidates::Router;
@@ -20,11 +20,14 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::balance::{BalancePolicy, NodeState};
 use switchyard_policies::detect::Monitor;
 use switchyard_policies::place::{PlacePolicy, Placer, TaskGraphInfo};
-use switchyard_policies::predict::Predictor;
+use switchyard_policies::predict::{PredictPolicy, Predictor};
 use switchyard_policies::queue::{
     Cluster, Item, Machine, PlacedTask, QueueDiscipline, QueuePolicy,
 };
 use switchyard_scenario::{Binding, Policies};
+
+/// The index of `exact` in the table of predictors.
+const EXACT_PREDICTOR: usize = 0;
 
 #[derive(Clone)]
 pub(in crate::world) struct Dispatcher {
@@ -40,6 +43,8 @@ pub(in crate::world) struct Dispatcher {
     pub rng: BalancerRngs,
     /// The predictor of a task's work.
     pub predictor: Box<dyn Predictor>,
+    /// Whether the predictor is any other than `exact`, which need not be asked or trained.
+    pub makes_predictions: bool,
     pub nodes: NodeTable,
     /// A lower bound on the capacity of every node.
     pub min_capacity: Resources,
@@ -110,6 +115,7 @@ impl Dispatcher {
             central_queue: build_queue(&policies.queue, queue_rng),
             balancer: Balancers::new(&policies.balance),
             predictor: policies.predict.build(),
+            makes_predictions: policies.predict.index() != EXACT_PREDICTOR,
             rng,
             nodes: NodeTable::default(),
             min_capacity: UNLIMITED_RESOURCES,
@@ -173,6 +179,11 @@ impl Dispatcher {
 
     pub fn set_balancer(&mut self, policy: &BalancePolicy) {
         self.balancer = Balancers::new(policy);
+    }
+
+    pub fn set_predictor(&mut self, policy: &PredictPolicy) {
+        self.predictor = policy.build();
+        self.makes_predictions = policy.index() != EXACT_PREDICTOR;
     }
 
     pub fn set_placer(&mut self, policy: &PlacePolicy, graph_info: Option<TaskGraphInfo>) {
@@ -277,16 +288,26 @@ impl Dispatcher {
     /// Predicts the work of `task` the first time that it is dispatched.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn predict(&self, task: TaskId, tasks: &mut Tasks) {
-        let Some(task) = tasks.get_mut(task).filter(|task| !task.is_predicted) else { return };
-        task.is_predicted = true;
-        task.predicted_work = self.predictor.predict(&task.attributes.features(task.class));
+        if let Some(task) = tasks.get_mut(task) {
+            self.predict_work(task);
+        }
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn predict_work(&self, task: &mut Task) {
+        if !std::mem::replace(&mut task.is_predicted, true) && self.makes_predictions {
+            task.predicted_work = self.predictor.predict(&task.attributes.features(task.class));
+        }
     }
 
     /// Trains the predictor with the actual work of a finished task.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn train_predictor(&mut self, task: TaskId, tasks: &Tasks) {
-        let Some(task) = tasks.get(task) else { return };
-        self.predictor.learn(&task.attributes.features(task.class), task.work);
+        if self.makes_predictions
+            && let Some(task) = tasks.get(task)
+        {
+            self.predictor.learn(&task.attributes.features(task.class), task.work);
+        }
     }
 
     pub fn has_assigned_tasks(&self, node: NodeId) -> bool {

@@ -95,7 +95,7 @@ pub(in crate::world) struct NodeTable {
     /// The state of each node, indexed by node ID.
     states: Vec<NodeState>,
     cache: Option<EligibilityCache>,
-    /// The nodes whose load changed since the balancer last chose.
+    /// The nodes whose load changed since the balancer last chose. Empty without `cache`.
     changed: Vec<NodeId>,
     /// Whether `changed` covers every change since the balancer last chose.
     is_change_list_complete: bool,
@@ -128,10 +128,11 @@ impl NodeTable {
     /// Returns `node` for updating its load, and records it as changed.
     #[inline]
     pub fn load_mut(&mut self, node: NodeId) -> &mut NodeState {
-        if self.cache.is_some() && self.changed.len() < self.states.len() {
-            self.changed.push(node)
-        } else {
-            self.forget_changes()
+        if self.cache.is_some() {
+            self.changed.push(node);
+            if self.changed.len() > self.states.len() {
+                self.forget_changes();
+            }
         }
         &mut self.states[node.index()]
     }
@@ -159,6 +160,15 @@ impl NodeTable {
     #[inline]
     pub fn changes(&self) -> Option<&[NodeId]> {
         self.is_change_list_complete.then_some(&self.changed)
+    }
+
+    /// Keeps the marks of eligibility for another choice, given that no change has affected them.
+    /// Returns `false` if they must be set again, so that changes are listed.
+    #[inline]
+    pub fn keep_eligibility(&mut self) -> bool {
+        let Some(cache) = &mut self.cache else { return self.states.len() < CACHED_NODES_MIN };
+        cache.checked_count = self.changed.len();
+        true
     }
 
     /// Marks the nodes that `rule` admits as eligible. Returns whether there is any.

@@ -24,7 +24,7 @@ pub(super) struct Pick {
 }
 
 impl World {
-    #[inline(never)]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn pick_on_route(
         &mut self,
         control: ReplicaId,
@@ -125,8 +125,19 @@ impl World {
 
     /// Rules out the hosts that have a copy of `task`, that it has just failed on or that it is
     /// migrating from: among the candidates of `group`, or else among the dispatcher's nodes.
-    #[inline(never)]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn avoid_hosts(&mut self, control: ReplicaId, task: TaskId, group: Option<usize>) {
+        if self
+            .extensions
+            .clients()
+            .is_some_and(|clients| clients.has_repeated_attempts || !self.tasks.flags.is_empty())
+        {
+            self.avoid_related_hosts(control, task, group);
+        }
+    }
+
+    #[inline(never)]
+    fn avoid_related_hosts(&mut self, control: ReplicaId, task: TaskId, group: Option<usize>) {
         let Some(clients) = self.extensions.clients() else { return };
         let related = clients.related_attempts(task);
         if related.is_none() && self.tasks.flags.is_empty() {
@@ -156,8 +167,11 @@ impl Dispatcher {
     /// Rules out a container, or a whole node, as long as another candidate is eligible.
     #[cold]
     fn avoid(&mut self, group: usize, (node, container): Host) {
-        let mut ids: Vec<_> =
-            self.router.lists.get(group).map_or(vec![node], |list| list.ids_on(node).collect());
+        let mut ids = vec![node];
+        if let Some(list) = self.router.lists.get_mut(group) {
+            list.settled = None;
+            ids = list.ids_on(node).collect();
+        }
         ids.retain(|id| container.is_none() || self.host_of(group, *id) == (node, container));
         let table = self.table_mut(group);
         ids.retain(|id| table.get(id.index()).is_some_and(|state| state.eligible));

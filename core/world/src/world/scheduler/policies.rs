@@ -285,7 +285,7 @@ impl World {
                     .dispatcher_mut(control)
                     .schedule_central_boost(control, &mut self.timeline);
             }
-            Some(PolicyChoice::Predict(policy)) => dispatcher.predictor = policy.build(),
+            Some(PolicyChoice::Predict(policy)) => dispatcher.set_predictor(policy),
             None => {}
         }
         if family == PolicyFamily::Queue {

@@ -6,7 +6,7 @@
 
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
-use crate::world::scheduler::candidates::ListInputs;
+use crate::world::scheduler::candidates::{CandidateList, ListInputs, Settled};
 use crate::world::scheduler::loads::{Assignment, Choice, ServerKey};
 use crate::world::scheduler::nodes::Eligibility;
 use crate::world::scheduler::pick::Pick;
@@ -48,10 +48,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.control_plane.routing(CALLERS).predict(task, &mut self.tasks);
-        let Some(call) = self.tasks.get(task) else { return };
+        let Some(call) = self.tasks.get_mut(task) else { return };
+        self.control_plane.routing(CALLERS).predict_work(call);
         let item = Item { queued: self.timeline.now, ..call.to_queue_item(task, remaining, 0) };
-        let group = self.group_of(task);
+        let group = self.routes.group_of(call, &self.setup);
         if let Some(queue) = self.routes.groups[group].queue {
             return self.enqueue_shared(queue, None, item, cause, sink);
         }
@@ -71,6 +71,7 @@ impl World {
 
     /// Takes `task` off the load of its replica on `node`, if it still counts there. `response` is
     /// its response time, or `None` if it did not finish its work.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn release_load(
         &mut self,
         task: TaskId,
@@ -79,8 +80,12 @@ impl World {
     ) {
         if self.release_route(CALLERS, task, Some(node), response) {
             self.control_plane.retry_parked();
-            if response.is_some() && self.tasks.get(task).is_some_and(|task| task.is_call) {
-                self.control_plane.routing_mut(CALLERS).train_predictor(task, &self.tasks);
+            let dispatcher = self.control_plane.routing_mut(CALLERS);
+            if dispatcher.makes_predictions
+                && response.is_some()
+                && self.tasks.get(task).is_some_and(|task| task.is_call)
+            {
+                dispatcher.train_predictor(task, &self.tasks);
             }
         }
     }
@@ -107,28 +112,57 @@ impl World {
                 && (self.routes.has_lists || self.extensions.shards().is_some())
     }
 
-    /// Brings the candidates of `group` up to date.
+    /// Brings the candidates of `group` up to date, and returns their list if the run has lists.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn update_candidates(&mut self, control: ReplicaId, group: usize) {
+    pub(super) fn update_candidates(
+        &mut self,
+        control: ReplicaId,
+        group: usize,
+    ) -> Option<&mut CandidateList> {
         let dispatcher = self.control_plane.routing_mut(control);
         self.extensions.exclude_barred_workers(dispatcher);
-        if self.routes.has_lists {
-            let tiers = &self.routes.groups[group];
-            let inputs = ListInputs {
-                group: tiers,
-                settings: tiers.configured_tier.map(|tier| &self.setup.tiers[tier]),
-                endpoints: tiers
-                    .service
-                    .and_then(|service| self.extensions.service_endpoints(service)),
-                workers: &self.workers,
-            };
-            dispatcher.update_list(group, &inputs);
+        let tiers = &self.routes.groups[group];
+        let endpoints =
+            tiers.service.and_then(|service| self.extensions.service_endpoints(service));
+        let versions = [
+            dispatcher.node_changes.version(),
+            endpoints.map_or(0, |endpoints| endpoints.changes.version()),
+        ];
+        if dispatcher
+            .router
+            .lists
+            .get(group)
+            .map_or(self.routes.has_lists, |list| list.versions != versions)
+        {
+            let settings = tiers.configured_tier.map(|tier| &self.setup.tiers[tier]);
+            let inputs = ListInputs { group: tiers, settings, endpoints, workers: &self.workers };
+            dispatcher.update_list(group, &inputs, versions);
         }
+        dispatcher.router.lists.get_mut(group)
     }
 
     /// Marks the candidates of `group` that are eligible for `item`.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn find_route(&mut self, control: ReplicaId, group: usize, item: &Item) -> Route {
-        self.update_candidates(control, group);
+        if let Some(list) = self.update_candidates(control, group)
+            && let Some(settled) = &list.settled
+            && settled.demand == item.demand
+            && list.table.keep_eligibility()
+        {
+            let is_restricted = settled.is_restricted;
+            return Route {
+                group,
+                set: self.routes.whole_set(group),
+                is_restricted,
+                has_eligible: true,
+                ..Route::default()
+            };
+        }
+        self.check_candidates(control, group, item)
+    }
+
+    #[inline(never)]
+    fn check_candidates(&mut self, control: ReplicaId, group: usize, item: &Item) -> Route {
         let rule = self.eligibility_in(group, &item.demand);
         let tiers = &self.routes.groups[group];
         let mut route = Route {
@@ -145,11 +179,11 @@ impl World {
             self.extensions.readable_replicas(item.task, ledger, &self.tasks, &self.keys)
         });
         let dispatcher = self.control_plane.routing_mut(control);
-        let min_capacity = dispatcher
-            .router
-            .lists
-            .get(group)
-            .map_or(Some(dispatcher.min_capacity), |list| list.min_capacity);
+        let mut min_capacity = Some(dispatcher.min_capacity);
+        if let Some(list) = dispatcher.router.lists.get_mut(group) {
+            list.settled = None;
+            min_capacity = list.min_capacity;
+        }
         if holders.is_some()
             || !ignores_size && min_capacity.is_some_and(|bound| !bound.fits(&item.demand))
         {
@@ -160,6 +194,17 @@ impl World {
         route.are_queues_full = !route.has_eligible
             && has_local_limit
             && table.iter().any(|state| rule.without_limit().admits(state));
+        let varies = has_local_limit || tiers.queue.is_some() || self.extensions.shards().is_some();
+        if route.has_eligible
+            && !varies
+            && let Some(list) = dispatcher.router.lists.get_mut(group)
+        {
+            list.settled = Some(Settled {
+                demand: item.demand,
+                is_restricted: route.is_restricted,
+                counts: list.table.eligibility_counts(),
+            });
+        }
         route.set = self.routes.whole_set(group);
         route
     }
@@ -233,6 +278,7 @@ impl World {
 
     /// Adds a task to the load of the picked replica and sends it there: through the ledger of
     /// `leader`, or directly for a call, which has none.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn follow_route(
         &mut self,
         leader: Option<ReplicaId>,
@@ -243,16 +289,29 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let control = leader.unwrap_or(CALLERS);
-        let among = if sink.is_enabled {
-            self.explain_route(control, item, route.group, pick.id)
-        } else {
-            0
-        };
+        let is_within_tier = self.has_direct_routes();
         let dispatcher = self.control_plane.routing_mut(control);
-        let (node, container) = dispatcher.host_of(route.group, pick.id);
+        let list = dispatcher.router.lists.get(route.group);
+        let ((node, container), slot) = list.map_or(((pick.id, None), None), |list| {
+            let candidate = &list.candidates[pick.id.index()];
+            (candidate.host, candidate.slot)
+        });
+        let decisions = &mut self.timeline.decisions;
+        let among = match list {
+            _ if !sink.is_enabled => 0,
+            Some(list) if is_within_tier => {
+                list.explain_within_tier(decisions, pick.id, &item.demand, dispatcher)
+            }
+            Some(list) => list.explain_among_all(
+                decisions,
+                pick.id,
+                &item.demand,
+                dispatcher,
+                &self.extensions,
+            ),
+            None => decisions.explain_nodes(node, &item.demand, dispatcher, &self.extensions),
+        };
         let router = &mut dispatcher.router;
-        let slot =
-            router.lists.get(route.group).and_then(|list| list.candidates[pick.id.index()].slot);
         let slot = slot.unwrap_or_else(|| router.loads.slot_of(node, ServerKey::Host));
         let choice = Some(Choice { set: route.set, candidate: pick.balancer_id });
         router.add_load(Assignment {

@@ -4,67 +4,77 @@
 //! nodes, with those of other tiers as ruled out. In a run with calls or shared queues, a choice is
 //! explained among the replicas of its tier.
 
-use crate::world::World;
+use crate::world::decisions::Decisions;
+use crate::world::extensions::Extensions;
 use crate::world::scheduler::candidates::CandidateList;
-use switchyard_base::ids::{NodeId, ReplicaId};
-use switchyard_policies::queue::Item;
+use crate::world::scheduler::dispatcher::Dispatcher;
+use switchyard_base::ids::{NodeId, Resources};
 use switchyard_trace::trace::{CandidateId, DecisionCandidate, RECORDED_CANDIDATES_MAX};
 
 const WORD_BITS: usize = u64::BITS as usize;
 
-impl World {
-    /// Completes the explanation of the choice of candidate `chosen` of `group`. Returns the number
-    /// of nodes or replicas among which it was made.
-    #[inline]
-    pub(super) fn explain_route(
-        &mut self,
-        control: ReplicaId,
-        item: &Item,
-        group: usize,
+/// Maximum number of eligible replicas that a choice within a tier records, with the chosen one.
+const COMPARED_REPLICAS_MAX: usize = 4;
+
+impl CandidateList {
+    /// Completes the explanation of the choice of `chosen`. Returns the number of replicas.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn explain_within_tier(
+        &self,
+        decisions: &mut Decisions,
         chosen: NodeId,
+        demand: &Resources,
+        dispatcher: &Dispatcher,
     ) -> u32 {
-        let is_within_tier = self.has_direct_routes();
-        let dispatcher = self.control_plane.routing(control);
-        let decisions = &mut self.timeline.decisions;
-        let Some(list) = dispatcher.router.lists.get(group) else {
-            return decisions.explain_nodes(chosen, &item.demand, dispatcher, &self.extensions);
-        };
-        let (_, container) = list.candidates[chosen.index()].host;
-        if container.is_some() {
-            list.keep_one_per_node(&mut decisions.candidates, chosen);
-        }
-        decisions.put_chosen_first(chosen);
-        for candidate in &mut decisions.candidates {
-            if let CandidateId::Node(id) = &mut candidate.who {
-                *id = list.node_of(*id);
-            }
-        }
-        if !is_within_tier {
-            decisions.explain_ruled_out(
-                list.nodes_without_eligible(dispatcher.nodes.len()),
-                &item.demand,
-                dispatcher,
-                &self.extensions,
-            );
-            return dispatcher.present_count;
-        }
-        let [present, ruled_out] = list.table.eligibility_counts();
+        self.name_nodes(decisions, chosen, COMPARED_REPLICAS_MAX);
+        let [present, ruled_out] = self
+            .settled
+            .as_ref()
+            .map_or_else(|| self.table.eligibility_counts(), |settled| settled.counts);
         if ruled_out > 0 {
-            for state in list
-                .table
-                .iter()
-                .take(RECORDED_CANDIDATES_MAX)
-                .filter(|state| !state.eligible && !state.removed)
-            {
-                let node = list.node_of(state.id);
-                decisions.explain_replica(node, state, &item.demand, dispatcher);
+            let first = self.table.iter().take(RECORDED_CANDIDATES_MAX);
+            for state in first.filter(|state| !state.eligible && !state.removed) {
+                decisions.explain_replica(self.node_of(state.id), state, demand, dispatcher);
             }
         }
         present as u32
     }
-}
 
-impl CandidateList {
+    /// Completes the explanation of the choice of `chosen`. Returns the number of all nodes.
+    #[inline(never)]
+    pub(super) fn explain_among_all(
+        &self,
+        decisions: &mut Decisions,
+        chosen: NodeId,
+        demand: &Resources,
+        dispatcher: &Dispatcher,
+        extensions: &Extensions,
+    ) -> u32 {
+        self.name_nodes(decisions, chosen, RECORDED_CANDIDATES_MAX);
+        decisions.explain_ruled_out(
+            self.nodes_without_eligible(dispatcher.nodes.len()),
+            demand,
+            dispatcher,
+            extensions,
+        );
+        dispatcher.present_count
+    }
+
+    /// Turns the balancer's candidates into at most `max` nodes, with that of `chosen` first.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn name_nodes(&self, decisions: &mut Decisions, chosen: NodeId, max: usize) {
+        if self.has_shared_nodes {
+            self.keep_one_per_node(&mut decisions.candidates, chosen);
+        }
+        decisions.put_chosen_first(chosen);
+        decisions.candidates.truncate(max);
+        for candidate in &mut decisions.candidates {
+            if let CandidateId::Node(id) = &mut candidate.who {
+                *id = self.node_of(*id);
+            }
+        }
+    }
+
     /// Updates `eligible_nodes` just before a choice, in a run with `node_count` nodes.
     pub(super) fn prepare_explanation(&mut self, node_count: usize) {
         let mut words = std::mem::take(&mut self.eligible_nodes);

@@ -4,9 +4,11 @@
 //! queue. A tier with settings of its own is a group by itself.
 
 use crate::world::World;
+use crate::world::clients::source::Task;
 use crate::world::scheduler::route::Host;
 use crate::world::scheduler::shared_queue::SharedQueues;
 use crate::world::scheduler::tier_status::BacklogCounts;
+use crate::world::setup::Setup;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{NodeId, ServiceId, TaskId};
@@ -91,8 +93,24 @@ impl Routes {
         Some(self.queues.get(self.groups[self.group_of_tier[tier]].queue?))
     }
 
+    /// Returns the group among whose candidates `task` is routed.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn group_of(&self, task: &Task, setup: &Setup) -> usize {
+        let Routes { groups, group_of_tier, group_of_class, .. } = self;
+        let of_class = || group_of_class.get(task.class.index()).copied().unwrap_or(0);
+        let Some(source) = task.source else { return of_class() };
+        let source = &setup.sources[usize::from(source)];
+        let group = group_of_tier[source.tier];
+        // A listed task may have a class of its own, which decides the service.
+        if source.class == task.class || groups[group].service == groups[of_class()].service {
+            group
+        } else {
+            of_class()
+        }
+    }
+
     /// Returns the number of the set of all candidates of `group`.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn whole_set(&mut self, group: usize) -> usize {
         *self.groups[group].set.get_or_insert_with(|| {
             self.set_count += 1;
@@ -229,20 +247,9 @@ impl World {
     }
 
     /// Returns the group among whose candidates `task` is routed.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn group_of(&self, task: TaskId) -> usize {
-        let Some(task) = self.tasks.get(task) else { return 0 };
-        let Routes { groups, group_of_tier, group_of_class, .. } = &self.routes;
-        let of_class = || group_of_class.get(task.class.index()).copied().unwrap_or(0);
-        let Some(source) = task.source else { return of_class() };
-        let source = &self.setup.sources[usize::from(source)];
-        let group = group_of_tier[source.tier];
-        // A listed task may have a class of its own, which decides the service.
-        if source.class == task.class || groups[group].service == groups[of_class()].service {
-            group
-        } else {
-            of_class()
-        }
+        self.tasks.get(task).map_or(0, |task| self.routes.group_of(task, &self.setup))
     }
 
     /// Returns the members of `tier`, including those that are down or removed.
