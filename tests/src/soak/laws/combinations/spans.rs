@@ -13,7 +13,8 @@ const PRECONDITIONS: [(SpanKind, &[&str]); 7] = [
     (SpanKind::Guard, &["guard"]),
     (SpanKind::Admission, &["admit"]),
     (SpanKind::ControlPlane, &["control"]),
-    (SpanKind::Network, &["latency", "regions", "loss", "script"]),
+    // A replicated control plane has a latency by default.
+    (SpanKind::Network, &["latency", "control", "regions", "loss", "script"]),
 ];
 
 /// Checks the longest request, and the one that began halfway through the run's requests.
