@@ -245,7 +245,7 @@ fn metric_by_name<'a, T: Serialize + 'a>(
     items.find_map(|(name, item)| number_at_path(item, path.strip_prefix(name)?.strip_prefix('.')?))
 }
 
-/// Returns the number of requests that failed for the reason named `key`, if there is such a reason.
+/// Returns the number of requests that failed for the reason named `key`, if that exists.
 pub(crate) fn failure_count(failures: &[FailureCount], key: &str) -> Option<f64> {
     let (reason, _) = Failure::ALL.into_iter().find(|(_, label)| *label == key)?;
     Some(

@@ -271,7 +271,7 @@ pub(super) fn column_headings(
     Ok(labels)
 }
 
-/// Returns whether the text shows `row`. Missed deadlines, rejections and failovers are hidden if no
+/// Returns whether to show `row`. Missed deadlines, rejections and failovers are hidden if no
 /// lane has any, and the standard metrics of tasks unless `has_tasks`.
 fn is_row_shown(row: &MetricRow, has_tasks: bool) -> bool {
     let ComparedMetric::Standard(metric) = row.metric else { return true };

@@ -73,7 +73,7 @@ impl World {
         }
     }
 
-    /// Keeps the readings of the tiers' meters at the end of the warm-up, once `now` has reached it.
+    /// Keeps the usage of the tiers at the end of the warm-up, once `now` has reached it.
     pub(in crate::world) fn record_warm_up_usage(&mut self, now: Time) {
         let end = self.setup.warm_up_end;
         if end > Time::ZERO && now >= end && self.stats.warm_up_usage.is_none() {
