@@ -122,9 +122,6 @@ pub(in crate::world) struct Tasks {
     retained: VecDeque<Task>,
     /// The number of ended tasks that were dropped from the front.
     forgotten: u32,
-    /// The number of tasks at the front of `retained` that are known to have ended. Each is checked
-    /// soon after it ends, because it has left the CPU cache by the time that it is dropped.
-    ended_prefix_len: usize,
     /// Extra state of the tasks that have not ended, such as why one was dropped. Empty in a run
     /// without extensions (optional subsystems such as clients that wait for answers).
     pub flags: BTreeMap<TaskId, TaskFlags>,
@@ -185,13 +182,9 @@ impl Tasks {
 
     #[inline]
     fn add(&mut self, task: Task) -> TaskId {
-        while self.retained.get(self.ended_prefix_len).is_some_and(|task| task.ended_at.is_some()) {
-            self.ended_prefix_len += 1;
-        }
-        while self.retained.len() > RETAINED_TASK_RECORDS && self.ended_prefix_len > 0 {
+        while self.retained.len() > RETAINED_TASK_RECORDS && self.retained[0].ended_at.is_some() {
             self.retained.pop_front();
             self.forgotten += 1;
-            self.ended_prefix_len -= 1;
         }
         self.retained.push_back(task);
         TaskId(self.forgotten + (self.retained.len() - 1) as u32)

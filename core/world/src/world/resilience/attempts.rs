@@ -126,7 +126,10 @@ impl ClientPool {
         timeline.event_queue.cancel(attempt.timeout_timer);
         timeline.event_queue.cancel(attempt.reneging_timer);
         if let Some(request) = self.requests.get_mut(attempt.request) {
-            request.live_attempts.retain(|other| *other != task);
+            match request.live_attempts.len() {
+                1 => request.live_attempts.clear(),
+                _ => request.live_attempts.retain(|other| *other != task),
+            }
         }
         let group = &mut self.groups[usize::from(attempt.client.source)];
         let caller = &mut group.clients[attempt.client.number as usize];

@@ -319,8 +319,8 @@ impl World {
         let Some(request) = requests.get_mut(id) else { return };
         let RequestSpec { client, class, parent, origin, is_closed_loop, .. } = request.spec;
         let Request { began, attempts, retrying, is_stalled, .. } = *request;
-        let unanswered =
-            (!request.live_attempts.is_empty()).then(|| request.live_attempts.to_vec());
+        let may_have_others = attempts > 1 || outcome.is_err();
+        let unanswered = may_have_others.then(|| request.live_attempts.to_vec());
         self.timeline.event_queue.cancel(request.timer);
         self.timeline.event_queue.cancel(request.deadline_timer);
         requests.remove(id);
