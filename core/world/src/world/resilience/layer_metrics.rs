@@ -12,6 +12,7 @@ use crate::world::network::message::MessageBody;
 use crate::world::workers::meters::{TierUsage, Usage};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ClassId;
+use switchyard_trace::trace::DropReason;
 
 /// The measurements of one class, gathered from all parts of the world.
 #[derive(Clone, Default)]
@@ -102,7 +103,9 @@ impl World {
             *age = self.timeline.now.since(task.arrival).max(*age);
         }
         for message in self.network.in_flight() {
-            if let MessageBody::Call { item } = &message.envelope.body {
+            if let MessageBody::Call { item } = &message.envelope.body
+                && message.drop_reason != Some(DropReason::Duplicate)
+            {
                 layers[item.left.class().index()].calls_in_flight += 1;
             }
         }
