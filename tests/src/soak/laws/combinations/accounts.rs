@@ -206,7 +206,14 @@ fn connection_time(layer @ Layer { view, duration, .. }: &Layer) -> Verdict {
 fn unobserved_copy(run: &Run) -> Verdict {
     let mut copy = run.midway.clone();
     copy.run(Time::NEVER, &mut ());
-    match run.layers.iter().zip(&copy.layers()).find(|(original, copied)| original != copied) {
+    let mut layers = [run.layers.clone(), copy.layers()];
+    // `last` refers to an event.
+    layers
+        .iter_mut()
+        .flatten()
+        .flat_map(|layer| &mut layer.failures)
+        .for_each(|count| count.last = None);
+    match layers[0].iter().zip(&layers[1]).find(|(original, copied)| original != copied) {
         Some((original, copied)) => Err(format!("{original:?} becomes {copied:?}")),
         None => Ok(true),
     }

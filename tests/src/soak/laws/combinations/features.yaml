@@ -44,7 +44,7 @@ features:
   layout:
     two cores: {nodes.0.cpu: 2, nodes.2.cpu: 2}
     endpoints: {workload.1.nodes: [], workload.1.tier: db, workload.1.calls: null, workload.1.holds_worker: false}
-    shared nodes: {workload.1.nodes: [tier=db], workload.1.holds_worker: false}
+    shared nodes: {nodes.2.cpu: 3, workload.1.nodes: [tier=db], workload.1.holds_worker: false}
     scarce memory: {nodes.0.memory: 2, nodes.2.memory: 1, workload.0.memory: 1, workload.2.memory: 1}
     io: {workload.0.io: {every: 20ms, length: 5ms}, workload.2.io: {every: 40ms, length: 5ms}}
   binding:
@@ -155,7 +155,9 @@ features:
     impairment: {script: [{at: 0.6s, impair: {from: all, to: db2, loss: 0.3, duplicate: 0.3, delay: 30ms}}, *heal]}
 
 equivalences:
-  a pool that never fills: [{workload.0.calls: [cache, {class: db, connections: 999}]}, {workload.0.calls: [cache, db]}]
+  a pool that never fills:
+    - {workload.0.calls: &ample [cache, {class: db, connections: 999}], workload.3.calls: *ample}
+    - {workload.0.calls: [cache, db], workload.3.calls: [cache, db]}
   threads that never run out: [{workload.0.threads: 200}, {workload.0.threads: 900}]
   one thread equal to a held worker: [{workload.0.threads: 1}, {workload.0.holds_worker: true}]
   a cache that never hits:
@@ -197,13 +199,17 @@ equivalences:
 
 exceptions:
   # These features fail or delay a request even in an idle system.
-  the recovery: [errors, loss, timeouts, cancellation, deadline, propagated deadline, patience, scale to zero]
-  # These features run a task twice, change its speed, or put two classes on one meter.
+  the recovery: [errors, breaker, loss, timeouts, cancellation, deadline, propagated deadline, patience, scale to zero]
+  # These features run a task twice, change its speed, let it lose its worker, or put two classes on one meter.
   the count of lookups: [cache at the edge]
-  Little's law for threads: [caller fault, endpoints, failing containers, hanging containers, isolation]
+  Little's law for threads: [held workers, caller fault, endpoints, failing containers, hanging containers, isolation]
   the CPU time of a tier: [caller fault, endpoints, failing containers, hanging containers, isolation, slow db, fast errors, context switches]
   # These features make calls without a pool, or hold a call before it asks for a connection.
-  Little's law for connections: [cache, optional calls, asynchronous pool, backpressure]
+  Little's law for connections: [cache, optional calls, asynchronous pool, backpressure, a cache that never hits,
+    a cache that never evicts, a call after a certain miss, an optional call that never fails,
+    an asynchronous call that is never made, the same admission in every class]
+  # A container that is no longer ready has no capacity, but may still have requests.
+  the capacity of tiers: [scaling by hand, autoscaler, scale to zero, db drain]
   one thread equal to a held worker: [web threads, two cores, io, queue]
   a cache that never hits: [cache, retry, caller fault, failing containers, hanging containers, isolation]
   a call after a certain miss: [cache]
