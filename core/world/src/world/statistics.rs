@@ -106,7 +106,7 @@ impl Statistics {
 
     /// Takes `task` out of its class's backlog, if it is there. Call this before the task starts
     /// or is rejected.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn leave_backlog(&mut self, task: &Task, now: Time) {
         if task.is_in_backlog() {
             self.backlogs[task.class.index()].leave(task.arrival, now);

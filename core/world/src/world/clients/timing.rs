@@ -9,7 +9,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 
 impl Task {
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn begin_run(&mut self, flow: &mut TaskFlow, now: Time) {
         self.first_run.get_or_insert(now);
         self.end_io(flow, now);

@@ -6,13 +6,11 @@ use crate::world::workers::server::ServerId;
 use crate::world::workers::tier::CORE;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::queue::{EnqueueReason, Item};
-use switchyard_trace::trace::{
-    AnySink, CandidateVerdict, DecisionCandidate, DecisionReason, EventKind, Rule, Site,
-};
+use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 
 impl World {
     /// Starts or queues `item`, a task that the control plane or a caller has sent to this worker.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn on_order(
         &mut self,
         node: NodeId,
@@ -72,17 +70,7 @@ impl World {
             && server.queue.is_empty()
             && !self.is_crowded_out(id, item)
         {
-            let mut item = *item;
-            if rule == FCFS_RULE {
-                item.queued = self.timeline.now;
-                if sink.is_enabled {
-                    let candidate = DecisionCandidate::task(item.task, item.queued.0 as i64);
-                    self.timeline
-                        .decisions
-                        .candidates
-                        .push(DecisionCandidate { verdict: CandidateVerdict::Chosen, ..candidate });
-                }
-            }
+            let item = Item { queued: self.timeline.now, ..*item };
             return self.start_task(id, &item, DecisionReason { rule, among: 1 }, cause, sink);
         }
         if self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup)

@@ -49,7 +49,8 @@ impl World {
     ) {
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.timeline.now);
-        let RunningTask { item, slice, .. } = server.remove_running(index, self.timeline.now);
+        let RunningTask { item, slice, .. } = server.running[index];
+        server.remove_running(index, self.timeline.now);
         let Some(ContextSwitch { reason, candidates, cause, .. }) =
             server.take_context_switch(&item)
         else {

@@ -57,7 +57,7 @@ pub(in crate::world) enum IoPlan {
 impl IoPlan {
     /// Returns the work that will remain at the next I/O of a task that now has `left` of its
     /// `work` remaining, or zero if it runs to its end first.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn work_left_at_next_io(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
         let done = work.saturating_sub(left);
         let next = match self {
@@ -155,7 +155,7 @@ impl World {
 
     /// Begins the I/O that precedes the work of a task which has just got a thread. Returns whether
     /// there is one.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn begin_leading_io_of_thread(
         &mut self,
         id: ServerId,
@@ -277,7 +277,7 @@ impl World {
 impl Tasks {
     /// Returns whether a task with `left` work remaining is at a listed I/O burst that precedes or
     /// follows all of its work.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn has_leading_or_trailing_io(&self, item: &Item, left: Duration, setup: &Setup) -> bool {
         let is_listed = |task: &&Task| matches!(task.attributes.io, IoPlan::Bursts(_));
         let task =

@@ -1,8 +1,8 @@
 //! Meters of the CPU and the threads that each tier uses.
 //!
 //! Several tiers may run on one server, whose tasks all get the same fraction of the CPU that they
-//! demand. A server integrates that fraction in its [`CpuClock`], so the CPU time of a run is its
-//! demand times the advance of the clock.
+//! demand. A server integrates the rest in its [`CpuClock`], so the CPU time of a run is its
+//! demand times its length, less the advance of the clock.
 
 use crate::stats::Gauge;
 use crate::world::World;
@@ -51,7 +51,7 @@ pub(in crate::world) struct RunMeter {
     start: f64,
 }
 
-/// The CPU time until `at` of an imaginary task that always demands one core of a server.
+/// The CPU time that a server has withheld until `at` from a task that always demands one core.
 #[derive(Clone, Copy, Default)]
 pub(super) struct CpuClock {
     reading: f64,
@@ -121,7 +121,7 @@ impl Workers {
         let server = &self[id];
         let RunningTask { item, meter, .. } = &server.running[index];
         if let Some(RunMeter { tier, start, .. }) = *meter {
-            let cpu_time = f64::from(item.demand.cpu) * (server.read_cpu_clock(now) - start);
+            let cpu_time = f64::from(item.demand.cpu) * server.granted_time(item, start, now);
             self.meter_thread(tier, item.queued, now);
             self.tier_meters[tier].cpu_time += cpu_time;
         }
@@ -149,19 +149,24 @@ impl Server {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn read_cpu_clock(&self, now: Time) -> f64 {
-        self.cpu_clock.reading + micros_between(self.cpu_clock.at, now) * self.granted_fraction()
+        if self.cpu_share == FULL_SPEED && self.processor_share.is_none() && !self.is_suspended {
+            return self.cpu_clock.reading;
+        }
+        self.cpu_clock.reading
+            + micros_between(self.cpu_clock.at, now) * (1.0 - self.granted_fraction())
     }
 
     /// Returns the fraction of the CPU that it demands which each running task gets.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(never)]
     fn granted_fraction(&self) -> f64 {
-        if self.is_suspended {
-            0.0
-        } else if self.cpu_share == FULL_SPEED && self.processor_share.is_none() {
-            1.0
-        } else {
-            self.speed_fraction() * self.cpu_share as f64 / FULL_SPEED as f64
-        }
+        let share = if self.is_suspended { 0 } else { self.cpu_share };
+        self.speed_fraction() * share as f64 / FULL_SPEED as f64
+    }
+
+    /// Returns the CPU time for each core of a running task, which began at the reading `start`.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn granted_time(&self, item: &Item, start: f64, now: Time) -> f64 {
+        micros_between(item.queued, now) - (self.read_cpu_clock(now) - start)
     }
 
     /// Adds the runs and waits that have not ended to the `usages` of their tiers.
@@ -176,7 +181,7 @@ impl Server {
             let Some(RunMeter { tier, start, .. }) = *meter else { continue };
             let usage = &mut usages[tier];
             usage.cpu.busy += cores(item.demand.cpu) * self.granted_fraction();
-            usage.cpu.busy_time += cores(item.demand.cpu) * (self.read_cpu_clock(at) - start);
+            usage.cpu.busy_time += cores(item.demand.cpu) * self.granted_time(item, start, at);
             add_thread(usage, item);
         }
         self.holders().for_each(|holder| add_thread(&mut usages[holder.tier], &holder.item));

@@ -227,19 +227,23 @@ impl Server {
             .or_else(|| self.running.iter().position(|running| is_due(run_key(running))))
     }
 
-    /// Removes and returns the running task at `index`.
+    /// Removes the running task at `index`.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn remove_running(&mut self, index: usize, now: Time) -> RunningTask {
-        if self.processor_share.is_none() {
-            self.running.swap_remove(index)
-        } else {
-            self.remove_shared(index, now)
+    pub fn remove_running(&mut self, index: usize, now: Time) {
+        if self.processor_share.is_some() {
+            return self.remove_shared(index, now);
         }
+        // Unlike `swap_remove`, this copies nothing when the last task leaves.
+        let last = self.running.len() - 1;
+        if index < last {
+            self.running[index] = self.running[last].clone();
+        }
+        self.running.truncate(last);
     }
 
     /// Removes a task under processor sharing, and credits any service beyond its goal to the
     /// remaining tasks.
-    fn remove_shared(&mut self, index: usize, now: Time) -> RunningTask {
+    fn remove_shared(&mut self, index: usize, now: Time) {
         self.accrue_shared_service(now);
         let (numerator, denominator) = self.speed_ratio();
         let running = self.running.swap_remove(index);
@@ -263,7 +267,6 @@ impl Server {
                 .unwrap_or(0);
             share.served += credit.saturating_sub(excess);
         }
-        running
     }
 
     /// Returns the task that stops next and the time until then.

@@ -61,13 +61,13 @@ impl World {
     /// Starts tasks in the order of the server's queue until its head does not fit.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn start_queued(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
+        let needs_cluster_state = self.workers[id].queue.watches();
         loop {
             let now = self.timeline.now;
             let server = &mut self.workers[id];
             if server.is_suspended {
                 return;
             }
-            let needs_cluster_state = server.queue.watches();
             if needs_cluster_state {
                 server.pass_state_to_queue(id.node, now);
             }
@@ -86,7 +86,11 @@ impl World {
                     decision = DecisionReason { rule, among: server.queue.len() as u32 };
                 }
                 let Some(ref item) = server.queue.dequeue(now) else { return };
-                self.start_task(id, item, decision, None, sink);
+                if id.slot == 0 {
+                    self.start_on_host(id.node, item, decision, sink);
+                } else {
+                    self.start_task(id, item, decision, None, sink);
+                }
             } else if !server.queue.preemptive()
                 || server.threads.is_some()
                 || !self.preempt(id, &head, sink)
@@ -94,6 +98,18 @@ impl World {
                 return;
             }
         }
+    }
+
+    /// Calls [`Self::start_task`] for a host server, out of line because many passes start nothing.
+    #[inline(never)]
+    fn start_on_host(
+        &mut self,
+        node: NodeId,
+        item: &Item,
+        decision: DecisionReason,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.start_task(ServerId::of_worker(node), item, decision, None, sink);
     }
 
     /// Preempts running tasks that rank behind `head`, if that frees enough capacity for it.
@@ -243,7 +259,10 @@ impl World {
         // Under processor sharing, the task is done when the server's cumulative service reaches
         // this.
         let service_goal = server.served_target(item.left.get() + input_fetch_time, now);
-        let meter = source.map(|source| server.start_meter(source, &self.setup, now));
+        let mut meter = None;
+        if let Some(source) = source {
+            meter = Some(server.start_meter(source, &self.setup, now));
+        }
         let index = server.running.len();
         server.add_running(RunningTask {
             work_left_at_next_io: work_left_at_io,

@@ -101,7 +101,7 @@ impl Workers {
 
     /// Records that the host server's queue or the inbox of `node` changes. Any mutable access to
     /// another server does this by itself.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn mark_uncounted(&mut self, node: NodeId) {
         if self[node].is_counted {
             self.push_uncounted(node);
@@ -121,7 +121,7 @@ impl Workers {
         Some(node)
     }
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn request_scheduling(&mut self, node: NodeId) {
         let worker = &mut self[node];
         if !worker.needs_scheduling {
@@ -210,7 +210,7 @@ impl Index<ServerId> for Workers {
 }
 
 impl IndexMut<ServerId> for Workers {
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn index_mut(&mut self, id: ServerId) -> &mut Server {
         if id.slot == 0 { &mut self[id.node].host_server } else { self.server_beside_host_mut(id) }
     }
