@@ -54,6 +54,7 @@ impl Decisions {
     /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then
     /// the bound on the best possible score if the policy searched for an optimum, and the nodes
     /// that were ruled out are appended. Returns the number of nodes present.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn explain_nodes(
         &mut self,
         chosen: NodeId,
@@ -100,6 +101,7 @@ impl Decisions {
     }
 
     /// Appends as many of the ineligible `nodes` as an event can keep, each with the reason.
+    #[inline(never)]
     pub fn explain_ruled_out(
         &mut self,
         nodes: impl Iterator<Item = NodeId>,

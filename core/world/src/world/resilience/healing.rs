@@ -60,6 +60,11 @@ impl Canary {
 }
 
 impl Healing {
+    #[inline]
+    pub fn has_rules(&self) -> bool {
+        !self.rules.is_empty()
+    }
+
     /// Returns the canary balancer and its index in the policy table, if it is the one to place
     /// `task`.
     #[inline]

@@ -246,6 +246,10 @@ impl World {
         else {
             return;
         };
+        // A dispatcher's pass also proposes refused commands again, and keeps a run going for the
+        // heartbeats of its last instant.
+        let pass_has_side_effects =
+            self.control_plane.is_replicated() || self.timeline.periodic_timers > 0;
         let dispatcher = self.control_plane.dispatcher_mut(control);
         let state = dispatcher.nodes.load_mut(node);
         state.active -= 1;
@@ -260,7 +264,13 @@ impl World {
             dispatcher.dispatched.remove(index);
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
-        dispatcher.mark_capacity_may_have_grown();
+        dispatcher.no_capacity_for = None;
+        if pass_has_side_effects
+            || dispatcher.may_have_waiting_work()
+            || self.extensions.is_active() && dispatcher.must_recheck_barred
+        {
+            dispatcher.mark_capacity_may_have_grown();
+        }
         // A request that waited for its calls may have been released before.
         let is_routed = dispatcher.router.assignments.is_used()
             && (self.release_route(control, task, None, response) || self.routes.has_lists);

@@ -259,6 +259,15 @@ impl Dispatcher {
         }
     }
 
+    /// Returns whether any task or container may be waiting for capacity.
+    #[inline]
+    pub fn may_have_waiting_work(&self) -> bool {
+        self.is_late_binding
+            || !self.parked.is_empty()
+            || self.orchestrator.is_due
+            || !self.orchestrator.unplaced.is_empty()
+    }
+
     /// Records that a node may have gained capacity, so that waiting work is considered again.
     #[inline]
     pub fn mark_capacity_may_have_grown(&mut self) {

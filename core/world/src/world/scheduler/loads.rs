@@ -117,7 +117,7 @@ impl Assignments {
             assignment.task == task && node.is_none_or(|node| node == assignment.node)
         })?;
         self.len -= 1;
-        Some(bucket.swap_remove(index))
+        if index + 1 == bucket.len() { bucket.pop() } else { Some(bucket.swap_remove(index)) }
     }
 
     #[inline]

@@ -172,7 +172,7 @@ impl NodeTable {
     }
 
     /// Marks the nodes that `rule` admits as eligible. Returns whether there is any.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn mark_eligible(&mut self, rule: Eligibility) -> bool {
         if self.states.len() >= CACHED_NODES_MIN {
             return self.mark_eligible_cached(rule);

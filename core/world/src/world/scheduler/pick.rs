@@ -6,14 +6,19 @@ use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::placement::policy_request;
 use crate::world::scheduler::route::{Host, Route};
 use crate::world::scheduler::tiers::TierGroup;
+use crate::world::setup::Setup;
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_base::policy::CUSTOM_INDEX;
-use switchyard_policies::balance::{Balancer, Context, NodeState, Request};
+use switchyard_policies::balance::{BalancePolicy, Balancer, Context, NodeState, Request};
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::{AnySink, CandidateId, Rule};
+use switchyard_trace::trace::{AnySink, CandidateId, DecisionCandidate, Rule};
 
 /// The index of round robin in the table of balancers.
 const ROUND_ROBIN: usize = 0;
+
+/// The indices of least connections and power of d choices. Given one candidate, they score its
+/// load, draw no number and remember nothing.
+const LEAST_LOADED: [usize; 2] = [4, 8];
 
 pub(super) struct Pick {
     /// The chosen candidate.
@@ -32,6 +37,12 @@ impl World {
         route: &Route,
         sink: &AnySink<'_>,
     ) -> Option<Pick> {
+        if route.is_sole
+            && self.setup.has_calls
+            && let Some(pick) = self.pick_sole(control, route.group, sink)
+        {
+            return Some(pick);
+        }
         self.avoid_hosts(control, item.task, Some(route.group));
         if !self.has_direct_routes()
             && let Some(list) =
@@ -40,6 +51,25 @@ impl World {
             list.prepare_explanation(self.workers.len());
         }
         self.pick(control, item, Some(route), sink)
+    }
+
+    /// Picks the only candidate of `group`, unless the balancer has to see the task.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn pick_sole(&mut self, control: ReplicaId, group: usize, sink: &AnySink<'_>) -> Option<Pick> {
+        let index = self.routes.groups[group]
+            .balance(&self.setup)
+            .unwrap_or(&self.active_policies.policies.balance)
+            .index();
+        if !LEAST_LOADED.contains(&index) || self.extensions.resilience()?.healing.has_rules() {
+            return None;
+        }
+        let NodeState { id, active, weight, .. } =
+            self.control_plane.routing(control).router.lists[group].table[0];
+        if sink.is_enabled {
+            let score = i64::from(active) * 1_000 / i64::from(weight.max(1));
+            self.timeline.decisions.candidates.push(DecisionCandidate::node(id, score));
+        }
+        Some(Pick { id, balancer_id: id, rule: Rule::Balance(index as u8) })
     }
 
     /// Lets the balancer choose among the eligible candidates of `route`, or among the eligible
@@ -65,8 +95,7 @@ impl World {
             why: if sink.is_enabled { Some(&mut self.timeline.decisions.candidates) } else { None },
         };
         let group = route.map(|route| &self.routes.groups[route.group]);
-        let tier_policy =
-            group.and_then(|group| setup.tiers[group.configured_tier?].balance.as_ref());
+        let tier_policy = group.and_then(|group| group.balance(setup));
         // During a canary trial, the new balancer places a share of the tasks.
         let canary = self
             .extensions
@@ -183,6 +212,12 @@ impl Dispatcher {
 }
 
 impl TierGroup {
+    /// Returns the group's own balancing policy, if it has one.
+    #[inline]
+    fn balance<'a>(&self, setup: &'a Setup) -> Option<&'a BalancePolicy> {
+        setup.tiers[self.configured_tier?].balance.as_ref()
+    }
+
     /// Returns whether the balancer with `policy_index` gets the table of all nodes instead of the
     /// group's list. Scripts and custom balancers may rely on the real IDs of nodes.
     pub(super) fn shows_all_nodes_to(&self, policy_index: usize) -> bool {

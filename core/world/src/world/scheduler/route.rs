@@ -32,6 +32,8 @@ pub(super) struct Route {
     /// Whether the candidates are anything other than all nodes.
     pub is_restricted: bool,
     pub has_eligible: bool,
+    /// Whether the list has one candidate, and only its load has changed since the last choice.
+    pub is_sole: bool,
     /// Whether no candidate is eligible only because of the queue limit.
     pub are_queues_full: bool,
     /// The resources that the task reserves on its replica.
@@ -150,11 +152,13 @@ impl World {
             && list.table.keep_eligibility()
         {
             let is_restricted = settled.is_restricted;
+            let is_sole = list.table.len() == 1;
             return Route {
                 group,
                 set: self.routes.whole_set(group),
                 is_restricted,
                 has_eligible: true,
+                is_sole,
                 ..Route::default()
             };
         }

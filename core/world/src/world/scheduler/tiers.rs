@@ -249,7 +249,8 @@ impl World {
     /// Returns the group among whose candidates `task` is routed.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn group_of(&self, task: TaskId) -> usize {
-        self.tasks.get(task).map_or(0, |task| self.routes.group_of(task, &self.setup))
+        let Some(task) = self.tasks.get(task) else { return 0 };
+        self.routes.group_of(task, &self.setup)
     }
 
     /// Returns the members of `tier`, including those that are down or removed.
