@@ -43,14 +43,15 @@ impl Layer<'_> {
     }
 
     /// Checks that the busy time of a resource is the sum of `time` over the tasks that started. The
-    /// law applies only if all of them finished.
+    /// law applies only if all of them finished on their first replica.
     fn check_busy_time(
         &self,
         usage: Option<&ResourceUsage>,
         time: fn(&Task) -> Option<f64>,
     ) -> Verdict {
         let started = self.tasks.iter().filter(|task| task.start.is_some());
-        let total: Option<f64> = started.map(|task| time(task)).sum();
+        let total: Option<f64> =
+            started.map(|task| time(task).filter(|_| !task.was_requeued)).sum();
         let Some((usage, total)) = usage.zip(total) else { return Ok(false) };
         check_close("the busy time", usage.mean_busy * self.duration, total)
     }

@@ -199,26 +199,28 @@ equivalences:
 
 exceptions:
   # These features fail or delay a request even in an idle system.
-  the recovery: [errors, breaker, loss, timeouts, cancellation, deadline, propagated deadline, patience, scale to zero]
-  # These features run a task twice, change its speed, let it lose its worker, or put two classes on one meter.
+  the recovery: [the same admission in every class, errors, breaker, loss, timeouts, cancellation, deadline, propagated deadline, patience, scale to zero]
+  # These features repeat a lookup, change a task's speed, let it lose its worker, or put two classes on
+  # one meter.
   the count of lookups: [cache at the edge]
-  Little's law for threads: [held workers, caller fault, endpoints, failing containers, hanging containers, isolation]
+  Little's law for threads: [held workers, endpoints]
   the CPU time of a tier: [caller fault, endpoints, failing containers, hanging containers, isolation, slow db, fast errors, context switches]
   # These features make calls without a pool, or hold a call before it asks for a connection.
   Little's law for connections: [cache, optional calls, asynchronous pool, backpressure, a cache that never hits,
     a cache that never evicts, a call after a certain miss, an optional call that never fails,
     an asynchronous call that is never made, the same admission in every class]
-  # A container that is no longer ready has no capacity, but may still have requests.
-  the capacity of tiers: [scaling by hand, autoscaler, scale to zero, db drain]
+  # A container that is no longer ready has no capacity, and one without a limit may exceed its
+  # request. Under processor sharing, `holds_worker` limits nothing.
+  the capacity of tiers: [services, processor sharing, changing discipline]
   one thread equal to a held worker: [web threads, two cores, io, queue]
   a cache that never hits: [cache, retry, caller fault, failing containers, hanging containers, isolation]
   a call after a certain miss: [cache]
   an optional call that never fails: [queue limit, admit, guard, client, errors, caller fault, callee fault, link fault, services]
   the same balancer in every tier: [balance, shared nodes]
   the same discipline in every tier: [queue, shared nodes]
-  the same queue limit in every tier: [queue limit]
+  the same queue limit in every tier: [queue limit, shared nodes]
   the same admission in every class: [admit]
   the same guard in every class: [guard]
-  a shared queue of one replica: [binding, network, control, queue, layout, services, caller fault, callee fault, link fault]
+  a shared queue of one replica: [ejection, binding, network, control, queue, layout, services, caller fault, callee fault, link fault]
   avoid_failed with one replica: [autoscaler, scale to zero]
   on_crash without a crash: [caller fault, failing containers, hanging containers]

@@ -51,6 +51,8 @@ pub struct Task {
     pub arrival: f64,
     /// The number of times that a replica sent the task as a call.
     pub sends: u32,
+    /// Whether the task was taken off a replica to be assigned again.
+    pub was_requeued: bool,
     pub start: Option<f64>,
     /// The time at which the task finished on its replica.
     pub finish: Option<f64>,
@@ -99,6 +101,7 @@ impl History {
                     work,
                     arrival: at,
                     sends: 0,
+                    was_requeued: false,
                     start: None,
                     finish: None,
                     end: None,
@@ -108,6 +111,10 @@ impl History {
             EventKind::TaskSubmitted { .. } => !is_stopped,
             EventKind::TaskAssigned { task, .. } if matches!(event.site, Site::Worker(_)) => {
                 self.task(task).sends += 1;
+                self.task(task).end.is_none()
+            }
+            EventKind::TaskRequeued { task, .. } => {
+                self.task(task).was_requeued = true;
                 self.task(task).end.is_none()
             }
             EventKind::TaskStarted { task, .. } => {
