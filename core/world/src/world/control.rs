@@ -14,6 +14,7 @@
 //! | `effects` | execution of the effects that the protocol requests |
 //! | `propose` | proposals, and the side effects of applied commands |
 //! | `apply` | committed entries become commands of the ledger |
+//! | `task_end` | the metrics and the event of a completed or rejected task |
 //! | `call_gaps` | how replicas agree to forget the IDs of calls, which are never recorded |
 //! | `congestion` | group commit and the suppression of repeated commands, under overload |
 //! | `leadership` | starting and stopping to serve as leader, and a new leader's recovery |
@@ -31,6 +32,7 @@ pub(super) mod host;
 mod effects;
 pub(super) mod propose;
 pub(super) mod apply;
+mod task_end;
 mod call_gaps;
 mod congestion;
 pub(super) mod leadership;

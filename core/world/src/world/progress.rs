@@ -43,6 +43,17 @@ struct Group {
     first: TaskId,
 }
 
+/// The waits of all open tasks.
+struct GroupedWaits {
+    tasks: u64,
+    /// The number of tasks that wait for other tasks.
+    dependents: u64,
+    /// The tasks that are blocked for a legitimate reason.
+    blocked: Option<Group>,
+    /// The tasks whose next step is overdue.
+    late: Option<Group>,
+}
+
 /// Adds `task` to `group` if their causes match. Otherwise keeps only the cause that sorts first.
 fn add_to_group(group: &mut Option<Group>, cause: Cause, since: Time, task: TaskId) {
     // A paused replica is declared last for compatibility, but explains the workers held behind it.
@@ -103,54 +114,13 @@ impl World {
     }
 
     fn unfinished(&self) -> Option<UnfinishedWork> {
-        // The jobs that periodic tasks release as the run ends belong to the next hyperperiod.
-        let is_in_next_hyperperiod = |task: &Task| {
-            task.arrival == self.end_time()
-                && task.attributes.period.and(task.attributes.deadline).is_some()
-        };
-        let open_tasks =
-            || self.tasks.unfinished().filter(|(_, task)| !is_in_next_hyperperiod(task));
-        let (first, oldest) = open_tasks().next().or_else(|| self.tasks.unfinished().next())?;
+        let (first, oldest) =
+            self.open_tasks().next().or_else(|| self.tasks.unfinished().next())?;
         // Facts about the world, collected once to classify the waits of all tasks.
         let mut survey = LivenessSurvey::new(self);
         let bound = self.progress_bound(&survey);
-        // Once the simulation is quiescent, the clock stops and every wait lasts forever.
-        let is_over = !self.must_decide() && self.can_stop();
-        let is_overdue = |since: Time| {
-            is_over || self.timeline.now.since(since.max(self.stats.counts.last_change_at)) > bound
-        };
-        let [mut blocked, mut undispatched, mut overdue] = [None; 3];
-        let mut tasks = 0;
-        let mut dependents = 0;
-        for (id, task) in open_tasks() {
-            tasks += 1;
-            match survey.wait_of(id, task) {
-                Wait::Blocked(cause, since) => add_to_group(&mut blocked, cause, since, id),
-                Wait::Dispatch(since) if is_overdue(since) => {
-                    add_to_group(&mut undispatched, survey.dispatch_cause(since), since, id)
-                }
-                // A step other than dispatching has been due since that time.
-                Wait::Due(cause, since) if is_overdue(since) => {
-                    add_to_group(&mut overdue, cause, since, id)
-                }
-                Wait::Dependency => dependents += 1,
-                _ => {}
-            }
-        }
-        // Nothing is left to end the calls or to free the connections that all tasks wait for.
-        if is_over && self.setup.has_calls && dependents == tasks && tasks > 0 {
-            overdue = Some(Group { cause: Cause::Idle, tasks: 0, since: oldest.arrival, first });
-        }
-        // A task that fits nowhere holds up the queue behind it.
-        if let Some(blocked) = &mut blocked {
-            blocked.tasks += undispatched.take().map_or(0, |undispatched| undispatched.tasks);
-        }
-        let late = overdue
-            .map(|group| Group {
-                tasks: group.tasks + undispatched.map_or(0, |waiting| waiting.tasks),
-                ..group
-            })
-            .or(undispatched);
+        let GroupedWaits { tasks, dependents, blocked, late } =
+            self.group_waits(&mut survey, bound);
         let fault = late.and_then(|_| self.active_fault());
         let stuck =
             late.map(|group| Group { cause: fault.unwrap_or(group.cause), ..group }).or(blocked);
@@ -175,6 +145,60 @@ impl World {
         // The sentence gives the time in whole milliseconds.
         unfinished.sentence = unfinished.describe(&Time(since.0 / 1_000 * 1_000).to_string());
         Some(unfinished)
+    }
+
+    fn open_tasks(&self) -> impl Iterator<Item = (TaskId, &Task)> {
+        // The jobs that periodic tasks release as the run ends belong to the next hyperperiod.
+        let is_in_next_hyperperiod = move |task: &Task| {
+            task.arrival == self.end_time()
+                && task.attributes.period.and(task.attributes.deadline).is_some()
+        };
+        self.tasks.unfinished().filter(move |(_, task)| !is_in_next_hyperperiod(task))
+    }
+
+    fn group_waits(&self, survey: &mut LivenessSurvey, bound: Duration) -> GroupedWaits {
+        // Once the simulation is quiescent, the clock stops and every wait lasts forever.
+        let is_over = !self.must_decide() && self.can_stop();
+        let is_overdue = |since: Time| {
+            is_over || self.timeline.now.since(since.max(self.stats.counts.last_change_at)) > bound
+        };
+        let [mut blocked, mut undispatched, mut overdue] = [None; 3];
+        let mut tasks = 0;
+        let mut dependents = 0;
+        for (id, task) in self.open_tasks() {
+            tasks += 1;
+            match survey.wait_of(id, task) {
+                Wait::Blocked(cause, since) => add_to_group(&mut blocked, cause, since, id),
+                Wait::Dispatch(since) if is_overdue(since) => {
+                    add_to_group(&mut undispatched, survey.dispatch_cause(since), since, id)
+                }
+                // A step other than dispatching has been due since that time.
+                Wait::Due(cause, since) if is_overdue(since) => {
+                    add_to_group(&mut overdue, cause, since, id)
+                }
+                Wait::Dependency => dependents += 1,
+                _ => {}
+            }
+        }
+        // Nothing is left to end the calls or to free the connections that all tasks wait for.
+        if is_over
+            && self.setup.has_calls
+            && dependents == tasks
+            && let Some((first, oldest)) = self.open_tasks().next()
+        {
+            overdue = Some(Group { cause: Cause::Idle, tasks: 0, since: oldest.arrival, first });
+        }
+        // A task that fits nowhere holds up the queue behind it.
+        if let Some(blocked) = &mut blocked {
+            blocked.tasks += undispatched.take().map_or(0, |undispatched| undispatched.tasks);
+        }
+        let late = overdue
+            .map(|group| Group {
+                tasks: group.tasks + undispatched.map_or(0, |waiting| waiting.tasks),
+                ..group
+            })
+            .or(undispatched);
+        GroupedWaits { tasks, dependents, blocked, late }
     }
 
     /// Returns the reason why tasks are unfinished although none is stuck.

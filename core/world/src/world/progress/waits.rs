@@ -183,7 +183,7 @@ impl<'a> LivenessSurvey<'a> {
     /// Returns the wait of a call that has neither a replica nor a position in a shared queue.
     fn wait_at_caller(&self, id: TaskId, task: &Task) -> Wait {
         match self.world.extensions.clients().and_then(|clients| clients.connecting_server(id)) {
-            Some(caller) if self.world.workers[caller].is_suspended => {
+            Some(caller) if self.world.workers.is_frozen(caller) => {
                 Wait::Blocked(Cause::PausedReplica, task.arrival)
             }
             Some(_) => Wait::Dependency,

@@ -65,7 +65,8 @@ impl PlannedCall {
         list
     }
 
-    /// Draws whether an attempt makes this call. Returns the seed of the call's own draws if it does.
+    /// Draws whether an attempt makes this call. Returns the seed of the call's own draws if it
+    /// does.
     #[inline]
     fn draw(&self, attempt_key: u64) -> Option<u64> {
         let is_first = self.call.position == 0;
@@ -195,7 +196,8 @@ impl World {
         true
     }
 
-    /// Records the end of a call, for which `parent` may wait. `answer` is `None` if the call failed.
+    /// Records the end of a call, for which `parent` may wait. `answer` is `None` if the call
+    /// failed.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn on_call_ended(
         &mut self,

@@ -23,7 +23,8 @@ pub(super) struct ConnectionPool {
 }
 
 impl ClientPool {
-    /// Gives `task` a connection of a pool of `size`, or else queues it. Returns whether it got one.
+    /// Gives `task` a connection of a pool of `size`, or else queues it. Returns whether it got
+    /// one.
     pub(super) fn acquire_connection(
         &mut self,
         task: TaskId,

@@ -1,7 +1,8 @@
 //! The delivery of one attempt at a call: from the caller's worker to a replica, and the reply.
 //!
-//! A call is a task with the usual events, but no gateway, leader or ledger takes part. The callee's
-//! admission rules and queue limit are applied before the call leaves, so a refusal takes no time.
+//! A call is a task with the usual events, but no gateway, leader or ledger takes part. The
+//! callee's admission rules and queue limit are applied before the call leaves, so a refusal takes
+//! no time.
 
 use super::attempts::AttemptStage;
 use super::calls::{CallOrigin, CallerStep};

@@ -1,8 +1,8 @@
 //! A map from task or request IDs to records, with lookups that search nothing.
 //!
 //! The records of recent IDs lie in a ring of reusable slots, which the low bits of an ID index.
-//! The ring grows with the number of records. A straggler that is still open when its slot is needed
-//! again moves to a sorted table, so that memory does not grow with its age.
+//! The ring grows with the number of records. A straggler that is still open when its slot is
+//! needed again moves to a sorted table, so that memory does not grow with its age.
 
 use std::marker::PhantomData;
 use switchyard_base::ids::{RequestId, TaskId};

@@ -27,7 +27,7 @@ use switchyard_trace::trace::{AnySink, EventKind, RequeueReason, Site};
 impl Workers {
     /// Returns whether server `id` is alive but does nothing, because its worker is paused or its
     /// container hangs.
-    pub(super) fn is_frozen(&self, id: ServerId) -> bool {
+    pub fn is_frozen(&self, id: ServerId) -> bool {
         self[id.node].paused && !self[id.node].removed
             || self
                 .replica_at(id)
@@ -103,7 +103,8 @@ impl World {
         }
     }
 
-    /// Ends the wait of a copy of `task` on a worker that was wrongly declared dead, if there is one.
+    /// Ends the wait of a copy of `task` on a worker that was wrongly declared dead, if there is
+    /// one.
     #[cold]
     pub(super) fn recall_outdated_copy(&mut self, task: TaskId) {
         let clients = self.extensions.expect_clients_mut();
@@ -273,7 +274,8 @@ impl World {
         }
     }
 
-    /// Returns the worker, attempt number and remaining work of a task that the ledger has assigned.
+    /// Returns the worker, attempt number and remaining work of a task that the ledger has
+    /// assigned.
     fn assignment_of(&self, task: TaskId) -> Option<(NodeId, u32, Duration)> {
         let record = self
             .control_plane

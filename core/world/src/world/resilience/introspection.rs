@@ -56,23 +56,24 @@ impl<'a> ClientGroupView<'a> {
     /// Returns the guards of the class, or else those of the run.
     #[doc(hidden)]
     pub fn guard_policies(self) -> &'a [Policy<Guard>] {
-        let own = self.world.setup.sources.get(self.source).and_then(|it| it.guard.as_ref());
-        &own.unwrap_or(&self.world.active_policies.policies.guard).0
+        let specific = self.world.setup.sources.get(self.source).and_then(|it| it.guard.as_ref());
+        &specific.unwrap_or(&self.world.active_policies.policies.guard).0
     }
 
     /// Returns the admission rules of the class, or else those of the run.
     #[doc(hidden)]
     pub fn admission_policies(self) -> &'a [Policy<Admit>] {
-        let own = self.world.setup.sources.get(self.source).and_then(|it| it.admit.as_ref());
-        &own.unwrap_or(&self.world.active_policies.policies.admit).0
+        let specific = self.world.setup.sources.get(self.source).and_then(|it| it.admit.as_ref());
+        &specific.unwrap_or(&self.world.active_policies.policies.admit).0
     }
 
     /// Returns the queue discipline of the class's tier, or else that of the run.
     #[doc(hidden)]
     pub fn queue_policy(self) -> &'a QueuePolicy {
         let setup = &self.world.setup;
-        let own = setup.sources.get(self.source).and_then(|it| setup.tiers[it.tier].queue.as_ref());
-        own.unwrap_or(&self.world.active_policies.policies.queue)
+        let specific =
+            setup.sources.get(self.source).and_then(|it| setup.tiers[it.tier].queue.as_ref());
+        specific.unwrap_or(&self.world.active_policies.policies.queue)
     }
 
     /// Returns the retry schedule.

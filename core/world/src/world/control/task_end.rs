@@ -1,0 +1,79 @@
+//! The metrics and the event of a task that ends, whether a command or a replica has ended it.
+
+use crate::world::World;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_consensus::{Index, Term};
+use switchyard_trace::trace::{AnySink, EventKind, Invariant, RejectReason, Site, Violation};
+
+impl World {
+    #[inline]
+    pub(super) fn report_task_completed(
+        &mut self,
+        control: ReplicaId,
+        id: TaskId,
+        node: NodeId,
+        attempt: u32,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let task = self.tasks.get(id)?;
+        let violated = if task.ended_at.is_some() {
+            Some(Invariant::ExactlyOnce)
+        } else if task.attempt != attempt {
+            Some(Invariant::Fencing)
+        } else {
+            None
+        };
+        if let Some(invariant) = violated {
+            let violation =
+                Violation { invariant, replica: control, term: Term(0), index: Index::ZERO };
+            self.stats.report_violation(violation, cause, &mut self.timeline, sink);
+            return cause;
+        }
+        self.complete_task(Site::Control(control), id, node, cause, sink)
+    }
+
+    /// Ends a task that `node` has finished, counts it, and emits the event at `site`.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(in crate::world) fn complete_task(
+        &mut self,
+        site: Site,
+        id: TaskId,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let now = self.timeline.now;
+        let task = self.tasks.get_mut(id)?;
+        let attempt = task.attempt;
+        task.end(&mut self.stats.flow, now);
+        let turnaround = now.since(task.arrival);
+        let late = self.stats.record_completion(task, &self.setup, now);
+        // A task with dependencies is a vertex of the task graph.
+        self.dependencies.record_vertex_end(id, Some(node), &self.tasks, &self.setup);
+        let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
+        self.timeline.emit_frequent(sink, site, cause, kind)
+    }
+
+    /// Ends a task that was rejected, counts it, and emits the event at `site`.
+    pub(in crate::world) fn report_task_rejected(
+        &mut self,
+        site: Site,
+        id: TaskId,
+        reason: RejectReason,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let task = self.tasks.get_mut(id)?;
+        if task.ended_at.is_some() {
+            return cause; // recorded again after a disk had lost the first record
+        }
+        self.stats.leave_backlog(task, self.timeline.now);
+        task.end(&mut self.stats.flow, self.timeline.now);
+        self.stats.record_rejection(task, self.timeline.now);
+        self.dependencies.record_vertex_end(id, None, &self.tasks, &self.setup);
+        self.stats.counts.cancelled +=
+            u64::from(self.tasks.is_cancelled(id) || self.batch_jobs.is_cancelled(id));
+        self.timeline.emit(sink, site, cause, EventKind::TaskRejected { task: id, reason })
+    }
+}
