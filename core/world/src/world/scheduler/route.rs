@@ -172,7 +172,11 @@ impl World {
         let mut route = Route {
             group,
             is_restricted: tiers.service.is_some() || tiers.nodes.is_some(),
-            reserved: if tiers.queue.is_some() { rule.required } else { Resources::default() },
+            reserved: match tiers.queue {
+                Some(_) if rule.threads.is_some() => rule.required.without_cpu(),
+                Some(_) => rule.required,
+                None => Resources::default(),
+            },
             ..Route::default()
         };
         let has_local_limit = rule.queue_limit.is_some() && tiers.queue.is_none();
@@ -228,9 +232,7 @@ impl World {
                     ..rule
                 }
             }
-            Some(_) if threads.is_some() => {
-                Eligibility { required: demand.without_cpu(), queue_limit: Some(0), ..rule }
-            }
+            Some(_) if threads.is_some() => Eligibility { queue_limit: Some(0), ..rule },
             Some(queue) if self.routes.queues.get(queue).shares() => {
                 Eligibility { required: demand.without_cpu(), shares_cpu: true, ..rule }
             }

@@ -216,7 +216,7 @@ impl World {
             return;
         };
         if let Some(limit) = queue.limit.filter(|_| task.attempt == 0) {
-            if limit > 0 && queue.discipline.len() >= limit as usize + queue.arrivals.len() {
+            if limit > 0 && !queue.is_due && queue.discipline.len() >= limit as usize {
                 return self.shed(item.task, cause, sink);
             }
             queue.arrivals.push(item.task);

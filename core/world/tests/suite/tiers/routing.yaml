@@ -66,3 +66,6 @@ examples:
   a call is not part of the backlog that it finds:
     set: {workload.0.calls: db, workload.1: {class: db, service: 1s, admit: {queue_length: {limit: 1}}}}
     expect: {layers.db.answered: 1}
+  a thread takes nothing on a node whose CPU a container has reserved:
+    set: {workload.1.threads: 1, services: [{name: hog, requests: {cpu: 1}, placed_on: [db1]}]}
+    expect: {layers.db.latency.mean: 2.5}
