@@ -127,7 +127,9 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
 }
 
 /// Pairs of a description and a script that must return `true`.
-const CLAIMS: [(&str, &str); 11] = [
+const CLAIMS: [(&str, &str); 12] = [
+    ("a cache can be flushed by hand", "const s = new Session('cache-flush'); s.seek(1); s.act({ flush: 'cache' });
+      return s.inputs()[0].flush === 'cache'"),
     ("the critical path spans the latency", "const { spans, critical_path: path, latency } = module.requestSpans('connection-pool', 'p99');
       return Math.abs(path.at(-1).end - path[0].start - latency) < 1e-9 && path.some(({ span }) => spans[span].kind === 'connection')"),
     ("later keys go in and come out", "const s = new Session({ version: 1, context_switch: 1, nodes: [{}], workload: [{ tasks: [{ work: 2, io_bursts: [{ after: 1, length: 5 }] }, { work: 1 }] }] });

@@ -15,7 +15,7 @@ use switchyard::clock::Time;
 use switchyard::hint::{spelling_hint, truncate_for_message};
 use switchyard::link;
 use switchyard::link::RunLink;
-use switchyard::scenario::{Input, RunConfig, ScenarioError, from_text};
+use switchyard::scenario::{Input, Intervention, RunConfig, ScenarioError, from_text};
 use switchyard::session::Session;
 use wasm_bindgen::JsValue;
 
@@ -146,7 +146,16 @@ fn keep_position_if_text(error: ScenarioError, is_text: bool) -> ScenarioError {
 /// # Errors
 /// Returns an error if `argument` is not a valid input.
 pub fn parse_input(argument: &JsValue) -> Result<Input, JsException> {
+    /// The one action of a script that is not a variant of [`Input`].
+    #[derive(Deserialize)]
+    #[serde(deny_unknown_fields)]
+    struct Flush {
+        flush: String,
+    }
     let (text, is_text) = argument_text(argument, "an input such as \"crash: w1\"")?;
+    if let Ok(Flush { flush }) = from_text(&text) {
+        return Ok(Intervention::FlushCache(&flush).into());
+    }
     from_text(&text).map_err(|error| keep_position_if_text(error, is_text).into())
 }
 

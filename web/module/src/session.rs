@@ -194,7 +194,10 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
     pub fn act(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "string | Input", param_description = "what to do")]
+        #[wasm_bindgen(
+            unchecked_param_type = "string | Input | { flush: string }",
+            param_description = "what to do"
+        )]
         what: JsValue,
     ) -> Result<Array, JsException> {
         let input = parse_input(&what)?;
