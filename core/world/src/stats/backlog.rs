@@ -25,6 +25,10 @@ impl BacklogMeter {
         Self { from, length, peak: 0, ages: Mean::default(), peak_age: Duration::ZERO }
     }
 
+    pub fn is_empty(&self) -> bool {
+        self.length.count == 0
+    }
+
     pub fn enter(&mut self, now: Time) {
         self.set_length(self.length.count + 1, now);
     }

@@ -28,7 +28,7 @@ struct Layer {
     pools: Usage,
     /// The caller's class and tier and the position of the call, for each kind of pool in `pools`.
     pool_ids: Vec<(ClassId, usize, usize)>,
-    backlog_age: Duration,
+    backlog_age: Option<Duration>,
     calls_in_flight: u64,
 }
 
@@ -98,10 +98,7 @@ impl World {
             }
         }
         self.add_resources(clients, &mut layers);
-        for (_, task) in self.tasks.unfinished().filter(|(_, task)| task.is_in_backlog()) {
-            let age = &mut layers[task.class.index()].backlog_age;
-            *age = self.timeline.now.since(task.arrival).max(*age);
-        }
+        self.add_backlog_ages(&mut layers);
         for message in self.network.in_flight() {
             if let MessageBody::Call { item } = &message.envelope.body
                 && message.drop_reason != Some(DropReason::Duplicate)
@@ -112,6 +109,22 @@ impl World {
         layers
     }
 
+    /// Finds the oldest attempt of each backlog. Tasks are in order of arrival, so the search ends
+    /// once it has met every class that has one.
+    fn add_backlog_ages(&self, layers: &mut [Layer]) {
+        let mut missing = self.stats.backlogs.iter().filter(|backlog| !backlog.is_empty()).count();
+        let mut waiting = self.tasks.unfinished().filter(|(_, task)| task.is_in_backlog());
+        while missing > 0
+            && let Some((_, task)) = waiting.next()
+        {
+            let age = &mut layers[task.class.index()].backlog_age;
+            if age.is_none() {
+                *age = Some(self.timeline.now.since(task.arrival));
+                missing -= 1;
+            }
+        }
+    }
+
     /// Adds the cores and threads of each class's tiers, and the pools of its callers.
     fn add_resources(&self, clients: &ClientPool, layers: &mut [Layer]) {
         let usage = self.tier_usage_after_warm_up();
@@ -119,6 +132,12 @@ impl World {
             let tier = &usage[source.tier];
             let layer = &mut layers[source.class.index()];
             if !layer.tiers.contains(&source.tier) {
+                if self.setup.tiers[source.tier].service.is_some() {
+                    // Each tier of a service reports the capacity of all its containers.
+                    for usage in [&mut layer.cpu, &mut layer.threads] {
+                        *usage = Usage { capacity: 0.0, capacity_time: 0.0, ..*usage };
+                    }
+                }
                 layer.tiers.push(source.tier);
                 add_scaled(&mut layer.cpu, tier.cpu, 1.0);
                 add_scaled(&mut layer.threads, tier.threads.unwrap_or_default(), 1.0);
@@ -178,7 +197,8 @@ impl World {
             latency: outcomes.latencies.stat(),
             failures: outcomes.failures.clone(),
             cache: layer.is_cache.then_some(CacheMetrics { hits, misses, hit_ratio }),
-            backlog: self.stats.backlogs[class.index()].metrics(layer.backlog_age, now),
+            backlog: self.stats.backlogs[class.index()]
+                .metrics(layer.backlog_age.unwrap_or_default(), now),
             cpu: resource_usage(layer.cpu, now.since(from)),
             threads: resource_usage(layer.threads, now.since(from)),
             connections: resource_usage(pools, now.since(from)),
