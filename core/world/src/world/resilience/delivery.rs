@@ -277,7 +277,7 @@ impl World {
         if let Some((node, _)) = call.host {
             self.send_direct(caller, node, MessageBody::Cancel { task }, cause, sink);
         } else {
-            self.withdraw_call(task);
+            self.withdraw_from_shared_queue(task);
             self.refuse_call(task, Failure::Cancelled, cause, sink);
         }
     }

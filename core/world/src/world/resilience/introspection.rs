@@ -45,7 +45,7 @@ impl<'a> ClientGroupView<'a> {
     /// Returns the workers that serve these clients. An empty slice means all workers.
     pub fn nodes(self) -> &'a [NodeId] {
         let source = self.world.setup.sources.get(self.source);
-        source.and_then(|source| self.world.routes.tier_nodes(source.tier)).unwrap_or_default()
+        source.and_then(|source| self.world.routes.selected_nodes(source.tier)).unwrap_or_default()
     }
 
     /// Returns the timeout of one attempt.

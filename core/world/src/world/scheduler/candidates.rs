@@ -137,13 +137,22 @@ impl Router {
         self.assignments.get(task)?.choice
     }
 
+    /// Adds `task` to the load of the server in `slot` of `node`, or else of the host server.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn add_load(&mut self, assignment: Assignment) {
-        self.assignments.insert(assignment);
-        let load = self.loads.get_mut(assignment.node, assignment.slot);
+    pub(super) fn add_load(
+        &mut self,
+        task: TaskId,
+        (node, slot): (NodeId, Option<u16>),
+        work: Duration,
+        reserved: Resources,
+        choice: Option<Choice>,
+    ) {
+        let slot = slot.unwrap_or_else(|| self.loads.slot_of(node, ServerKey::Host));
+        self.assignments.insert(Assignment { task, node, slot, work, reserved, choice });
+        let load = self.loads.get_mut(node, slot);
         load.active += 1;
-        load.backlog += assignment.work;
-        load.reserved = combine_resources(&load.reserved, &assignment.reserved, u32::wrapping_add);
+        load.backlog += work;
+        load.reserved = combine_resources(&load.reserved, &reserved, u32::wrapping_add);
         for &(group, id) in &load.listings {
             self.lists[group].show_load(id, load);
         }

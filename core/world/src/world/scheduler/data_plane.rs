@@ -11,7 +11,6 @@ use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::balancers::BalancerRngs;
 use crate::world::scheduler::candidates::Router;
 use crate::world::scheduler::dispatcher::Dispatcher;
-use crate::world::scheduler::loads::{Assignment, ServerKey};
 use crate::world::scheduler::policies::PolicyChoice;
 use crate::world::scheduler::route::CALLERS;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, TaskId};
@@ -166,15 +165,7 @@ impl World {
             self.tasks.get(task).filter(|_| self.active_policies.is_late_binding())
         {
             let router = &mut self.control_plane.routing_mut(CALLERS).router;
-            let slot = router.loads.slot_of(node, ServerKey::Host);
-            router.add_load(Assignment {
-                task,
-                node,
-                slot,
-                work: assigned.backlog_work,
-                reserved: assigned.reserved,
-                choice: None,
-            });
+            router.add_load(task, (node, None), assigned.backlog_work, assigned.reserved, None);
         }
     }
 

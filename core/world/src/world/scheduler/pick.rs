@@ -108,11 +108,7 @@ impl World {
             tier_policy.unwrap_or(&self.active_policies.policies.balance).index(),
         ));
         let balancer: &mut dyn Balancer = match tier_policy {
-            Some(policy) => {
-                let by_set = &mut router.tier_balancers;
-                by_set.resize_with(by_set.len().max(set + 1), || None);
-                &mut **by_set[set].get_or_insert_with(|| policy.build())
-            }
+            Some(policy) => tier_balancer(&mut router.tier_balancers, set, policy),
             None => balancers.for_set(set),
         };
         // Only custom and scripted balancers, which have the highest indices, use the queue item.
@@ -143,11 +139,8 @@ impl World {
             .filter(|group| index == ROUND_ROBIN && !setup.has_calls && group.renumbers_nodes())
         {
             let skipped = balancers.count_skipped(set, group.member(id.index()), node_count);
-            self.timeline
-                .decisions
-                .candidates
-                .iter_mut()
-                .for_each(|chosen| chosen.score = skipped as i64);
+            let recorded = &mut self.timeline.decisions.candidates;
+            recorded.iter_mut().for_each(|chosen| chosen.score = skipped as i64);
         }
         Some(Pick { id, balancer_id: id, rule })
     }
@@ -254,5 +247,27 @@ impl CandidateList {
             });
         }
         picked
+    }
+}
+
+/// Returns the balancer of candidate set `set`, whose tier has its own `policy`.
+fn tier_balancer<'a>(
+    by_set: &'a mut Vec<Option<Box<dyn Balancer>>>,
+    set: usize,
+    policy: &BalancePolicy,
+) -> &'a mut dyn Balancer {
+    by_set.resize_with(by_set.len().max(set + 1), || None);
+    &mut **by_set[set].get_or_insert_with(|| policy.build())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{BalancePolicy, LEAST_LOADED, ROUND_ROBIN};
+
+    #[test]
+    fn indices_match_the_table_of_balancers() {
+        let index = |key| BalancePolicy::new(key).unwrap().index();
+        assert_eq!(ROUND_ROBIN, index("round_robin"));
+        assert_eq!(LEAST_LOADED, ["least_connections", "power_of_d_choices"].map(index));
     }
 }

@@ -7,7 +7,7 @@
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::scheduler::candidates::{CandidateList, ListInputs, Settled};
-use crate::world::scheduler::loads::{Assignment, Choice, ServerKey};
+use crate::world::scheduler::loads::Choice;
 use crate::world::scheduler::nodes::Eligibility;
 use crate::world::scheduler::pick::Pick;
 use switchyard_base::clock::Duration;
@@ -295,39 +295,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let control = leader.unwrap_or(CALLERS);
-        let is_within_tier = self.has_direct_routes();
-        let dispatcher = self.control_plane.routing_mut(control);
-        let list = dispatcher.router.lists.get(route.group);
-        let ((node, container), slot) = list.map_or(((pick.id, None), None), |list| {
-            let candidate = &list.candidates[pick.id.index()];
-            (candidate.host, candidate.slot)
-        });
-        let decisions = &mut self.timeline.decisions;
-        let among = match list {
-            _ if !sink.is_enabled => 0,
-            Some(list) if is_within_tier => {
-                list.explain_within_tier(decisions, pick.id, &item.demand, dispatcher)
-            }
-            Some(list) => list.explain_among_all(
-                decisions,
-                pick.id,
-                &item.demand,
-                dispatcher,
-                &self.extensions,
-            ),
-            None => decisions.explain_nodes(node, &item.demand, dispatcher, &self.extensions),
-        };
-        let router = &mut dispatcher.router;
-        let slot = slot.unwrap_or_else(|| router.loads.slot_of(node, ServerKey::Host));
-        let choice = Some(Choice { set: route.set, candidate: pick.balancer_id });
-        router.add_load(Assignment {
-            task: item.task,
-            node,
-            slot,
-            work: item.remaining,
-            reserved: route.reserved,
-            choice,
-        });
+        let ((node, container), among) = self.record_pick(control, item, route, pick, sink);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
         task.container = container;
         if leader.is_some() {
@@ -354,6 +322,44 @@ impl World {
         self.send_call(item, node, DecisionReason { rule: pick.rule, among }, cause, sink);
     }
 
+    /// Explains `pick` and adds its load. Returns its host and the number of candidates.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn record_pick(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        route: &Route,
+        pick: &Pick,
+        sink: &AnySink<'_>,
+    ) -> (Host, u32) {
+        let is_within_tier = self.has_direct_routes();
+        let dispatcher = self.control_plane.routing_mut(control);
+        let list = dispatcher.router.lists.get(route.group);
+        let ((node, container), slot) = list.map_or(((pick.id, None), None), |list| {
+            let candidate = &list.candidates[pick.id.index()];
+            (candidate.host, candidate.slot)
+        });
+        let decisions = &mut self.timeline.decisions;
+        let among = match list {
+            _ if !sink.is_enabled => 0,
+            Some(list) if is_within_tier => {
+                list.explain_within_tier(decisions, pick.id, &item.demand, dispatcher)
+            }
+            Some(list) => list.explain_among_all(
+                decisions,
+                pick.id,
+                &item.demand,
+                dispatcher,
+                &self.extensions,
+            ),
+            None => decisions.explain_nodes(node, &item.demand, dispatcher, &self.extensions),
+        };
+        let router = &mut dispatcher.router;
+        let choice = Some(Choice { set: route.set, candidate: pick.balancer_id });
+        router.add_load(item.task, (node, slot), item.remaining, route.reserved, choice);
+        ((node, container), among)
+    }
+
     /// Restores the load of a task that a new leader finds assigned to `node`.
     pub(super) fn restore_route(&mut self, control: ReplicaId, item: &Item, node: NodeId) {
         let container = self.tasks.get(item.task).and_then(|task| task.container);
@@ -371,16 +377,8 @@ impl World {
         // A task whose container has left the list counts for its node.
         let set = if listed.is_some() { route.set } else { 0 };
         let (candidate, slot) = listed.unwrap_or((node, None));
-        let slot = slot.unwrap_or_else(|| router.loads.slot_of(node, ServerKey::Host));
         let choice = Some(Choice { set, candidate });
-        router.add_load(Assignment {
-            task: item.task,
-            node,
-            slot,
-            work: item.remaining,
-            reserved: route.reserved,
-            choice,
-        });
+        router.add_load(item.task, (node, slot), item.remaining, route.reserved, choice);
     }
 
     /// Takes `task` off the load of its replica and notifies the balancer. Returns `false` if the

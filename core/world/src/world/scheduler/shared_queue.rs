@@ -163,7 +163,7 @@ impl World {
     }
 
     /// Takes `task` out of its shared queue. Returns whether it was waiting there.
-    pub(in crate::world) fn withdraw_call(&mut self, task: TaskId) -> bool {
+    pub(in crate::world) fn withdraw_from_shared_queue(&mut self, task: TaskId) -> bool {
         let Some((number, _)) = self.shared_queue_of(task) else { return false };
         let was_queued = self
             .tasks
@@ -183,7 +183,8 @@ impl World {
         task: TaskId,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let was_queued = self.tasks.drop_reason(task).is_some() && self.withdraw_call(task);
+        let was_queued =
+            self.tasks.drop_reason(task).is_some() && self.withdraw_from_shared_queue(task);
         if was_queued && let Some(leader) = self.leader_for(task) {
             self.reject_if_dropped(leader, task, sink);
         }
@@ -270,7 +271,7 @@ impl World {
         });
         while self.serve_head(number, sink).is_some() {}
         while let Some(task) = self.routes.queues.all[number].pop_excess() {
-            if self.withdraw_call(task) {
+            if self.withdraw_from_shared_queue(task) {
                 self.shed(task, None, sink);
             }
         }
@@ -301,7 +302,7 @@ impl World {
         let leader = if is_call { None } else { self.leader_for(head.task) };
         if !is_call && leader.is_none() {
             // The request stays in the ledger, where the next leader finds it.
-            return self.withdraw_call(head.task).then_some(());
+            return self.withdraw_from_shared_queue(head.task).then_some(());
         }
         let pick = self.pick_on_route(leader.unwrap_or(CALLERS), &head, &route, sink)?;
         let host @ (node, _) = self.control_plane.routing(CALLERS).host_of(route.group, pick.id);

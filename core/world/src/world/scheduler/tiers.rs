@@ -84,7 +84,7 @@ pub(in crate::world) struct Routes {
 
 impl Routes {
     /// Returns the members of `tier` in ascending order, or `None` if all workers are members.
-    pub fn tier_nodes(&self, tier: usize) -> Option<&[NodeId]> {
+    pub fn selected_nodes(&self, tier: usize) -> Option<&[NodeId]> {
         self.groups[self.group_of_tier[tier]].nodes.as_deref()
     }
 

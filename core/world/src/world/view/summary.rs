@@ -303,7 +303,7 @@ impl World {
     fn shown_queue_limit(&self, node: NodeId) -> Option<u32> {
         let default = self.active_policies.policies.queue_limit;
         let tiers = self.setup.tiers.iter().enumerate().filter(|(tier, _)| {
-            self.routes.tier_nodes(*tier).is_none_or(|nodes| nodes.binary_search(&node).is_ok())
+            self.routes.selected_nodes(*tier).is_none_or(|nodes| nodes.binary_search(&node).is_ok())
         });
         let worker = &self.workers[node];
         let has_one_queue = worker.replicas.len() < 2
