@@ -116,6 +116,10 @@ examples:
   simultaneous calls that find a free core do not count towards a shared limit:
     set: {workload.0.tasks: [{work: 10ms}, {work: 10ms}, {work: 10ms}], nodes.1.cpu: 2, workload.1.binding: late, workload.1.queue_limit: 1}
     expect: {clients.answered: 3}
+  a full shared queue accepts a call at the instant when a replica becomes free:
+    set: {workload.0.tasks: [{work: 10ms}, {work: 20ms}], workload.0.calls: [db, db], nodes.1.cpu: 1,
+          workload.1.binding: late, workload.1.queue_limit: 1}
+    expect: {clients.answered: 2}
   a shared queue has one limit:
     set: {nodes.1.cpu: 1, workload.1.binding: late, workload.1.queue_limit: 1}
     expect: {clients.answered: 2, layers.db.failures.shed: 1}

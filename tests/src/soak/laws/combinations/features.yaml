@@ -21,6 +21,8 @@ features:
   arrivals:
     table of rates: {workload.0.arrivals: {table: [{at: 0s, rate: 10}, {at: 0.8s, rate: 60, ramp: true}, {at: 0.9s, rate: 15}]}}
     burst: {workload.0.start: 0.7s, workload.0.arrivals: {poisson: {rate: 200}}}
+    ties: {workload.0.start: 0.7s, workload.0.arrivals: {deterministic: {every: 10ms}},
+           workload.0.service: 20ms, workload.1.service: 10ms, workload.2.service: 40ms}
     closed loop: {workload.0.arrivals: null, workload.0.clients: 6, workload.0.think: {exponential: {mean: 100ms}}}
   cache:
     read-through: {workload.1.cache: {capacity: 2}, workload.1.calls: [{class: db, connections: 2}]}
@@ -45,6 +47,9 @@ features:
     two cores: {nodes.0.cpu: 2, nodes.2.cpu: 2}
     endpoints: {workload.1.nodes: [], workload.1.tier: db, workload.1.calls: null, workload.1.holds_worker: false}
     shared nodes: {nodes.2.cpu: 3, workload.1.nodes: [tier=db], workload.1.holds_worker: false}
+    cache beside web: {nodes.0.cpu: 40, workload.1.nodes: [web]}
+    central queue: {nodes.0.cpu: 40, nodes.1.cpu: 40, nodes.2.cpu: 40, policies.binding: late, policies.place: best_fit,
+                    workload.0.nodes: [], workload.1.nodes: [], workload.2.nodes: [], workload.3.nodes: []}
     scarce memory: {nodes.0.memory: 2, nodes.2.memory: 1, workload.0.memory: 1, workload.2.memory: 1}
     io: {workload.0.io: {every: 20ms, length: 5ms}, workload.2.io: {every: 40ms, length: 5ms}}
   binding:
@@ -69,10 +74,12 @@ features:
   admit:
     rate limit: {workload.0.admit: {token_bucket: {rate: 10, burst: 3}}}
     codel: {workload.2.admit: {codel: {target: 5ms, interval: 20ms}}}
+    delayed calls: {workload.2.admit: {leaky_bucket: {rate: 20}}}
     shedding: {policies.admit: {queue_length: {limit: 2}}}
   guard:
     bulkhead: {workload.2.guard: {bulkhead: {calls: 2}}}
     backpressure: {policies.guard: {backpressure: {credits: 3, buffer: 3}}, workload.2.guard: {backpressure: {credits: 1, buffer: 2}}}
+    changing guard: {script: [{at: 0.75s, set_guard: [{bulkhead: {calls: 2, wait: 50ms}}]}, {at: 0.95s, set_guard: []}]}
     breaker: {workload.2.guard: {circuit_breaker: {size: 2, wait: 200ms, trials: 1}}}
   client:
     timeouts: {policies.client.timeout: 120ms}
@@ -97,6 +104,7 @@ features:
   control:
     detector: {policies.detect: &detector {heartbeat: 150ms, timeout: 320ms}}
     raft: {control: raft}
+    deposed leader: {control: raft, script: [{at: 0.75s, isolate: leader}, {at: 1.5s, heal: all}]}
     new leader: {control: raft, script: [{at: 0.8s, crash: leader}]}
   on crash:
     failing requests: {workload.0.on_crash: fail}
@@ -127,6 +135,18 @@ features:
       services.1.liveness: {interval: 300ms, timeout: 100ms}
       workload.0.served_by: front
       workload.2.served_by: store
+    rollout:
+      services: [*web, *db]
+      services.0.requests.cpu: 0.5
+      services.1.requests.cpu: 0.5
+      workload.0.served_by: front
+      workload.2.served_by: store
+      script: [{at: 0.78s, update: {service: front, image: new}}, {at: 0.81s, update: {service: store, image: new}}]
+    served cache:
+      services: [{name: memory, replicas: 2, requests: {cpu: 1}, placed_on: [mem1, mem2], node_selector: {tier: mem}, restart: {backoff: 50ms},
+                  fails: {after: {uniform: {low: 0.6s, high: 1.2s}}, times: 1}}]
+      workload.1.served_by: memory
+      workload.1.nodes: []
     autoscaler:
       services: [*db]
       autoscale.services: [{service: store, class: db, max: 2, target: 50, every: 1s, down: {window: 0}}]
@@ -140,16 +160,19 @@ features:
     web pause: {script: [{at: 0.78s, pause: web1}, {at: 1.3s, resume: web1}]}
     web presumed dead: {policies.detect: *detector, script: [{at: 0.78s, pause: web1}, {at: 1.15s, resume: web1}]}
     web crash in a pause: {script: [{at: 0.75s, pause: web1}, {at: 0.85s, crash: web1}, {at: 1s, restart: web1}]}
+    random faults: {faults: {random: {worker_crash: 5}, until: 1.5s, length: 100ms}}
     web removal: {script: [{at: 0.8s, remove_node: web1}, {at: 0.85s, add_node: {name: spare, labels: {tier: web}}}]}
   callee fault:
     db crash: {script: [{at: 0.82s, crash: db1}, {at: 1.3s, restart: db1}]}
     cache crash: {script: [{at: 0.77s, crash: mem}, {at: 0.8s, restart: mem}]}
     callee pause: {script: [{at: 0.76s, pause: mem1}, {at: 0.8s, pause: db}, {at: 1s, resume: db}, {at: 1.2s, resume: mem1}]}
+    db crash in a pause: {script: [{at: 0.7s, pause: db1}, {at: 0.88s, crash: db1}, {at: 0.88s, restart: db1}]}
     slow db: {script: [{at: 0.7s, slow: {node: db1, factor: 0.2}}, {at: 1.5s, slow: {node: db1, factor: 1}}]}
     db drain: {script: [{at: 0.8s, drain: db1}, {at: 1.2s, uncordon: db1}]}
     db removal: {script: [{at: 0.83s, remove_node: db1}, {at: 0.95s, add_node: {name: extra, labels: {tier: db}}}]}
   link fault:
     partition: {script: [{at: 0.79s, partition: [[web, mem], [db]]}, &heal {at: 1.25s, heal: all}]}
+    isolated gateway: {script: [{at: 0.79s, isolate: gateway}, *heal]}
     isolation: {script: [{at: 0.79s, isolate: web1}, *heal]}
     cut answers: {script: [{at: 0.7s, cut: {from: db2, to: web1}}, {at: 0.7s, cut: {from: mem2, to: web2}}, *heal]}
     impairment: {script: [{at: 0.6s, impair: {from: all, to: db2, loss: 0.3, duplicate: 0.3, delay: 30ms}}, *heal]}
@@ -206,21 +229,25 @@ exceptions:
   Little's law for threads: [held workers, endpoints]
   the CPU time of a tier: [caller fault, endpoints, failing containers, hanging containers, isolation, slow db, fast errors, context switches]
   # These features make calls without a pool, or hold a call before it asks for a connection.
-  Little's law for connections: [cache, optional calls, asynchronous pool, backpressure, a cache that never hits,
+  Little's law for connections: [cache, optional calls, asynchronous pool, backpressure, changing guard, a cache that never hits,
     a cache that never evicts, a call after a certain miss, an optional call that never fails,
     an asynchronous call that is never made, the same admission in every class]
   # A container that is no longer ready has no capacity, and one without a limit may exceed its
   # request. Under processor sharing, `holds_worker` limits nothing.
   the capacity of tiers: [services, processor sharing, changing discipline]
-  one thread equal to a held worker: [web threads, two cores, io, queue]
-  a cache that never hits: [cache, retry, caller fault, failing containers, hanging containers, isolation]
+  one thread equal to a held worker: [web threads, two cores, cache beside web, io, queue]
+  # An endpoint that calls its own tier may deadlock.
+  a cache that never evicts: [endpoints]
+  a cache that never hits: [endpoints, cache, retry, caller fault, failing containers, hanging containers, isolation]
   a call after a certain miss: [cache]
   an optional call that never fails: [queue limit, admit, guard, client, errors, caller fault, callee fault, link fault, services]
-  the same balancer in every tier: [balance, shared nodes]
-  the same discipline in every tier: [queue, shared nodes]
-  the same queue limit in every tier: [queue limit, shared nodes]
-  the same admission in every class: [admit]
+  the same balancer in every tier: [balance, shared nodes, cache beside web]
+  # A tier's own servers order the events of one instant differently. Under a shared queue, they also
+  # resume requests after I/O in arrival order.
+  the same discipline in every tier: [io, fast errors, queue, shared nodes, cache beside web]
+  the same queue limit in every tier: [queue limit, shared nodes, cache beside web]
+  the same admission in every class: [admit, endpoints]
   the same guard in every class: [guard]
   a shared queue of one replica: [ejection, binding, network, control, queue, layout, services, caller fault, callee fault, link fault]
   avoid_failed with one replica: [autoscaler, scale to zero]
-  on_crash without a crash: [caller fault, failing containers, hanging containers]
+  on_crash without a crash: [central queue, caller fault, failing containers, hanging containers]
