@@ -1,7 +1,11 @@
-//! Sets `cfg(inline_hot_paths)` for every build except the web pages, where code size matters more
-//! than speed.
+//! Names the builds in which speed matters more than code size. `inline_hot_paths` covers plain
+//! tasks and consensus, everywhere except in the web pages. `inline_request_paths` covers clients
+//! and calls, whose inlined code would be too large for the ES module too.
 
 fn main() {
-    cfg_aliases::cfg_aliases! { inline_hot_paths: { any(not(target_arch = "wasm32"), fast_wasm) } }
+    cfg_aliases::cfg_aliases! {
+        inline_request_paths: { not(target_arch = "wasm32") },
+        inline_hot_paths: { any(not(target_arch = "wasm32"), fast_wasm) },
+    }
     println!("cargo::rerun-if-changed=build.rs");
 }

@@ -179,7 +179,7 @@ impl World {
     }
 
     /// Reacts to the completion or rejection of `task`, on which the work `worked` was spent.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn on_task_ended(
         &mut self,
         task: TaskId,

@@ -6,6 +6,7 @@
 //! | `link_table` | the lookup of a link by its sender and receiver |
 //! | `slots` | the storage of messages in transit |
 //! | `site` | the lookup of sites (network endpoints) by name, and their peers |
+//! | `regions` | the latency between regions |
 //! | `message` | the messages between clients, control nodes and workers |
 //! | `stream` | reliable, ordered delivery like TCP, for all messages except those between control nodes |
 //! | `direct` | calls between workers, each on a connection of its own |
@@ -17,5 +18,6 @@ mod slots;
 pub(super) mod site;
 pub(super) mod message;
 pub(super) mod stream;
+mod regions;
 mod direct;
 pub(super) mod datagram;

@@ -110,7 +110,7 @@ impl Timeline {
     }
 
     /// Emits an event that every request has, with the fast path of [`Self::emit_frequent`].
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn emit_request_event(
         &mut self,
         sink: &mut AnySink<'_>,

@@ -180,7 +180,7 @@ impl Tasks {
         (self.forgotten..).map(TaskId).take(self.retained.len()).find(|task| predicate(*task))
     }
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn add(&mut self, task: Task) -> TaskId {
         while self.retained.len() > RETAINED_TASK_RECORDS && self.retained[0].ended_at.is_some() {
             self.retained.pop_front();

@@ -13,7 +13,7 @@ use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
     /// Sends a message from one worker to another.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn send_direct(
         &mut self,
         sender: NodeId,

@@ -18,7 +18,7 @@ use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, Lane};
-use switchyard_base::ids::{RegionId, ReplicaId, Seq, TaskId};
+use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_scenario::{Input, Intervention};
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, Site};
 
@@ -133,27 +133,6 @@ impl World {
         if let Some(delay) = duplicate_delay {
             self.network.duplicate(slot, delay, &mut self.timeline);
         }
-    }
-
-    /// Returns the latency that a message about a task pays if the gateway has no region. The
-    /// gateway, and a control node without a region, then count as being beside the task's client.
-    #[inline(never)]
-    fn latency_to_client(&self, envelope: &Envelope) -> Duration {
-        const NO_REGION: RegionId = RegionId(0);
-        let task = envelope.body.task();
-        let is_beside_client = |site| {
-            matches!(site, Site::Gateway | Site::Control(_))
-                && self.region_of(site, task) == NO_REGION
-        };
-        let other_end = match (envelope.from, envelope.to) {
-            (Site::Client(_), _) | (_, Site::Client(_)) => return Duration::ZERO,
-            (site, other) | (other, site) if is_beside_client(site) => other,
-            _ => return Duration::ZERO,
-        };
-        let client_region = task
-            .and_then(|task| self.tasks.get(task))
-            .map_or(NO_REGION, |task| task.attributes.region);
-        self.setup.region_latency(client_region, self.region_of(other_end, task))
     }
 
     /// Returns whether the link leads to or from the gateway and accepts a message beyond
@@ -325,38 +304,6 @@ impl World {
                 clients.on_client_message(body, cause, &mut self.timeline)
             }
             (Site::Client(_), _) => {}
-        }
-    }
-
-    /// Returns the latency that the regions of `from` and `to` add to a message.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn region_latency(
-        &self,
-        from: Site,
-        to: Site,
-        task: impl Fn() -> Option<TaskId>,
-    ) -> Duration {
-        match self.setup.region_latencies[..] {
-            [local_latency] => local_latency,
-            _ => {
-                self.setup.region_latency(self.region_of(from, task()), self.region_of(to, task()))
-            }
-        }
-    }
-
-    /// Returns the region of `site`. A client is in the region of its `task`.
-    pub(in crate::world) fn region_of(&self, site: Site, task: Option<TaskId>) -> RegionId {
-        match site {
-            Site::Client(_) => {
-                let task = task.and_then(|task| self.tasks.get(task));
-                task.map_or(self.setup.control_region, |task| task.attributes.region)
-            }
-            Site::Worker(node) => self.workers[node].region,
-            Site::Control(control) => {
-                let replica = self.control_plane.nodes[control.index()].replica.as_ref();
-                replica.map_or(self.setup.control_region, |replica| replica.region)
-            }
-            Site::Gateway => self.setup.control_region,
         }
     }
 

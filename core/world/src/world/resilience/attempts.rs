@@ -111,7 +111,7 @@ impl Attempt {
 impl ClientPool {
     /// Stops the client's wait for an attempt, if the client is still waiting.
     /// `ok` is whether the attempt succeeded, or `None` if the client withdrew it.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn stop_waiting(
         &mut self,
         task: TaskId,
@@ -196,7 +196,7 @@ impl World {
     }
 
     /// Creates the task of the latest attempt at request `id`, and sends it on its way.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn open_attempt(
         &mut self,
         id: RequestId,

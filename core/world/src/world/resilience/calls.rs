@@ -165,7 +165,7 @@ impl ClientPool {
 impl World {
     /// Consults the cache of a task whose own work is done. Returns whether the task must wait on
     /// server `id` for calls, which [`Self::continue_attempt`] then makes.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn must_await_calls(&mut self, id: ServerId, item: &Item) -> bool {
         let clients = self.extensions.expect_clients_mut();
         let Some(attempt) = clients.attempts.get(item.task) else { return false };
@@ -198,7 +198,7 @@ impl World {
 
     /// Records the end of a call, for which `parent` may wait. `answer` is `None` if the call
     /// failed.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn on_call_ended(
         &mut self,
         parent: Option<TaskId>,
@@ -283,7 +283,7 @@ impl World {
     }
 
     /// Returns the request with which `task` calls the source `callee`. `key` seeds its draws.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn draw_call_spec(
         &mut self,
         task: TaskId,

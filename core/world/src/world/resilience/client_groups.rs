@@ -261,7 +261,7 @@ impl ClientPool {
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn draw_request_spec(
         &mut self,
         client: ClientId,

@@ -137,6 +137,7 @@ impl World {
 }
 
 impl ClientPool {
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn count_request(&mut self, spec: &RequestSpec, now: Time) {
         self.client_group_mut(spec.client).metrics.requests += 1;
         self.client_mut(spec.client).view.open += 1;
@@ -146,6 +147,7 @@ impl ClientPool {
         }
     }
 
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn count_attempt(&mut self, spec: &RequestSpec, now: Time) {
         self.client_group_mut(spec.client).metrics.attempts += 1;
         if !spec.is_call() {
@@ -154,6 +156,7 @@ impl ClientPool {
         }
     }
 
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn count_request_end(&mut self, client: ClientId, retrying: bool, answered: bool) {
         let metrics = &mut self.client_group_mut(client).metrics;
         metrics.answered += u64::from(answered);

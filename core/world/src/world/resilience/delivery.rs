@@ -62,7 +62,7 @@ impl ClientPool {
     }
 
     /// Returns the delivery of `task`, if that is a call which has not ended.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn open_call_mut(&mut self, task: TaskId) -> Option<&mut CallDelivery> {
         self.attempts.get_mut(task)?.call.as_mut().filter(|call| call.state != CallState::Ended)
     }
@@ -70,7 +70,7 @@ impl ClientPool {
 
 impl World {
     /// Starts the delivery of a call whose task has just been created.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn submit_call(
         &mut self,
         task: TaskId,
@@ -172,7 +172,7 @@ impl World {
     }
 
     /// Handles a message from another worker at `node`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn on_direct_message(
         &mut self,
         node: NodeId,
@@ -212,7 +212,7 @@ impl World {
     }
 
     /// Completes a call that has finished on server `id`, and replies.
-    #[inline(never)]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn finish_call(
         &mut self,
         id: ServerId,
@@ -288,7 +288,7 @@ impl World {
     }
 
     /// Releases what a completed or rejected call holds, and replies to its caller.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn end_call(
         &mut self,
         task: TaskId,
@@ -322,7 +322,7 @@ impl World {
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn adjust_service_backlog(&mut self, task: TaskId, change: i32) {
         if let Some(elastic) = self.extensions.elastic_mut() {
             elastic.adjust_backlog(task, change, &self.workers, &mut self.tasks, self.timeline.now);

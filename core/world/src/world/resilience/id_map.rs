@@ -77,7 +77,7 @@ impl<K: SequentialId, V> IdMap<K, V> {
         (self.ring.len() + self.stragglers.len()) * size_of::<Slot<V>>()
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn get(&self, id: K) -> Option<&V> {
         match self.ring.get(self.index(id.number())) {
             Some(slot) if slot.id == id.number() => slot.record.as_ref(),
@@ -85,7 +85,7 @@ impl<K: SequentialId, V> IdMap<K, V> {
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn get_mut(&mut self, id: K) -> Option<&mut V> {
         let index = self.index(id.number());
         match self.ring.get_mut(index) {
@@ -103,7 +103,7 @@ impl<K: SequentialId, V> IdMap<K, V> {
 
     /// Adds a record, which `build` writes directly into its slot. `id` must be greater than all
     /// earlier IDs.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn insert_with(&mut self, id: K, build: impl FnOnce() -> V) -> &mut V {
         let id = id.number();
         if id != self.end || self.ring.get(self.index(id)).is_none_or(|slot| slot.record.is_some())
@@ -119,7 +119,7 @@ impl<K: SequentialId, V> IdMap<K, V> {
     }
 
     /// Removes the record of `id`, which must exist.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn remove(&mut self, id: K) {
         self.len -= 1;
         let index = self.index(id.number());

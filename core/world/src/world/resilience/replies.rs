@@ -24,7 +24,7 @@ pub(super) enum InstantReply {
 
 impl ClientPool {
     /// Receives a reply at its client.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn on_client_message(
         &mut self,
         body: &MessageBody,
@@ -54,7 +54,7 @@ impl ClientPool {
 impl World {
     /// Runs `action`, which must be the last part of a step, and then handles the replies that it
     /// has caused.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn with_instant_replies(
         &mut self,
         sink: &mut AnySink<'_>,

@@ -77,7 +77,7 @@ impl RequestSpec {
 
 impl Request {
     /// Replaces the request's timer.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn set_timer(&mut self, at: Time, timer: Timer, timeline: &mut Timeline) {
         let timer = timeline.set_timer_at(at, timer);
         timeline.event_queue.cancel(std::mem::replace(&mut self.timer, timer));
@@ -109,6 +109,7 @@ impl ClientPool {
 impl World {
     /// Starts a request and tries its first attempt. `upstream_deadline` is the deadline propagated
     /// by the calling tier.
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn begin_request(
         &mut self,
         spec: &RequestSpec,
@@ -152,7 +153,7 @@ impl World {
             clients.count_attempt(spec, now);
             self.open_attempt(id, spec, spec.work, cause, sink);
         } else {
-            self.ask_guards(id, spec, sink);
+            self.ask_guards(id, sink);
         }
     }
 
@@ -171,7 +172,7 @@ impl World {
                 // A copy that is under way needs no caller.
                 if clients.requests.get(id).is_some_and(|request| request.live_attempts.is_empty())
                 {
-                    self.end_request(id, Err((Failure::Cancelled, None)), cause, sink);
+                    self.fail_request(id, (Failure::Cancelled, None), cause, sink);
                 }
                 return;
             }
@@ -189,22 +190,22 @@ impl World {
             }
             clients.requests.modify(id, |request| request.is_deferred = false);
         }
-        self.ask_guards(id, &spec, sink);
+        self.ask_guards(id, sink);
     }
 
     /// Sends the next attempt if the client's guards permit it. A request that is already waiting
     /// keeps its position.
     #[inline(never)]
-    fn ask_guards(&mut self, id: RequestId, spec: &RequestSpec, sink: &mut AnySink<'_>) {
+    fn ask_guards(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
         let clients = self.extensions.expect_clients_mut();
-        let Some(&Request { attempts, cause, deadline, ref live_attempts, .. }) =
+        let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) =
             clients.requests.get(id)
         else {
             return;
         };
         let hedged = !live_attempts.is_empty();
         if self.timeline.now >= deadline {
-            return self.end_request(id, Err((Failure::Deadline, None)), cause, sink);
+            return self.fail_request(id, (Failure::Deadline, None), cause, sink);
         }
         let caller = clients.client_mut(spec.client);
         let waited = !caller.held_requests.is_empty() && caller.held_requests.remove(&id);
@@ -213,9 +214,9 @@ impl World {
         let (permit, guard) = caller.permit(&call);
         clients.emit_circuit_change(spec.client, cause, &mut self.timeline, sink);
         match permit {
-            Permit::Send => self.send_attempt(id, spec, &call, sink),
+            Permit::Send => self.send_attempt(id, &spec, &call, sink),
             _ if hedged => {}
-            Permit::Refuse(reason) => self.end_request(id, Err((reason, Some(guard))), cause, sink),
+            Permit::Refuse(reason) => self.fail_request(id, (reason, Some(guard)), cause, sink),
             Permit::Wait(max_wait) => {
                 let clients = self.extensions.expect_clients_mut();
                 clients.client_mut(spec.client).held_requests.insert(id);
@@ -283,7 +284,7 @@ impl World {
                 );
             }
             None if request.live_attempts.is_empty() => {
-                self.end_request(id, Err((reason, None)), cause, sink)
+                self.fail_request(id, (reason, None), cause, sink)
             }
             None => {}
         }
@@ -301,12 +302,24 @@ impl World {
         else {
             return;
         };
-        self.end_request(id, Err((reason, None)), cause, sink);
+        self.fail_request(id, (reason, None), cause, sink);
         self.wake_held_requests(spec.client, sink);
+    }
+
+    #[inline(never)]
+    fn fail_request(
+        &mut self,
+        id: RequestId,
+        refusal: Refusal,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.end_request(id, Err(refusal), cause, sink);
     }
 
     /// Ends a request. `outcome` holds the attempt that answered and its answer, or the failure and
     /// the guard that refused.
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn end_request(
         &mut self,
         id: RequestId,

@@ -166,7 +166,7 @@ impl World {
 
     /// Checks a task that a server is about to run. Returns `true` if the server sends it back
     /// instead.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn try_decline_task(
         &mut self,
         id: ServerId,
@@ -343,7 +343,7 @@ impl World {
 
     /// Reports to the client and the self-healing rules that `task` was completed or rejected,
     /// after the work `worked`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn record_task_outcome(
         &mut self,
         task: TaskId,
@@ -405,7 +405,7 @@ impl World {
 
     /// Notifies the gateway that `task` has ended. Returns `false` if the task is not an attempt of
     /// a request.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn forward_reply(
         &mut self,
         task: TaskId,

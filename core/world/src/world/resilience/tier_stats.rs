@@ -76,7 +76,7 @@ impl TierStats {
 impl Outcomes {
     /// Records the end of a request, which `event` reported. `outcome` holds whether its answer is
     /// degraded, or the reason for its failure.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn record(
         &mut self,
         began: Time,

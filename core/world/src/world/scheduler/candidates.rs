@@ -87,7 +87,7 @@ impl CandidateList {
         node
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn show_load(&mut self, id: NodeId, load: &ServerLoad) {
         let state = self.table.load_mut(id);
         state.active = load.active;
@@ -138,7 +138,7 @@ impl Router {
     }
 
     /// Adds `task` to the load of the server in `slot` of `node`, or else of the host server.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn add_load(
         &mut self,
         task: TaskId,
@@ -159,7 +159,7 @@ impl Router {
     }
 
     /// Takes a removed assignment off its server, and returns the load that remains there.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn subtract_load(&mut self, assignment: &Assignment) -> &ServerLoad {
         let load = self.loads.get_mut(assignment.node, assignment.slot);
         load.active -= 1;

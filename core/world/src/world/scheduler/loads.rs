@@ -98,7 +98,7 @@ impl Assignments {
     }
 
     /// Adds the assignment of a task that has none.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn insert(&mut self, assignment: Assignment) {
         if self.len == 2 * self.buckets.len() {
             self.grow();

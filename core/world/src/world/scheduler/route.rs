@@ -73,7 +73,7 @@ impl World {
 
     /// Takes `task` off the load of its replica on `node`, if it still counts there. `response` is
     /// its response time, or `None` if it did not finish its work.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn release_load(
         &mut self,
         task: TaskId,
@@ -115,7 +115,7 @@ impl World {
     }
 
     /// Brings the candidates of `group` up to date, and returns their list if the run has lists.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn update_candidates(
         &mut self,
         control: ReplicaId,
@@ -144,7 +144,7 @@ impl World {
     }
 
     /// Marks the candidates of `group` that are eligible for `item`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn find_route(&mut self, control: ReplicaId, group: usize, item: &Item) -> Route {
         if let Some(list) = self.update_candidates(control, group)
             && let Some(settled) = &list.settled
@@ -284,7 +284,7 @@ impl World {
 
     /// Adds a task to the load of the picked replica and sends it there: through the ledger of
     /// `leader`, or directly for a call, which has none.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn follow_route(
         &mut self,
         leader: Option<ReplicaId>,
@@ -323,7 +323,7 @@ impl World {
     }
 
     /// Explains `pick` and adds its load. Returns its host and the number of candidates.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn record_pick(
         &mut self,
         control: ReplicaId,

@@ -18,7 +18,7 @@ const COMPARED_REPLICAS_MAX: usize = 4;
 
 impl CandidateList {
     /// Completes the explanation of the choice of `chosen`. Returns the number of replicas.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn explain_within_tier(
         &self,
         decisions: &mut Decisions,
@@ -61,7 +61,7 @@ impl CandidateList {
     }
 
     /// Turns the balancer's candidates into at most `max` nodes, with that of `chosen` first.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn name_nodes(&self, decisions: &mut Decisions, chosen: NodeId, max: usize) {
         if self.has_shared_nodes {
             self.keep_one_per_node(&mut decisions.candidates, chosen);

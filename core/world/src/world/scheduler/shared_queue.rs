@@ -142,7 +142,7 @@ impl SharedQueues {
 
 impl World {
     /// Returns the shared queue of the tier of `task` with its number, wherever the task is now.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn shared_queue_of(
         &self,
         task: TaskId,

@@ -94,7 +94,7 @@ impl Routes {
     }
 
     /// Returns the group among whose candidates `task` is routed.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn group_of(&self, task: &Task, setup: &Setup) -> usize {
         let Routes { groups, group_of_tier, group_of_class, .. } = self;
         let of_class = || group_of_class.get(task.class.index()).copied().unwrap_or(0);
@@ -110,7 +110,7 @@ impl Routes {
     }
 
     /// Returns the number of the set of all candidates of `group`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn whole_set(&mut self, group: usize) -> usize {
         *self.groups[group].set.get_or_insert_with(|| {
             self.set_count += 1;
@@ -247,7 +247,7 @@ impl World {
     }
 
     /// Returns the group among whose candidates `task` is routed.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn group_of(&self, task: TaskId) -> usize {
         let Some(task) = self.tasks.get(task) else { return 0 };
         self.routes.group_of(task, &self.setup)

@@ -10,7 +10,7 @@ use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 
 impl World {
     /// Starts or queues `item`, a task that the control plane or a caller has sent to this worker.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn on_order(
         &mut self,
         node: NodeId,
@@ -54,7 +54,7 @@ impl World {
     }
 
     /// Starts a task on its server if it can skip the queue, and otherwise queues it.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn accept_task(
         &mut self,
         id: ServerId,
@@ -94,7 +94,7 @@ impl World {
     }
 
     /// Returns the rule by which a task may skip the empty queue of its server, if any.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn rule_of_direct_start(&self, id: ServerId, item: &Item) -> Option<Rule> {
         // The central or a shared queue has already chosen the task.
         if self.active_policies.is_late_binding() {

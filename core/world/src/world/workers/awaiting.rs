@@ -130,7 +130,7 @@ impl World {
     }
 
     /// Removes `task` from those that wait for calls, frees what it holds, and ends its run.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn take_awaiting(&mut self, id: ServerId, task: TaskId) -> Option<AwaitingTask> {
         let index = self.workers[id].awaiting.position(task)?;
         self.tasks.end_run(task, &mut self.stats.flow, self.timeline.now);
@@ -147,7 +147,7 @@ impl World {
 
     /// Lets a task that has just released its resources wait, and begins its calls. `had_cores`
     /// says whether it had cores of its own.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn await_calls(
         &mut self,
         id: ServerId,
@@ -183,7 +183,7 @@ impl World {
         self.continue_attempt(item.task, start_event, sink);
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn add_awaiting(&mut self, id: ServerId, awaiting: AwaitingTask) {
         let AwaitingTask { item, hold, .. } = &awaiting;
         let server = &mut self.workers[id];
@@ -198,7 +198,7 @@ impl World {
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn finish_request(
         &mut self,
         id: ServerId,
@@ -214,7 +214,7 @@ impl World {
 
 impl Workers {
     /// Frees what [`Server::begin_hold`] reserved for a task of `tier` at `item.queued`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn end_hold(
         &mut self,
         id: ServerId,
@@ -231,7 +231,7 @@ impl Workers {
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn remove_awaiting(&mut self, id: ServerId, index: usize, now: Time) -> AwaitingTask {
         let awaiting = self[id].awaiting.swap_remove(index);
         self.end_hold(id, awaiting.tier, &awaiting.item, awaiting.hold, now);

@@ -116,7 +116,7 @@ impl World {
 
 impl Workers {
     /// Adds the run of the task at `index` to the meters of its tier, before the task stops.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn end_metered_run(&mut self, id: ServerId, index: usize, now: Time) {
         let server = &self[id];
         let RunningTask { item, meter, .. } = &server.running[index];
@@ -136,7 +136,7 @@ impl Workers {
 
 impl Server {
     /// Returns the meter for a request of `source` that starts to run.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn start_meter(&self, source: u16, setup: &Setup, now: Time) -> RunMeter {
         let tier = setup.sources[usize::from(source)].tier;
         RunMeter { source, tier, start: self.read_cpu_clock(now) }
@@ -147,7 +147,7 @@ impl Server {
         self.cpu_clock = CpuClock { reading: self.read_cpu_clock(now), at: now };
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn read_cpu_clock(&self, now: Time) -> f64 {
         if self.cpu_share == FULL_SPEED && self.processor_share.is_none() && !self.is_suspended {
             return self.cpu_clock.reading;
@@ -164,7 +164,7 @@ impl Server {
     }
 
     /// Returns the CPU time for each core of a running task, which began at the reading `start`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn granted_time(&self, item: &Item, start: f64, now: Time) -> f64 {
         micros_between(item.queued, now) - (self.read_cpu_clock(now) - start)
     }

@@ -130,7 +130,7 @@ impl World {
     }
 
     /// Returns the timing of a task whose tier does not leave it to the scenario's discipline.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn tier_timing(&self, id: ServerId, item: &Item) -> Option<Timing> {
         let server = &self.workers[id];
         let discipline = match self.shared_queue_of(item.task) {
