@@ -139,6 +139,9 @@ impl World {
                 if let Some(detection) = self.extensions.detection_mut() {
                     detection.count_declared_dead(node, self.timeline.now);
                 }
+                if let Some(state) = self.extensions.resilience_mut() {
+                    state.health_changes += 1;
+                }
                 self.signal_healers(Signal::Down(node), cause, sink);
             }
             Command::NodeUp { node }

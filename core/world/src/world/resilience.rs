@@ -81,6 +81,8 @@ pub(super) struct Resilience {
     queue_numbers: Vec<(serving::QueueId, usize)>,
     /// Whether the run has had errors, poison or admission rules, which act when a task starts.
     checks_starts: bool,
+    /// The number of times that a worker's health has changed or a worker was declared dead.
+    pub health_changes: u64,
     /// The injected rates at which workers answer with an error.
     errors: Errors,
     detection: Option<Detection>,

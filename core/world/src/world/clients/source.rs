@@ -84,6 +84,45 @@ pub(in crate::world) struct Task {
 }
 
 impl Task {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn new(
+        class: ClassId,
+        arrival: Time,
+        work: Duration,
+        attributes: TaskAttributes,
+        listed_position: Option<(u16, u32)>,
+    ) -> Self {
+        Self {
+            class,
+            source: None,
+            is_call: false,
+            answered_by: None,
+            arrival,
+            work,
+            attributes,
+            listed_position,
+            attempt: 0,
+            last_proposal: None,
+            first_run: None,
+            running_count: 0,
+            in_io: false,
+            io_ends: Time::ZERO,
+            busy_time: Duration::ZERO,
+            busy_since: arrival,
+            container: None,
+            ended_at: None,
+            predicted_work: None,
+            is_predicted: false,
+            is_in_shared_queue: false,
+            backlog_work: Duration::ZERO,
+            dispatched_at: arrival,
+            queue_mark: 0,
+            unspent_slice: Duration::ZERO,
+            io_until: Time::ZERO,
+            reserved: Resources::default(),
+        }
+    }
+
     /// Builds the queue `Item` for this task, with `left` of its work remaining.
     #[inline]
     pub fn to_queue_item(&self, task: TaskId, left: Duration, attempt: u32) -> Item {
@@ -181,13 +220,16 @@ impl Tasks {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn add(&mut self, task: Task) -> TaskId {
+    fn add(&mut self, build: impl FnOnce() -> Task) -> &Task {
         while self.retained.len() > RETAINED_TASK_RECORDS && self.retained[0].ended_at.is_some() {
             self.retained.pop_front();
             self.forgotten += 1;
         }
-        self.retained.push_back(task);
-        TaskId(self.forgotten + (self.retained.len() - 1) as u32)
+        // With room to spare, the task is built in its place.
+        while self.retained.len() == self.retained.capacity() {
+            self.retained.reserve(1);
+        }
+        self.retained.push_back_mut(build())
     }
 }
 
@@ -321,55 +363,33 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let (task, cause) = self.create_task(class, work, attributes, listed_position, cause, sink);
+        let now = self.timeline.now;
+        let build = || Task::new(class, now, work, attributes, listed_position);
+        let (task, cause) = self.add_task(build, cause, sink);
         self.send(Site::Client(class), Site::Gateway, MessageBody::Submit { task }, cause, sink);
     }
 
-    /// Creates a task, and returns it with the event of its arrival.
+    /// Adds the task that `build` returns, and returns its ID with the event of its arrival.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn create_task(
+    pub(in crate::world) fn add_task(
         &mut self,
-        class: ClassId,
-        work: Duration,
-        attributes: TaskAttributes,
-        listed_position: Option<(u16, u32)>,
+        build: impl FnOnce() -> Task,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> (TaskId, Option<Seq>) {
-        let arrival = self.timeline.now;
-        let task = self.tasks.add(Task {
+        let task = self.tasks.next_id();
+        let Task {
             class,
-            source: None,
-            is_call: false,
-            answered_by: None,
             arrival,
             work,
-            attributes,
+            attributes: TaskAttributes { priority, .. },
             listed_position,
-            attempt: 0,
-            last_proposal: None,
-            first_run: None,
-            running_count: 0,
-            in_io: false,
-            io_ends: Time::ZERO,
-            busy_time: Duration::ZERO,
-            busy_since: arrival,
-            container: None,
-            ended_at: None,
-            predicted_work: None,
-            is_predicted: false,
-            is_in_shared_queue: false,
-            backlog_work: Duration::ZERO,
-            dispatched_at: arrival,
-            queue_mark: 0,
-            unspent_slice: Duration::ZERO,
-            io_until: Time::ZERO,
-            reserved: Resources::default(),
-        });
+            ..
+        } = *self.tasks.add(build);
         // A listed task may be a vertex of the dependency graph.
         self.dependencies.register_vertex(task, listed_position, &self.setup);
         self.stats.record_arrival(arrival);
-        let kind = EventKind::TaskArrived { task, class, work, priority: attributes.priority };
+        let kind = EventKind::TaskArrived { task, class, work, priority };
         // `emit_frequent` is the fast path for events that every task has.
         (task, self.timeline.emit_frequent(sink, Site::Client(class), cause, kind))
     }

@@ -10,6 +10,7 @@ use super::client_groups::{ClientGroup, ClientId, DrawPurpose};
 use super::delivery::CallDelivery;
 use super::requests::{Request, RequestSpec};
 use crate::ledger::Ledger;
+use crate::world::clients::source::Task;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::route::Host;
 use crate::world::setup::Setup;
@@ -125,11 +126,11 @@ impl ClientPool {
         attempt.awaited = false;
         timeline.event_queue.cancel(attempt.timeout_timer);
         timeline.event_queue.cancel(attempt.reneging_timer);
-        if let Some(request) = self.requests.get_mut(attempt.request) {
-            match request.live_attempts.len() {
-                1 => request.live_attempts.clear(),
-                _ => request.live_attempts.retain(|other| *other != task),
-            }
+        // A success ends the request, whose list then no longer matters.
+        if ok != Some(true)
+            && let Some(request) = self.requests.get_mut(attempt.request)
+        {
+            request.live_attempts.retain(|other| *other != task);
         }
         let group = &mut self.groups[usize::from(attempt.client.source)];
         let caller = &mut group.clients[attempt.client.number as usize];
@@ -206,13 +207,14 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let RequestSpec { client, class, key, .. } = *spec;
-        let (task, arrival) =
-            self.create_task(class, work, spec.attributes, spec.listed_position, cause, sink);
-        if let Some(record) = self.tasks.get_mut(task) {
-            record.source = Some(client.source);
-            self.stats.backlogs[record.class.index()].enter(record.arrival);
-            record.is_call = spec.is_call();
-        }
+        let now = self.timeline.now;
+        let record = || Task {
+            source: Some(client.source),
+            is_call: spec.is_call(),
+            ..Task::new(class, now, work, spec.attributes, spec.listed_position)
+        };
+        let (task, arrival) = self.add_task(record, cause, sink);
+        self.stats.backlogs[class.index()].enter(now);
         let clients = self.extensions.expect_clients_mut();
         let Some(request) = clients.requests.get_mut(id) else { return };
         request.live_attempts.push(task);
@@ -229,7 +231,7 @@ impl World {
             class,
             key,
             number,
-            sent: self.timeline.now,
+            sent: now,
             deadline: Time::NEVER,
             timeout_timer: TimerId::NONE,
             reneging_timer: TimerId::NONE,

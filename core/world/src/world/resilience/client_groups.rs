@@ -78,6 +78,8 @@ pub(super) struct ClientGroup {
     pub clients: Vec<ClientState>,
     pub metrics: TierMetrics,
     pub stats: TierStats,
+    /// The value of `Resilience::health_changes` when a worker last accepted a connection.
+    pub connected_at: Option<u64>,
 }
 
 #[derive(Clone, Default)]
@@ -184,6 +186,7 @@ impl ClientPool {
             clients: (0..clients).map(caller).collect(),
             metrics,
             stats: TierStats::default(),
+            connected_at: None,
         });
     }
 

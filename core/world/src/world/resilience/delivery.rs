@@ -315,10 +315,15 @@ impl World {
         attempt.stage = AttemptStage::Replied;
         // The refusal of a worker that is down crosses the network as a reply does.
         let crosses_network = !is_async && (state == CallState::Received || attempt.awaited);
-        let reply = MessageBody::Reply { task };
-        match host.filter(|_| crosses_network) {
-            Some((node, _)) => self.send_direct(node, caller.node, reply, cause, sink),
-            None => clients.on_client_message(&reply, cause, &mut self.timeline),
+        attempt.cause = cause;
+        match host {
+            Some((node, _))
+                if crosses_network
+                    && !self.network.is_instant(Site::Worker(node), Site::Worker(caller.node)) =>
+            {
+                self.send_direct(node, caller.node, MessageBody::Reply { task }, cause, sink)
+            }
+            _ => clients.queue_reply(task, &mut self.timeline),
         }
     }
 

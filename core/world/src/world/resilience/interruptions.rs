@@ -164,6 +164,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        self.extensions.expect_resilience_mut().health_changes += 1;
         if !self.workers[node].is_reachable() {
             self.lose_requests_on(node, cause, sink);
         }

@@ -35,10 +35,16 @@ impl ClientPool {
             && let Some(attempt) = self.attempts.get_mut(task)
         {
             attempt.cause = cause;
-            match self.instant_reply {
-                InstantReply::Expected => self.instant_reply = InstantReply::Arrived(task),
-                _ => self.set_answer_timer(task, timeline),
-            }
+            self.queue_reply(task, timeline);
+        }
+    }
+
+    /// Has the client act on the reply to `task` in this instant.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn queue_reply(&mut self, task: TaskId, timeline: &mut Timeline) {
+        match self.instant_reply {
+            InstantReply::Expected => self.instant_reply = InstantReply::Arrived(task),
+            _ => self.set_answer_timer(task, timeline),
         }
     }
 

@@ -94,17 +94,20 @@ impl World {
     }
 
     fn admit_at_gateway(&mut self, task: TaskId, cause: Option<Seq>) -> Result<Duration, Refusal> {
-        let Some(attempt) = self.extensions.expect_clients_mut().attempts.get_mut(task) else {
-            return Ok(Duration::ZERO);
-        };
+        let state = self.extensions.expect_resilience_mut();
+        let Some(attempt) = state.clients.attempts.get_mut(task) else { return Ok(Duration::ZERO) };
         attempt.cause = cause;
-        match self.connect_failure(task) {
-            Some(reason) => Err((reason, None)),
-            None if self.extensions.expect_resilience_mut().checks_starts => {
-                self.apply_admission_rules(task)
+        let source = usize::from(attempt.client.source);
+        let Resilience { checks_starts, health_changes, .. } = *state;
+        // Ejections and spares change without a change of health.
+        let may_bar_workers = state.healing.has_rules() || state.units.is_some();
+        if may_bar_workers || state.clients.groups[source].connected_at != Some(health_changes) {
+            if let Some(reason) = self.connect_failure(task) {
+                return Err((reason, None));
             }
-            None => Ok(Duration::ZERO),
+            self.extensions.expect_clients_mut().groups[source].connected_at = Some(health_changes);
         }
+        if checks_starts { self.apply_admission_rules(task) } else { Ok(Duration::ZERO) }
     }
 
     /// Applies the admission rules, and returns the time for which they delay `task`.
@@ -418,7 +421,11 @@ impl World {
             attempt.stage = AttemptStage::Replied;
             attempt.cause = cause;
             let client = Site::Client(attempt.class);
-            self.send(Site::Gateway, client, MessageBody::Reply { task }, cause, sink);
+            if self.network.is_instant(Site::Gateway, client) {
+                clients.queue_reply(task, &mut self.timeline);
+            } else {
+                self.send(Site::Gateway, client, MessageBody::Reply { task }, cause, sink);
+            }
         }
         true
     }

@@ -11,7 +11,7 @@ use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_base::policy::CUSTOM_INDEX;
 use switchyard_policies::balance::{BalancePolicy, Balancer, Context, NodeState, Request};
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::{AnySink, CandidateId, DecisionCandidate, Rule};
+use switchyard_trace::trace::{AnySink, CandidateId, Rule};
 
 /// The index of round robin in the table of balancers.
 const ROUND_ROBIN: usize = 0;
@@ -39,7 +39,7 @@ impl World {
     ) -> Option<Pick> {
         if route.is_sole
             && self.setup.has_calls
-            && let Some(pick) = self.pick_sole(control, route.group, sink)
+            && let Some(pick) = self.pick_sole(route.group)
         {
             return Some(pick);
         }
@@ -53,9 +53,10 @@ impl World {
         self.pick(control, item, Some(route), sink)
     }
 
-    /// Picks the only candidate of `group`, unless the balancer has to see the task.
+    /// Picks the only candidate of `group`, unless the balancer has to see the task. Nothing is
+    /// compared, so the event lists no candidates.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn pick_sole(&mut self, control: ReplicaId, group: usize, sink: &AnySink<'_>) -> Option<Pick> {
+    fn pick_sole(&self, group: usize) -> Option<Pick> {
         let index = self.routes.groups[group]
             .balance(&self.setup)
             .unwrap_or(&self.active_policies.policies.balance)
@@ -63,12 +64,7 @@ impl World {
         if !LEAST_LOADED.contains(&index) || self.extensions.resilience()?.healing.has_rules() {
             return None;
         }
-        let NodeState { id, active, weight, .. } =
-            self.control_plane.routing(control).router.lists[group].table[0];
-        if sink.is_enabled {
-            let score = i64::from(active) * 1_000 / i64::from(weight.max(1));
-            self.timeline.decisions.candidates.push(DecisionCandidate::node(id, score));
-        }
+        let id = NodeId(0);
         Some(Pick { id, balancer_id: id, rule: Rule::Balance(index as u8) })
     }
 

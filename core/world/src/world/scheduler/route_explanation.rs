@@ -26,6 +26,9 @@ impl CandidateList {
         demand: &Resources,
         dispatcher: &Dispatcher,
     ) -> u32 {
+        if self.candidates.len() == 1 && decisions.candidates.is_empty() {
+            return 1;
+        }
         self.name_nodes(decisions, chosen, COMPARED_REPLICAS_MAX);
         let [present, ruled_out] = self
             .settled

@@ -22,7 +22,6 @@ pub(super) struct BacklogCounts {
 impl World {
     /// Returns a failure if no worker would accept a connection for `task`. A shared queue always
     /// accepts one.
-    #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn connect_failure(&mut self, task: TaskId) -> Option<Failure> {
         let group = self.group_of(task);
         let group = &mut self.routes.groups[group];
