@@ -104,7 +104,7 @@ fn endless_backlog(cx: &Context, tier: &TierSetup, load: f64) -> Option<Note> {
                 Some(_) => service.limits.cpu.unwrap_or(threads).min(threads),
                 None => replica_cores(service),
             };
-            let fastest = nodes.fold(0.0, |most, node| (node.cpu.min(size) * node.speed).max(most));
+            let fastest = nodes.fold(0.0, |max, node| (node.cpu.min(size) * node.speed).max(max));
             fastest * tier.replicas_max(cx.scenario, cx.node_index()) as f64
         }
     };
