@@ -191,6 +191,19 @@ impl CallGraph {
         self.stages[source].iter().flatten().map(|call| (call.callee, call.probability))
     }
 
+    /// Returns the caller, callee and probability of every call, with callers before their callees.
+    /// The probability is `None` behind a cache, because only a run tells how often that misses.
+    pub fn flows(&self, additions: &AddedScenarioKeys) -> Vec<(usize, usize, Option<f64>)> {
+        let mut flows = Vec::new();
+        for &caller in &self.order {
+            for call in self.stages[caller].iter().flatten() {
+                let is_known = call.on_miss.is_none() && additions.source(caller).cache.is_none();
+                flows.push((caller, call.callee, is_known.then_some(call.probability)));
+            }
+        }
+        flows
+    }
+
     /// Finds `order` and `depths` by Kahn's algorithm.
     fn sort(&mut self, scenario: &Scenario) -> Result<(), Problem> {
         let mut caller_counts = vec![0_usize; self.stages.len()];

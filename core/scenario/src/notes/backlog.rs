@@ -23,20 +23,17 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     }
 }
 
-/// Returns the cores that each tier's requests would keep busy, if each source had `rate_of` it.
+/// Returns the cores that each tier's requests would keep busy, at the arrival rates `rate_of`.
 fn offered_loads(cx: &Context, rate_of: fn(&Context, usize) -> Option<f64>) -> Vec<f64> {
-    let mut rates = vec![0.0; cx.sources().len()];
+    let mut rates: Vec<f64> = cx.sources().map(|index| rate_of(cx, index).unwrap_or(0.0)).collect();
+    for (caller, callee, probability) in cx.graph.flows(cx.additions) {
+        rates[callee] += rates[caller] * probability.unwrap_or(0.0);
+    }
     let mut loads = vec![0.0; cx.tiers.tiers.len()];
-    for &index in &cx.graph.order {
+    for (index, rate) in rates.into_iter().enumerate() {
         let source = &cx.scenario.workload[index];
-        let rate = rates[index] + rate_of(cx, index).unwrap_or(0.0);
         let work = source.service.as_ref().map_or(0.0, |service| service.mean().as_secs_f64());
         loads[cx.tiers.tier_of[index]] += rate * work * source.cpu.unwrap_or(1.0);
-        for call in cx.graph.stages[index].iter().flatten() {
-            if call.on_miss.is_none() && cx.tiers.keys[index].cache.is_none() {
-                rates[call.callee] += rate * call.probability;
-            }
-        }
     }
     loads
 }

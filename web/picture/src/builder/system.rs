@@ -310,15 +310,9 @@ fn request_rates(config: &RunConfig, graph: &CallGraph) -> Vec<Option<f64>> {
     };
     let mut rates: Vec<_> =
         config.scenario.workload.iter().zip(&graph.depths).map(own_rate).collect();
-    for &caller in &graph.order {
-        let is_cache = config.additions.source(caller).cache.is_some();
-        for call in graph.stages[caller].iter().flatten() {
-            // Only a run tells how often a cache misses.
-            let caller_rate = rates[caller].filter(|_| !is_cache && call.on_miss.is_none());
-            rates[call.callee] = rates[call.callee]
-                .zip(caller_rate)
-                .map(|(rate, caller_rate)| rate + caller_rate * call.probability);
-        }
+    for (caller, callee, probability) in graph.flows(&config.additions) {
+        let called = rates[caller].zip(probability).map(|(rate, probability)| rate * probability);
+        rates[callee] = rates[callee].zip(called).map(|(rate, called)| rate + called);
     }
     rates
 }
