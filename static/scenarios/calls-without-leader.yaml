@@ -6,7 +6,7 @@ until: 20s
 control: {raft: {nodes: 3}}
 nodes:
   - {name: web, cpu: 2}
-  - {name: consumer, count: 2}
+  - {name: worker, count: 2}
   - {name: database}
 workload:
   - class: web
@@ -16,7 +16,7 @@ workload:
     service: {fixed: 5ms}
     timeout: 1s
     calls: [{class: jobs, async: true}]
-  - {class: jobs, nodes: [consumer], binding: late, service: {fixed: 400ms}, calls: database}
+  - {class: jobs, nodes: [worker], binding: late, service: {fixed: 400ms}, calls: database}
   - {class: database, nodes: [database], service: {fixed: 50ms}}
 policies:
   client: {timeout: 60s}

@@ -26,7 +26,7 @@ const LESSONS_BY_TOPIC: [(&str, &[&str]); 11] = [
     ("turns.html", &["processor-sharing"]),
     ("hashing.html", &["sessions-ring", "few-keys", "hot-key"]),
     ("retries.html", &["newest-first"]),
-    ("failover.html", &["three-zones"]),
+    ("failover.html", &["three-zones", "calls-without-leader"]),
     (
         "election.html",
         &["split-vote", "pre-vote", "disruptive-rejoiner", "chained", "chained-stable", "transfer"],
