@@ -61,10 +61,9 @@ impl TieredSystem {
             let workload = &self.scenario().workload;
             let is_served = |name: &str| tier.sources.iter().any(|it| workload[*it].class == name);
             let world = frame.world();
-            let classes = world
-                .waiting_attempts()
-                .filter_map(|(_, class, _)| view.classes.get(class.index()));
-            return classes.filter(|class| is_served(&class.name)).count();
+            let classes = view.classes.iter().filter(|class| is_served(&class.name));
+            let layers = classes.filter_map(|class| world.layer(class.id));
+            return layers.map(|layer| layer.backlog.length as usize).sum();
         }
         let central = if tier.runs_on_every_node { view.central.length } else { 0 };
         central + tier.replicas(view).map(|worker| worker.queue.length).sum::<usize>()

@@ -354,7 +354,7 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     for (index, source) in scenario.workload.iter().enumerate() {
         let mut scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
         let autoscaler = scalers.position(|scaler| scaler.class == source.class);
-        let setup = resolved.as_ref().map(|it| &it.tiers[it.tier_of[index]]);
+        let setup = resolved.as_ref().map(|it| it.of_source(index));
         let tier = Tier {
             name: source.class.clone(),
             sources: vec![index],
