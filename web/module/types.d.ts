@@ -411,6 +411,22 @@ export interface AvailabilityFigures {
   up: boolean;
 }
 
+/** The backlog of a class: its attempts that are in a queue or on their way to one. */
+export interface BacklogMetrics {
+  /** The current age of the oldest attempt, or 0 if the backlog is empty. */
+  age: number;
+  /** The current number of attempts. */
+  length: number;
+  /** The mean length over time. */
+  mean: number;
+  /** The mean age at which attempts started or were dropped. */
+  mean_age: number | null;
+  /** The greatest length. */
+  peak: number;
+  /** The greatest age that an attempt has reached in the backlog. */
+  peak_age: number;
+}
+
 /** Policy of the `balance` family: its key, or a map from its key to its parameters. */
 export type BalancePolicy =
   /** Policy key alone: all parameters have their defaults. */
@@ -827,7 +843,10 @@ export type Binding =
    * Early binding: the balancer picks a node on arrival, and the task waits in that node's queue.
    */
   | "early"
-  /** Late binding: the task waits in one central queue until a node has capacity for it. */
+  /**
+   * Late binding: the task waits in one central queue, or in the shared queue of its tier, until a
+   * node has capacity for it.
+   */
   | "late";
 
 /** A task that is blocked on I/O. */
@@ -900,19 +919,68 @@ export interface BuiltinScenario {
   title: string;
 }
 
+/** The lookups in the caches of one class, after the warm-up. */
+export interface CacheMetrics {
+  /** The share of hits among the lookups. */
+  hit_ratio: number | null;
+  /** The number of lookups that found their key. */
+  hits: number;
+  /** The number of lookups that did not find their key. */
+  misses: number;
+}
+
+/** Cache on each replica of a class, which evicts the least recently used key. */
+export interface CacheSpec {
+  /** Maximum number of keys on one replica. */
+  capacity: number;
+  /**
+   * Whether concurrent misses of one key on one replica share one set of the class's `calls`. Default
+   * false.
+   */
+  coalesce?: boolean;
+  /** Time to live: an entry expires this long after it was stored. Default: entries never expire. */
+  ttl?: Duration | null;
+}
+
 /** Call to another class, which may be written as its name alone. */
 export interface Call {
+  /** Whether the caller goes on without waiting for the result. Default false. */
+  async?: boolean;
   /** Class that is called. */
   class: string;
+  /**
+   * Size of each calling replica's connection pool for this call. Further calls wait in order of
+   * arrival, and the wait counts towards their timeout. Default: no limit.
+   */
+  connections?: number | null;
+  /**
+   * Cache class that is called earlier in the list. This call is made only if that call missed or
+   * failed, and its success stores the key in that cache. Default: none.
+   */
+  on_miss?: string | null;
+  /**
+   * Whether the caller goes on if the call fails; its answer then counts as degraded. Default false.
+   */
+  optional?: boolean;
   /**
    * Whether the call starts together with the adjacent calls in the list that are also parallel.
    * Default false.
    */
   parallel?: boolean;
-  /**
-   * Probability that a task makes the call, from 0 to 1, such as the miss rate of a cache. Default 1.
-   */
+  /** Probability that a task makes the call, from 0 to 1. Default 1. */
   probability?: number | string;
+}
+
+/** The numbers of calls to one class. Every call that was sent is received, lost or in flight. */
+export interface CallCounts {
+  /** The number of calls that are on their way. */
+  in_flight: number;
+  /** The number of calls that will never reach their replica. */
+  lost: number;
+  /** The number of calls that reached their replica. */
+  received: number;
+  /** The number of calls that were sent to a replica. */
+  sent: number;
 }
 
 /** The kind of campaign for which a candidate requests votes. */
@@ -945,7 +1013,7 @@ export interface Candidate {
 /**
  * The reason why tasks are unfinished. If several apply, the first in declaration order is reported.
  */
-export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "held_workers" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress" | "deaf_leader";
+export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "held_workers" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress" | "deaf_leader" | "paused_replica";
 
 /** The chain of causes that explains an event. */
 export interface Chain {
@@ -3052,7 +3120,7 @@ export interface HomeworkPages {
  * least 1.
  */
 export interface Horizontal {
-  /** Class of the tasks that the service serves; needs early binding. */
+  /** Class of the tasks that the service serves. */
   class: string;
   /**
    * Scale-down behaviour. Default: a stabilisation window of 5 minutes, then any number of replicas.
@@ -3069,7 +3137,7 @@ export interface Horizontal {
   max: number;
   /** Metric to scale on, averaged over the last interval. */
   metric?: ScaleMetric;
-  /** Minimum number of replicas. Default 1. */
+  /** Minimum number of replicas; 0 needs a shared queue (`binding: late`). Default 1. */
   min?: number;
   /** Predictive scaling: also scales up for a forecast of the load. Default: no forecast. */
   predict?: Predictive | null;
@@ -3580,6 +3648,56 @@ export interface LayerFigures {
   retrying: number;
 }
 
+/**
+ * The metrics of one class of requests, which expectations name `layers.CLASS.*`. Counts of requests
+ * and calls cover the whole run. Rates, shares, means and peaks leave out the warm-up.
+ */
+export interface LayerView {
+  /** The mean number of attempts per request. */
+  amplification: number;
+  /** The number of requests answered in time. */
+  answered: number;
+  /** The total number of attempts across all requests. */
+  attempts: number;
+  /** The attempts that no replica has started yet. */
+  backlog: BacklogMetrics;
+  /** The lookups of keys, if the class is a cache. */
+  cache: CacheMetrics | null;
+  /** The calls to the class. */
+  calls: CallCounts;
+  /** The class. */
+  class: ClassId;
+  /** The time until a call got its connection, which is 0 if one was free. */
+  connection_wait: Stat | null;
+  /** The connections in all pools through which the class is called, if there are any. */
+  connections: ResourceUsage | null;
+  /** The cores of the tier, if it has had a replica. A thread that waits for a call uses none. */
+  cpu: ResourceUsage | null;
+  /** The number of answers that lack the result of an optional call. */
+  degraded: number;
+  /** The share of the answers that are degraded. */
+  degraded_share: number | null;
+  /** The share of failures among the requests that have ended. */
+  error_rate: number | null;
+  /** The number of requests that their callers gave up on. */
+  failed: number;
+  /** The failed requests by their reason. */
+  failures: FailureCount[];
+  /** The number of requests answered in time per second. */
+  goodput: number;
+  /**
+   * The time from the start of a request until its caller has the answer, which includes its calls and
+   * retries.
+   */
+  latency: Stat | null;
+  /** The name of the class. */
+  name: string;
+  /** The number of requests started. */
+  requests: number;
+  /** The threads of the tier, if its requests hold threads or workers. */
+  threads: ResourceUsage | null;
+}
+
 /** Limits on how much one call may simulate. */
 export interface Limits {
   /**
@@ -3954,6 +4072,13 @@ export type Numbering =
   /** The term is 16 times the ballot's round, plus the replica ID. */
   | "ballots";
 
+/** Outcome of a request whose replica crashes. */
+export type OnCrash =
+  /** The request runs again, as any lost task does. */
+  | "rerun"
+  /** The request fails with an error, as it does when a connection is reset. */
+  | "fail";
+
 /** Operator of a label selector requirement. */
 export type Operator =
   /** The label has one of the values. */
@@ -4008,6 +4133,8 @@ export interface Outcome {
   events: number;
   /** The hash of all events, which is the same on every host. */
   fingerprint: string;
+  /** The metrics of each class of requests. Empty in a run without clients. */
+  layers: LayerView[];
   /** Whether every expectation of the scenario is met. */
   met: boolean;
   /** The metrics of the whole run. */
@@ -4097,6 +4224,16 @@ export type Partitioner =
    * range.
    */
   | "ranges";
+
+/** The part of a span that lies on the critical path. */
+export interface PathSegment {
+  /** The end time. */
+  end: Seconds;
+  /** The index of the span. */
+  span: number;
+  /** The start time. */
+  start: Seconds;
+}
 
 /** The reason for a decision. */
 export type PaxosWhy =
@@ -4664,6 +4801,8 @@ export interface Progress {
    * and abandoned attempts.
    */
   cancelled: number;
+  /** The number of answers to the outermost clients that lack the result of an optional call. */
+  degraded: number;
   /**
    * The seconds from a leader's failure until its successor serves. An unfinished failover counts with
    * its time so far.
@@ -5010,6 +5149,27 @@ export interface QueueView {
   tasks: TaskView[];
 }
 
+/** Arrival rate at one time of the run. */
+export interface RateRow {
+  /** Time of the run at which the rate is reached. */
+  at: Time;
+  /**
+   * Whether the rate changes linearly from the previous row, instead of in one step. Default false.
+   */
+  ramp?: boolean;
+  /** Arrival rate, in tasks per second or with a unit, such as `200/h`. */
+  rate: number | string;
+}
+
+/** Poisson process whose rate changes over time. */
+export interface RateTable {
+  /**
+   * Arrival rates in order of time. Nothing arrives before the first row, and the last rate holds
+   * until the source ends.
+   */
+  table: RateRow[];
+}
+
 /** The method by which a read was confirmed. */
 export type ReadRule =
   /** A quorum answered a round of heartbeats sent after the read arrived. */
@@ -5351,6 +5511,39 @@ export type RequestFailure =
 /** A request of a client, numbered in the order in which they began. */
 export type RequestId = number;
 
+/**
+ * An interval in the life of a request. A span outlasts its parent if nobody waits for it, as with an
+ * asynchronous call or with work that continues after a timeout.
+ */
+export interface RequestSpan {
+  /** The name of that request's class. */
+  class: string;
+  /** The number of enclosing spans. */
+  depth: number;
+  /** The end time. An attempt ends when its client stops waiting for it. */
+  end: Seconds;
+  /** The reason why a request or an attempt failed. */
+  failure: RequestFailure | null;
+  /** Whether the span is a call for which the caller does not wait. */
+  is_async: boolean;
+  /** Whether the span is a call whose failure the caller tolerates. */
+  is_optional: boolean;
+  /** Whether the span had not ended when the run did. */
+  is_unfinished: boolean;
+  /** The meaning of the span. */
+  kind: SpanKind;
+  /** The name of the worker to which an attempt was last assigned. */
+  node: string | null;
+  /** The index of the enclosing span. */
+  parent: number | null;
+  /** The request or call to which the span belongs. */
+  request: RequestId;
+  /** The start time. */
+  start: Seconds;
+  /** The task of the attempt to which the span belongs. */
+  task: TaskId | null;
+}
+
 /** The reason why a task went back to the dispatcher. */
 export type RequeueReason =
   /** The task's node is believed to be down. */
@@ -5397,6 +5590,18 @@ export interface ResilienceView {
   healing: HealingFigures | null;
   /** The workers that wait as spares. */
   spares: NodeId[];
+}
+
+/** The use of cores, threads or connections, summed over the replicas. */
+export interface ResourceUsage {
+  /** The number in use now. */
+  busy: number;
+  /** The number that exist now. */
+  capacity: number;
+  /** The mean number in use over time. */
+  mean_busy: number;
+  /** The mean number in use divided by the mean number that existed. */
+  utilisation: number;
 }
 
 /**
@@ -5972,8 +6177,28 @@ export interface Slow {
 
 /** Task source: a list of `tasks`, or tasks generated from `arrivals` (or `think`) and `service`. */
 export interface Source {
+  /**
+   * Admission control for the requests of this class; `[]` means none. Default: `policies.admit`.
+   */
+  admit?: AdmitPolicies | null;
   /** Arrival process of generated tasks; needs `service`. Default: none. */
-  arrivals?: Arrivals | null;
+  arrivals?: Arrivals | RateTable | null;
+  /**
+   * Whether a retry of a request of this class avoids the replica that just failed. Default false.
+   */
+  avoid_failed?: boolean;
+  /** Load balancer that picks a replica of this tier. Default: `policies.balance`. */
+  balance?: BalancePolicy | null;
+  /**
+   * Binding of this tier: `late` gives it one shared queue, from which a replica takes a request when
+   * it has a free thread or core. Default: `policies.binding`.
+   */
+  binding?: Binding | null;
+  /**
+   * Cache on each replica: a hit is answered at once, and a miss makes the class's `calls`. Default:
+   * no cache.
+   */
+  cache?: CacheSpec | null;
   /**
    * Downstream class that each task calls when its own work is done, or a list of calls that it makes
    * in turn. A class that is only called needs no `arrivals`. Default: none.
@@ -6003,6 +6228,8 @@ export interface Source {
    * Default: no estimate.
    */
   estimate?: Duration | null;
+  /** Guards of the clients and callers of this class; `[]` means none. Default: `policies.guard`. */
+  guard?: GuardPolicies | null;
   /**
    * Whether a task keeps its CPU on the worker until its calls are answered, as a thread of a pool
    * does. Default false.
@@ -6029,10 +6256,15 @@ export interface Source {
    */
   memory?: number | null;
   /**
-   * Workers that may run the source's tasks, each by its name, its group, its region or a label; needs
-   * early binding. Default: all workers.
+   * Workers that may run the source's tasks, each by its name, its group, its region or a label.
+   * Default: all workers.
    */
   nodes?: string[];
+  /**
+   * Outcome of a client's request, or of an asynchronous call from a shared queue, whose replica
+   * crashes. Other calls always fail. Default `rerun`.
+   */
+  on_crash?: OnCrash | null;
   /**
    * Patience: the time after which a client withdraws an attempt that has not started, which counts as
    * a timeout. Default: no limit.
@@ -6049,6 +6281,10 @@ export interface Source {
    * Priority of a task: a smaller number runs first. Default: 0.
    */
   priority?: number | null;
+  /** Queue discipline of this tier. Default: `policies.queue`. */
+  queue?: QueuePolicy | null;
+  /** Maximum number of waiting requests per queue of this tier. Default: `policies.queue_limit`. */
+  queue_limit?: number | null;
   /**
    * Region of the client that sends a task. Default: the unnamed region.
    */
@@ -6056,8 +6292,8 @@ export interface Source {
   /** Retry policy for this source. Default: `policies.retry`. */
   retry?: RetryPolicy | null;
   /**
-   * Name of the service whose containers run the tasks of the class; needs early binding. Default: the
-   * service that `autoscale` names for the class, or none.
+   * Name of the service whose containers run the tasks of the class. Default: the service that
+   * `autoscale` names for the class, or none.
    */
   served_by?: string | null;
   /**
@@ -6079,6 +6315,17 @@ export interface Source {
    * and waits for its outcome. Default: an open loop.
    */
   think?: Distribution | null;
+  /**
+   * Maximum number of requests in progress on each replica. A request holds its thread until it is
+   * answered, and the working threads share the replica's cores. Default: a request takes whole cores
+   * while it works.
+   */
+  threads?: number | null;
+  /**
+   * Class whose tier also serves this class, with the same replicas, threads and queues. Default: the
+   * class has its own tier.
+   */
+  tier?: string | null;
   /** Timeout of one attempt, for this source. Default: `policies.client.timeout`. */
   timeout?: Duration | null;
   /**
@@ -6115,6 +6362,35 @@ export interface Span {
   task: TaskId;
 }
 
+/** The meaning of a span. */
+export type SpanKind =
+  /** A request or a call, with all its attempts. */
+  | "request"
+  /** One attempt at a request. */
+  | "attempt"
+  /** A wait in a queue for a replica, a thread or a core. */
+  | "queue"
+  /** Work, including the time by which sharing cores slows it down. */
+  | "work"
+  /** The task's own I/O. */
+  | "io"
+  /** A wait for a connection from the caller's pool. */
+  | "connection"
+  /** The journey of a message, including its retransmissions. */
+  | "network"
+  /** The delay between a failed attempt and the next. */
+  | "backoff"
+  /** A wait at a client's guard, such as a bulkhead. */
+  | "guard"
+  /** A delay by an admission rule, such as a leaky bucket. */
+  | "admission"
+  /** A wait for a replicated control plane to record, assign or complete the task. */
+  | "control_plane"
+  /** A wait for the calls of another request that missed the same cache key. */
+  | "coalesced_miss"
+  /** A wait on a replica that has crashed, is paused or hangs. */
+  | "replica_down";
+
 /** The reason why a task's span ended. */
 export type SpanOutcome =
   /** The span has not ended yet. */
@@ -6127,6 +6403,21 @@ export type SpanOutcome =
   | "blocked"
   /** The node was lost or taken out of service. */
   | "lost";
+
+/** The spans of one request. */
+export interface SpanTree {
+  /** The consecutive intervals that make up the latency. */
+  critical_path: PathSegment[];
+  /**
+   * Whether later spans were left out because there were too many. Their time on the critical path
+   * belongs to the enclosing attempt or request.
+   */
+  is_truncated: boolean;
+  /** The time until the request was answered or failed, or else until the run ended. */
+  latency: Seconds;
+  /** The spans in depth-first order, beginning with the request. Siblings are in order of start. */
+  spans: RequestSpan[];
+}
 
 /** The predicted availability and price for one number of spares. */
 export interface SpareOption {
@@ -6700,6 +6991,15 @@ export type Step =
     /** Time of the step. */
     at: Time;
     corrupt_results: string;
+  }
+  /**
+   * Empties the caches of a class, or else those on a worker, a group, a region or the workers with a
+   * label.
+   */
+  | {
+    /** Time of the step. */
+    at: Time;
+    flush: string;
   };
 
 /** The reason why a container is ordered to stop. */
@@ -7254,7 +7554,7 @@ export interface View {
   broken: Violation | null;
   /** The event that reported the first safety violation. */
   broken_at: Seq | null;
-  /** The central queue; always empty with early binding. */
+  /** The tasks that wait for a node: the central queue, followed by the shared queues of tiers. */
   central: QueueView;
   /** The task classes, indexed by ID. */
   classes: ClassView[];
@@ -7433,7 +7733,7 @@ export interface WorkerView {
   results: number;
   /** The number of results on the worker's disk that are corrupted. */
   results_corrupted: number;
-  /** The running tasks. */
+  /** The running tasks, including those that wait for their calls. */
   running: TaskView[];
   /** The current speed. At speed 1, the worker does one second of work per second. */
   speed: number;
