@@ -19,7 +19,7 @@ pub mod export;
 pub mod internal {
     pub use crate::export::control::{exceeds_lease_drift, invariant_name};
     pub use crate::link::packing::{pack, unpack};
-    pub use crate::race::{setting::expand_range, unusable_seeds::UnusableSeeds};
+    pub use crate::race::{notation::expand_range, unusable_seeds::UnusableSeeds};
 }
 
 #[cfg(all(test, target_arch = "wasm32"))]

@@ -12,7 +12,8 @@
 //!
 //! A lane cannot win by leaving work undone: see [`shortfalls`].
 
-pub(crate) mod setting;
+mod setting;
+pub(crate) mod notation;
 mod named_lanes;
 mod metric;
 mod estimate;
@@ -53,11 +54,14 @@ pub use minimum_search::{
     FewestPlan, FewestSearch, Findings, MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan,
     MinimumSearchResults, MinimumSearchTrial, ValueTrials,
 };
+pub use notation::{
+    Axis, axis, combine_axes, full_path, of_link, of_policies, of_protocols, parse_axis,
+    parse_setting, product, setting, settings_from_link, settings_from_policies,
+    settings_from_protocols,
+};
 pub use setting::{
-    Axis, LANE_COUNT_RANGE, LANES, Lane, LaneConfig, RaceError, Refused, SEED_COUNT_RANGE, SEEDS,
-    Setting, axis, combine_axes, full_path, lane_configs, lanes, of_link, of_policies,
-    of_protocols, parse_axis, parse_setting, product, setting, settings_from_link,
-    settings_from_policies, settings_from_protocols,
+    LANE_COUNT_RANGE, LANES, Lane, LaneConfig, RaceError, Refused, SEED_COUNT_RANGE, SEEDS,
+    Setting, lane_configs, lanes,
 };
 pub use sweep::{DEFAULT_LOAD_COUNT, POINTS, Sweep, loads, loads_between, parse_loads};
 pub use table::{FirstDifference, Paired, PairedComparison, Row, Table};

@@ -1,0 +1,360 @@
+//! The stored form of a link: its versions, its JSON payload, and the checks of what is read.
+
+use super::packing::{pack, unpack};
+use super::{LINK_LIMIT, Link, LinkError, RunLink, config_with_inputs};
+use crate::builtin;
+use crate::session::{
+    BRANCH_NAME_MAX, BRANCHES_MAX, BranchTree, INTERMEDIATE_HASHES_MAX, IntermediateHash,
+    SharedBranch,
+};
+use miniz_oxide::inflate::TINFLStatus;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::fmt;
+use switchyard_base::clock::Time;
+use switchyard_base::hint;
+use switchyard_base::ids::Seq;
+use switchyard_scenario::{
+    AddedScenarioKeys, Policies, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,
+};
+use switchyard_text::{localise, phrase};
+
+/// The prefix of the current link format.
+const FORMAT: &str = "v2";
+/// The prefix of the previous link format, which can still be read.
+const FORMAT_1: &str = "v1";
+
+/// The maximum number of entries in a link's view state.
+const VIEW_ENTRIES_MAX: usize = 16;
+/// The maximum length of a key or value in a link's view state, in bytes.
+const VIEW_BYTES_MAX: usize = 64;
+
+/// The maximum number of overrides in one lane (competing configuration) of a race, which is a
+/// side-by-side comparison. Each causes the scenario to be parsed again.
+const OVERRIDES_MAX: usize = 32;
+
+/// The JSON payload of a link, in both the current and the previous format.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct LinkPayload {
+    /// The version of the program that made the link.
+    engine: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    builtin: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    scenario: Option<Scenario>,
+    #[serde(skip_serializing_if = "AddedScenarioKeys::is_empty")]
+    additions: AddedScenarioKeys,
+    /// The path of additions whose workload source was moved or removed without them. Encoding
+    /// cannot fail, so it writes this key, which no reader accepts.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    source_moved_without_its_keys: Option<String>,
+    /// The user's inputs in format 1, whose links had a single branch. Unused in the current
+    /// format.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    inputs: Vec<Step>,
+    /// The branches. An empty list means one branch without inputs.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    branches: Vec<PackedBranch>,
+    #[serde(skip_serializing_if = "is_first")]
+    branch: usize,
+    /// The index of the branch that is compared with the current one.
+    #[serde(rename = "beside", skip_serializing_if = "Option::is_none")]
+    compared: Option<usize>,
+    #[serde(skip_serializing_if = "is_start")]
+    at: Time,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fingerprint: Option<String>,
+    /// Intermediate hashes, as pairs of an event's sequence number and a hash.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    marks: Vec<(u64, u32)>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lanes: Vec<Policies>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    lane_sets: Vec<Vec<(String, String)>>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    view: BTreeMap<String, String>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct PackedBranch {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    name: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    parent: Option<usize>,
+    /// The time at which the branch forks from its parent.
+    #[serde(skip_serializing_if = "is_start")]
+    from: Time,
+    /// The time up to which the branch has been simulated.
+    #[serde(skip_serializing_if = "is_start")]
+    known: Time,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    inputs: Vec<Step>,
+}
+
+fn is_start(at: &Time) -> bool {
+    *at == Time::ZERO
+}
+
+fn is_first(index: &usize) -> bool {
+    *index == 0
+}
+
+impl LinkPayload {
+    pub(super) fn new(link: &Link, additions: &AddedScenarioKeys) -> Self {
+        // The key stands for the scenario alone, and the additions are always written out.
+        let builtin =
+            builtin::find(&link.scenario.title, &|builtin| builtin.scenario == link.scenario);
+        let branch = |branch: &SharedBranch| PackedBranch {
+            name: branch.name.clone(),
+            parent: branch.parent.map(|(parent, _)| parent),
+            from: branch.parent.map_or(Time::ZERO, |(_, from)| from),
+            known: branch.known_until,
+            inputs: branch.inputs.clone(),
+        };
+        let is_default_tree = link.tree == BranchTree::single_branch(Vec::new());
+        Self {
+            engine: link.engine.clone(),
+            scenario: builtin.is_none().then(|| link.scenario.clone()),
+            builtin: builtin.map(str::to_owned),
+            additions: additions.clone(),
+            source_moved_without_its_keys: additions
+                .check_owners(&link.scenario)
+                .err()
+                .map(|problem| problem.path),
+            inputs: Vec::new(),
+            branches: link.tree.branches.iter().filter(|_| !is_default_tree).map(branch).collect(),
+            branch: link.tree.present,
+            compared: link.tree.beside,
+            at: link.at,
+            fingerprint: link.fingerprint.map(|hash| format!("{hash:016x}")),
+            marks: link.marks.iter().map(|mark| (mark.seq.0, mark.hash)).collect(),
+            lanes: link.lanes.clone(),
+            lane_sets: link.lane_sets.clone(),
+            view: link.view.clone(),
+        }
+    }
+
+    pub(super) fn text(&self) -> String {
+        let text =
+            pack(&serde_json::to_vec(self).expect("scenarios have text keys and finite numbers"));
+        format!("{FORMAT}.{}.{text}", text.len())
+    }
+
+    /// Converts a payload of version `format` to the current format.
+    fn migrated(self, format: &str) -> Result<Self, LinkError> {
+        match format {
+            FORMAT_1 => Ok(Self {
+                branches: vec![PackedBranch { inputs: self.inputs, ..PackedBranch::default() }],
+                inputs: Vec::new(),
+                ..self
+            }),
+            _ if self.inputs.is_empty() => Ok(self),
+            _ => Err(invalid_content(phrase!(
+                "inputs: expected in branches",
+                "inputs：应写在 branches 中"
+            ))),
+        }
+    }
+
+    /// Takes the branches and checks that they form a valid tree.
+    fn tree(&mut self) -> Result<BranchTree, LinkError> {
+        let mut branches = Vec::new();
+        for (index, packed) in std::mem::take(&mut self.branches).into_iter().enumerate() {
+            let path = format!("branches.{index}");
+            let is_too_long =
+                packed.name.as_ref().is_some_and(|name| name.chars().count() > BRANCH_NAME_MAX);
+            if is_too_long {
+                return Err(invalid_content(localise!(
+                    "{path}.name: a branch's name has at most {BRANCH_NAME_MAX} characters",
+                    "{path}.name：分支名最多 {BRANCH_NAME_MAX} 个字符"
+                )));
+            }
+            if packed.parent.is_some() != (index > 0)
+                || packed.parent.is_some_and(|parent| parent >= index)
+            {
+                return Err(invalid_content(localise!(
+                    "{path}.parent: every branch but the first hangs on an earlier one",
+                    "{path}.parent：除第一个以外，每个分支都应源自前面的某个分支"
+                )));
+            }
+            let parent = packed.parent.map(|parent| (parent, packed.from));
+            branches.push(SharedBranch {
+                name: packed.name,
+                parent,
+                known_until: packed.known,
+                inputs: packed.inputs,
+            });
+        }
+        if branches.is_empty() {
+            branches.push(SharedBranch::default());
+        }
+        let count = branches.len();
+        if count > BRANCHES_MAX {
+            return Err(invalid_content(localise!(
+                "branches: there are {count}, and at most {BRANCHES_MAX}",
+                "branches：有 {count} 个，最多 {BRANCHES_MAX} 个"
+            )));
+        }
+        let compared = self.compared;
+        if self.branch >= count
+            || compared.is_some_and(|compared| compared >= count || compared == self.branch)
+        {
+            return Err(invalid_content(localise!(
+                "branch, beside: two of {count} branches were expected, counted from 0",
+                "branch、beside：应为 {count} 个分支中的两个，从 0 开始编号"
+            )));
+        }
+        Ok(BranchTree { branches, present: self.branch, beside: compared })
+    }
+}
+
+fn invalid_content(problem: impl fmt::Display) -> LinkError {
+    LinkError(localise!("the link's content is wrong: {problem}", "链接的内容有误：{problem}"))
+}
+
+pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
+    let fail = |message: String| Err(LinkError(message));
+    if text.len() > LINK_LIMIT {
+        return fail(localise!(
+            "the link has more than {LINK_LIMIT} characters",
+            "链接超过 {LINK_LIMIT} 个字符"
+        ));
+    }
+    let (format, payload) = payload(text)?;
+    let json = match unpack(payload) {
+        Ok(json) => json,
+        Err(TINFLStatus::HasMoreOutput) => {
+            return fail(localise!(
+                "the link unpacks to more than {} MB",
+                "链接解压后超过 {} MB",
+                TEXT_LIMIT / 1_000_000
+            ));
+        }
+        Err(_) => {
+            return fail(localise!(
+                "characters of the link were changed: its checksum does not match",
+                "链接有字符被改动：校验和不符"
+            ));
+        }
+    };
+    let mut packed = from_text::<LinkPayload>(&json).map_err(invalid_content)?.migrated(format)?;
+    let tree = packed.tree()?;
+    let scenario = match (packed.scenario, packed.builtin) {
+        (Some(scenario), _) => scenario,
+        (None, Some(key)) => match builtin::config(&key) {
+            Some(config) => config.scenario,
+            None => {
+                let key = hint::truncate_for_message(&key);
+                return fail(localise!(
+                    "the link names the built-in scenario {key:?}, which this program does not \
+                     have",
+                    "链接使用内置场景“{key}”，而本程序中没有它"
+                ));
+            }
+        },
+        (None, None) => {
+            return fail(localise!("there is no scenario in the link", "链接中没有场景"));
+        }
+    };
+    let config = RunConfig::new(scenario, packed.additions);
+    config.check().map_err(invalid_content)?;
+    let RunConfig { scenario, additions, .. } = config;
+    for branch in tree.branches.iter().filter(|branch| !branch.inputs.is_empty()) {
+        config_with_inputs(&scenario, &additions, &branch.inputs)
+            .check()
+            .map_err(invalid_content)?;
+    }
+    let fingerprint = match packed.fingerprint.map(|hex| u64::from_str_radix(&hex, 16)) {
+        None => None,
+        Some(Ok(hash)) => Some(hash),
+        Some(Err(_)) => {
+            return fail(localise!("the link's fingerprint is not a number", "链接的指纹不是数字"));
+        }
+    };
+    if packed.marks.len() > INTERMEDIATE_HASHES_MAX {
+        return Err(invalid_content(localise!(
+            "marks: there are at most {INTERMEDIATE_HASHES_MAX}",
+            "marks：最多 {INTERMEDIATE_HASHES_MAX} 个"
+        )));
+    }
+    if packed.lane_sets.iter().any(|overrides| overrides.len() > OVERRIDES_MAX) {
+        return Err(invalid_content(localise!(
+            "lane_sets: there are at most {OVERRIDES_MAX}",
+            "lane_sets：最多 {OVERRIDES_MAX} 个"
+        )));
+    }
+    let is_too_long = packed
+        .view
+        .iter()
+        .any(|(key, value)| key.len() > VIEW_BYTES_MAX || value.len() > VIEW_BYTES_MAX);
+    if packed.view.len() > VIEW_ENTRIES_MAX || is_too_long {
+        return Err(invalid_content(localise!(
+            "view: there are at most {VIEW_ENTRIES_MAX} words of {VIEW_BYTES_MAX} bytes",
+            "view：最多 {VIEW_ENTRIES_MAX} 个词，每个 {VIEW_BYTES_MAX} 字节"
+        )));
+    }
+    let link = Link {
+        scenario,
+        tree,
+        at: packed.at,
+        fingerprint,
+        marks: packed
+            .marks
+            .into_iter()
+            .map(|(seq, hash)| IntermediateHash { seq: Seq(seq), hash })
+            .collect(),
+        lanes: packed.lanes,
+        lane_sets: packed.lane_sets,
+        view: packed.view,
+        engine: packed.engine,
+    };
+    Ok(RunLink { link, additions })
+}
+
+/// Splits `fragment` into its format version and the rest, if the version is supported.
+pub(super) fn format_of(fragment: &str) -> Option<(&'static str, &str)> {
+    let (version, rest) = fragment.split_once('.')?;
+    [FORMAT, FORMAT_1].into_iter().find(|format| *format == version).map(|format| (format, rest))
+}
+
+/// Returns a link's format version and its encoded payload.
+fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
+    let fail = |message: String| Err(LinkError(message));
+    let fragment = text.trim().rsplit('#').next().unwrap_or_default();
+    let Some((version, _)) = fragment.split_once('.') else {
+        return fail(localise!(
+            "there is no run in this link: expected #{FORMAT}. and what follows",
+            "这个链接中没有运行：应以 #{FORMAT}. 开头，后面是内容"
+        ));
+    };
+    let Some((format, rest)) = format_of(fragment) else {
+        let version: String = version.chars().take(12).collect();
+        return fail(localise!(
+            "the link is of format {version:?}, and this program reads {FORMAT_1} and {FORMAT}",
+            "链接的格式是“{version}”，而本程序读取 {FORMAT_1} 和 {FORMAT}"
+        ));
+    };
+    let Some((count, rest)) = rest.split_once('.') else {
+        return fail(localise!(
+            "the link ends after {} characters, before its content",
+            "链接到第 {} 个字符就结束，没有内容",
+            fragment.len()
+        ));
+    };
+    let Ok(count) = count.parse::<usize>() else {
+        return fail(format!("the link's length was expected after {format}."));
+    };
+    match rest.get(..count) {
+        Some(payload) => Ok((format, payload)),
+        None if rest.len() < count => fail(localise!(
+            "the link ends after {} of {count} characters: it was cut",
+            "链接不完整：共 {count} 个字符，只有 {} 个",
+            rest.len()
+        )),
+        None => {
+            fail(localise!("the link has characters that no link has", "链接中有不应出现的字符"))
+        }
+    }
+}
