@@ -19,6 +19,7 @@ use crate::wording::incident::{circuit_text, failure_label_and_explanation};
 use crate::wording::unfinished_work::unfinished_sentence;
 use switchyard::failure::Failure;
 use switchyard::guard::Circuit;
+use switchyard::ids::ClassId;
 use switchyard::view::ClientMetrics;
 use switchyard_diagram::svg::Font;
 
@@ -93,7 +94,8 @@ impl CaptionContext<'_> {
             &format_percent(metrics.wasted),
             &format_seconds(metrics.latency.p99),
         ];
-        let mut explanation = self.fill(Text::RequestsCosts, &costs);
+        let mut explanation =
+            self.peak_backlog().unwrap_or_else(|| self.fill(Text::RequestsCosts, &costs));
         if let Some(most_frequent) = metrics.failures.iter().max_by_key(|count| count.requests) {
             let [reason_label, _] = failure_label_and_explanation(most_frequent.reason);
             explanation = self.fill(
@@ -157,12 +159,27 @@ impl CaptionContext<'_> {
         })
     }
 
-    /// Returns a caption about asynchronous calls that wait for a consumer.
-    fn backlog_caption(&self) -> Option<StageCaption> {
+    fn consumers(&self) -> Option<ClassId> {
         let session = self.frame.session();
         let name = consumer_class(session.config())?;
-        let class = self.frame.view.classes.iter().find(|class| class.name == name)?;
-        let tier = self.model.tiers.iter().find(|tier| tier.classes.contains(&class.id))?;
+        Some(self.frame.view.classes.iter().find(|class| class.name == name)?.id)
+    }
+
+    /// Describes the consumers' largest backlog, which the clients' figures do not show.
+    fn peak_backlog(&self) -> Option<String> {
+        let backlog = self.frame.world().layer(self.consumers()?)?.backlog;
+        Some(
+            self.fill(
+                Text::RequestsPeakBacklog,
+                &[&backlog.peak, &format_seconds(backlog.peak_age)],
+            ),
+        )
+    }
+
+    /// Returns a caption about asynchronous calls that wait for a consumer.
+    fn backlog_caption(&self) -> Option<StageCaption> {
+        let class = self.consumers()?;
+        let tier = self.model.tiers.iter().find(|tier| tier.classes.contains(&class))?;
         let [arriving, served] = [tier.requested, tier.served].map(format_per_second);
         (tier.queue.len() > tier.nodes.len()).then(|| StageCaption {
             text: self.fill(Text::RequestsCaptionBacklog, &[&arriving, &served]),
