@@ -33,6 +33,7 @@ pub use invariant::{describe_disk_faults, describe_violation, invariant_text};
 use crate::frame::Frame;
 use crate::numbers::{format_decimal, format_duration, format_time};
 use crate::text::{Lang, Text, policy_name};
+use message::{message_name_from, sent_message_name};
 use switchyard::balance::Balance;
 use switchyard::clock::Duration;
 use switchyard::consensus::Term;
@@ -470,24 +471,6 @@ pub fn policy_name_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static s
         PolicyFamily::Predict => {
             Predict::TABLE.get(index).map_or("", |entry| policy_name::<Predict>(lang, entry))
         }
-    }
-}
-
-/// Returns whether a message of this `kind` is a call from one replica to another.
-fn is_call(kind: MessageKind, sender: Site) -> bool {
-    kind == MessageKind::Order && matches!(sender, Site::Worker(_))
-}
-
-/// Names a message like [`message_name`], but tells a call from a leader's order by its `sender`.
-pub fn message_name_from(lang: Lang, kind: MessageKind, sender: Site) -> &'static str {
-    if is_call(kind, sender) { lang.translate(Text::MsgCall) } else { message_name(lang, kind) }
-}
-
-/// Names the message that was sent as the event `sent`, which the trace may have discarded.
-fn sent_message_name(frame: &Frame, lang: Lang, kind: MessageKind, sent: Seq) -> &'static str {
-    match frame.trace().get(sent) {
-        Some(event) => message_name_from(lang, kind, event.site),
-        None => message_name(lang, kind),
     }
 }
 

@@ -16,9 +16,10 @@ use switchyard::subject::PictureKind;
 use switchyard::trace::{Invariant, Site};
 use switchyard::view::{ClassView, MessageView};
 use switchyard_picture::text::{Text, scenario_title};
+use switchyard_picture::wording::message::message_name_from;
 use switchyard_picture::wording::vocabulary::protocol_profile;
 use switchyard_picture::wording::{
-    describe_disk_faults, describe_violation, invariant_text, message_name_from, site_name,
+    describe_disk_faults, describe_violation, invariant_text, site_name,
 };
 use switchyard_picture::{library, numbers};
 use yew::{Html, html};

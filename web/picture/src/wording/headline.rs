@@ -1,8 +1,9 @@
 //! The page's replies to the user's actions: the headline above a cluster, and the notice of the
 //! faults that the script still holds.
 
+use super::fill_text;
+use super::message::message_name_from;
 use super::status::minority_names;
-use super::{fill_text, message_name_from};
 use crate::frame::Frame;
 use crate::numbers::format_trimmed;
 use crate::quorum::{can_elect, uses_lease_election};

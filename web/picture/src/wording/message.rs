@@ -2,11 +2,12 @@
 
 use super::entry::entry_label;
 use super::vocabulary::format_datum;
-use super::{fill_text, is_call, message_name, site_name};
+use super::{fill_text, message_name, site_name};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::consensus::{MessagePurpose, VIEW_LOG_TERMS_MAX};
-use switchyard::trace::MessageKind;
+use switchyard::ids::Seq;
+use switchyard::trace::{MessageKind, Site};
 use switchyard::view::MessageView;
 
 /// The words that are drawn on a message. They stay the same during its flight.
@@ -52,6 +53,29 @@ pub fn describe_message(frame: &Frame, lang: Lang, message: &MessageView) -> Str
     let parts = [name, describe_route(frame, lang, message), content];
     let parts: Vec<_> = parts.into_iter().filter(|part| !part.is_empty()).collect();
     parts.join(lang.translate(Text::ListComma))
+}
+
+/// Returns whether a message of this `kind` is a call from one replica to another.
+pub(super) fn is_call(kind: MessageKind, sender: Site) -> bool {
+    kind == MessageKind::Order && matches!(sender, Site::Worker(_))
+}
+
+/// Names a message like [`message_name`], but tells a call from a leader's order by its `sender`.
+pub fn message_name_from(lang: Lang, kind: MessageKind, sender: Site) -> &'static str {
+    if is_call(kind, sender) { lang.translate(Text::MsgCall) } else { message_name(lang, kind) }
+}
+
+/// Names the message that was sent as the event `sent`, which the trace may have discarded.
+pub(super) fn sent_message_name(
+    frame: &Frame,
+    lang: Lang,
+    kind: MessageKind,
+    sent: Seq,
+) -> &'static str {
+    match frame.trace().get(sent) {
+        Some(event) => message_name_from(lang, kind, event.site),
+        None => message_name(lang, kind),
+    }
 }
 
 /// Names the sender and the receiver of `message`.

@@ -1,7 +1,8 @@
 //! The prediction for a message in words: what its receiver will decide, and why.
 
+use super::message::is_call;
 use super::raft::vote_reason;
-use super::{drop_text, event_headline, is_call, message_name, site_name};
+use super::{drop_text, event_headline, message_name, site_name};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::consensus::raft::Why;
