@@ -27,8 +27,9 @@ fn file_is_routed_to_the_only_page_that_can_read_it() {
             continue;
         }
         // A dump is an export of a Kubernetes cluster's objects.
-        let on_playground =
-            cluster::is_dump(text.as_bytes()) || import::open(&name, text.as_bytes()).is_ok();
+        let on_playground = cluster::is_dump(text.as_bytes())
+            || switchyard_picture::library::parse(&text).is_ok()
+            || import::open(&name, text.as_bytes()).is_ok();
         let expected = match (on_playground, LabInput::open(&text).is_ok()) {
             (true, false) => Some(SiteSection::Playground),
             (false, true) => Some(SiteSection::Laboratory),
