@@ -132,16 +132,13 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
     world.run(Time::NEVER, &mut trace);
     let mut servers = 0;
     let mut worked = 0.0;
-    let mut began = Time::ZERO;
     for event in trace.iter() {
         match event.kind {
-            EventKind::TaskStarted { .. } => {
+            EventKind::TaskStarted { remaining, .. } => {
                 servers += 1;
-                began = event.at;
+                worked += remaining.0 as f64;
             }
-            EventKind::TaskFinished { .. } | EventKind::TaskPreempted { .. } => {
-                worked += event.at.since(began).0 as f64
-            }
+            EventKind::TaskPreempted { remaining, .. } => worked -= remaining.0 as f64,
             _ => {}
         }
     }
