@@ -64,9 +64,9 @@ fn a_shared_queue_matches_erlang_c() {
 /// Returns Che's approximation of the hit ratio of an LRU cache under Zipf keys: a key is cached if
 /// it was among the latest reads, as many as are expected to contain `capacity` distinct keys.
 fn che_hit_ratio(keys: u32, skew: f64, capacity: f64) -> f64 {
-    let weights: Vec<_> = (1..=keys).map(|rank| f64::from(rank).powf(-skew)).collect();
+    let weights: Vec<_> = (1..=keys).map(|rank| libm::pow(rank.into(), -skew)).collect();
     let total: f64 = weights.iter().sum();
-    let presence = |weight: f64, reads: u32| 1.0 - (-weight / total * f64::from(reads)).exp();
+    let presence = |weight: f64, reads: u32| 1.0 - libm::exp(-weight / total * f64::from(reads));
     let distinct = |reads| weights.iter().map(|weight| presence(*weight, reads)).sum::<f64>();
     let reads = (1..10_000).find(|reads| distinct(*reads) >= capacity).unwrap();
     weights.iter().map(|weight| weight / total * presence(*weight, reads)).sum()
