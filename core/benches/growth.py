@@ -89,7 +89,7 @@ CASES: list[tuple[str, int, Callable[[int], Fields]]] = [
     ("selectors, in one list of labels", 400, listed_labels),
     ("replicas as nodes, in each of 2 tiers", 200, node_replicas),
     ("replicas as containers", 200, container_replicas),
-    ("cache keys", 20_000, cache_keys),
+    ("cache keys", 10_000, cache_keys),
 ]
 
 
