@@ -222,7 +222,10 @@ impl Builder<'_> {
             Err(Problem::new("tier", message))
         } else if !nodes.is_empty() && *nodes != workload[host].nodes {
             Err(contradiction("nodes", host))
-        } else if self.service_of(index).is_some_and(|service| Some(service) != self.service_of(host)) {
+        } else if self
+            .service_of(index)
+            .is_some_and(|service| Some(service) != self.service_of(host))
+        {
             Err(contradiction("served_by", host))
         } else {
             Ok(host)

@@ -23,6 +23,7 @@ const CALLS: &[(&str, &str)] = &[
         "sweep plan.yaml --on kubernetes --image image --volume claim -o",
         "plan.yaml shop.yaml queue.rhai",
     ),
+    ("spans shop.yaml --script queue=queue.rhai -o", "shop.yaml queue.rhai"),
     ("import jobs.csv -o", "jobs.csv"),
     ("import compose -o", "compose/compose.yaml compose/.env"),
     ("show runs.db -o", "runs.db"),

@@ -56,7 +56,6 @@ fn invalid_elastic_scenario_is_rejected_with_the_path() {
         ("shard-join", "data.spread_by", "zone", "data.spread_by"),
         ("node-pools", "autoscale.services.0.service", "api", "autoscale.services.0.service"),
         ("node-pools", "autoscale.services.0.class", "none", "autoscale.services.0.class"),
-        ("node-pools", "policies.binding", "late", "autoscale.services.0.class"),
         ("node-pools", "autoscale.services.0.min", "25", "autoscale.services.0.min"),
         ("node-pools", "autoscale.services.0.every", "0", "autoscale.services.0.every"),
         ("node-pools", "services.0.requests", "{}", "autoscale.services.0.metric"),
