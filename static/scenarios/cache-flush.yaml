@@ -6,7 +6,7 @@ until: 40s
 nodes:
   - {name: web, cpu: 2}
   - {name: cache}
-  - {name: database}
+  - {name: db}
 workload:
   - class: web
     nodes: [web]
@@ -20,7 +20,7 @@ workload:
     cache: {capacity: 60}
     service: {fixed: 1ms}
     calls: database
-  - {class: database, nodes: [database], queue_limit: 200, service: {fixed: 50ms}}
+  - {class: database, nodes: [db], queue_limit: 200, service: {fixed: 50ms}}
 policies:
   client: {timeout: 500ms}
 script:

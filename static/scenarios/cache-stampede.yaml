@@ -6,7 +6,7 @@ until: 30s
 nodes:
   - {name: web, cpu: 2}
   - {name: cache}
-  - {name: database, cpu: 3}
+  - {name: db, cpu: 3}
 workload:
   - class: web
     nodes: [web]
@@ -19,7 +19,7 @@ workload:
     cache: {capacity: 100, ttl: 5s}
     service: {fixed: 1ms}
     calls: database
-  - {class: database, nodes: [database], service: {fixed: 700ms}}
+  - {class: database, nodes: [db], service: {fixed: 700ms}}
 policies:
   client: {timeout: 2s}
 expect:

@@ -6,8 +6,8 @@ until: 20s
 control: {raft: {nodes: 3}}
 nodes:
   - {name: web, cpu: 2}
-  - {name: worker, count: 2}
-  - {name: database}
+  - {name: w, count: 2}
+  - {name: db}
 workload:
   - class: web
     nodes: [web]
@@ -16,8 +16,8 @@ workload:
     service: {fixed: 5ms}
     timeout: 1s
     calls: [{class: jobs, async: true}]
-  - {class: jobs, nodes: [worker], binding: late, service: {fixed: 400ms}, calls: database}
-  - {class: database, nodes: [database], service: {fixed: 50ms}}
+  - {class: jobs, nodes: [w], binding: late, service: {fixed: 400ms}, calls: database}
+  - {class: database, nodes: [db], service: {fixed: 50ms}}
 policies:
   client: {timeout: 60s}
 network:

@@ -5,7 +5,7 @@ seed: 1
 until: 25s
 nodes:
   - {name: web, cpu: 2}
-  - {name: database, cpu: 16}
+  - {name: db, cpu: 16}
 workload:
   - class: web
     nodes: [web]
@@ -13,7 +13,7 @@ workload:
       table: [{at: 0s, rate: 20}, {at: 5s, rate: 60}, {at: 11s, rate: 20}]
     service: {fixed: 5ms}
     calls: [{class: database, connections: 4}]
-  - {class: database, nodes: [database], service: {fixed: 100ms}, timeout: 10s}
+  - {class: database, nodes: [db], service: {fixed: 100ms}, timeout: 10s}
 policies:
   client: {timeout: 1s}
 expect:

@@ -5,7 +5,7 @@ seed: 1
 until: 40s
 nodes:
   - {name: web, cpu: 2}
-  - {name: worker, count: 2}
+  - {name: w, count: 2}
 workload:
   - class: web
     nodes: [web]
@@ -13,7 +13,7 @@ workload:
       table: [{at: 0s, rate: 4}, {at: 4s, rate: 30}, {at: 9s, rate: 4}]
     service: {fixed: 5ms}
     calls: [{class: jobs, async: true}]
-  - {class: jobs, nodes: [worker], binding: late, service: {fixed: 200ms}}
+  - {class: jobs, nodes: [w], binding: late, service: {fixed: 200ms}}
 policies:
   client: {timeout: 60s}
 expect:
