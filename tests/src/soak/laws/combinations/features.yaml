@@ -235,7 +235,8 @@ exceptions:
   # A container that is no longer ready has no capacity, and one without a limit may exceed its
   # request. Under processor sharing, `holds_worker` limits nothing.
   the capacity of tiers: [services, processor sharing, changing discipline]
-  one thread equal to a held worker: [web threads, two cores, cache beside web, io, queue]
+  # A thread pool starts its requests later within an instant than a plain worker.
+  one thread equal to a held worker: [ties, web threads, two cores, cache beside web, io, queue]
   # An endpoint that calls its own tier may deadlock.
   a cache that never evicts: [endpoints]
   a cache that never hits: [endpoints, cache, retry, caller fault, failing containers, hanging containers, isolation]
