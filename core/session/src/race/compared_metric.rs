@@ -5,6 +5,7 @@ use super::metric::{BetterDirection, RACE_METRICS, RaceMetric, Unit};
 use super::work::WorkCounts;
 use switchyard_base::hint::spelling_hint;
 use switchyard_scenario::Scenario;
+use switchyard_text::localise;
 use switchyard_trace::predicate::canonical_metric_key;
 use switchyard_world::expect;
 use switchyard_world::view::View;
@@ -46,8 +47,9 @@ impl ComparedMetric {
             _ => {
                 let keys: Vec<_> = RACE_METRICS.iter().map(RaceMetric::display_key).collect();
                 let hint = spelling_hint(name, &keys);
-                Err(format!(
+                Err(localise!(
                     "there is no metric {name:?}{hint}: expected some of {}",
+                    "没有指标“{name}”{hint}：应从 {} 中选择",
                     keys.join(", ")
                 ))
             }
