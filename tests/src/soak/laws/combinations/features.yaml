@@ -249,6 +249,7 @@ exceptions:
   the same queue limit in every tier: [queue limit, shared nodes, cache beside web]
   the same admission in every class: [admit, endpoints]
   the same guard in every class: [guard]
-  a shared queue of one replica: [ejection, binding, network, control, queue, layout, services, caller fault, callee fault, link fault]
+  # A shared queue applies its limit at the end of an instant, and a replica's queue on arrival.
+  a shared queue of one replica: [ties, ejection, binding, network, control, queue, layout, services, caller fault, callee fault, link fault]
   avoid_failed with one replica: [autoscaler, scale to zero]
   on_crash without a crash: [central queue, caller fault, failing containers, hanging containers]
