@@ -2,7 +2,7 @@
 //! scenario's content, so every file has one.
 
 use switchyard_consensus::ControlPolicy;
-use switchyard_scenario::{Binding, Input, Scenario};
+use switchyard_scenario::{Binding, Input, Scenario, Source};
 
 // `Subject` is the name of `PictureKind` in earlier releases.
 pub use self::PictureKind as Subject;
@@ -33,6 +33,8 @@ pub enum PictureKind {
     Paxos,
     /// Replicated logs and their disks.
     Logs,
+    /// A system of tiers, with the calls between them.
+    System,
 }
 
 /// Queue disciplines that divide the nodes' capacity among tasks.
@@ -48,6 +50,8 @@ impl PictureKind {
         let has_sharded_data = scenario.data.is_some();
         if compares_protocols {
             Self::Cluster
+        } else if has_tiers(scenario) {
+            Self::System
         } else if scenario.autoscale.is_some()
             || scripted(|input| matches!(input, Input::Update(_)))
         {
@@ -82,8 +86,19 @@ impl PictureKind {
             Self::Detector => "detector",
             Self::Paxos => "paxos",
             Self::Logs => "logs",
+            Self::System => "system",
         }
     }
+}
+
+/// Returns whether one class calls another, or each class serves clients on nodes that it names.
+fn has_tiers(scenario: &Scenario) -> bool {
+    let sources = &scenario.workload;
+    let is_tier = |source: &Source| {
+        !source.nodes.is_empty() && (source.timeout.is_some() || scenario.policies.client.is_some())
+    };
+    sources.iter().any(|source| source.calls.is_some())
+        || !sources.is_empty() && sources.iter().all(is_tier)
 }
 
 fn kind_from_batch(scenario: &Scenario) -> PictureKind {
@@ -111,11 +126,6 @@ fn kind_from_replication(scenario: &Scenario) -> PictureKind {
         || scenario.control.as_ref().is_some_and(compacts_early)
     {
         PictureKind::Logs
-    } else if scenario.workload.iter().any(|source| source.calls.is_some())
-        && kind_from_policies(scenario) == PictureKind::Requests
-    {
-        // Calls bypass the control plane, so its picture would show little of such a run.
-        PictureKind::Requests
     } else {
         PictureKind::Cluster
     }
