@@ -8,6 +8,8 @@ pub mod tools;
 pub mod workspace;
 pub mod serve;
 pub mod sources;
+mod css_nesting;
+pub mod minify;
 pub mod site;
 pub mod programs;
 pub mod licences;

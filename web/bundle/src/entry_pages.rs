@@ -36,7 +36,7 @@ pub const EMBED_SCRIPT_FILE: &str = "embed.js";
 /// headers.
 fn to_classic_script(module: &str) -> Result<String> {
     const META_URL: &str = "import.meta.url";
-    let code = crate::minify::minify_script(module);
+    let code = xtask::minify::minify_script(module);
     ensure!(
         code.matches(META_URL).count() == 1 && !code.contains("\nexport "),
         "the figure's script is another than before"

@@ -7,8 +7,9 @@ use std::{fs, path::Path};
 use anyhow::{Context, Result};
 
 use xtask::files::content_hash;
+use xtask::minify::minify_css;
 
-use crate::{bind::BoundProgram, minify::minify_css, playground::WrittenProgram};
+use crate::{bind::BoundProgram, playground::WrittenProgram};
 
 /// The laboratory's folder, relative to the site's root.
 pub const FOLDER: &str = "lab/";

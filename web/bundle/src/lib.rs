@@ -2,8 +2,6 @@
 //! `cargo xtask` builds those and then runs it.
 
 pub mod bind; // JavaScript glue from wasm-bindgen.
-pub mod css_nesting;
-pub mod minify;
 pub mod packed; // LZMA2-compressed copies of the programs.
 pub mod page;
 pub mod entry_pages;

@@ -11,15 +11,14 @@ use sha2::{Digest as _, Sha256};
 
 use xtask::{
     files::list_files,
+    minify::minify_script,
     programs::{INTERPRETER_SUFFIX, Program},
     site::SCREENSHOTS_FOLDER,
 };
 
 use crate::{
     entry_pages::{EMBED_SCRIPT_FILE, HEADERS_FILE},
-    lab,
-    minify::minify_script,
-    packed,
+    lab, packed,
     single_file::SINGLE_FILE_TEMPLATE,
     sizes,
 };

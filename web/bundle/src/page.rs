@@ -8,8 +8,8 @@ use std::{fs, path::Path};
 use anyhow::{Context, Result, bail, ensure};
 
 use xtask::files::content_hash;
+use xtask::minify::{minify_css, minify_script, strip_comments};
 
-use crate::minify::{minify_css, minify_script, strip_comments};
 use crate::playground::WrittenProgram;
 
 /// The folder with the page and its assets.

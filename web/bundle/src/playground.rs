@@ -5,9 +5,10 @@
 use std::{fs, path::Path};
 
 use anyhow::Result;
+use xtask::minify::minify_script;
 use xtask::programs::{Profile, Program};
 
-use crate::{bind::generate_bindings, entry_pages, minify::minify_script, packed, page};
+use crate::{bind::generate_bindings, entry_pages, packed, page};
 
 /// The script that follows the loader's `download.js` in a web worker. It calls `reportError`,
 /// because a rejected promise would not reach the page.

@@ -20,11 +20,11 @@ use mdbook_driver::book::{Book as Chapters, Chapter};
 use mdbook_driver::config::Config;
 use search::extract_search_sections;
 use std::fs;
-use std::hash::{DefaultHasher, Hasher as _};
 use std::path::{Path, PathBuf};
 use std::thread;
 use switchyard_picture::text::Lang;
 use switchyard_places::SiteSection;
+use xtask::{files::content_hash, minify::minify_css};
 
 /// A translated template string: its placeholder name, English text and Chinese text.
 pub type Translation = (&'static str, &'static str, &'static str);
@@ -228,10 +228,9 @@ pub fn write_all_hashed(
 }
 
 fn write_hashed(out: &Path, name: &str, content: &str) -> Result<String> {
-    let mut hasher = DefaultHasher::new();
-    hasher.write(content.as_bytes());
     let (stem, extension) = name.split_once('.').unwrap_or_default();
-    let hashed = format!("{stem}-{:016x}.{extension}", hasher.finish());
+    let content = if extension == "css" { &minify_css(content) } else { content };
+    let hashed = format!("{stem}-{}.{extension}", content_hash(&[content.as_bytes()]));
     fs::write(out.join(&hashed), content)?;
     Ok(hashed)
 }
