@@ -245,6 +245,18 @@ impl<F: Family> Policy<F> {
         self.index
     }
 
+    /// Returns the [`index`](Self::index) of the built-in policy called `key`, for use in constants.
+    ///
+    /// # Panics
+    /// Panics if there is no such policy.
+    pub const fn index_of(key: &str) -> usize {
+        let mut index = 0;
+        while !F::TABLE[index].key.eq_ignore_ascii_case(key) {
+            index += 1;
+        }
+        index
+    }
+
     /// Returns the policy's key in scenario files.
     pub fn key(&self) -> &'static str {
         self.entry().key

@@ -11,7 +11,7 @@
 //! | `balancers`, `pick` | the state of the load balancers, and their choice |
 //! | `tiers`, `tier_status` | the members of tiers; their reachability and backlog |
 //! | `loads`, `candidates` | the load of each replica, and each tier's list of replicas |
-//! | `route`, `route_explanation` | the routing of requests and calls, and its record in the trace |
+//! | `route`, `route_explanation`, `node_bitmap` | the routing of requests and calls, and its record in the trace |
 //! | `shared_queue` | late binding within a tier |
 //! | `data_plane` | the routing state that outlives leaders |
 //! | `placement` | placement of several waiting tasks at once |
@@ -27,6 +27,7 @@ mod pick;
 pub(super) mod tiers;
 mod tier_status;
 pub(super) mod loads;
+mod node_bitmap;
 mod candidates;
 pub(super) mod route;
 mod route_explanation;

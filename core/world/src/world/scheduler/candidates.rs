@@ -9,6 +9,7 @@ use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::loads::{
     Assignment, Assignments, Choice, ServerKey, ServerLoad, ServerLoads,
 };
+use crate::world::scheduler::node_bitmap::NodeBitmap;
 use crate::world::scheduler::nodes::{NodeTable, combine_resources};
 use crate::world::scheduler::route::Host;
 use crate::world::scheduler::tiers::TierGroup;
@@ -37,8 +38,8 @@ pub(super) struct CandidateList {
     pub candidates: Vec<Candidate>,
     /// A lower bound on the capacity of the candidates, once there is one.
     pub min_capacity: Option<Resources>,
-    /// One bit for each node, set if the node had an eligible candidate at the last choice.
-    pub eligible_nodes: Vec<u64>,
+    /// The nodes that had an eligible candidate at the last choice.
+    pub(super) eligible_nodes: NodeBitmap,
     /// Whether any node has had several candidates.
     pub has_shared_nodes: bool,
     /// The node and the ID of each candidate, in ascending order.

@@ -14,11 +14,12 @@ use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, CandidateId, Rule};
 
 /// The index of round robin in the table of balancers.
-const ROUND_ROBIN: usize = 0;
+const ROUND_ROBIN: usize = BalancePolicy::index_of("round_robin");
 
 /// The indices of least connections and power of d choices. Given one candidate, they score its
 /// load, draw no number and remember nothing.
-const LEAST_LOADED: [usize; 2] = [4, 8];
+const LEAST_LOADED: [usize; 2] =
+    [BalancePolicy::index_of("least_connections"), BalancePolicy::index_of("power_of_d_choices")];
 
 pub(super) struct Pick {
     /// The chosen candidate.
@@ -29,7 +30,7 @@ pub(super) struct Pick {
 }
 
 impl World {
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn pick_on_route(
         &mut self,
         control: ReplicaId,
@@ -48,14 +49,14 @@ impl World {
             && let Some(list) =
                 self.control_plane.routing_mut(control).router.lists.get_mut(route.group)
         {
-            list.prepare_explanation(self.workers.len());
+            list.prepare_explanation();
         }
         self.pick(control, item, Some(route), sink)
     }
 
     /// Picks the only candidate of `group`, unless the balancer has to see the task. Nothing is
     /// compared, so the event lists no candidates.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn pick_sole(&self, group: usize) -> Option<Pick> {
         let index = self.routes.groups[group]
             .balance(&self.setup)
@@ -254,16 +255,4 @@ fn tier_balancer<'a>(
 ) -> &'a mut dyn Balancer {
     by_set.resize_with(by_set.len().max(set + 1), || None);
     &mut **by_set[set].get_or_insert_with(|| policy.build())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{BalancePolicy, LEAST_LOADED, ROUND_ROBIN};
-
-    #[test]
-    fn indices_match_the_table_of_balancers() {
-        let index = |key| BalancePolicy::new(key).unwrap().index();
-        assert_eq!(ROUND_ROBIN, index("round_robin"));
-        assert_eq!(LEAST_LOADED, ["least_connections", "power_of_d_choices"].map(index));
-    }
 }

@@ -11,8 +11,6 @@ use crate::world::scheduler::dispatcher::Dispatcher;
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_trace::trace::{CandidateId, DecisionCandidate, RECORDED_CANDIDATES_MAX};
 
-const WORD_BITS: usize = u64::BITS as usize;
-
 /// Maximum number of eligible replicas that a choice within a tier records, with the chosen one.
 const COMPARED_REPLICAS_MAX: usize = 4;
 
@@ -55,7 +53,7 @@ impl CandidateList {
     ) -> u32 {
         self.name_nodes(decisions, chosen, RECORDED_CANDIDATES_MAX);
         decisions.explain_ruled_out(
-            self.nodes_without_eligible(dispatcher.nodes.len()),
+            self.eligible_nodes.complement(dispatcher.nodes.len()),
             demand,
             dispatcher,
             extensions,
@@ -78,25 +76,19 @@ impl CandidateList {
         }
     }
 
-    /// Updates `eligible_nodes` just before a choice, in a run with `node_count` nodes.
-    pub(super) fn prepare_explanation(&mut self, node_count: usize) {
-        let mut words = std::mem::take(&mut self.eligible_nodes);
-        let mut store = |node: NodeId, is_eligible: bool| {
-            let bit = node.index() % WORD_BITS;
-            words.resize(node_count.div_ceil(WORD_BITS), 0);
-            let word = &mut words[node.index() / WORD_BITS];
-            *word = *word & !(1 << bit) | u64::from(is_eligible) << bit;
-        };
+    /// Updates `eligible_nodes` just before a choice.
+    pub(super) fn prepare_explanation(&mut self) {
+        let mut eligible_nodes = std::mem::take(&mut self.eligible_nodes);
         let mut update = |id: NodeId| {
             let node = self.node_of(id);
             let is_eligible = |id: NodeId| self.table[id.index()].eligible;
-            store(node, is_eligible(id) || self.ids_on(node).any(is_eligible));
+            eligible_nodes.set(node, is_eligible(id) || self.ids_on(node).any(is_eligible));
         };
         match self.table.changes() {
             Some(changed) => changed.iter().for_each(|id| update(*id)),
             None => self.table.iter().for_each(|state| update(state.id)),
         }
-        self.eligible_nodes = words;
+        self.eligible_nodes = eligible_nodes;
         // A balancer that uses its index records only the first few candidates.
         if self.has_shared_nodes && self.table.changes().is_some() && !self.first_few_suffice() {
             self.table.forget_changes();
@@ -111,25 +103,7 @@ impl CandidateList {
             nodes[count] = self.node_of(state.id);
             count += usize::from(!nodes[..count].contains(&nodes[count]));
         }
-        count == nodes.len()
-            || count as u32 == self.eligible_nodes.iter().map(|word| word.count_ones()).sum::<u32>()
-    }
-
-    /// Returns those of the first `node_count` nodes that had no eligible candidate.
-    fn nodes_without_eligible(&self, node_count: usize) -> impl Iterator<Item = NodeId> {
-        let mut next = 0;
-        std::iter::from_fn(move || {
-            while next < node_count {
-                let eligible =
-                    (self.eligible_nodes[next / WORD_BITS] >> (next % WORD_BITS)).trailing_ones();
-                if eligible == 0 {
-                    next += 1;
-                    return Some(NodeId(next as u16 - 1));
-                }
-                next += eligible as usize;
-            }
-            None
-        })
+        count == nodes.len() || count == self.eligible_nodes.len()
     }
 
     /// Keeps `chosen`, and the first candidate of as many other nodes as an event can show.
