@@ -20,16 +20,19 @@ pub(crate) fn fnv(hash: u64, part: u64) -> u64 {
     (hash ^ part).wrapping_mul(FNV_PRIME)
 }
 
+/// Applies the finalizer of SplitMix64, in which every input bit affects every output bit.
+#[inline(always)]
+pub fn scramble(bits: u64) -> u64 {
+    let bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    let bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    bits ^ (bits >> 31)
+}
+
 /// Returns the state that SplitMix64 derives from `seed`. The generator's crate does the same, but
 /// out of line, so that unused words would be computed too.
 #[inline(always)]
 fn spread(seed: u64) -> [u64; 4] {
-    let word = |step: u64| {
-        let z = seed.wrapping_add(step.wrapping_mul(0x9e37_79b9_7f4a_7c15));
-        let z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        z ^ (z >> 31)
-    };
+    let word = |step: u64| scramble(seed.wrapping_add(step.wrapping_mul(0x9e37_79b9_7f4a_7c15)));
     [word(1), word(2), word(3), word(4)]
 }
 

@@ -22,11 +22,7 @@ impl Default for Fingerprint {
 impl Fingerprint {
     /// Returns the hash of the events so far.
     pub fn value(self) -> u64 {
-        // The finalizer of SplitMix64: every bit of the state reaches every bit of the value.
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        z ^ (z >> 31)
+        switchyard_base::rng::scramble(self.0)
     }
 }
 

@@ -6,7 +6,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventQueue, EventRank, TimerId};
 use switchyard_base::ids::Seq;
 use switchyard_consensus::AnyNote;
-use switchyard_trace::trace::{AnySink, Event, EventKind, ResilienceEvent, Site};
+use switchyard_trace::trace::{AnySink, Event, EventKind, Fingerprint, ResilienceEvent, Site};
 
 /// The clock of a run with its event queue. The timeline also numbers each event and hands it to
 /// the sink, with the candidates that its decision compared.
@@ -82,12 +82,13 @@ impl Timeline {
         let Some(fingerprint) = sink.fingerprint() else {
             return self.emit(sink, site, cause, kind);
         };
-        let mut hash = *fingerprint;
-        hash.hash_header(self.next_seq, self.now, site, cause);
-        hash.hash_kind(kind);
-        hash.hash_candidates(&self.decisions.candidates);
-        *fingerprint = hash;
-        Some(self.count_event())
+        Some(self.hash_event(
+            fingerprint,
+            site,
+            cause,
+            #[inline(always)]
+            |hash| hash.hash_kind(kind),
+        ))
     }
 
     /// Emits `note`, a consensus protocol's reason for a decision, with the fast path of
@@ -103,10 +104,13 @@ impl Timeline {
         let Some(fingerprint) = sink.fingerprint() else {
             return self.emit_to_sink(sink, site, cause, (*note).into());
         };
-        fingerprint.hash_header(self.next_seq, self.now, site, cause);
-        fingerprint.hash_note(note);
-        fingerprint.hash_candidates(&self.decisions.candidates);
-        self.count_event()
+        self.hash_event(
+            fingerprint,
+            site,
+            cause,
+            #[inline(always)]
+            |hash| hash.hash_note(note),
+        )
     }
 
     /// Emits an event that every request has, with the fast path of [`Self::emit_frequent`].
@@ -121,12 +125,31 @@ impl Timeline {
         let Some(fingerprint) = sink.fingerprint() else {
             return self.emit_resilience_event(sink, site, cause, event);
         };
+        Some(self.hash_event(
+            fingerprint,
+            site,
+            cause,
+            #[inline(always)]
+            |hash| hash.hash_resilience_event(event),
+        ))
+    }
+
+    /// Adds an event to `fingerprint` without building it.
+    #[inline(always)]
+    fn hash_event(
+        &mut self,
+        fingerprint: &mut Fingerprint,
+        site: Site,
+        cause: Option<Seq>,
+        hash_content: impl FnOnce(&mut Fingerprint),
+    ) -> Seq {
+        // A local copy stays in a register.
         let mut hash = *fingerprint;
         hash.hash_header(self.next_seq, self.now, site, cause);
-        hash.hash_resilience_event(event);
+        hash_content(&mut hash);
         hash.hash_candidates(&self.decisions.candidates);
         *fingerprint = hash;
-        Some(self.count_event())
+        self.count_event()
     }
 
     pub fn emit_resilience_event(

@@ -317,10 +317,7 @@ impl World {
         let crosses_network = !is_async && (state == CallState::Received || attempt.awaited);
         attempt.cause = cause;
         match host {
-            Some((node, _))
-                if crosses_network
-                    && !self.network.is_instant(Site::Worker(node), Site::Worker(caller.node)) =>
-            {
+            Some((node, _)) if crosses_network => {
                 self.send_direct(node, caller.node, MessageBody::Reply { task }, cause, sink)
             }
             _ => clients.queue_reply(task, &mut self.timeline),

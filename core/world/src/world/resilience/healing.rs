@@ -160,16 +160,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(state) =
-            self.extensions.resilience().filter(|state| !state.healing.rules.is_empty())
-        else {
+        if !self.extensions.resilience().is_some_and(|state| state.healing.has_rules()) {
             return;
-        };
-        // The ledger, the control plane's replicated state, records the worker of all but calls.
-        let recorded = self.control_plane.ledger().get(task).and_then(|record| record.node);
-        let node = recorded.or_else(|| state.clients.call_host(task).map(|(node, _)| node));
-        let Some((node, response_time)) =
-            node.zip(self.tasks.response_time(task, self.timeline.now))
+        }
+        let Some(((node, _), response_time)) =
+            self.last_host(task).zip(self.tasks.response_time(task, self.timeline.now))
         else {
             return;
         };

@@ -419,13 +419,8 @@ impl World {
         let Some(attempt) = clients.attempts.get_mut(task) else { return false };
         if attempt.stage == AttemptStage::Recorded {
             attempt.stage = AttemptStage::Replied;
-            attempt.cause = cause;
             let client = Site::Client(attempt.class);
-            if self.network.is_instant(Site::Gateway, client) {
-                clients.queue_reply(task, &mut self.timeline);
-            } else {
-                self.send(Site::Gateway, client, MessageBody::Reply { task }, cause, sink);
-            }
+            self.send(Site::Gateway, client, MessageBody::Reply { task }, cause, sink);
         }
         true
     }
