@@ -153,6 +153,12 @@ pub enum ClickAction {
     Zoom(ZoomStep),
     /// Seeks to a time.
     Seek(Time),
+    /// Selects the clients of a system.
+    Clients,
+    /// Selects the tier with this index in a system's topology.
+    Tier(usize),
+    /// Selects the edge with this index in a system's topology.
+    Edge(usize),
 }
 
 impl ClickAction {
@@ -175,6 +181,9 @@ impl ClickAction {
             "heal" => Self::Heal,
             "zoom" => Self::Zoom(ZoomStep::ALL.into_iter().find(|step| step.key() == number)?),
             "seek" => Self::Seek(Time(number.parse().ok()?)),
+            "clients" => Self::Clients,
+            "tier" => Self::Tier(number.parse().ok()?),
+            "edge" => Self::Edge(number.parse().ok()?),
             _ => return None,
         })
     }
@@ -194,6 +203,9 @@ impl ClickAction {
             Self::Heal => "heal".to_owned(),
             Self::Zoom(step) => format!("zoom-{}", step.key()),
             Self::Seek(at) => format!("seek-{}", at.0),
+            Self::Clients => "clients".to_owned(),
+            Self::Tier(index) => format!("tier-{index}"),
+            Self::Edge(index) => format!("edge-{index}"),
         }
     }
 }
