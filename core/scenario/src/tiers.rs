@@ -33,12 +33,16 @@ pub struct CacheSpec {
     /// Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub coalesce: bool,
+    /// Whether the initial replicas start full of the most popular of the workload's `keys`.
+    /// Default false.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub warm: bool,
 }
 
 impl CacheSpec {
-    /// Creates a cache of `capacity` keys, without expiry or coalescing.
+    /// Creates an empty cache of `capacity` keys, without expiry or coalescing.
     pub fn new(capacity: u32) -> Self {
-        Self { capacity, ttl: None, coalesce: false }
+        Self { capacity, ttl: None, coalesce: false, warm: false }
     }
 }
 

@@ -186,5 +186,10 @@ fn note_caches(cx: &Context, root: &mut Section) {
             cache.coalesce && cx.graph.stages[index].is_empty(),
             NO_CALLS,
         );
+        section.note_if(
+            "cache.warm",
+            cache.warm && cx.tiers.of_source(index).service.is_some(),
+            phrase!("a container always starts with an empty cache", "容器启动时缓存总是空的"),
+        );
     }
 }

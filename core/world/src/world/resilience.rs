@@ -131,6 +131,7 @@ impl World {
         }
         if self.setup.has_clients {
             self.init_clients(scenario, additions, seed)?;
+            self.warm_caches(scenario);
         }
         self.install_detector();
         self.install_healers();

@@ -13,6 +13,7 @@ use crate::world::workers::server::ServerId;
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, Seq, TaskId};
+use switchyard_scenario::Scenario;
 use switchyard_text::localise;
 
 /// The cache of one class on one replica.
@@ -96,6 +97,38 @@ impl ClientPool {
 }
 
 impl World {
+    /// Fills the caches that have `warm` with the most popular keys.
+    pub(super) fn warm_caches(&mut self, scenario: &Scenario) {
+        let counts =
+            scenario.workload.iter().filter_map(|source| Some(source.keys.as_ref()?.count));
+        let key_count = counts.max().unwrap_or(0);
+        let setup = std::sync::Arc::clone(&self.setup);
+        for (index, source) in setup.sources.iter().enumerate() {
+            let is_on_nodes = setup.tiers[source.tier].service.is_none();
+            let Some(spec) = source.cache.filter(|spec| spec.warm && is_on_nodes) else { continue };
+            let count = key_count.min(spec.capacity);
+            for (node, _) in self.tier_replicas(source.tier) {
+                let server = self.node_server_of(node, Some(source.tier));
+                let address =
+                    CacheAddress { server, class: source.class, source: index as u16, key: 0 };
+                let keys =
+                    &mut self.extensions.expect_clients_mut().caches.get_or_create(address).keys;
+                // An earlier source of the same class may have filled the cache.
+                for rank in (keys.len() as u32..count).rev() {
+                    // Keys that all expired together would amount to a flush.
+                    let share = f64::from(count - rank) / f64::from(count);
+                    let expires =
+                        spec.ttl.map_or(Time::NEVER, |ttl| Time((ttl.0 as f64 * share) as u64));
+                    keys.store(
+                        cache_key(TaskId(0), TaskKey::Numbered(rank)),
+                        expires,
+                        spec.capacity,
+                    );
+                }
+            }
+        }
+    }
+
     /// Looks up the key of `task` in the cache of `server`. Returns whether it is a hit.
     #[inline(never)]
     pub(super) fn look_up_key(

@@ -97,7 +97,16 @@ impl World {
 
     /// Returns the server for a task outside containers, creating it if needed.
     pub(super) fn node_server_for(&mut self, node: NodeId, task: TaskId) -> ServerId {
-        let tier = self.source_tier(task).filter(|tier| has_own_servers(&self.setup.tiers[*tier]));
+        self.node_server_of(node, self.source_tier(task))
+    }
+
+    /// Returns the server of `tier` outside containers, creating it if needed.
+    pub(in crate::world) fn node_server_of(
+        &mut self,
+        node: NodeId,
+        tier: Option<usize>,
+    ) -> ServerId {
+        let tier = tier.filter(|tier| has_own_servers(&self.setup.tiers[*tier]));
         let Some(tier) = tier else { return ServerId::of_worker(node) };
         let worker = &self.workers[node];
         if let Some(index) = worker.tier_server_index(tier) {

@@ -51,6 +51,18 @@ examples:
   a pause keeps the cache:
     set: {script: [{at: 2.5s, pause: memory}, {at: 2.6s, resume: memory}]}
     expect: {layers.db.requests: 1}
+  every replica of a warm cache hits from the start:
+    set: {workload.0.key: null, workload.0.keys: {count: 2}, workload.1.cache.warm: true, nodes.1.count: 2, workload.1.threads: 4}
+    expect: {layers.cache.cache.hits: 4}
+  a warm cache holds the most popular keys:
+    set: {workload.0.key: null, workload.0.keys: {count: 100, skew: 10}, workload.1.cache.warm: true}
+    expect: {layers.cache.cache.hits: 4}
+  the keys of a warm cache expire:
+    set: {workload.0.key: null, workload.0.keys: {count: 1}, workload.1.cache.warm: true, workload.1.cache.ttl: 2.5s}
+    expect: {layers.cache.cache.hits: 3}
+  a flush empties a warm cache before its first use:
+    set: {workload.0.key: null, workload.0.keys: {count: 1}, workload.1.cache.warm: true, script: [{at: 0.5s, flush: cache}]}
+    expect: {layers.cache.cache.hits: 3}
 
   concurrent misses each make their own call:
     set: {workload.0.arrivals: &burst {deterministic: {every: 10ms}}}
