@@ -1,21 +1,32 @@
 version: 1
 until: 60s
+network: {latency: 500us}
 nodes:
-  - {name: web, count: 3, cpu: 4}
-  - {name: cache, cpu: 4}
-  - {name: database, cpu: 5}
+  - {name: web, count: 3, cpu: 2}
+  - {name: cache}
+  - {name: database, count: 2, cpu: 2}
+  - {name: mail, count: 2}
 workload:
   - class: web
     nodes: [web]
     arrivals: {poisson: {rate: 400}}
-    service: {exponential: {mean: 20ms}}
-    calls: [cache, {class: database, probability: 0.2}]
-    holds_worker: true
+    keys: {count: 5000}
+    service: {exponential: {mean: 2ms}}
+    threads: 32
+    queue_limit: 50
     on_crash: fail
-    timeout: 1s
     retry: {full_jitter: {attempts: 2}}
-  - {class: cache, nodes: [cache], service: {exponential: {mean: 2ms}}}
-  - {class: database, nodes: [database], service: {exponential: {mean: 25ms}}}
-policies: {balance: least_connections, queue_limit: 200, detect: {heartbeat: 100ms, timeout: 300ms}}
+    calls:
+      - cache
+      - {class: database, on_miss: cache, connections: 11}
+      - {class: mail, probability: 0.1, async: true}
+  - {class: cache, nodes: [cache], service: {fixed: 1ms}, cache: {capacity: 4700, warm: true}}
+  - class: database
+    nodes: [database]
+    service: {exponential: {mean: 20ms}}
+    timeout: 200ms
+    retry: {full_jitter: {attempts: 3}}
+  - {class: mail, nodes: [mail], service: {exponential: {mean: 5ms}}, threads: 1, binding: late, calls: database}
+policies: {client: {cancel: true}, balance: least_connections, detect: {heartbeat: 100ms, timeout: 300ms}}
 expect:
-  requests.latency.p99: {max: 200ms}
+  requests.latency.p99: {max: 300ms}
