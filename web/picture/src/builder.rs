@@ -7,23 +7,21 @@
 #![allow(missing_docs, reason = "on plain data, a comment on every field would repeat its name")]
 
 mod goal;
+mod spike;
 mod fault;
 mod system;
 mod tiers;
 mod edit;
 mod distribution_form;
-mod columns;
-mod load;
+mod outcome;
 mod curve;
 
-// The layout of the system's diagram.
-pub use columns::{Column, Slot, Wire, layout_columns};
 pub use curve::draw_capacity_curve;
 pub use distribution_form::DistributionForm;
 pub use edit::Edit;
 pub use fault::{Fault, FaultKind};
-pub use goal::{LatencyGoal, STATISTICS, format_latency, format_load};
-pub use load::{RunOutcome, TierLoad, explain_load, headline};
+pub use goal::{LatencyGoal, STATISTICS, format_latency};
+pub use outcome::{GoalResult, RunOutcome};
 pub use system::{CapacityVariable, Tier, TieredSystem, UI_CONTROLS_MAX};
 
 use crate::text::Text;

@@ -216,10 +216,15 @@ impl Frame {
 
     /// Returns the leader with the highest term among the control nodes that have not crashed.
     pub fn leader(&self) -> Option<&ControlView> {
+        Self::leader_in(&self.view)
+    }
+
+    /// Returns the control node that leads in `view`, like [`Self::leader`].
+    pub fn leader_in(view: &View) -> Option<&ControlView> {
         let is_leader = |node: &&ControlView| {
             node.replica.role == Role::Leader && node.health != Health::Crashed
         };
-        self.view.control.iter().filter(is_leader).max_by_key(|node| node.replica.current_term)
+        view.control.iter().filter(is_leader).max_by_key(|node| node.replica.current_term)
     }
 
     /// Returns the leader if it is running, is not stale (superseded by a later leader), and either

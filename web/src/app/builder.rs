@@ -10,8 +10,9 @@ use crate::state::builder::{
 use crate::state::{Banner, Command, Dialog, Mode};
 use std::rc::Rc;
 use switchyard::race::MinimumSearchPlan;
-use switchyard_picture::builder::{Edit, RunOutcome, TEMPLATES, TieredSystem};
-use switchyard_picture::library::{OpenError, describe_error};
+use switchyard::scenario::RunConfig;
+use switchyard_picture::builder::{Edit, Fault, Refusal, RunOutcome, TEMPLATES, TieredSystem};
+use switchyard_picture::library::OpenError;
 use switchyard_picture::text::Text;
 use yew::Context;
 
@@ -22,6 +23,7 @@ impl App {
             BuildRequest::Close => self.ui_mut().mode = Mode::Run,
             BuildRequest::Select(part) => self.with_builder(|builder| {
                 builder.selected = part;
+                builder.refusal = None;
                 builder.shows_controls_on_narrow_screen = true;
             }),
             // The sheet is the panel that holds the controls on a narrow screen.
@@ -32,10 +34,11 @@ impl App {
                 self.with_builder(|builder| builder.shows_yaml = shows_yaml)
             }
             BuildRequest::Edit(edit) => self.edit_system(&edit),
-            BuildRequest::SetSearchVariable(path) => self.with_builder(|builder| {
-                builder.search_variable_path = Some(path);
-                builder.search = None;
-            }),
+            BuildRequest::Refuse(refusal) => self.show_refusal(refusal),
+            BuildRequest::SetSearchVariable(path) => {
+                self.with_builder(|builder| builder.search_variable_path = Some(path));
+                self.start_search(cx);
+            }
             BuildRequest::StartSearch => self.start_search(cx),
             BuildRequest::Cancel => self.with_builder(|builder| builder.search = None),
             BuildRequest::ApplySearchResult => self.apply_search_result(),
@@ -65,19 +68,14 @@ impl App {
     /// Synchronises the builder with the run, regardless of how the run was changed.
     pub(super) fn sync_builder_with_run(&mut self) {
         if let Some(old) = self.ui.mode.builder() {
-            let session = self.frame.session();
-            let is_stale = old.run_id != self.frame.run_id || old.inputs != session.inputs();
-            let mut new = is_stale.then(|| old.for_new_run(&session, self.frame.run_id));
-            drop(session);
+            let frame = &self.frame;
+            let is_stale = old.run_id != frame.run_id || old.inputs != frame.session().inputs();
+            let mut new = is_stale.then(|| old.for_new_run(frame));
             let current = new.as_ref().unwrap_or(old);
-            // A frame is a snapshot of the run for rendering. The final one gives the outcome.
-            if let Some(final_frame) =
-                self.frame.final_frame.as_ref().filter(|_| current.outcome.is_none())
-            {
-                new = Some(BuilderState {
-                    outcome: Some(Rc::new(RunOutcome::measure(&current.system, final_frame))),
-                    ..current.clone()
-                });
+            let unmeasured = frame.system().filter(|_| current.outcome.is_none());
+            let outcome = unmeasured.and_then(|run| RunOutcome::measure(&current.system, run));
+            if outcome.is_some() {
+                new = Some(BuilderState { outcome, ..current.clone() });
             }
             if old.is_search_due {
                 self.emit.emit(Command::Build(BuildRequest::StartSearch));
@@ -91,27 +89,36 @@ impl App {
         }
     }
 
+    /// Runs `config` with the playhead where it is. The current design becomes the ghost.
+    pub(super) fn rerun_design(&mut self, config: RunConfig) -> Result<(), String> {
+        let speed = self.player.speed_override();
+        self.player.load_design(config)?;
+        self.finish_rerun(None, speed);
+        Ok(())
+    }
+
+    /// Shows a refusal at its control, or in a banner if it belongs to none.
+    fn show_refusal(&mut self, refusal: Refusal) {
+        if refusal.path.is_empty() {
+            let title = self.ui.lang.translate(Text::BuildEditRefused).to_owned();
+            self.ui_mut().banner = Some(Banner::error(title, refusal.message));
+        } else {
+            self.with_builder(|builder| builder.refusal = Some(refusal));
+        }
+    }
+
     fn edit_system(&mut self, edit: &Edit) {
         let Some(system) = self.ui.mode.builder().map(|builder| Rc::clone(&builder.system)) else {
             return;
         };
         let config = self.player.session().borrow().to_config();
-        let at = self.player.target_time();
-        let is_paused =
-            !self.player.is_playing() && !self.frame.at_end() || browser::prefers_reduced_motion();
         let rerun = edit
             .apply(config, &system)
-            .and_then(|config| self.rerun_from_start(config, None).map_err(OpenError::from));
+            .and_then(|config| self.rerun_design(config).map_err(OpenError::from));
         if let Err(error) = rerun {
-            let title = self.ui.lang.translate(Text::BuildEditRefused).to_owned();
-            self.ui_mut().banner = Some(Banner::error(title, describe_error(self.ui.lang, &error)));
-            return;
+            return self.show_refusal(edit.refusal(&error, self.ui.lang));
         }
         self.mark_dirty();
-        if is_paused {
-            self.player.seek_gradually(at);
-            self.player.set_playing(false);
-        }
         self.refresh_frame();
         self.with_builder(|builder| {
             if let Some(part) = part_affected_by(edit, &builder.system) {
@@ -194,11 +201,15 @@ impl App {
 /// Returns the part of the edited `system` that `edit` added or moved.
 fn part_affected_by(edit: &Edit, system: &TieredSystem) -> Option<SystemPart> {
     match edit {
-        Edit::AddDownstream(_) | Edit::AddUpstream(_) => {
+        Edit::AddDownstream(..) | Edit::AddUpstream(_) => {
             Some(SystemPart::Tier(system.tiers.len() - 1))
         }
         Edit::Fault(_, Some(new)) => {
-            system.faults.iter().position(|fault| fault == new).map(SystemPart::Fault)
+            // The factor of a spike is read back from rates, and may differ by a rounding error.
+            let is_new = |fault: &Fault| {
+                (fault.kind.key(), &fault.node, fault.from) == (new.kind.key(), &new.node, new.from)
+            };
+            system.faults.iter().position(is_new).map(SystemPart::Fault)
         }
         _ => None,
     }

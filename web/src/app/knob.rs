@@ -7,6 +7,7 @@ use crate::state::knob::{KnobState, is_same_run};
 use switchyard::scenario::RunConfig;
 use switchyard_picture::library::OpenError;
 use switchyard_picture::player::Player;
+use switchyard_picture::speed::Speed;
 use switchyard_picture::subject::Contrast;
 use switchyard_picture::text::Text;
 
@@ -74,6 +75,13 @@ impl App {
             Some(baseline) => self.player.load_variant(config, baseline)?,
             None => self.player.load(config)?,
         }
+        self.finish_rerun(knob_state, speed);
+        Ok(())
+    }
+
+    /// Updates the page after the player has loaded a changed scenario, and restores the `speed`
+    /// that the user had chosen.
+    pub(super) fn finish_rerun(&mut self, knob_state: Option<KnobState>, speed: Option<Speed>) {
         // Keep the autosave of a user's own scenario, which may be its only copy.
         if knob_state.as_ref().is_none_or(|knob| knob.builtin_index.is_some()) {
             self.discard_autosave();
@@ -87,6 +95,5 @@ impl App {
         if let Some(speed) = speed {
             self.player.set_speed(speed);
         }
-        Ok(())
     }
 }

@@ -16,7 +16,7 @@ use crate::dialogs::saved_runs::SavedRunsDialog;
 use crate::dialogs::scenarios::ScenarioChooser;
 use crate::dialogs::templates::templates_dialog;
 use crate::inspector::inspector;
-use crate::modes::builder::{FaultBars, builder, fault_menu};
+use crate::modes::builder::{builder, fault_bars, fault_menu};
 use crate::modes::cluster::cluster;
 use crate::modes::compare::compare;
 use crate::modes::exercise;
@@ -79,7 +79,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
     };
     let faults = match &ui.mode {
         Mode::Builder(state) if overlay.is_none() => {
-            [html! { <FaultBars ..scene.clone() /> }, fault_menu(scene, state)]
+            [fault_bars(scene, &state.system.faults), fault_menu(scene, state)]
         }
         _ => Default::default(),
     };

@@ -1,64 +1,110 @@
-//! The system builder: a live, editable diagram of the service tiers, with the latency goal below
-//! it and the selected part's controls next to it.
+//! The system builder: the headline and the diagram of a system, with the goal and the charts below
+//! them and the selected part's controls beside them.
 
 mod controls;
-mod diagram;
+mod fault_bars;
 mod faults;
 mod goal;
+mod menu;
 mod panel;
+mod search;
+mod selection;
 mod tier;
 
-pub use faults::{FaultBars, fault_menu};
+pub use fault_bars::fault_bars;
+pub use faults::fault_menu;
 
 use crate::dialogs::editor::ScenarioEditor;
-use crate::state::builder::{BuildRequest, BuilderState};
+use crate::stage::system;
+use crate::state::builder::{BuildRequest, BuilderState, SystemPart};
 use crate::state::{Command, Scene};
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard_picture::builder::{TierLoad, headline};
+use controls::Form;
+use switchyard_picture::builder::{Edit, NewTier};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Renders the system builder. `scene` holds the current frame of the run and the UI state.
 pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
-    // Prefer the metrics of the complete run, which do not change during playback.
-    let load_so_far = if state.outcome.is_none() {
-        TierLoad::measure(&state.system, &scene.frame.view, &scene.frame.world())
-    } else {
-        TierLoad::default()
-    };
-    let load = state.outcome.as_ref().map_or(&load_so_far, |outcome| &outcome.load);
-    // The outcome is computed by simulating ahead of the playback.
-    let is_computed = state.outcome.is_some() || !scene.frame.is_looking_ahead;
-    let headline_text = if is_computed {
-        headline(&state.system, load, scene.ui.lang)
-    } else {
-        scene.translate(Text::BuildComputing).to_owned()
-    };
-    let tab = |is_yaml: bool, id: &'static str, name: &'static str| {
-        html! {
-            <button data-testid={id} aria-pressed={(state.shows_yaml == is_yaml).to_string()}
-                onclick={scene.command_callback(Command::Build(BuildRequest::ShowYaml(is_yaml)))}>{ name }</button>
-        }
-    };
+    let on_select = selection::on_select(scene, state);
     html! {
         <div class="builder" id="stage" tabindex="-1" data-testid="builder" data-sheet={state.shows_controls_on_narrow_screen.then_some("")}>
             <Stylesheet text={include_str!("builder/style.css")} />
             <div class="builder-main">
-                <header>
-                    <h2 data-testid="build-headline" aria-live="polite" aria-busy={(!is_computed).to_string()}>{ headline_text }</h2>
-                    <div class="builder-tabs">
-                        { tab(false, "build-diagram", scene.translate(Text::BuildDiagram)) }{ tab(true, "build-yaml", "YAML") }
-                    </div>
-                    <button class="plain" data-testid="build-close" onclick={scene.command_callback(Command::Build(BuildRequest::Close))}>{ scene.translate(Text::BuildWatchRun) }</button>
-                </header>
+                <header>{ system::headline(scene, &on_select) }{ tools(scene, state) }</header>
                 if state.shows_yaml {
                     <div class="builder-yaml"><ScenarioEditor key={format!("{}/{}", state.run_id, state.inputs.len())} ..scene.clone() /></div>
                 } else {
-                    { diagram::diagram(scene, state, load) }
-                    { goal::goal(scene, state) }
+                    { system::diagram(scene, selection::selected_target(scene, state), &on_select) }
+                    <div class="builder-results">
+                        { goal::goal(scene, state) }
+                        { search::button(scene, state) }
+                        { search::results(scene, state).unwrap_or_else(|| charts(scene, state)) }
+                    </div>
                 }
             </div>
             { panel::panel(scene, state) }
         </div>
     }
+}
+
+fn charts(scene: &Scene, state: &BuilderState) -> Html {
+    let previous = state.previous.as_ref();
+    let difference = previous.and_then(|it| state.system.describe_difference(it, scene.ui.lang));
+    system::charts(scene, &difference.unwrap_or_default())
+}
+
+/// Renders the buttons beside the headline.
+fn tools(scene: &Scene, state: &BuilderState) -> Html {
+    let button = |id: &'static str, name: &str, is_pressed: Option<bool>, request| {
+        html! {
+            <button class="plain" data-testid={id} aria-pressed={is_pressed.map(|it| it.to_string())}
+                onclick={scene.command_callback(Command::Build(request))}>{ name }</button>
+        }
+    };
+    let tab = |id, name: &str, is_yaml: bool| {
+        button(id, name, Some(state.shows_yaml == is_yaml), BuildRequest::ShowYaml(is_yaml))
+    };
+    // The diagram has no card for the control plane.
+    let control_plane = state.system.scenario().is_replicated().then(|| {
+        let name = match scene.frame.leader() {
+            Some(leader) => {
+                scene.translate_with(Text::BuildLeader, &[&scene.frame.replica_name(leader.id)])
+            }
+            None => scene.translate(Text::ControlPlane).to_owned(),
+        };
+        let part = SystemPart::Control;
+        button(
+            "build-control-plane",
+            &name,
+            Some(state.selected == part),
+            BuildRequest::Select(part),
+        )
+    });
+    html! {
+        <div class="builder-tools">
+            { control_plane }
+            { tier_menu(scene, state) }
+            <div class="builder-tabs">{ tab("build-diagram", scene.translate(Text::BuildDiagram), false) }{ tab("build-yaml", "YAML", true) }</div>
+            { button("build-close", scene.translate(Text::BuildWatchRun), None, BuildRequest::Close) }
+        </div>
+    }
+}
+
+/// Renders the menu that adds a tier behind the current one, or in front of it if clients call it.
+fn tier_menu(scene: &Scene, state: &BuilderState) -> Option<Html> {
+    let system = &*state.system;
+    let tier = system.tiers.get(state.current_tier())?;
+    let source = *tier.sources.first()?;
+    let names = NewTier::ALL.map(|kind| {
+        scene.translate_with(Text::BuildAddDownstream, &[scene.translate(kind.label()), &tier.name])
+    });
+    let mut choices = Vec::new();
+    for (kind, name) in NewTier::ALL.into_iter().zip(&names) {
+        choices.push((kind.key(), name.as_str(), Some(Edit::AddDownstream(source, kind))));
+    }
+    let in_front = scene.translate_with(Text::BuildAddUpstream, &[&tier.name]);
+    let upstream = system.arrival_rate(source).map(|_| Edit::AddUpstream(source));
+    choices.push(("upstream", in_front.as_str(), upstream));
+    Some(menu::edit_menu(Form { scene, system }, "add-tier", Text::BuildAddTier, choices))
 }

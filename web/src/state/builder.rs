@@ -5,7 +5,8 @@ use std::rc::Rc;
 use switchyard::race::MinimumSearchResults;
 use switchyard::scenario::Step;
 use switchyard::session::Session;
-use switchyard_picture::builder::{CapacityVariable, Edit, RunOutcome, TieredSystem};
+use switchyard_picture::builder::{CapacityVariable, Edit, Refusal, RunOutcome, TieredSystem};
+use switchyard_picture::frame::Frame;
 
 /// Number of seeds with which the search evaluates each value.
 pub const SEARCH_SEED_COUNT: u32 = 5;
@@ -19,6 +20,13 @@ pub enum SystemPart {
     Control,
     /// The service tier at this index.
     Tier(usize),
+    /// The calls along one edge of the diagram.
+    Call {
+        /// The index of the calling tier, or `None` for the clients.
+        caller: Option<usize>,
+        /// The index of the called tier.
+        callee: usize,
+    },
     /// The fault at this index.
     Fault(usize),
 }
@@ -38,11 +46,13 @@ pub enum BuildRequest {
     ShowYaml(bool),
     /// Changes the scenario.
     Edit(Box<Edit>),
-    /// Selects, by its path in the scenario, the variable that the search varies.
+    /// Shows why a change was not made.
+    Refuse(Refusal),
+    /// Starts the search anew for the variable at a path of the scenario.
     SetSearchVariable(String),
     /// Starts the search.
     StartSearch,
-    /// Cancels the search.
+    /// Cancels the search, or closes its result.
     Cancel,
     /// Applies the search result to the scenario.
     ApplySearchResult,
@@ -62,12 +72,16 @@ pub struct CapacitySearch {
 pub struct BuilderState {
     /// The scenario, including the user's manual inputs.
     pub system: Rc<TieredSystem>,
+    /// The previous design, which the charts show as a ghost.
+    pub previous: Option<Rc<TieredSystem>>,
+    /// The reason why a control's last change was not made.
+    pub refusal: Option<Refusal>,
     /// The run that `system` was read from.
     pub run_id: u32,
     /// The manual inputs that the run had when `system` was read.
     pub inputs: Vec<Step>,
     /// The result of the run, once it has been computed ahead.
-    pub outcome: Option<Rc<RunOutcome>>,
+    pub outcome: Option<RunOutcome>,
     /// The part whose controls are shown.
     pub selected: SystemPart,
     /// Whether the controls are shown on a narrow screen.
@@ -96,6 +110,8 @@ impl BuilderState {
             system,
             run_id,
             inputs: session.inputs().to_vec(),
+            previous: None,
+            refusal: None,
             outcome: None,
             shows_controls_on_narrow_screen: false,
             shows_yaml: false,
@@ -129,11 +145,15 @@ impl BuilderState {
 
     /// Returns the state for another run, keeping the user's choices where they still apply.
     #[must_use]
-    pub fn for_new_run(&self, session: &Session, run_id: u32) -> Self {
-        let new = Self::new(session, run_id);
+    pub fn for_new_run(&self, frame: &Frame) -> Self {
+        let new = Self::new(&frame.session(), frame.run_id);
+        let ghost = frame.system().and_then(|system| system.previous.as_ref());
         let still_exists = match self.selected {
             SystemPart::Clients | SystemPart::Control => true,
             SystemPart::Tier(index) => index < new.system.tiers.len(),
+            SystemPart::Call { caller, callee } => {
+                caller.unwrap_or_default().max(callee) < new.system.tiers.len()
+            }
             SystemPart::Fault(index) => index < new.system.faults.len(),
         };
         let (selected, has_sheet) = if still_exists {
@@ -142,6 +162,7 @@ impl BuilderState {
             (new.selected, false)
         };
         Self {
+            previous: ghost.map(|run| Rc::new(TieredSystem::from_config((*run.config).clone()))),
             selected,
             shows_controls_on_narrow_screen: has_sheet,
             shows_yaml: self.shows_yaml,
@@ -150,16 +171,25 @@ impl BuilderState {
         }
     }
 
-    /// Returns the variable to search over: the chosen one, or else the replicas of the busiest
+    /// Returns the tier to which new tiers and faults are added: the selected one, or else the
+    /// first.
+    pub fn current_tier(&self) -> usize {
+        match self.selected {
+            SystemPart::Tier(tier) | SystemPart::Call { callee: tier, .. } => tier,
+            _ => 0,
+        }
+    }
+
+    /// Returns the variable to search over: the chosen one, or else the replicas of the limiting
     /// tier, or else the first.
     pub fn search_variable(&self) -> Option<&CapacityVariable> {
         let variables = &self.system.variables;
-        let busiest = self.outcome.as_ref().and_then(|outcome| outcome.load.busiest);
+        let limiting = self.outcome.and_then(|outcome| outcome.limiting_tier);
         let chosen = variables
             .iter()
             .find(|variable| Some(&variable.path) == self.search_variable_path.as_ref());
         chosen
-            .or_else(|| variables.iter().find(|variable| Some(variable.tier) == busiest))
+            .or_else(|| variables.iter().find(|variable| Some(variable.tier) == limiting))
             .or(variables.first())
     }
 }

@@ -1,7 +1,7 @@
 //! The scenario builder's latency goal: the entry of a scenario's `expect` (its expected metric
 //! values) that puts an upper bound on a latency statistic.
 
-use crate::numbers::{format_rate, format_seconds};
+use crate::numbers::format_seconds;
 use crate::text::{Lang, Text};
 use switchyard::scenario::{Bounds, Scenario};
 
@@ -67,9 +67,4 @@ pub fn format_latency(lang: Lang, seconds: f64) -> String {
     } else {
         lang.translate(Text::BuildTooManyRequestsFail).to_owned()
     }
-}
-
-/// Formats a rate as a user would type it: "400 /s", not "400.0 /s".
-pub fn format_load(per_second: f64) -> String {
-    format_rate(per_second).replace(".0 ", " ")
 }

@@ -18,27 +18,11 @@ texts! {
     // The diagram.
     BuildDiagram: "Diagram", "结构图";
     BuildWatchRun: "Watch the run", "观看运行";
-    BuildIdle: "No tier has any work.", "各层都没有负载。";
-    BuildHasHeadroom: "{0} is the busiest tier, and has room: {1} % busy.", "最忙的是 {0}，利用率 {1}%，仍有余量。";
-    BuildBottleneckAt: "{0} is the bottleneck: {1} % busy.", "瓶颈是 {0}：利用率 {1}%。";
-    BuildNoRoomForCrash: "{0} is the bottleneck: {1} % busy, with no room for a crash.", "瓶颈是 {0}：利用率 {1}%，经不起一次崩溃。";
-    BuildSaturated: "{0} is saturated: {1} % busy.", "{0} 已经饱和：利用率 {1}%。";
-    BuildUneven: "{0} is the bottleneck: {1} % busy, while its tier is at {2} %.", "瓶颈是 {0}：利用率 {1}%，而整层只有 {2}%。";
-    BuildBottleneck: "Bottleneck", "瓶颈";
-    BuildBusy: "{0} % busy", "利用率 {0}%";
-    BuildWaiting: "{0} waiting", "{0} 个在排队";
-    BuildMore: "and {0} more", "另有 {0} 个";
-    BuildBlockedOnCall: "held by a call", "等待下游";
-    BuildTimePerRequest: "{0} each", "每次 {0}";
     BuildClients: "Clients", "客户端";
-    BuildTaskCount: "{0} tasks", "{0} 个任务";
-    BuildAddDownstream: "Add a tier that {0} calls", "加一层，由 {0} 调用";
-    BuildAddUpstream: "Add a tier in front of {0}", "在 {0} 之前加一层";
-    BuildLeader: "{0} leads", "领导者是 {0}";
-    BuildOff: "off", "未启用";
-    BuildDown: "down", "已崩溃";
-    BuildPaused: "paused", "已暂停";
-    BuildSlowed: "slow", "变慢";
+    BuildAddTier: "+ Tier", "+ 层";
+    BuildAddDownstream: "{0}, called by {1}", "{0}，由 {1} 调用";
+    BuildAddUpstream: "Service in front of {0}", "服务，位于 {0} 之前";
+    BuildLeader: "Control plane: {0} leads", "控制平面：{0} 领导";
 
     // The controls.
     BuildTier: "Tier: {0}", "{0} 层";
@@ -103,38 +87,47 @@ texts! {
 
     // Faults.
     BuildFault: "Fault", "故障";
-    BuildCrash: "Crash a replica", "让一个副本崩溃";
-    BuildPause: "Pause a replica", "暂停一个副本";
-    BuildSlow: "Slow a replica", "让一个副本变慢";
+    BuildAddFault: "+ Fault", "+ 故障";
+    BuildCrash: "Crash replica", "让副本崩溃";
+    BuildPause: "Pause replica", "暂停副本";
+    BuildSlow: "Slow replica", "让副本变慢";
+    BuildFlush: "Flush cache", "清空缓存";
+    BuildSpike: "Spike of load", "流量突增";
     BuildCrashControl: "Crash the leader", "让领导者崩溃";
     BuildIsDown: "{0} down", "{0} 崩溃";
     BuildIsPaused: "{0} paused", "{0} 暂停";
     BuildIsSlow: "{0} at {1} % speed", "{0} 速度降为 {1}%";
+    BuildIsFlushed: "{0} flushed", "{0} 被清空";
+    BuildLoadTimes: "load × {0}", "负载 × {0}";
+    BuildFaultSpeed: "Speed in %", "速度（%）";
+    BuildSpikeFactor: "Load multiplier", "负载倍数";
     BuildFaultWithDuration: "{0} for {1}", "{0}，持续 {1}";
-    BuildNode: "Node", "节点";
+    BuildFaultTarget: "Target", "对象";
     BuildStart: "Start", "开始时间";
     BuildDuration: "Duration", "持续时间";
     BuildToTheEnd: "to the end", "直到结束";
-    BuildFaultHint: "Drag its bar on the timeline to move it, and its end to stretch it. Keys: arrows, with Shift to stretch.", "在时间轴上拖动色条可移动，拖动末端可伸缩。键盘：方向键移动，按住 Shift 伸缩。";
+    BuildFaultHint: "Drag its mark on the timeline to move it, and its end to stretch it. Keys: arrows, with Shift to stretch.", "在时间轴上拖动标记可移动，拖动末端可伸缩。键盘：方向键移动，按住 Shift 伸缩。";
 
     // The latency goal, and the search for the fewest replicas or workers that meet it.
     BuildGoal: "Goal", "目标";
     BuildMean: "mean", "平均值";
-    BuildAtMost: "at most", "不超过";
+    BuildWholeRun: "over the whole run", "按全程统计";
+    BuildUnder: "under", "低于";
     BuildNoGoal: "no goal", "未设定";
-    BuildMet: "Met: {0}", "已达到：{0}";
-    BuildNotMet: "Not met: {0}", "未达到：{0}";
+    BuildMet: "Met", "已达到";
+    BuildNotMet: "Not met", "未达到";
+    BuildShowCause: "Show why", "查看原因";
+    BuildWereUnder: " were under {0}", " 的请求低于 {0}";
+    BuildPreviousResult: "Previous design: {0}", "上一个设计：{0}";
     BuildTooManyRequestsFail: "too many requests failed", "失败的请求太多";
-    BuildFailedShare: "{0} % of requests failed.", "{0}% 的请求失败。";
     BuildNotMeasured: "Nothing to measure", "没有可统计的请求";
     BuildRunTooLong: "Too long to compute ahead", "运行太长，无法预先算完";
     BuildComputing: "Computing…", "正在计算…";
-    BuildMedian: "Finished tasks only: median {0}.", "只计已完成的任务：中位数 {0}。";
-    BuildMedianAndFailedShare: "Whole run: median {0}, {1} % failed.", "全程：中位数 {0}，失败 {1}%。";
+    BuildFinishedTasks: "of finished tasks", "只计已完成的任务";
     BuildFindMinimumReplicas: "Find minimum replicas", "求最少副本数";
     BuildFindMinimumWorkers: "Find minimum workers", "求最少线程数";
     BuildVary: "What may vary", "可变的量";
-    BuildFindHint: "State a goal and choose what may vary. The answer must hold under {0} seeds, with all faults.", "设定目标，再选一个可变的量。答案须在 {0} 个随机种子下都成立，包含全部故障。";
+    BuildCloseSearch: "Back to the chart", "返回图表";
     BuildFailuresCountAsSlow: "A failed request counts as too slow.", "失败的请求按太慢计。";
     BuildReplicasOf: "replicas of {0}", "{0} 的副本数";
     BuildWorkersOf: "workers of {0}", "{0} 的线程数";
