@@ -27,7 +27,7 @@ pub use switchyard_session::{
 pub use switchyard_trace::{check, predicate, trace};
 // `ledger` is the scheduler's replicated state, `swarm` draws random faults, and `world` is the
 // simulation.
-pub use switchyard_world::{expect, ledger, progress, spans, stats, swarm, view, world};
+pub use switchyard_world::{expect, ledger, progress, spans, stats, swarm, system, view, world};
 
 pub mod jobs;
 pub mod subject;

@@ -11,6 +11,7 @@ pub mod progress;
 pub mod spans;
 pub mod ledger;
 pub mod stats;
+pub mod system;
 pub mod world;
 
 #[cfg(all(test, target_arch = "wasm32"))]

@@ -7,6 +7,7 @@
 
 mod flow;
 mod usage;
+mod reservoir;
 mod stopwatch;
 mod gauge;
 mod tail_latency;
@@ -24,6 +25,7 @@ pub use usage::{CpuMeters, Meters, Usage};
 pub(crate) use backlog::BacklogMeter;
 pub(crate) use distribution::Distribution;
 pub(crate) use gauge::Gauge;
+pub(crate) use reservoir::Reservoir;
 pub(crate) use stopwatch::Stopwatch;
 
 use crate::view::TaskSummary;
@@ -336,6 +338,11 @@ pub fn jain_index(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
 
 /// The older name of [`jain_index`].
 pub use self::jain_index as jain;
+
+/// Returns `part / total`, or `None` if `total` is 0.
+pub(crate) fn checked_ratio(part: u64, total: u64) -> Option<f64> {
+    (total > 0).then(|| part as f64 / total as f64)
+}
 
 #[cfg(test)]
 mod tests {

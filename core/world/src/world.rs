@@ -80,6 +80,7 @@ use control::plane::ControlPlane;
 use extensions::Extensions;
 use faults::schedule::Inputs;
 use network::link::Network;
+use resilience::recording::SystemRecorder;
 use scheduler::balancers::BalancerRngs;
 use scheduler::dispatcher::Dispatcher;
 use scheduler::policies::ActivePolicies;
@@ -141,6 +142,8 @@ pub struct World {
     /// without them.
     scripts: Option<Box<scripts::Scripts>>,
     stats: Statistics,
+    /// The recorder of the system's history, after [`World::record_system`].
+    recorder: Option<Box<SystemRecorder>>,
 }
 
 fn problem_without_path(message: String) -> Problem {
@@ -244,6 +247,7 @@ impl World {
             batch_jobs: OptionalBatch::default(),
             scripts: (scenario.has_script() || additions.has_script()).then(Box::default),
             stats: Statistics::new(&setup),
+            recorder: None,
             setup: Arc::new(setup),
         };
         for spec in &scenario.nodes {

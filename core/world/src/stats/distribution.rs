@@ -1,14 +1,14 @@
 //! The distribution of one quantity, such as a latency, in bounded memory.
 
-use super::MAX_EXACT_SAMPLES;
 use super::histogram::Histogram;
+use super::{MAX_EXACT_SAMPLES, checked_ratio};
 use crate::view::Stat;
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND};
 use switchyard_base::order::{nearest_rank, sort};
 
 /// The mean, percentiles and maximum of a series of samples. The default holds durations and
 /// reports them in seconds.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Distribution {
     /// The divisor that converts a sample to the unit in which it is reported.
     unit: f64,
@@ -93,6 +93,18 @@ impl Distribution {
         })
     }
 
+    /// Returns the share of samples that are at most `bound`, counting `infinite_count` additional
+    /// samples as infinite. Samples are rounded as they are for percentiles.
+    pub fn share_within(&self, bound: Duration, infinite_count: u64) -> Option<f64> {
+        let within = if self.max <= bound.0 {
+            self.count()
+        } else {
+            let exact = self.exact.iter().filter(|sample| **sample <= bound.0).count();
+            exact as u64 + self.histogram.count_below(bound.0 + 1)
+        };
+        checked_ratio(within, self.count() + infinite_count)
+    }
+
     fn mean(&self) -> f64 {
         self.sum as f64 / self.count() as f64 / self.unit
     }
@@ -138,6 +150,16 @@ mod tests {
             let mut merged = of_millis(0..split);
             merged.merge(&of_millis(split..end));
             assert_eq!(merged.stat(), of_millis(0..end).stat(), "{split} of {end}");
+        }
+    }
+
+    #[test]
+    fn the_share_within_a_bound_agrees_with_the_percentile() {
+        for (count, failures) in [(500, 0), (500, 3), (5_000, 0), (5_000, 50)] {
+            let samples = of_millis(0..count);
+            let p99 = Duration::from_secs_f64(samples.statistic("p99", failures).unwrap()).unwrap();
+            assert!(samples.share_within(p99, failures) >= Some(0.99));
+            assert!(samples.share_within(p99 - Duration(1), failures) < Some(0.99));
         }
     }
 

@@ -2,7 +2,7 @@
 //! memory, without configuration.
 
 /// Counts of values, in buckets with a relative width of 1/64.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Histogram {
     counts: Vec<u32>,
     pub total: u64,
@@ -58,6 +58,11 @@ impl Histogram {
                     + ((1 << (doublings - 1)) - 1)
             }
         }
+    }
+
+    /// Returns the number of values in the buckets that lie entirely below `limit`.
+    pub fn count_below(&self, limit: u64) -> u64 {
+        self.counts.iter().take(Self::bucket(limit)).map(|count| u64::from(*count)).sum()
     }
 
     /// Returns the upper bound of the bucket that holds the value at `rank`, counted from 1.

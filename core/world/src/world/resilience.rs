@@ -24,6 +24,7 @@
 //! | `inputs` | the inputs that change these parts during a run |
 //! | `introspection` | the inner state of guards and detectors, for visualisation |
 //! | `span_replay`, `span_recorder` | the replay that finds a request; the spans of that request |
+//! | `recording` | the history of tiers and edges, window by window |
 
 mod client_groups;
 mod requests;
@@ -54,6 +55,7 @@ mod inputs;
 mod introspection;
 mod span_recorder;
 mod span_replay;
+pub(super) mod recording;
 
 pub use introspection::ClientGroupView;
 pub use redundancy::UnitState;

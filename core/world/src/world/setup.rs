@@ -88,6 +88,8 @@ pub(in crate::world) struct SourceSetup {
     /// The service-time distribution. Invariant: it is present if the source has a generator, or if
     /// its tasks come from calls or a closed loop.
     pub service: Option<Sampler>,
+    /// The mean of `service`, or else of the work of the listed tasks.
+    pub mean_work: Duration,
     /// The explicitly listed tasks, in order of arrival.
     pub listed_tasks: Vec<ListedTask>,
     pub attributes: TaskAttributes,

@@ -1,6 +1,7 @@
 //! The metrics and the event of a task that ends, whether a command or a replica has ended it.
 
 use crate::world::World;
+use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_consensus::{Index, Term};
 use switchyard_trace::trace::{AnySink, EventKind, Invariant, RejectReason, Site, Violation};
@@ -30,6 +31,7 @@ impl World {
             self.stats.report_violation(violation, cause, &mut self.timeline, sink);
             return cause;
         }
+        self.record(move |recorder, world| recorder.on_task_ended(world, id, None));
         self.complete_task(Site::Control(control), id, node, cause, sink)
     }
 
@@ -71,6 +73,7 @@ impl World {
         self.stats.leave_backlog(task, self.timeline.now);
         task.end(&mut self.stats.flow, self.timeline.now);
         self.stats.record_rejection(task, self.timeline.now);
+        self.record(move |recorder, world| recorder.on_task_ended(world, id, Some(Failure::Shed)));
         self.dependencies.record_vertex_end(id, None, &self.tasks, &self.setup);
         self.stats.counts.cancelled +=
             u64::from(self.tasks.is_cancelled(id) || self.batch_jobs.is_cancelled(id));

@@ -51,7 +51,7 @@ pub(in crate::world) struct Endpoint {
     name: Arc<str>,
     /// The container behind the entry; `None` while the entry is vacant.
     pub container: Option<ContainerId>,
-    is_ready: bool,
+    pub is_ready: bool,
     /// The time at which the container became ready; `None` if it was ready before the run began.
     pub ready_since: Option<Time>,
 }

@@ -54,6 +54,7 @@ impl World {
 
     fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.stats.counts.last_change_at = self.timeline.now;
+        self.record(move |recorder, world| recorder.on_input(input, world.now()));
         if let Some(intervention) = input.intervention() {
             return self.on_intervention(intervention, sink);
         }

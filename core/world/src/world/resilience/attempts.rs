@@ -163,6 +163,9 @@ impl World {
         call: &Call,
         sink: &mut AnySink<'_>,
     ) {
+        if call.retry {
+            self.record(move |recorder, world| recorder.on_retry(world, id));
+        }
         let now = self.timeline.now;
         let site = Site::Client(spec.class);
         let clients = self.extensions.expect_clients_mut();

@@ -48,6 +48,13 @@ impl Caches {
         self.0.iter().flatten().map(|cache| cache.keys.len() * KEY_BYTES).sum()
     }
 
+    /// Returns the number of keys on `server` in the caches of the selected classes.
+    pub fn key_count(&self, server: ServerId, is_selected: impl Fn(ClassId) -> bool) -> usize {
+        let caches = self.0.get(server.node.index()).into_iter().flatten();
+        let selected = caches.filter(|cache| cache.slot == server.slot && is_selected(cache.class));
+        selected.map(|cache| cache.keys.len()).sum()
+    }
+
     /// Empties the caches on `node` whose replica slot and class satisfy `is_selected`.
     pub fn flush(&mut self, node: NodeId, is_selected: &dyn Fn(u16, ClassId) -> bool) {
         for cache in self.0.get_mut(node.index()).into_iter().flatten() {
@@ -154,6 +161,7 @@ impl World {
             attempt.calls.is_coalesced = clients.caches.tasks_missing(address).next().is_some();
             clients.caches.get_or_create(address).misses.insert((key, task));
         }
+        self.record(move |recorder, _| recorder.on_lookup(source, is_hit));
         is_hit
     }
 

@@ -83,6 +83,8 @@ impl PlannedCall {
 #[derive(Clone, Copy)]
 pub(super) struct CallOrigin {
     pub server: ServerId,
+    /// The calling source.
+    pub source: u16,
     /// The calling class.
     pub class: ClassId,
     /// The call's index in the list of the calling class.
@@ -144,6 +146,7 @@ impl Attempt {
         let position = call.position as u16;
         Some(CallOrigin {
             server,
+            source: self.client.source,
             class: self.class,
             position,
             connections,

@@ -48,7 +48,7 @@ pub(super) struct ClientSpec {
     /// The sampler of the task keys that hashing balancers use.
     keys: Option<KeySampler>,
     /// The sampler of a closed-loop client's think time.
-    think: Option<Sampler>,
+    pub think: Option<Sampler>,
     /// The maximum number of requests.
     limit: Option<u64>,
     end: Option<Time>,

@@ -4,8 +4,8 @@ use super::ClientPool;
 use super::client_groups::{ClientGroup, ClientId, ClientState};
 use super::outage::Outages;
 use super::requests::{Request, RequestSpec};
-use super::tier_stats::{Outcomes, checked_ratio};
-use crate::stats::TrendBuilder;
+use super::tier_stats::Outcomes;
+use crate::stats::{Distribution, TrendBuilder, checked_ratio};
 use crate::view::{ClientMetrics, ClientView, MAX_ITEMS_SHOWN, TierMetrics};
 use crate::world::World;
 use crate::world::extensions::Extensions;
@@ -81,6 +81,15 @@ impl ClientStats {
 }
 
 impl World {
+    /// Returns the share of requests that took at most `bound`, or `None` if clients have made
+    /// none since the warm-up. Failed requests count as too slow, so the share is at least 0.99
+    /// exactly if the metric `requests.latency.p99` is at most `bound`.
+    pub fn share_within(&self, bound: Duration) -> Option<f64> {
+        let clients = self.extensions.clients()?;
+        let latencies = clients.latencies_so_far(&self.setup, self.timeline.now);
+        latencies.share_within(bound, clients.stats.outcomes.measured_failures)
+    }
+
     pub(super) fn client_metrics(&self, clients: &ClientPool) -> ClientMetrics {
         let tally = &clients.stats;
         let Counters { requests, attempts, answered, failed, .. } = tally.counters;
@@ -137,6 +146,14 @@ impl World {
 }
 
 impl ClientPool {
+    /// Returns the latencies of the measured requests that were answered or are still open.
+    fn latencies_so_far(&self, setup: &Setup, now: Time) -> Distribution {
+        let mut latencies = self.stats.outcomes.latencies.clone();
+        let open = self.requests.values().filter(|request| request.is_measured(setup));
+        open.for_each(|request| latencies.record(now.since(request.began)));
+        latencies
+    }
+
     #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn count_request(&mut self, spec: &RequestSpec, now: Time) {
         self.client_group_mut(spec.client).metrics.requests += 1;
@@ -185,10 +202,9 @@ impl Extensions {
     /// slow, and an open one with its wait so far.
     pub fn request_latency(&self, statistic: &str, setup: &Setup, now: Time) -> Option<f64> {
         let clients = self.clients()?;
-        let mut latencies = clients.stats.outcomes.latencies.clone();
-        let open = clients.requests.values().filter(|request| request.is_measured(setup));
-        open.for_each(|request| latencies.record(now.since(request.began)));
-        latencies.statistic(statistic, clients.stats.outcomes.measured_failures)
+        clients
+            .latencies_so_far(setup, now)
+            .statistic(statistic, clients.stats.outcomes.measured_failures)
     }
 }
 

@@ -124,6 +124,7 @@ impl World {
                 return clients.caller_steps.push((caller, CallerStep::Send(task), cause));
             }
             call.state = CallState::Unassigned;
+            self.record(move |recorder, world| recorder.on_connection_wait_ended(world, task));
             let verdict = self.apply_admission_rules(task);
             let cause = verdict.err().map_or(cause, |refusal| {
                 self.drop_task(Site::Worker(caller.node), task, refusal, cause, sink)
@@ -268,6 +269,7 @@ impl World {
         };
         let caller = call.caller.node;
         if call.state == CallState::Connecting {
+            self.record(move |recorder, world| recorder.on_connection_wait_ended(world, task));
             let failure = if must_cancel { Failure::Cancelled } else { Failure::Timeout };
             return self.refuse_call(task, failure, cause, sink);
         }

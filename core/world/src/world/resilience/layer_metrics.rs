@@ -4,8 +4,9 @@
 //! tiers, so classes that share a tier report the same use of cores and threads.
 
 use super::ClientPool;
-use super::tier_stats::{TierStats, checked_ratio};
+use super::tier_stats::TierStats;
 use crate::expect::{failure_count, number_at_path};
+use crate::stats::checked_ratio;
 use crate::view::{CacheMetrics, CallCounts, LayerView, ResourceUsage, TierMetrics};
 use crate::world::World;
 use crate::world::network::message::MessageBody;

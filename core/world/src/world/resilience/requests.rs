@@ -251,6 +251,7 @@ impl World {
         else {
             return;
         };
+        self.record(move |recorder, world| recorder.on_try_failed(world, id, task, reason));
         let cause = self.timeline.emit_resilience_event(
             sink,
             Site::Client(spec.class),
@@ -327,6 +328,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        self.record(move |recorder, world| {
+            let outcome = outcome.map(|(task, answer)| (task, answer.is_degraded));
+            recorder.on_request_ended(world, id, outcome.map_err(|(reason, _)| reason));
+        });
         let now = self.timeline.now;
         let requests = &mut self.extensions.expect_clients_mut().requests;
         let Some(request) = requests.get_mut(id) else { return };

@@ -3,12 +3,11 @@
 use super::ClientPool;
 use super::span_recorder::SpanRecorder;
 use crate::spans::{RequestChoice, SpanError, SpanTree};
+use crate::stats::Reservoir;
 use crate::world::World;
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::RequestId;
-use switchyard_base::order::{nearest_rank, sort_by_key};
-use switchyard_base::rng::Rng;
 use switchyard_trace::trace::{DecisionCandidate, Event, ResilienceEvent, Sink};
 
 /// The maximum number of answers among which a percentile is chosen. More are sampled.
@@ -32,8 +31,7 @@ enum Pass {
 struct Candidates {
     open: BTreeSet<RequestId>,
     /// A uniform sample of the answered requests, with their latencies.
-    answers: Vec<(Duration, RequestId)>,
-    answer_count: u64,
+    answers: Reservoir<(Duration, RequestId), ANSWERS_MAX>,
     slowest: Option<(Duration, RequestId)>,
     first_failed: Option<RequestId>,
 }
@@ -138,25 +136,13 @@ impl Candidates {
             Some(ResilienceEvent::RequestAnswered { request, latency, .. })
                 if self.open.remove(&request) =>
             {
-                self.add_answer((latency, request))
+                self.slowest = self.slowest.max(Some((latency, request)));
+                self.answers.add((latency, request));
             }
             Some(ResilienceEvent::RequestFailed { request, .. }) if self.open.remove(&request) => {
                 self.first_failed.get_or_insert(request);
             }
             _ => {}
-        }
-    }
-
-    /// Adds an answer by reservoir sampling.
-    fn add_answer(&mut self, answer: (Duration, RequestId)) {
-        self.slowest = self.slowest.max(Some(answer));
-        self.answer_count += 1;
-        if self.answers.len() < ANSWERS_MAX {
-            return self.answers.push(answer);
-        }
-        let index = Rng::from_key(self.answer_count, [0, 0]).below(self.answer_count);
-        if let Some(replaced) = self.answers.get_mut(index as usize) {
-            *replaced = answer;
         }
     }
 
@@ -171,9 +157,8 @@ impl Candidates {
             RequestChoice::Median => 50,
             RequestChoice::P99 => 99,
         };
-        sort_by_key(&mut self.answers, |(latency, request)| (latency.0, request.0));
-        let rank = nearest_rank(self.answers.len() as u64, percent);
-        self.answers.get(rank as usize - 1).map(|(_, request)| *request)
+        self.answers.sort_by_key(|(latency, request)| (latency.0, request.0));
+        self.answers.percentile(percent).map(|(_, request)| request)
     }
 }
 

@@ -1,6 +1,6 @@
 //! The measurements of requests, from which the metrics of classes and of clients are computed.
 
-use crate::stats::{Distribution, Gauge};
+use crate::stats::{Distribution, Gauge, checked_ratio};
 use crate::view::{CallCounts, FailureCount};
 use crate::world::setup::Setup;
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
@@ -134,9 +134,4 @@ impl Outcomes {
             None => self.failures.insert(index, added),
         }
     }
-}
-
-/// Returns `part / total`, or `None` if `total` is 0.
-pub(super) fn checked_ratio(part: u64, total: u64) -> Option<f64> {
-    (total > 0).then(|| part as f64 / total as f64)
 }

@@ -261,17 +261,25 @@ impl World {
 
     /// Returns the ready containers of `tier`, or its nodes in service if it has no containers.
     pub(in crate::world) fn tier_replicas(&self, tier: usize) -> Vec<Host> {
+        let members = self.tier_members(tier);
+        members.iter().filter(|(_, is_ready)| *is_ready).map(|(host, _)| *host).collect()
+    }
+
+    /// Returns [`Self::tier_replicas`] and the containers that are no longer ready, each with
+    /// whether it is ready.
+    pub(in crate::world) fn tier_members(&self, tier: usize) -> Vec<(Host, bool)> {
         let group = &self.routes.groups[self.routes.group_of_tier[tier]];
         match group.service.and_then(|service| self.extensions.service_endpoints(service)) {
             Some(endpoints) => endpoints
-                .ready()
-                .filter(|entry| group.contains(entry.node))
-                .map(|entry| (entry.node, entry.container))
+                .entries
+                .iter()
+                .filter(|entry| entry.container.is_some() && group.contains(entry.node))
+                .map(|entry| ((entry.node, entry.container), entry.is_ready))
                 .collect(),
             None => self
                 .tier_nodes(tier)
                 .filter(|node| !self.workers[*node].removed)
-                .map(|node| (node, None))
+                .map(|node| ((node, None), true))
                 .collect(),
         }
     }

@@ -4,7 +4,7 @@ use super::{ListedTask, Setup, SourceSetup, TaskAttributes, TaskGenerator};
 use crate::world::workers::io::IoPlan;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use switchyard_base::clock::Time;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
 use switchyard_base::ids::{ClassId, TenantId};
 use switchyard_base::order::sort_by_key;
@@ -37,6 +37,7 @@ impl Setup {
             class,
             generator,
             service,
+            mean_work: mean_work(source, added, &listed_tasks),
             listed_tasks,
             attributes,
             tier: tiers.tier_of[self.sources.len()],
@@ -130,4 +131,15 @@ fn task_generator(
         start: source.start,
         end: source.end.unwrap_or(Time::NEVER),
     }))
+}
+
+fn mean_work(source: &Source, added: &SourceAdditions, listed: &[ListedTask]) -> Duration {
+    match (&added.service, &source.service) {
+        (Some(time), _) => time.mean(),
+        (None, Some(distribution)) => distribution.mean(),
+        (None, None) => {
+            let total: Duration = listed.iter().map(|task| task.work).sum();
+            Duration(total.0 / listed.len().max(1) as u64)
+        }
+    }
 }

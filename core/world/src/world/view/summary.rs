@@ -3,7 +3,7 @@
 
 use crate::stats::{CpuMeters, jain_index};
 use crate::view::{
-    BlockedView, ClassView, Health, MAX_ITEMS_SHOWN, Metrics, PolicyView, QueueView, TaskCounts,
+    BlockedView, ClassView, MAX_ITEMS_SHOWN, Metrics, PolicyView, QueueView, TaskCounts,
     TaskDetail, TaskStatus, TaskView, View, WorkerView,
 };
 use crate::world::World;
@@ -147,6 +147,7 @@ impl World {
         self.record_warm_up_usage(now);
         self.stats.record_usage(now, &self.workers, &self.setup);
         self.stats.next_usage_sample_at = self.stats.next_usage_sample_at.min(second_end);
+        self.close_windows(now);
     }
 
     /// Returns the class and the lateness so far of each open task that has already missed its
@@ -348,17 +349,7 @@ impl World {
             name: worker.name.to_string(),
             region: worker.region,
             region_name: self.setup.regions[worker.region.index()].clone(),
-            health: if worker.removed {
-                Health::Removed
-            } else if !worker.up {
-                Health::Crashed
-            } else if worker.paused {
-                Health::Paused
-            } else if worker.speed < worker.nominal_speed {
-                Health::Slow
-            } else {
-                Health::Up
-            },
+            health: worker.health(),
             leader: outbox.map(|outbox| outbox.leader),
             term: outbox.map_or(0, |outbox| outbox.term),
             unacknowledged: outbox.map_or(0, |outbox| outbox.unacked.len() as u32),

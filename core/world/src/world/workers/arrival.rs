@@ -18,6 +18,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        self.record(move |recorder, world| recorder.on_try_arrived(world, node, item.task));
         if self.workers.has_tier_servers || self.extensions.is_elastic() {
             self.on_request(node, *item, cause, sink);
         } else {

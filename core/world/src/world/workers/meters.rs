@@ -78,10 +78,7 @@ impl World {
     /// Returns the capacities of a tier, with nothing in use.
     fn tier_capacity(&self, index: usize, at: Time) -> TierUsage {
         let tier = &self.setup.tiers[index];
-        let mut sources =
-            tier.sources.iter().map(|source| &self.setup.sources[usize::from(*source)]);
-        let holder = sources.find(|source| source.holds_worker);
-        let held_cpu = holder.map(|source| source.attributes.demand.cpu).filter(|cpu| *cpu > 0);
+        let threads_for = thread_limit(tier, &self.setup);
         let mut usage = TierUsage::default();
         let mut add_replicas = |cpu: u32, count: u32, time: f64| {
             let add = |usage: &mut Usage, amount: f64| {
@@ -90,7 +87,7 @@ impl World {
             };
             add(&mut usage.replicas, 1.0);
             add(&mut usage.cpu, cores(cpu));
-            if let Some(threads) = tier.threads.or(held_cpu.map(|held| (cpu / held).max(1))) {
+            if let Some(threads) = threads_for(cpu) {
                 add(usage.threads.get_or_insert_default(), threads.into());
             }
         };
@@ -106,7 +103,7 @@ impl World {
     }
 
     /// Returns the CPU of each container that serves `tier`, and the number of ready ones.
-    fn containers_of(&self, tier: &TierSetup) -> Option<(u32, Gauge)> {
+    pub(in crate::world) fn containers_of(&self, tier: &TierSetup) -> Option<(u32, Gauge)> {
         let service = &self.setup.services[tier.service?.index()];
         let class = self.setup.sources[usize::from(*tier.sources.first()?)].class;
         let cpu = service.spec.limits.cpu.map_or(service.demand.cpu, to_thousandths);
@@ -158,7 +155,7 @@ impl Server {
 
     /// Returns the fraction of the CPU that it demands which each running task gets.
     #[inline(never)]
-    fn granted_fraction(&self) -> f64 {
+    pub fn granted_fraction(&self) -> f64 {
         let share = if self.is_suspended { 0 } else { self.cpu_share };
         self.speed_fraction() * share as f64 / FULL_SPEED as f64
     }
@@ -191,12 +188,23 @@ impl Server {
     }
 }
 
+/// Returns a function from the CPU of a replica of `tier` to its limit on requests in progress.
+pub(in crate::world) fn thread_limit(
+    tier: &TierSetup,
+    setup: &Setup,
+) -> impl Fn(u32) -> Option<u32> {
+    let mut sources = tier.sources.iter().map(|source| &setup.sources[usize::from(*source)]);
+    let holder = sources.find(|source| source.holds_worker);
+    let held_cpu = holder.map(|source| source.attributes.demand.cpu).filter(|cpu| *cpu > 0);
+    move |cpu| tier.threads.or(held_cpu.map(|held| (cpu / held).max(1)))
+}
+
 #[inline]
 fn micros_between(since: Time, now: Time) -> f64 {
     // A signed integer converts in one instruction.
     now.since(since).0 as i64 as f64
 }
 
-fn cores(thousandths: u32) -> f64 {
+pub(in crate::world) fn cores(thousandths: u32) -> f64 {
     f64::from(thousandths) / f64::from(CORE)
 }

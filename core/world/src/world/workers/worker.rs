@@ -10,6 +10,7 @@
 //! an attempt number, which the worker repeats in its report. The ledger decides whether that
 //! attempt is still current.
 
+use crate::view::Health;
 use crate::world::network::link::Envelope;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::policies::ActivePolicies;
@@ -159,6 +160,20 @@ impl Worker {
             joined_at,
             left_at: None,
             finished_count: 0,
+        }
+    }
+
+    pub fn health(&self) -> Health {
+        if self.removed {
+            Health::Removed
+        } else if !self.up {
+            Health::Crashed
+        } else if self.paused {
+            Health::Paused
+        } else if self.speed < self.nominal_speed {
+            Health::Slow
+        } else {
+            Health::Up
         }
     }
 
