@@ -183,8 +183,11 @@ impl GradedClass {
                 "" => lang.pick(format!("line {line}"), format!("第 {line} 行")),
                 label => label.to_owned(),
             };
-            let mut replay =
-                || *verdicts.entry(code.clone()).or_insert_with(|| verify_code(&code, custom));
+            let mut replay = || {
+                *verdicts
+                    .entry(replay_key(&code, custom))
+                    .or_insert_with(|| verify_code(&code, custom))
+            };
             let verdict = match roster.ownership(student, &issued_to) {
                 _ if is_unreadable => CodeVerdict::NotRead,
                 Ownership::Classmate => CodeVerdict::OtherStudent,
@@ -285,6 +288,15 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
         code.student = roster.student_of_row(code.student);
     }
     (found, roster)
+}
+
+/// Returns a key that codes share only if they replay alike. A design takes several runs, and many
+/// students submit the same one, whose runs depend on the student only through `student_seeds`. No
+/// built-in brief has those.
+fn replay_key(code: &str, custom: Option<&Assignment>) -> String {
+    let has_common_seeds = custom.is_none_or(|custom| custom.file().student_seeds.is_empty());
+    let is_shared = has_common_seeds && exercise::design_in_code(code).is_some();
+    is_shared.then(|| exercise::without_student(code)).flatten().unwrap_or_else(|| code.to_owned())
 }
 
 fn verify_code(code: &str, custom: Option<&Assignment>) -> CodeVerdict {

@@ -9,6 +9,9 @@
 //! A code exercise ([`CodeExerciseRules`]) asks for a script instead of inputs. It has no
 //! completion code, because the script itself is submitted.
 //!
+//! A design brief ([`DesignBrief`]) asks for a [`Design`], which its completion code holds in place
+//! of inputs.
+//!
 //! # Guarantees of a completion code
 //!
 //! A code contains the inputs themselves. The verifier replays them offline and checks that they
@@ -28,7 +31,8 @@
 //! 3. If the fingerprint differs, the program has changed since: its random draws differ, or an
 //!    event comes slightly earlier. The inputs are then replayed in nearby runs, which have the
 //!    same tasks but other random draws, and the inputs slightly earlier or later. The code is
-//!    valid if the inputs solve a nearby run that is unsolved without them.
+//!    valid if the inputs solve a nearby run that is unsolved without them. A design gets no
+//!    nearby runs, because a forger could use them to pass with lucky seeds.
 //! 4. `tests/released` keeps codes from every release. If a correction shifts a metric so far that
 //!    one of them fails, the bound in the released version of its exercise is shifted with the
 //!    metric.
@@ -39,22 +43,31 @@
 //! student ID, the JSON is preceded by `@`, the ID and a line break.
 
 mod file;
+mod rules;
+mod custom;
 mod assignment;
 mod completion_code;
 mod code_exercise;
+mod brief;
+mod design;
+mod seed_run;
 mod judge;
 mod turn_waits;
 mod released;
 pub mod puzzle;
 
 pub use assignment::Assignment;
+pub use brief::{BRIEFS, DesignBrief};
 pub use code_exercise::{CODE_EXERCISES, CodeExerciseRules, Coding};
 pub use completion_code::{
-    CodeError, Refused, ReplayMatch, Replayed, Solved, VerifiedSolution, code,
+    CodeError, Refused, ReplayMatch, Replayed, Solved, VerifiedSolution, code, design_in_code,
     exercise_name_in_code, is_code, is_intact, name_in, student_id_in_code, student_in, verify,
+    without_student,
 };
+pub use design::{AllowedChange, Design};
 pub use file::{ExerciseFile, Goal, INPUTS, LocalisedText, SUPPORTED_INPUTS, Test, Words};
 pub use judge::{GradingState, Judge, Judged, Judging, TestVerdict};
+pub use seed_run::{SeedResult, SeedRun};
 
 use crate::builtin;
 use switchyard_base::clock::Time;
@@ -172,23 +185,6 @@ impl Grade {
         self.reached.len() == exercise.reach.len()
             && self.broken.is_none()
             && self.end.iter().all(|holds| *holds)
-    }
-}
-
-/// An [`Exercise`] with the rules that cannot be added to that public struct without breaking
-/// compatibility.
-struct Rules {
-    exercise: Exercise,
-    /// The scenario keys added after 0.1.0.
-    additions: AddedScenarioKeys,
-    /// The seeds from which a student's ID selects one.
-    student_seeds: Vec<u64>,
-}
-
-impl Rules {
-    /// Returns the exercise, unless that would drop keys of its scenario.
-    fn into_exercise(self) -> Option<Exercise> {
-        self.additions.is_empty().then_some(self.exercise)
     }
 }
 
@@ -335,6 +331,10 @@ impl Exercise {
             grade.broken = violated.map(|index| (index, world.now()));
         }
     }
+}
+
+fn consecutive_seeds(first: u64, count: u32) -> Vec<u64> {
+    (0..count).map(|offset| first.wrapping_add(offset.into())).collect()
 }
 
 /// Returns the name of `input` in a scenario's script.

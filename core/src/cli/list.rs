@@ -11,7 +11,7 @@ use switchyard::balance::Balance;
 use switchyard::builtin;
 use switchyard::consensus::Consensus;
 use switchyard::detect::Detection;
-use switchyard::exercise::{CODE_EXERCISES, EXERCISES, ExerciseFile, puzzle};
+use switchyard::exercise::{BRIEFS, CODE_EXERCISES, EXERCISES, ExerciseFile, puzzle};
 use switchyard::expect::{METRICS, Metric};
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
@@ -263,6 +263,7 @@ fn exercises() -> Vec<Item> {
     };
     (EXERCISES.iter().map(|entry| exercise_item("completion code", entry)))
         .chain(puzzle::keys().map(|key| item("completion code", key, "A puzzle of the laboratory")))
+        .chain(BRIEFS.iter().map(|entry| exercise_item("completion code", entry)))
         .chain(CODE_EXERCISES.iter().map(|entry| exercise_item("script", entry)))
         .chain(lab::workbench::CHALLENGES.iter().filter(|_| cfg!(unix)).map(challenge))
         .collect()

@@ -8,10 +8,10 @@ use serde::Serialize;
 use std::path::Path;
 use std::process::ExitCode;
 use switchyard::exercise::{
-    self, Assignment, CodeError, Exercise, Grade, ReplayMatch, VerifiedSolution,
+    self, Assignment, CodeError, Design, Exercise, Grade, ReplayMatch, VerifiedSolution,
 };
 use switchyard::link;
-use switchyard::scenario::{RunConfig, Step};
+use switchyard::scenario::{Bounds, RunConfig, Step};
 
 #[derive(Args)]
 pub struct Options {
@@ -34,6 +34,9 @@ struct Report {
     student: Option<String>,
     goals: Vec<GoalResult>,
     inputs: Vec<Step>,
+    /// The changed settings, for a design brief.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    design: Option<Design>,
     /// A remark for a code that an earlier version of the program issued.
     note: Option<&'static str>,
     /// The completion code earned by a link that solves the exercise.
@@ -43,7 +46,7 @@ struct Report {
 #[derive(Serialize)]
 struct GoalResult {
     /// The kind of goal: a condition to `reach`, one that must `never` hold, or one that must hold
-    /// at the `end`.
+    /// at the `end`; or a `test` of a design brief.
     kind: &'static str,
     condition: String,
     met: bool,
@@ -102,9 +105,11 @@ fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
         ),
     };
     let student = exercise::student_id_in_code(code);
-    let goals = goal_results(&exercise, &grade);
+    let design = exercise::design_in_code(code);
+    let goals =
+        if design.is_some() { met_tests(&exercise) } else { goal_results(&exercise, &grade) };
     let exercise = custom_exercise.as_ref().map_or(exercise.key, Assignment::name).to_owned();
-    Ok(Report { exercise, solved: true, student, goals, inputs, note, code: None })
+    Ok(Report { exercise, solved: true, student, goals, inputs, design, note, code: None })
 }
 
 /// Reads an exercise from a file, or else from its link or key.
@@ -135,6 +140,7 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
 /// Grades the run of a link. The report has the completion code if the run solves the exercise with
 /// the exercise's default seed.
 fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
+    custom_exercise.iter().try_for_each(check_accepts_links)?;
     // `additions` holds the scenario keys that were added after the first release.
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
     let config = RunConfig::new(link.scenario.clone(), additions);
@@ -169,6 +175,14 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
     })
 }
 
+/// Refuses the link of a run as an answer to a design brief, which needs several runs.
+pub(super) fn check_accepts_links(assignment: &Assignment) -> Result<()> {
+    if assignment.brief().is_some() {
+        bail!("a link does not answer a design brief: submit the completion code from Check");
+    }
+    Ok(())
+}
+
 /// Returns each goal of `exercise` with its result.
 fn goal_results(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
     let mut goals = Vec::new();
@@ -196,6 +210,17 @@ fn goal_results(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
     goals
 }
 
+/// Returns the goals of a design brief that has been passed, which its scenario expects.
+fn met_tests(exercise: &Exercise) -> Vec<GoalResult> {
+    let met_test = |(metric, bounds): (&String, &Bounds)| {
+        let min = bounds.min.map(|min| format!("{min} <= ")).unwrap_or_default();
+        let max = bounds.max.map(|max| format!(" <= {max}")).unwrap_or_default();
+        let result = "holds with every seed".to_owned();
+        GoalResult { kind: "test", condition: format!("{min}{metric}{max}"), met: true, result }
+    };
+    exercise.scenario.expect.iter().map(met_test).collect()
+}
+
 impl Report {
     fn text(&self) -> Result<String> {
         let line = |label: &str, text: &str| format!("  {label:6} {text}\n");
@@ -212,6 +237,9 @@ impl Report {
         );
         for step in &self.inputs {
             text += &line("by", &serde_json::to_string(step)?);
+        }
+        for (path, value) in self.design.iter().flat_map(Design::iter) {
+            text += &line("by", &format!("{path}={value}"));
         }
         text.extend(self.note.map(|note| line("note", note)));
         text.extend(self.code.iter().map(|code| line("code", code)));

@@ -6,29 +6,25 @@
 //! codes (the strings with which students prove a solution) identify it and stay valid when only
 //! its wording changes.
 
-use super::file::{ExerciseFile, SUPPORTED_INPUTS, parse_goals};
+use super::custom::{self, CUSTOM_KEY};
+use super::file::ExerciseFile;
+use super::rules::{Rules, parse_goals};
 use super::{
-    CODE_EXERCISES, CodeError, CodeExerciseRules, EXERCISES, Exercise, Grade, RuleViolation, Rules,
-    VerifiedSolution, completion_code, released,
+    BRIEFS, CODE_EXERCISES, CodeError, CodeExerciseRules, Design, DesignBrief, EXERCISES, Exercise,
+    Grade, RuleViolation, SeedResult, VerifiedSolution, completion_code, released,
 };
 use crate::session::{AdvanceOutcome, Session, Watch};
 use crate::{builtin, link::packing};
-use serde_json::Value;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_scenario::{AddedScenarioKeys, RunConfig, Scenario, Step};
 use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Predicate;
-use xxhash_rust::xxh64::xxh64;
 
 /// The prefix of an exercise link.
 const LINK_PREFIX: &str = "e1.";
-/// The key of every teacher's exercise.
-const CUSTOM_KEY: &str = "own";
 /// The maximum size of a file or link, in bytes.
 const TEXT_MAX: usize = 1_000_000;
-/// The maximum number of goals, choices, hints, overrides, inputs or tests.
-const PARTS_MAX: usize = 32;
 /// The maximum length of a student ID, in characters.
 const STUDENT_ID_LENGTH_MAX: usize = 100;
 /// The maximum number of simulation steps in a teacher's exercise. Every input of a student replays
@@ -47,6 +43,8 @@ pub struct Assignment {
     choices: Vec<Predicate>,
     /// The rules of a code exercise, in which the student writes a policy as a script.
     coding: Option<CodeExerciseRules>,
+    /// The rules of a design brief, in which the student changes the system.
+    brief: Option<DesignBrief>,
     student: Option<String>,
     /// The scenario's seed when no student is set.
     seed: u64,
@@ -55,11 +53,15 @@ pub struct Assignment {
 impl Assignment {
     /// Returns the built-in exercise named `key`.
     pub fn builtin(key: &str) -> Option<Self> {
-        let (key, text) =
-            CODE_EXERCISES.iter().chain(EXERCISES).find(|(entry_key, _)| *entry_key == key)?;
+        let (key, text) = CODE_EXERCISES
+            .iter()
+            .chain(EXERCISES)
+            .chain(BRIEFS)
+            .find(|(entry_key, _)| *entry_key == key)?;
         let file = ExerciseFile::parse(text).ok()?;
-        let Rules { exercise, additions, .. } = file.to_rules(key, builtin::ALL_SCENARIOS).ok()?;
-        let mut assignment = Self::from_parts(exercise, additions, file);
+        let Rules { exercise, additions, brief, .. } =
+            file.to_rules(key, builtin::ALL_SCENARIOS).ok()?;
+        let mut assignment = Self { brief, ..Self::from_parts(exercise, additions, file) };
         // `write` is the role (kind of policy) of the script that the student must write.
         if let Some(role) = assignment.file.write {
             assignment.coding =
@@ -77,13 +79,14 @@ impl Assignment {
     /// Wraps any released version of a built-in exercise, with the texts of the current version and
     /// no student.
     pub fn released(mut exercise: Exercise) -> Option<Self> {
-        let Self { mut file, mut additions, .. } = Self::builtin(exercise.key)?;
+        let Self { mut file, mut additions, mut brief, .. } = Self::builtin(exercise.key)?;
         if let Some(rules) = released::find_version(exercise.key, exercise.version) {
             exercise.scenario.seed = rules.exercise.scenario.seed;
             file.student_seeds = rules.student_seeds;
             additions = rules.additions;
+            brief = rules.brief;
         }
-        Some(Self::from_parts(exercise, additions, file))
+        Some(Self { brief, ..Self::from_parts(exercise, additions, file) })
     }
 
     fn from_parts(exercise: Exercise, additions: AddedScenarioKeys, file: ExerciseFile) -> Self {
@@ -96,6 +99,7 @@ impl Assignment {
             additions,
             choices: Vec::new(),
             coding: None,
+            brief: None,
             student: None,
             seed,
         }
@@ -150,71 +154,27 @@ impl Assignment {
         let has_key = |key: &str| {
             text.lines().any(|line| line.trim_start_matches('\u{feff}').starts_with(key))
         };
-        has_key("scenario:") && ["task:", "may:", "choices:", "write:"].into_iter().any(has_key)
+        has_key("scenario:")
+            && ["task:", "may:", "choices:", "write:", "changes:"].into_iter().any(has_key)
     }
 
-    /// Creates a teacher's exercise, code exercise or prediction (a multiple-choice question about
-    /// the run) from `file`.
+    /// Creates a teacher's exercise, code exercise, design brief or prediction (a multiple-choice
+    /// question about the run) from `file`.
     ///
     /// # Errors
     /// Returns an error if `file` is invalid or exceeds a limit.
     pub fn new(mut file: ExerciseFile) -> Result<Self, String> {
-        normalize_integers(&mut file.scenario);
-        let goal_count = file.goals().count();
-        let choice_count = file.choices.len();
-        let override_count = file.set.len();
-        let counts = [goal_count, choice_count, file.hints.len(), override_count, file.inputs_max];
-        if counts.iter().any(|count| *count > PARTS_MAX) {
-            return Err(localise!(
-                "an exercise has at most {PARTS_MAX} goals, choices, hints, replaced values and \
-                 inputs",
-                "练习的目标、选项、提示、替换值和操作次数均不能超过 {PARTS_MAX}"
-            ));
-        }
-        if file.tests.len() > PARTS_MAX {
-            return Err(localise!(
-                "an exercise has at most {PARTS_MAX} tests",
-                "一个练习最多有 {PARTS_MAX} 项测试"
-            ));
-        }
-        // Only a code exercise has tests, a starter script (`start`), seeds and scenario variants.
-        if file.write.is_none()
-            && (!file.tests.is_empty()
-                || !file.start.is_empty()
-                || file.seeds > 0
-                || !file.variants.is_empty())
-        {
-            return Err(localise!(
-                "start, seeds and tests need write: queue, balance, place, retry or autoscaler",
-                "start、seeds 和 tests 需要 write：queue、balance、place、retry 或 autoscaler"
-            ));
-        }
-        // `may` lists the inputs that the student may use.
-        if let Some(name) = file.may.iter().find(|name| !SUPPORTED_INPUTS.contains(&name.as_str()))
-        {
-            let name = hint::truncate_for_message(name);
-            let allowed = SUPPORTED_INPUTS.join(", ");
-            return Err(localise!(
-                "may names {name:?}: expected {allowed}",
-                "may 中有“{name}”：可用的有 {allowed}"
-            ));
-        }
-        let is_exercise =
-            goal_count > 0 && choice_count == 0 && !file.may.is_empty() && file.inputs_max > 0;
-        if !is_exercise && file.write.is_none() && (goal_count > 0 || choice_count < 2) {
-            return Err(localise!(
-                "expected a goal with may and inputs_max, or 2 or more choices and no goal",
-                "应有目标以及 may 和 inputs_max；或者有至少 2 个选项而没有目标"
-            ));
-        }
-        let Rules { exercise, additions, .. } =
+        custom::normalize_and_check(&mut file)?;
+        let Rules { exercise, additions, brief, .. } =
             file.to_rules(CUSTOM_KEY, builtin::ALL_SCENARIOS)?;
         let config = RunConfig::new(exercise.scenario.clone(), additions);
         let coding =
             file.write.map(|role| CodeExerciseRules::new(role, &file, &config)).transpose()?;
         let mut world =
             crate::start::create_world(&config).map_err(|problem| problem.to_string())?;
-        if !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
+        file.changes.iter().try_for_each(|change| change.check(&config))?;
+        // The length of a brief's run depends on the design, so each check limits it.
+        if brief.is_none() && !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
             return Err(localise!(
                 "the run of an exercise has at most {STEPS_MAX} steps: let it end earlier",
                 "练习的运行至多 {STEPS_MAX} 步：请让它早些结束"
@@ -222,36 +182,15 @@ impl Assignment {
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
         let choices = parse_goals(&file.choices, &exercise.scenario)?;
-        // Hash only the rules, so that rewording the exercise does not change its name. The goals
-        // are conditions to reach, never to meet, and to meet at the end.
-        let conditions = [&file.reach, &file.never, &file.end]
-            .map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
-        let mut rules =
-            serde_json::json!([file.scenario, file.set, file.may, file.inputs_max, conditions]);
-        if let Some(coding) = &coding {
-            let tests = file
-                .tests
-                .iter()
-                .map(|test| serde_json::json!([test.metric, test.min, test.max, test.reference]));
-            rules = serde_json::json!([
-                rules,
-                file.write,
-                coding.seeds().len(),
-                tests.collect::<Value>()
-            ]);
-            normalize_integers(&mut rules);
-        }
-        // A guard is a test that only catches a solution that overshoots.
-        let guards: Vec<_> = file.tests.iter().map(|test| test.guard).collect();
-        if !file.variants.is_empty() || !file.student_seeds.is_empty() || guards.contains(&true) {
-            rules = serde_json::json!([rules, file.variants, file.student_seeds, guards]);
-        }
-        rules.sort_all_objects();
-        // The shift keeps 48 bits, which are 12 hex digits.
-        let name = format!("{CUSTOM_KEY}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
-        let assignment =
-            Self { name, choices, coding, ..Self::from_parts(exercise, config.additions, file) };
-        if is_exercise || assignment.coding.is_some() || assignment.correct_choice().is_some() {
+        let name = custom::name(&file)?;
+        let assignment = Self {
+            name,
+            choices,
+            coding,
+            brief,
+            ..Self::from_parts(exercise, config.additions, file)
+        };
+        if assignment.choices.is_empty() || assignment.correct_choice().is_some() {
             Ok(assignment)
         } else {
             Err(localise!(
@@ -305,6 +244,11 @@ impl Assignment {
         self.coding.as_ref()
     }
 
+    /// Returns the allowed changes, the budget and the goals, if this is a design brief.
+    pub fn brief(&self) -> Option<&DesignBrief> {
+        self.brief.as_ref()
+    }
+
     /// Returns the parsed exercise file.
     pub fn file(&self) -> &ExerciseFile {
         &self.file
@@ -354,6 +298,9 @@ impl Assignment {
             .filter(|_| self.has_completion_codes())
             .and_then(|id| completion_code::student_seed(id, &self.file.student_seeds));
         self.exercise.scenario.seed = seed.unwrap_or(self.seed);
+        if let Some(brief) = &mut self.brief {
+            brief.set_first_seed(self.exercise.scenario.seed);
+        }
         self
     }
 
@@ -363,9 +310,10 @@ impl Assignment {
     }
 
     /// Returns the rules for a run of `scenario`, if that is this exercise's scenario with its own
-    /// or any student's seed.
+    /// or any student's seed. A design brief has no such rules, since no single run solves it.
     pub fn exercise_in(&self, scenario: &Scenario) -> Option<Exercise> {
         super::adapt_to_run(self.exercise.clone(), &self.file.student_seeds, scenario)
+            .filter(|_| self.brief.is_none())
     }
 
     fn has_completion_codes(&self) -> bool {
@@ -376,10 +324,10 @@ impl Assignment {
     ///
     /// # Errors
     /// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter
-    /// case it contains their grade. A code exercise has no completion code and returns
+    /// case it contains their grade. Inputs solve no code exercise or design brief, which return
     /// [`CodeError::Unknown`].
     pub fn completion_code(&self, inputs: &[Step]) -> Result<String, CodeError> {
-        if self.coding.is_some() {
+        if self.coding.is_some() || self.brief.is_some() {
             return Err(CodeError::Unknown(self.name.clone()));
         }
         completion_code::make_code(
@@ -395,6 +343,21 @@ impl Assignment {
         self.completion_code(inputs)
     }
 
+    /// Returns the completion code for `design`, given its `results` from [`DesignBrief::check`].
+    /// Nothing is run: [`Self::verify`] trusts neither the design nor the results.
+    ///
+    /// # Errors
+    /// Returns [`CodeError::Unsolved`] if the results do not pass, and [`CodeError::Unknown`] if
+    /// this is no design brief.
+    pub fn design_code(
+        &self,
+        design: &Design,
+        results: &[SeedResult],
+    ) -> Result<String, CodeError> {
+        let brief = self.brief().ok_or_else(|| CodeError::Unknown(self.name.clone()))?;
+        completion_code::make_design_code(&self.name, brief, self.student(), design, results)
+    }
+
     /// Verifies a completion code for this exercise, or for an earlier version of a built-in one,
     /// by replaying it.
     ///
@@ -406,6 +369,7 @@ impl Assignment {
             exercise: self.clone().for_student("").exercise,
             additions: self.additions.clone(),
             student_seeds: self.file.student_seeds.clone(),
+            brief: self.brief.clone(),
         };
         let earlier_version = |name: &str| {
             completion_code::find_exercise(name).filter(|Rules { exercise, .. }| {
@@ -419,21 +383,5 @@ impl Assignment {
                 earlier_version(name)
             }
         })
-    }
-}
-
-/// Rewrites `1.0` as `1`, recursively. YAML and JSON spell whole numbers differently, but an
-/// exercise's file and link must hash to the same name.
-fn normalize_integers(value: &mut Value) {
-    match value {
-        Value::Array(items) => items.iter_mut().for_each(normalize_integers),
-        Value::Object(fields) => fields.values_mut().for_each(normalize_integers),
-        _ => {
-            if let Some(integer) =
-                value.as_f64().filter(|number| value.is_f64() && *number == (*number as i64) as f64)
-            {
-                *value = (integer as i64).into();
-            }
-        }
     }
 }

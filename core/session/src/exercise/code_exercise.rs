@@ -12,9 +12,6 @@ use switchyard_policies::script::{Role, Script};
 use switchyard_scenario::{Bounds, Note, RunConfig, Scenario};
 use switchyard_text::{localise, phrase};
 
-/// The number of seeds for an exercise that does not specify one.
-const DEFAULT_SEEDS: u32 = 5;
-const SEEDS_MAX: u32 = 20;
 /// The value of a test's `reference` that selects the scenario's own policy.
 const AS_IS: &str = "as-is";
 
@@ -67,21 +64,13 @@ pub(super) struct Variant {
 impl CodeExerciseRules {
     /// Checks the rules of a file that asks for a script in `role`. Nothing is run or compiled.
     pub(super) fn new(role: Role, file: &ExerciseFile, config: &RunConfig) -> Result<Self, String> {
-        let allowed_inputs = &file.may;
-        let has_non_coding_fields =
-            file.goals().count() + file.choices.len() + allowed_inputs.len() + file.inputs_max > 0;
-        if has_non_coding_fields || file.tests.is_empty() || file.start.trim().is_empty() {
+        if file.has_input_fields() || file.tests.is_empty() || file.start.trim().is_empty() {
             return Err(localise!(
                 "a code exercise has write, start and tests, and no goals, choices or inputs",
                 "编程练习须有 write、start 和 tests，且不能有目标、选项或输入"
             ));
         }
-        if file.seeds > SEEDS_MAX {
-            return Err(localise!(
-                "an exercise has at most {SEEDS_MAX} seeds",
-                "一个练习最多有 {SEEDS_MAX} 个随机种子"
-            ));
-        }
+        let seeds = file.seed_count()?;
         if !config.scenario.has_decisions_for(role) {
             let role = role.key();
             return Err(localise!(
@@ -119,7 +108,6 @@ impl CodeExerciseRules {
         };
         let variants = [&[][..]].into_iter().chain(file.variants.iter().map(Vec::as_slice));
         let variants: Vec<_> = variants.map(variant).collect::<Result<_, String>>()?;
-        let seeds = if file.seeds == 0 { DEFAULT_SEEDS } else { file.seeds };
         if variants.len() > seeds as usize {
             return Err(localise!(
                 "a code exercise has more seeds than variants, so that each is run",
@@ -162,7 +150,7 @@ impl CodeExerciseRules {
 
     /// Returns the exercise's number of consecutive seeds, starting at `first`.
     pub fn seeds_from(&self, first: u64) -> Vec<u64> {
-        (0..self.seed_count).map(|offset| first.wrapping_add(offset.into())).collect()
+        super::consecutive_seeds(first, self.seed_count)
     }
 
     /// Returns the scenario that runs `script` with `seed`.
@@ -216,15 +204,8 @@ impl CodeExerciseRules {
 
 /// Checks a test, and returns the scenario under its reference policy if it has one.
 fn check_test(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunConfig>, String> {
-    let Test { metric, min, max, reference, .. } = test;
-    let is_finite = min.iter().chain(max).all(|bound| bound.is_finite());
-    if min.or(*max).is_none() || !is_finite || min.zip(*max).is_some_and(|(min, max)| min > max) {
-        let metric = switchyard_base::hint::truncate_for_message(metric);
-        return Err(localise!(
-            "the test of {metric:?} needs min or max, and min may not exceed max",
-            "对“{metric}”的测试需要 min 或 max，且 min 不能大于 max"
-        ));
-    }
+    let Test { metric, reference, .. } = test;
+    test.checked_bounds()?;
     if metric != turn_waits::METRIC {
         let expect = [(metric.clone(), Bounds::exactly(1.0))].into();
         Scenario { expect, ..config.scenario.clone() }

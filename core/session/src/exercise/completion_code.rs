@@ -1,11 +1,13 @@
 //! Completion codes, which prove that an exercise was solved: encoding, decoding and verification
 //! by replay.
 
-use super::{Exercise, Grade, RuleViolation, Rules, released};
+use super::rules::Rules;
+use super::{Design, DesignBrief, Exercise, Grade, RuleViolation, SeedResult, released};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use serde_json::Value;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
@@ -34,9 +36,10 @@ const COMPRESSION_LEVEL: u8 = 9;
 pub struct VerifiedSolution {
     /// The solved exercise.
     pub exercise: Exercise,
-    /// The inputs (the student's timed actions) that solve the exercise.
+    /// The inputs (the student's timed actions) that solve the exercise. A design brief has none:
+    /// see [`design_in_code`].
     pub inputs: Vec<Step>,
-    /// The grade of the inputs.
+    /// The grade of the inputs. For a design brief, [`Grade::end`] has an entry for each goal.
     pub grade: Grade,
     /// The run in which the inputs solved the exercise.
     pub replayed: ReplayMatch,
@@ -166,11 +169,23 @@ pub use self::exercise_name_in_code as name_in;
 
 /// Returns the student ID in `code`, if the code is intact and has one.
 pub fn student_id_in_code(code: &str) -> Option<String> {
-    unpack(exercise_name_in_code(code)?, code.trim().splitn(3, '.').nth(2)?)?.student
+    unpack(code)?.student
 }
 
 /// The older name of [`student_id_in_code`].
 pub use self::student_id_in_code as student_in;
+
+/// Returns the design in `code`, if the code is intact and is for a design brief. Nothing is run.
+pub fn design_in_code(code: &str) -> Option<Design> {
+    unpack(code)?.design()
+}
+
+/// Returns an intact `code` as it would be without its student ID.
+#[doc(hidden)]
+pub fn without_student(code: &str) -> Option<String> {
+    let Content { fingerprint, json, .. } = unpack(code)?;
+    Some(pack(exercise_name_in_code(code)?, u32::from_le_bytes(fingerprint).into(), None, &json))
+}
 
 /// Selects one of `seeds` by hashing the student ID. Case is ignored, since course management
 /// systems change it.
@@ -192,11 +207,35 @@ pub(super) fn make_code(
         return Err(CodeError::Unsolved(grade));
     }
     let json = serde_json::to_string(inputs).expect("inputs have text keys and finite numbers");
-    let json = student.map(|student| format!("@{student}\n")).unwrap_or_default() + &json;
-    let mut content = low_bytes(grade.fingerprint).to_vec();
-    content.extend(compress_to_vec(json.as_bytes(), COMPRESSION_LEVEL));
+    Ok(pack(name, grade.fingerprint, student, &json))
+}
+
+/// Returns the code for a `design` whose runs gave `results`.
+pub(super) fn make_design_code(
+    name: &str,
+    brief: &DesignBrief,
+    student: Option<&str>,
+    design: &Design,
+    results: &[SeedResult],
+) -> Result<String, CodeError> {
+    let grade = passing_grade(brief, results)?;
+    Ok(pack(name, grade.fingerprint, student, &Value::from(design.clone()).to_string()))
+}
+
+/// Returns the grade of a design whose runs gave `results`, or an error if it misses a goal.
+fn passing_grade(brief: &DesignBrief, results: &[SeedResult]) -> Result<Grade, CodeError> {
+    let fingerprint = SeedResult::fingerprint(results);
+    let grade =
+        Grade { reached: Vec::new(), broken: None, end: brief.goals_met(results), fingerprint };
+    if grade.end.contains(&false) { Err(CodeError::Unsolved(grade)) } else { Ok(grade) }
+}
+
+fn pack(name: &str, fingerprint: u64, student: Option<&str>, json: &str) -> String {
+    let text = student.map(|student| format!("@{student}\n")).unwrap_or_default() + json;
+    let mut content = low_bytes(fingerprint).to_vec();
+    content.extend(compress_to_vec(text.as_bytes(), COMPRESSION_LEVEL));
     content.extend(checksum(name, &content));
-    Ok(format!("{CODE_PREFIX}.{name}.{}", URL_SAFE_NO_PAD.encode(content)))
+    format!("{CODE_PREFIX}.{name}.{}", URL_SAFE_NO_PAD.encode(content))
 }
 
 /// Returns the exercise version that `name` refers to in a code.
@@ -224,21 +263,22 @@ pub(super) fn verify_among(
     text: &str,
     lookup: impl FnOnce(&str) -> Option<Rules>,
 ) -> Result<VerifiedSolution, CodeError> {
-    let text = text.trim();
-    let mut parts = text.splitn(3, '.');
-    let (Some(CODE_PREFIX), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next())
-    else {
-        return Err(CodeError::NoCode(truncate_for_message(text)));
-    };
-    let Rules { mut exercise, ref additions, student_seeds } =
+    let name = exercise_name_in_code(text)
+        .ok_or_else(|| CodeError::NoCode(truncate_for_message(text.trim())))?;
+    let Rules { mut exercise, ref additions, student_seeds, brief } =
         lookup(name).ok_or_else(|| CodeError::Unknown(truncate_for_message(name)))?;
-    let Content { fingerprint, student, inputs } =
-        unpack(name, content).ok_or(CodeError::Changed)?;
-    exercise.scenario.seed = student
-        .and_then(|student| student_seed(&student, &student_seeds))
+    let content = unpack(text).ok_or(CodeError::Changed)?;
+    exercise.scenario.seed = content
+        .student
+        .as_ref()
+        .and_then(|student| student_seed(student, &student_seeds))
         .unwrap_or(exercise.scenario.seed);
+    if let Some(brief) = brief {
+        return verify_design(exercise, brief, &content);
+    }
+    let inputs: Vec<Step> = from_text(&content.json).map_err(|_| CodeError::Changed)?;
     let grade = exercise.grade_with(additions, &inputs).map_err(CodeError::Foul)?;
-    let is_same_run = low_bytes(grade.fingerprint) == fingerprint;
+    let is_same_run = low_bytes(grade.fingerprint) == content.fingerprint;
     let (grade, replayed) = match (grade.is_solved(&exercise), is_same_run) {
         (true, true) => (grade, ReplayMatch::Same),
         (true, false) => (grade, ReplayMatch::Changed),
@@ -249,6 +289,21 @@ pub(super) fn verify_among(
         ),
     };
     Ok(VerifiedSolution { exercise, inputs, grade, replayed })
+}
+
+/// Runs the design in `content` with the brief's seeds, of which the first is that of `exercise`.
+fn verify_design(
+    exercise: Exercise,
+    mut brief: DesignBrief,
+    content: &Content,
+) -> Result<VerifiedSolution, CodeError> {
+    brief.set_first_seed(exercise.scenario.seed);
+    let design = content.design().ok_or(CodeError::Changed)?;
+    let results = brief.check(&design).map_err(RuleViolation::Wrong).map_err(CodeError::Foul)?;
+    let grade = passing_grade(&brief, &results)?;
+    let is_same_run = low_bytes(grade.fingerprint) == content.fingerprint;
+    let replayed = if is_same_run { ReplayMatch::Same } else { ReplayMatch::Changed };
+    Ok(VerifiedSolution { exercise, inputs: Vec::new(), grade, replayed })
 }
 
 /// Returns the grade of the first perturbed run that is solved with `inputs` but not without them.
@@ -288,12 +343,21 @@ struct Content {
     /// The low bytes of the hash of the run.
     fingerprint: [u8; 4],
     student: Option<String>,
-    inputs: Vec<Step>,
+    /// The inputs or the design.
+    json: String,
+}
+
+impl Content {
+    fn design(&self) -> Option<Design> {
+        from_text::<Value>(&self.json).ok()?.try_into().ok()
+    }
 }
 
 /// Decodes the content part of a code. Returns `None` if it is malformed or the checksum does not
 /// match.
-fn unpack(name: &str, content: &str) -> Option<Content> {
+fn unpack(code: &str) -> Option<Content> {
+    let name = exercise_name_in_code(code)?;
+    let content = code.trim().splitn(3, '.').nth(2)?;
     if content.len() > CODE_LIMIT {
         return None;
     }
@@ -306,8 +370,8 @@ fn unpack(name: &str, content: &str) -> Option<Content> {
     let json = decompress_to_vec_with_limit(packed, INPUTS_LIMIT).ok()?;
     let text = std::str::from_utf8(&json).ok()?;
     let (student, json) = text.strip_prefix('@').and_then(|rest| rest.split_once('\n')).unzip();
-    let inputs = from_text(json.unwrap_or(text)).ok()?;
-    Some(Content { fingerprint: *fingerprint, student: student.map(str::to_owned), inputs })
+    let json = json.unwrap_or(text).to_owned();
+    Some(Content { fingerprint: *fingerprint, student: student.map(str::to_owned), json })
 }
 
 pub(super) fn checksum(name: &str, body: &[u8]) -> [u8; 4] {
@@ -339,10 +403,7 @@ mod tests {
 
     /// Returns a code with a valid checksum and an invented fingerprint.
     fn forged(key: &str, inputs: &str) -> String {
-        let mut content = vec![1, 2, 3, 4];
-        content.extend(compress_to_vec(inputs.as_bytes(), 9));
-        content.extend(checksum(key, &content));
-        format!("{CODE_PREFIX}.{key}.{}", URL_SAFE_NO_PAD.encode(content))
+        pack(key, 1_234, None, inputs)
     }
 
     #[test]

@@ -1,16 +1,19 @@
 //! The file format of exercises, built-in or written by a teacher: the rules and the texts shown to
 //! the student.
 
-use super::{Exercise, Rules};
+use super::design::AllowedChange;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_policies::script::Role;
 use switchyard_scenario::is_default;
-use switchyard_scenario::{RunConfig, Scenario, from_text};
+use switchyard_scenario::{Bounds, from_text};
 use switchyard_text::{localise, phrase};
-use switchyard_trace::predicate::Predicate;
+
+/// The number of seeds for an exercise that does not specify one.
+const DEFAULT_SEEDS: u32 = 5;
+const SEEDS_MAX: u32 = 20;
 
 /// The inputs (actions that a student applies to the running simulation) that an exercise may
 /// allow, which are those that the web page has a control for.
@@ -83,7 +86,7 @@ pub struct ExerciseFile {
     /// The source of the starter script.
     #[serde(skip_serializing_if = "is_default")]
     pub start: String,
-    /// The number of seeds that a script is run with; 0 means 5.
+    /// The number of seeds that a script or a design is run with; 0 means 5.
     #[serde(skip_serializing_if = "is_default")]
     pub seeds: u32,
     /// Variants of a code exercise's scenario, each a list of `path=value` overrides. Successive
@@ -94,12 +97,18 @@ pub struct ExerciseFile {
     /// The seeds from which a student's ID selects one. The exercise must be solvable with each.
     #[serde(skip_serializing_if = "is_default")]
     pub student_seeds: Vec<u64>,
-    /// The tests that a script must pass with every seed.
+    /// The tests that a script or a design must pass with every seed.
     #[serde(skip_serializing_if = "is_default")]
     pub tests: Vec<Test>,
+    /// The settings that the student may change in a design brief. Its goals are the `tests`.
+    #[serde(skip_serializing_if = "is_default")]
+    pub changes: Vec<AllowedChange>,
+    /// The maximum number of cores of a design.
+    #[serde(skip_serializing_if = "is_default")]
+    pub budget: Option<f64>,
 }
 
-/// A test of a code exercise: bounds on a metric at the end of the run.
+/// A test of a code exercise or a design brief: bounds on a metric at the end of the run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
@@ -135,6 +144,21 @@ impl Test {
     /// The older name of [`Self::description`].
     pub fn said(&self, language: &str) -> &str {
         self.description(language)
+    }
+
+    /// Returns the test's bounds, unless they are missing, infinite or in the wrong order.
+    pub(super) fn checked_bounds(&self) -> Result<Bounds, String> {
+        let Self { metric, min, max, .. } = self;
+        let is_finite = min.iter().chain(max).all(|bound| bound.is_finite());
+        if min.or(*max).is_none() || !is_finite || min.zip(*max).is_some_and(|(min, max)| min > max)
+        {
+            let metric = hint::truncate_for_message(metric);
+            return Err(localise!(
+                "the test of {metric:?} needs min or max, and min may not exceed max",
+                "对“{metric}”的测试需要 min 或 max，且 min 不能大于 max"
+            ));
+        }
+        Ok(Bounds { min: *min, max: *max })
     }
 }
 
@@ -280,64 +304,25 @@ impl ExerciseFile {
         self.reach.iter().chain(&self.never).chain(&self.end)
     }
 
-    /// Builds the exercise's rules. `scenarios` holds the key and source of each scenario that the
-    /// file may refer to.
-    pub(super) fn to_rules(
-        &self,
-        key: &'static str,
-        scenarios: &[(&str, &str)],
-    ) -> Result<Rules, String> {
-        let text = match self.scenario.as_str() {
-            Some(name) => match scenarios.iter().find(|(entry_name, _)| *entry_name == name) {
-                Some((_, text)) => (*text).to_owned(),
-                None => {
-                    return Err(localise!(
-                        "there is no built-in scenario {:?}",
-                        "没有内置场景“{}”",
-                        hint::truncate_for_message(name)
-                    ));
-                }
-            },
-            None => self.scenario.to_string(),
-        };
-        let overrides: Vec<_> = self.set.iter().filter_map(|set| set.split_once('=')).collect();
-        let RunConfig { scenario, additions, .. } =
-            RunConfig::parse_with(&text, &overrides).map_err(|error| error.to_string())?;
-        if scenario.until.is_none() || overrides.len() < self.set.len() {
-            return Err(localise!(
-                "an exercise ends, and replaces values by path=value",
-                "练习要有结束时间，并以 path=value 的形式替换值"
-            ));
-        }
-        let [reach, never, end] =
-            [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
-        let version = self.version.unwrap_or(1);
-        let may = self.may.clone();
-        let inputs_max = self.inputs_max;
-        Ok(Rules {
-            exercise: Exercise {
-                key,
-                version,
-                may,
-                inputs_max,
-                reach: reach?,
-                never: never?,
-                end: end?,
-                scenario,
-            },
-            additions,
-            student_seeds: self.student_seeds.clone(),
-        })
+    /// Returns whether the file has a key of a prediction, or of an exercise that inputs solve.
+    pub(super) fn has_input_fields(&self) -> bool {
+        self.goals().count() + self.choices.len() + self.may.len() + self.inputs_max > 0
     }
-}
 
-/// Parses the predicates of `goals` and checks that the names in them exist in `scenario`.
-pub(super) fn parse_goals(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Predicate>, String> {
-    let parse_goal = |Goal { when: text, .. }: &Goal| {
-        let predicate = Predicate::parse(text).and_then(|predicate| {
-            predicate.check_names(&scenario.condition_names()).map(|()| predicate)
-        });
-        predicate.map_err(|error| localise!("{text:?}: {error}", "“{text}”：{error}"))
-    };
-    goals.iter().map(parse_goal).collect()
+    /// Returns whether the file is meant as a design brief, valid or not.
+    pub(super) fn is_brief(&self) -> bool {
+        !self.changes.is_empty() || self.budget.is_some()
+    }
+
+    /// Returns the number of seeds that a script or a design is run with.
+    pub(super) fn seed_count(&self) -> Result<u32, String> {
+        match self.seeds {
+            0 => Ok(DEFAULT_SEEDS),
+            1..=SEEDS_MAX => Ok(self.seeds),
+            _ => Err(localise!(
+                "an exercise has at most {SEEDS_MAX} seeds",
+                "一个练习最多有 {SEEDS_MAX} 个随机种子"
+            )),
+        }
+    }
 }

@@ -43,6 +43,11 @@ pub struct TestVerdict {
 pub use self::TestVerdict as Judged;
 
 impl TestVerdict {
+    pub(super) fn new(seed: u64, value: Option<f64>, Bounds { min, max }: Bounds) -> Self {
+        let verdict = Self { passed: false, seed, value, min, max, fault: None };
+        Self { passed: verdict.slack() >= 0.0, ..verdict }
+    }
+
     /// Converts the value and its bounds to an expectation about `metric`, which displays them with
     /// a label and unit.
     pub fn claim(&self, metric: &str) -> ExpectationResult {
@@ -55,8 +60,10 @@ impl TestVerdict {
 
     /// Returns the distance from the value to the nearer bound, which is negative if the value is
     /// out of bounds.
-    fn slack(&self) -> f64 {
-        let Some(value) = self.value else { return f64::NEG_INFINITY };
+    pub(super) fn slack(&self) -> f64 {
+        let Some(value) = self.value.filter(|value| value.is_finite()) else {
+            return f64::NEG_INFINITY;
+        };
         self.min
             .map_or(f64::INFINITY, |min| value - min)
             .min(self.max.map_or(f64::INFINITY, |max| max - value))
@@ -257,11 +264,9 @@ impl Trial {
     }
 
     fn judge_value(&self, test_index: usize, value: Option<f64>) -> TestVerdict {
-        let Bounds { min, max } =
-            self.bounds[test_index].unwrap_or(Bounds { min: None, max: None });
+        let bounds = self.bounds[test_index].unwrap_or(Bounds { min: None, max: None });
         let value = value.filter(|value| value.is_finite() && self.bounds[test_index].is_some());
-        let judged = TestVerdict { passed: false, seed: self.seed, value, min, max, fault: None };
-        TestVerdict { passed: judged.slack() >= 0.0, ..judged }
+        TestVerdict::new(self.seed, value, bounds)
     }
 }
 

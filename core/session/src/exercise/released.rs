@@ -6,7 +6,8 @@
 //! the `released/` subfolder. They change for only one reason: if a correction to a metric would
 //! make submitted solutions miss a bound, the bound is adjusted to match.
 
-use super::{EXERCISES, Exercise, ExerciseFile, Rules, adapt_to_run};
+use super::rules::Rules;
+use super::{BRIEFS, EXERCISES, Exercise, ExerciseFile, adapt_to_run};
 use crate::builtin;
 use switchyard_scenario::{AddedScenarioKeys, Scenario};
 
@@ -73,13 +74,13 @@ pub(super) fn find_run(scenario: &Scenario, additions: &AddedScenarioKeys) -> Op
     let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::ALL_SCENARIOS));
     current
         .chain(all())
-        .filter(|rules| rules.additions == *additions)
+        .filter(|rules| rules.brief.is_none() && rules.additions == *additions)
         .find_map(|rules| adapt_to_run(rules.exercise, &rules.student_seeds, scenario))
 }
 
 /// Returns the current version of the exercise `key`.
 pub(super) fn find_current(key: &str) -> Option<Rules> {
-    let (key, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
+    let (key, text) = EXERCISES.iter().chain(BRIEFS).find(|(entry_key, _)| *entry_key == key)?;
     Some(read(key, text, builtin::ALL_SCENARIOS))
 }
 

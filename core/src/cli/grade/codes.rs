@@ -1,9 +1,9 @@
-//! Graders for puzzles and for exercises that students solve by acting on a running simulation.
-//! Each has a single test: whether the exercise is solved.
+//! Graders for puzzles, design briefs, and exercises that students solve by acting on a running
+//! simulation. Each has a single test: whether the exercise is solved.
 
 use super::submissions::{find_run_link, submission_text};
 use super::{Attempt, GradedWork, Grader, TestResult};
-use crate::cli::verify::rejection_error;
+use crate::cli::verify::{check_accepts_links, rejection_error};
 use anyhow::{Result, anyhow, bail, ensure};
 use switchyard::class::{Ownership, extract_codes};
 use switchyard::exercise::{self, Assignment, CodeError, puzzle};
@@ -34,6 +34,7 @@ impl<'a> CodeGrader<'a> {
     }
 
     fn grade_run(&self, run_link: &RunLink) -> Result<TestResult> {
+        check_accepts_links(self.assignment)?;
         let RunLink { link, additions, .. } = run_link;
         let config = RunConfig::new(link.scenario.clone(), additions.clone());
         // A run of an earlier version of the exercise is accepted too.

@@ -1,0 +1,250 @@
+//! Designs: a student's changes to a system, and the changes that a design brief allows.
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use switchyard_base::hint::truncate_for_message;
+use switchyard_base::quantity;
+use switchyard_scenario::{
+    Bounds, Problem, RunConfig, Scenario, ScenarioError, from_text, is_default,
+};
+use switchyard_text::localise;
+
+/// The sections of a scenario that a design may change. The others hold the faults, the seed and
+/// the length of the run.
+const SECTIONS: [&str; 5] = ["nodes", "workload", "services", "autoscale", "policies"];
+/// The maximum number of choices for one setting.
+const CHOICES_MAX: usize = 64;
+/// The largest number that is tried as the default of a setting.
+const DEFAULT_NUMBER_MAX: u32 = 10;
+
+/// A student's answer to a design brief: the new value of each changed setting, by its path in the
+/// scenario. The default is the starting design.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "Value", into = "Value")]
+pub struct Design(Map<String, Value>);
+
+/// A setting that a design may change, and the values that it may take.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct AllowedChange {
+    /// The setting's path in the scenario, such as `nodes.0.count`.
+    pub path: String,
+    /// The allowed numbers, with both ends. Times are in seconds.
+    #[serde(skip_serializing_if = "is_default")]
+    pub range: Option<Bounds>,
+    /// Whether only the whole numbers in `range` are allowed.
+    #[serde(skip_serializing_if = "is_default")]
+    pub whole: bool,
+    /// The allowed values besides those in `range`. `null` removes the setting.
+    #[serde(skip_serializing_if = "is_default")]
+    pub choices: Vec<Value>,
+}
+
+impl Design {
+    /// Changes the setting at `path` to `value`, such as `4` or `"200ms"`.
+    pub fn set(&mut self, path: &str, value: Value) {
+        self.0.insert(path.to_owned(), value);
+    }
+
+    /// Returns the value of the setting at `path`, if the design changes it.
+    pub fn get(&self, path: &str) -> Option<&Value> {
+        self.0.get(path)
+    }
+
+    /// Returns the path and value of each changed setting.
+    pub fn iter(&self) -> impl Iterator<Item = (&str, &Value)> {
+        self.0.iter().map(|(path, value)| (path.as_str(), value))
+    }
+
+    /// Returns the allowed settings in which `config` differs from `start`, or `None` if one has a
+    /// value that is not allowed. Other differences are ignored.
+    pub(super) fn between(
+        start: &RunConfig,
+        config: &RunConfig,
+        allowed: &[AllowedChange],
+    ) -> Option<Self> {
+        let to_tree =
+            |config: &RunConfig| from_text::<Value>(&serde_json::to_string(config).ok()?).ok();
+        let (before, after) = (to_tree(start)?, to_tree(config)?);
+        let mut design = Self::default();
+        for change in allowed {
+            let pointer = format!("/{}", change.path.replace('.', "/"));
+            let written = after.pointer(&pointer);
+            if written != before.pointer(&pointer) {
+                let value = written.filter(|value| change.allows(value)).cloned();
+                design.set(&change.path, value.or_else(|| change.value_implied_by(config))?);
+            }
+        }
+        Some(design)
+    }
+
+    /// Returns `start` with the design's changes, which are applied in the order of `allowed`.
+    pub(super) fn apply(
+        &self,
+        start: &RunConfig,
+        allowed: &[AllowedChange],
+    ) -> Result<RunConfig, Problem> {
+        for (path, value) in self.iter() {
+            let message = match allowed.iter().find(|change| change.path == path) {
+                Some(change) if change.allows(value) => continue,
+                Some(change) => change.refusal(value),
+                None => localise!("the brief does not allow this change", "设计题不允许修改这一项"),
+            };
+            return Err(Problem { path: truncate_for_message(path), message });
+        }
+        let values: Vec<_> = allowed
+            .iter()
+            .filter_map(|change| Some((change.path.as_str(), self.get(&change.path)?.to_string())))
+            .collect();
+        let overrides: Vec<_> = values.iter().map(|(path, text)| (*path, text.as_str())).collect();
+        // The script names replicas, so it is valid only after it has followed their new names.
+        let mut config = start.clone();
+        let script = std::mem::take(&mut config.scenario.script);
+        let mut config = config
+            .into_overridden(&overrides)
+            .map_err(|ScenarioError { path, message, .. }| Problem { path, message })?;
+        config.scenario.script = script;
+        keep_faults_on_their_replicas(&start.scenario, &mut config.scenario)?;
+        config.check()?;
+        Ok(config)
+    }
+}
+
+impl TryFrom<Value> for Design {
+    type Error = &'static str;
+
+    fn try_from(value: Value) -> Result<Self, Self::Error> {
+        match value {
+            Value::Object(changes) => Ok(Self(changes)),
+            _ => Err("expected a map from paths to values"),
+        }
+    }
+}
+
+impl From<Design> for Value {
+    fn from(design: Design) -> Self {
+        Self::Object(design.0)
+    }
+}
+
+impl AllowedChange {
+    /// Returns whether `value` is in the range or among the choices.
+    pub fn allows(&self, value: &Value) -> bool {
+        let Some(number) = to_number(value) else { return self.choices.contains(value) };
+        let is_in_range = self.ends().is_some_and(|(min, max)| (min..=max).contains(&number));
+        is_in_range && (!self.whole || number.fract() == 0.0)
+            || self.choices.iter().any(|choice| to_number(choice) == Some(number))
+    }
+
+    /// Checks that the change names a setting of `start`, and offers a value that fits it.
+    pub(super) fn check(&self, start: &RunConfig) -> Result<(), String> {
+        let path = truncate_for_message(&self.path);
+        if !self.path.split_once('.').is_some_and(|(section, _)| SECTIONS.contains(&section)) {
+            let sections = SECTIONS.join(", ");
+            return Err(localise!(
+                "a design cannot change {path:?}: expected a path under {sections}",
+                "设计不能修改“{path}”：路径应位于 {sections} 之下"
+            ));
+        }
+        let mut error = localise!(
+            "the change of {path:?} needs a range such as 1..8, or 1 to {CHOICES_MAX} choices",
+            "对“{path}”的修改需要 1..8 这样的 range，或 1 到 {CHOICES_MAX} 个 choices"
+        );
+        if self.range.is_some() && self.ends().is_none() || self.choices.len() > CHOICES_MAX {
+            return Err(error);
+        }
+        // One valid value is enough, since others may be valid only together with a second change.
+        let ends = self.ends().into_iter().flat_map(|(min, max)| [max, min]).map(Value::from);
+        for value in ends.chain(self.choices.iter().cloned()) {
+            match self.set_in(start, &value) {
+                Ok(_) => return Ok(()),
+                Err(refusal) => error = refusal.to_string(),
+            }
+        }
+        Err(error)
+    }
+
+    /// Returns an allowed value that leaves `config` unchanged. A configuration is written without
+    /// its defaults, so these can only be found by trying: the choices, and small numbers.
+    fn value_implied_by(&self, config: &RunConfig) -> Option<Value> {
+        let numbers = (0..=DEFAULT_NUMBER_MAX).map(Value::from).filter(|value| self.allows(value));
+        let mut candidates = self.choices.iter().cloned().chain(numbers);
+        candidates.find(|value| self.set_in(config, value).is_ok_and(|result| result == *config))
+    }
+
+    fn set_in(&self, config: &RunConfig, value: &Value) -> Result<RunConfig, ScenarioError> {
+        config.clone().into_overridden(&[(&self.path, &value.to_string())])
+    }
+
+    /// Returns the ends of the range, if it is finite and not empty.
+    fn ends(&self) -> Option<(f64, f64)> {
+        let Bounds { min, max } = self.range?;
+        min.zip(max).filter(|(min, max)| min <= max && (max - min).is_finite())
+    }
+
+    /// Returns the message for a `value` that is not allowed.
+    fn refusal(&self, value: &Value) -> String {
+        let range = self.ends().map(|(min, max)| {
+            if self.whole {
+                localise!("a whole number from {min} to {max}", "{min} 到 {max} 的整数")
+            } else {
+                localise!("{min} to {max}", "{min} 到 {max}")
+            }
+        });
+        let quote = |value: &Value| truncate_for_message(&value.to_string());
+        let expected: Vec<_> = range.into_iter().chain(self.choices.iter().map(quote)).collect();
+        localise!(
+            "the brief does not allow {}: expected {}",
+            "设计题不允许 {}：应为 {}",
+            quote(value),
+            expected.join(", ")
+        )
+    }
+}
+
+/// Returns the number in `value`, which may be a text with a unit.
+fn to_number(value: &Value) -> Option<f64> {
+    value.as_f64().or_else(|| quantity::parse_any(value.as_str()?))
+}
+
+/// Renames the replicas in the script of `design`, so that each step hits the same replica of the
+/// same group as in `start`. Names depend on the sizes of groups: a second `db` turns the first into
+/// `db1`, and unnamed groups share one numbering.
+fn keep_faults_on_their_replicas(start: &Scenario, design: &mut Scenario) -> Result<(), Problem> {
+    let [before, after] = [start, &*design].map(replicas);
+    let find = |name: &str| before.iter().find(|replica| replica.name == name);
+    for step in &mut design.script {
+        let Some(name) = step.input.selector_mut(&|name| find(name).is_some()) else { continue };
+        let Some(old) = find(name) else { continue };
+        let Some(new) = after.iter().find(|new| (new.group, new.index) == (old.group, old.index))
+        else {
+            return Err(Problem {
+                path: format!("nodes.{}.count", old.group),
+                message: localise!(
+                    "the design must keep {name}, which a fault of the brief hits",
+                    "设计必须保留 {name}：题目中的故障发生在它身上"
+                ),
+            });
+        };
+        name.clone_from(&new.name);
+    }
+    Ok(())
+}
+
+struct Replica {
+    name: String,
+    /// The index into the scenario's `nodes`.
+    group: usize,
+    /// The replica's position in its group.
+    index: u16,
+}
+
+fn replicas(scenario: &Scenario) -> Vec<Replica> {
+    let groups = scenario.nodes.iter().enumerate();
+    groups
+        .flat_map(|(group, spec)| (0..spec.count).map(move |index| (group, index)))
+        .zip(scenario.node_names())
+        .map(|((group, index), name)| Replica { name, group, index })
+        .collect()
+}

@@ -1,0 +1,94 @@
+//! Builds the rules of an exercise from its file.
+
+use super::Exercise;
+use super::brief::DesignBrief;
+use super::file::{ExerciseFile, Goal};
+use switchyard_base::hint;
+use switchyard_scenario::{AddedScenarioKeys, RunConfig, Scenario};
+use switchyard_text::localise;
+use switchyard_trace::predicate::Predicate;
+
+/// An [`Exercise`] with the rules that cannot be added to that public struct without breaking
+/// compatibility.
+pub(super) struct Rules {
+    pub exercise: Exercise,
+    /// The scenario keys added after 0.1.0.
+    pub additions: AddedScenarioKeys,
+    /// The seeds from which a student's ID selects one.
+    pub student_seeds: Vec<u64>,
+    /// The rules of a design brief, whose `exercise` has neither inputs nor goals.
+    pub brief: Option<DesignBrief>,
+}
+
+impl Rules {
+    /// Returns the exercise, unless that would drop keys of its scenario or the rules of a brief.
+    pub fn into_exercise(self) -> Option<Exercise> {
+        (self.additions.is_empty() && self.brief.is_none()).then_some(self.exercise)
+    }
+}
+
+impl ExerciseFile {
+    /// Builds the exercise's rules. `scenarios` holds the key and source of each scenario that the
+    /// file may refer to.
+    pub(super) fn to_rules(
+        &self,
+        key: &'static str,
+        scenarios: &[(&str, &str)],
+    ) -> Result<Rules, String> {
+        let text = match self.scenario.as_str() {
+            Some(name) => match scenarios.iter().find(|(entry_name, _)| *entry_name == name) {
+                Some((_, text)) => (*text).to_owned(),
+                None => {
+                    return Err(localise!(
+                        "there is no built-in scenario {:?}",
+                        "没有内置场景“{}”",
+                        hint::truncate_for_message(name)
+                    ));
+                }
+            },
+            None => self.scenario.to_string(),
+        };
+        let overrides: Vec<_> = self.set.iter().filter_map(|set| set.split_once('=')).collect();
+        let mut config =
+            RunConfig::parse_with(&text, &overrides).map_err(|error| error.to_string())?;
+        let brief = self.is_brief().then(|| DesignBrief::new(self, &mut config)).transpose()?;
+        let RunConfig { scenario, additions, .. } = config;
+        if scenario.until.is_none() || overrides.len() < self.set.len() {
+            return Err(localise!(
+                "an exercise ends, and replaces values by path=value",
+                "练习要有结束时间，并以 path=value 的形式替换值"
+            ));
+        }
+        let [reach, never, end] =
+            [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
+        let version = self.version.unwrap_or(1);
+        let may = self.may.clone();
+        let inputs_max = self.inputs_max;
+        Ok(Rules {
+            exercise: Exercise {
+                key,
+                version,
+                may,
+                inputs_max,
+                reach: reach?,
+                never: never?,
+                end: end?,
+                scenario,
+            },
+            additions,
+            student_seeds: self.student_seeds.clone(),
+            brief,
+        })
+    }
+}
+
+/// Parses the predicates of `goals` and checks that the names in them exist in `scenario`.
+pub(super) fn parse_goals(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Predicate>, String> {
+    let parse_goal = |Goal { when: text, .. }: &Goal| {
+        let predicate = Predicate::parse(text).and_then(|predicate| {
+            predicate.check_names(&scenario.condition_names()).map(|()| predicate)
+        });
+        predicate.map_err(|error| localise!("{text:?}: {error}", "“{text}”：{error}"))
+    };
+    goals.iter().map(parse_goal).collect()
+}

@@ -1,0 +1,115 @@
+//! The run of a design with one seed, and its result.
+
+use serde::{Deserialize, Serialize};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_scenario::{Problem, RunConfig, Scenario};
+use switchyard_text::localise;
+use switchyard_world::expect::{self, ExpectationResult};
+use switchyard_world::world::World;
+use xxhash_rust::xxh64::xxh64;
+
+/// The maximum number of simulation steps in the run of one seed.
+const STEPS_MAX: u64 = 3_000_000;
+/// The prefix of the percentiles of the latency of all requests.
+const PERCENTILE_PREFIX: &str = "requests.latency.p";
+
+/// A run that advances in portions, so that a page without workers stays responsive.
+pub struct SeedRun {
+    scenario: Scenario,
+    world: World,
+}
+
+/// The metrics of one run of a design. [`super::DesignBrief::verdict`] compares them with the goals.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct SeedResult {
+    /// The seed of the run.
+    pub seed: u64,
+    measurements: Vec<Measurement>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+struct Measurement {
+    metric: String,
+    /// The value, or an empty text if the run has none. A JSON number cannot be infinite, and may
+    /// be rounded when it is read.
+    value: String,
+    share_within: Option<f64>,
+}
+
+impl SeedRun {
+    /// Starts a configuration from [`super::DesignBrief::config`].
+    ///
+    /// # Errors
+    /// Returns an error if `config` is invalid.
+    pub fn new(config: &RunConfig) -> Result<Self, Problem> {
+        Ok(Self { scenario: config.scenario.clone(), world: crate::start::create_world(config)? })
+    }
+
+    /// Runs at most `steps` further steps, and returns the result once the run has ended.
+    ///
+    /// # Errors
+    /// Returns an error if the run takes too many steps in all, or is stopped by a script.
+    pub fn advance(&mut self, steps: u64) -> Result<Option<SeedResult>, Problem> {
+        let steps = steps.min(STEPS_MAX.saturating_sub(self.world.steps()));
+        let has_ended = self.world.run_with_step_limit(Time::NEVER, steps, &mut ());
+        self.world.check_scripts()?;
+        if self.world.steps() >= STEPS_MAX {
+            let message = localise!(
+                "the run takes more than {STEPS_MAX} steps: it has too many requests or retries",
+                "运行超过了 {STEPS_MAX} 步：请求或重试太多"
+            );
+            return Err(Problem { path: String::new(), message });
+        }
+        Ok(has_ended.then(|| self.result()))
+    }
+
+    fn result(&self) -> SeedResult {
+        let Self { scenario, world } = self;
+        let measure = |ExpectationResult { name, bounds, value }| {
+            let bound = bounds.max.filter(|_| name.starts_with(PERCENTILE_PREFIX));
+            Measurement {
+                metric: name,
+                value: value.map(|value| value.to_string()).unwrap_or_default(),
+                share_within: bound
+                    .and_then(|max| world.share_within(Duration::from_secs_f64(max))),
+            }
+        };
+        let results = expect::check_expectations(scenario, &world.view(), world);
+        SeedResult { seed: scenario.seed, measurements: results.into_iter().map(measure).collect() }
+    }
+}
+
+impl SeedResult {
+    /// Takes a [`SeedRun`] of `config` to its end.
+    ///
+    /// # Errors
+    /// Returns the errors of [`SeedRun::new`] and [`SeedRun::advance`].
+    pub fn measure(config: &RunConfig) -> Result<Self, Problem> {
+        let mut run = SeedRun::new(config)?;
+        loop {
+            if let Some(result) = run.advance(STEPS_MAX)? {
+                return Ok(result);
+            }
+        }
+    }
+
+    /// Returns the share of the requests that met the bound of the goal `metric`, if that is a
+    /// percentile such as `requests.latency.p99`.
+    pub fn share_within(&self, metric: &str) -> Option<f64> {
+        self.find(metric)?.share_within
+    }
+
+    pub(super) fn value(&self, metric: &str) -> Option<f64> {
+        self.find(metric)?.value.parse().ok()
+    }
+
+    /// Returns a hash of the metrics of all `results`.
+    pub(super) fn fingerprint(results: &[Self]) -> u64 {
+        let measurements = results.iter().flat_map(|result| &result.measurements);
+        measurements.fold(0, |hash, measurement| xxh64(measurement.value.as_bytes(), hash))
+    }
+
+    fn find(&self, metric: &str) -> Option<&Measurement> {
+        self.measurements.iter().find(|measurement| measurement.metric == metric)
+    }
+}
