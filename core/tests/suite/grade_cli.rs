@@ -9,7 +9,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use switchyard::clock::Time;
-use switchyard::exercise::{Assignment, puzzle};
+use switchyard::exercise::{Assignment, Design, puzzle};
 use switchyard::link;
 use switchyard::scenario::{Step, from_text};
 
@@ -39,6 +39,32 @@ fn run_subcommand(folder: &Path, name: &str, args: &[&str]) -> (i32, String) {
         output.status.code().unwrap(),
         String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
     )
+}
+
+#[test]
+fn codes_of_a_design_brief_are_verified_and_graded() {
+    let assignment = Assignment::builtin("design-backlog").unwrap();
+    let design: Design = from_text("{nodes.0.count: 2, nodes.1.count: 9, nodes.1.cpu: 1}").unwrap();
+    let results = assignment.brief().unwrap().check(&design).unwrap();
+    let code = assignment.design_code(&design, &results).unwrap();
+    let forged = assignment.design_code(&from_text("{until: 1s}").unwrap(), &results).unwrap();
+    let run = link::RunLink::from_config(assignment.config()).encode();
+    let url = format!("https://example.org/play/#{run}");
+    let files = [("ada.txt", code.as_str()), ("bob.txt", &forged), ("eve.txt", &url)];
+    let folder = folder_with_files("brief", &files);
+
+    let (status, text) = run_subcommand(&folder, "verify-code", &[&code]);
+    assert_eq!(status, 0, "{text}");
+    assert!(text.contains("nodes.1.count=9"), "{text}");
+    assert!(text.contains("requests.latency.p99 <= 0.3: holds with every seed"), "{text}");
+    assert_eq!(run_subcommand(&folder, "verify-code", &[&url]).0, 1);
+
+    assert_eq!(grade(&folder, &["design-backlog", "ada.txt"]).0, 0);
+    for (file, reason) in [("bob.txt", "does not allow"), ("eve.txt", "a link does not answer")] {
+        let (status, text) = grade(&folder, &["design-backlog", file]);
+        assert_eq!(status, 3, "{text}");
+        assert!(text.contains(reason), "{text}");
+    }
 }
 
 #[test]

@@ -10,6 +10,7 @@
 
 mod added_scenario_keys;
 mod added_keys_in_lab;
+mod briefs;
 mod capacity;
 mod check_cli;
 mod cli;

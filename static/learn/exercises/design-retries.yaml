@@ -1,7 +1,7 @@
 title: {en: "Calm the retry storm", zh: "平息重试风暴"}
 task:
-  en: "One database replica hangs for 4 s, and the system never recovers. Keep 99 % of requests under 800 ms without losing those that reach it, with at most 5 cores."
-  zh: "一个数据库副本卡住 4 秒，系统却再也没有恢复。最多用 5 核，让 99% 的请求在 800 ms 内完成，发往该副本的请求也不能丢。"
+  en: "One database replica hangs for 4 s, and the system never recovers. Keep 99 % of requests under 1 s without losing those that reach it, with at most 5 cores."
+  zh: "一个数据库副本卡住 4 秒，系统却再也没有恢复。最多用 5 核，让 99% 的请求在 1 秒内完成，发往该副本的请求也不能丢。"
 hints:
   - en: "The database still works on a query that has timed out. If a short queue is enough to reach the timeout, every retry makes the next one more likely."
     zh: "查询超时后，数据库仍会继续处理它。如果稍一排队就会超时，每次重试都会引来更多重试。"
@@ -45,8 +45,8 @@ changes:
 budget: 5
 tests:
   - metric: requests.latency.p99
-    max: 0.8
-    say: {en: "99 % under 800 ms", zh: "99% 的请求低于 800 ms"}
+    max: 1
+    say: {en: "99 % under 1 s", zh: "99% 的请求低于 1 秒"}
   - metric: layers.web.error_rate
     max: 0.005
     say: {en: "Error rate at most 0.5 %", zh: "错误率不超过 0.5%"}

@@ -107,7 +107,7 @@ mod tests {
 
     /// Formats everything that determines whether inputs solve `exercise`, which excludes the
     /// scenario's title and summary.
-    fn describe(Rules { exercise, additions, .. }: &Rules) -> String {
+    fn describe(Rules { exercise, additions, brief, .. }: &Rules) -> String {
         let Exercise {
             may: allowed_inputs,
             inputs_max,
@@ -118,15 +118,16 @@ mod tests {
         } = exercise;
         let scenario =
             Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
+        let brief = brief.as_ref().map(|brief| (brief.changes(), brief.budget(), brief.seeds()));
         format!(
-            "{allowed_inputs:?} {inputs_max} {goals:?} {forbidden_conditions:?} {final_conditions:?} {additions:?}\n{}",
+            "{allowed_inputs:?} {inputs_max} {goals:?} {forbidden_conditions:?} {final_conditions:?} {additions:?}\n{brief:?}\n{}",
             scenario.to_yaml()
         )
     }
 
     #[test]
     fn an_exercise_that_differs_from_its_release_has_another_version() {
-        for (key, text) in EXERCISES {
+        for (key, text) in EXERCISES.iter().chain(BRIEFS) {
             let latest = find_current(key).unwrap();
             let released = find_version(key, latest.exercise.version).unwrap();
             assert_eq!(

@@ -71,7 +71,7 @@ impl SeedRun {
                 metric: name,
                 value: value.map(|value| value.to_string()).unwrap_or_default(),
                 share_within: bound
-                    .and_then(|max| world.share_within(Duration::from_secs_f64(max))),
+                    .and_then(|max| world.share_within(Duration::from_secs_f64(max)?)),
             }
         };
         let results = expect::check_expectations(scenario, &world.view(), world);

@@ -1,0 +1,251 @@
+//! Tests of design briefs: the built-in ones against `tests/solutions/designs.yaml`, and the rules
+//! and codes of a teacher's own.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use switchyard::class::{CodeVerdict, GradedClass};
+use switchyard::clock::Time;
+use switchyard::exercise::{
+    self, Assignment, BRIEFS, CodeError, Design, DesignBrief, ReplayMatch, SeedResult, SeedRun,
+};
+use switchyard::markup::Lang;
+use switchyard::scenario::{Input, from_text};
+use switchyard::world::World;
+use switchyard_support::scope::quick_or_full;
+
+const OWN: &str = "
+task: Survive the crash.
+scenario:
+  version: 1
+  until: 10s
+  nodes: [{name: web, count: 2}]
+  workload:
+    - {class: web, arrivals: {poisson: {rate: 30}}, service: {fixed: 50ms}, timeout: 1s}
+  policies: {balance: least_connections, detect: {heartbeat: 100ms, timeout: 300ms}}
+  script: [{at: 2s, crash: web2}]
+changes:
+  - {path: nodes.0.count, range: 1..8}
+  - {path: nodes.0.cpu, range: 1..4, whole: true}
+  - {path: workload.0.timeout, range: 10ms..2s, choices: [null]}
+budget: 5
+seeds: 3
+tests: [{metric: requests.latency.p90, max: 0.3}]
+";
+const PASSING: &str = "{nodes.0.count: 5}";
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Designs {
+    right: [Design; 2],
+    over_budget: Design,
+    rejecting: Design,
+    lucky: Design,
+    wrong: Vec<Design>,
+}
+
+fn for_each_builtin(check: impl Fn(&str, &DesignBrief, &Designs)) {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/solutions/designs.yaml");
+    let table: BTreeMap<String, Designs> =
+        from_text(&std::fs::read_to_string(path).unwrap()).unwrap();
+    for (key, _) in BRIEFS {
+        check(key, Assignment::builtin(key).unwrap().brief().unwrap(), &table[*key]);
+    }
+}
+
+fn passes(brief: &DesignBrief, design: &Design, seed: u64) -> bool {
+    let result = brief.check_seed(design, seed).unwrap();
+    (0..brief.goals().len()).all(|goal| brief.verdict(goal, &result).passed)
+}
+
+fn design(text: &str) -> Design {
+    from_text(text).unwrap()
+}
+
+/// Returns a code that claims the results of a passing design for the design in `text`.
+fn code_for(assignment: &Assignment, text: &str) -> String {
+    let results = assignment.brief().unwrap().check(&design(PASSING)).unwrap();
+    assignment.design_code(&design(text), &results).unwrap()
+}
+
+#[test]
+fn builtin_briefs_are_valid_files_in_both_languages() {
+    for (key, text) in BRIEFS {
+        let assignment = Assignment::parse(text).unwrap();
+        let file = assignment.file();
+        assert!(file.hints.len() >= 2, "{key}");
+        let goals = file.tests.iter().map(|test| &test.say);
+        for text in [&file.title, &file.task].into_iter().chain(&file.hints).chain(goals) {
+            assert_ne!(text.translate("en"), text.translate("zh"), "{key}");
+        }
+        assert!(assignment.config().notes().is_empty(), "{key}");
+        assert!(file.student_seeds.is_empty(), "{key}: a class runs each design only once");
+    }
+}
+
+#[test]
+fn right_designs_pass_the_seeds_of_the_brief_and_others() {
+    for_each_builtin(|key, brief, designs| {
+        assert_ne!(designs.right[0], designs.right[1], "{key}");
+        for design in &designs.right {
+            assert!(brief.is_passed(&brief.check(design).unwrap()), "{key}: {design:?}");
+            for seed in (101..).take(quick_or_full(1, 20)) {
+                assert!(passes(brief, design, seed), "{key}, seed {seed}: {design:?}");
+            }
+        }
+    });
+}
+
+#[test]
+fn starting_wrong_and_expensive_designs_fail() {
+    for_each_builtin(|key, brief, designs| {
+        for design in designs.wrong.iter().chain([&Design::default()]) {
+            assert!(!passes(brief, design, 1), "{key}: {design:?}");
+        }
+        let problem = brief.check(&designs.over_budget).unwrap_err();
+        assert!(problem.message.contains("the budget is"), "{key}: {problem}");
+    });
+}
+
+#[test]
+fn rejecting_most_requests_fails() {
+    for_each_builtin(|key, brief, designs| {
+        let mut world = World::from_config(&brief.config(&designs.rejecting, 1).unwrap()).unwrap();
+        world.run_with_step_limit(Time::NEVER, u64::MAX, &mut ());
+        assert!(world.layers().iter().any(|layer| layer.error_rate > Some(0.5)), "{key}");
+        assert!(!passes(brief, &designs.rejecting, 1), "{key}");
+    });
+}
+
+#[test]
+fn a_lucky_seed_is_not_enough() {
+    for_each_builtin(|key, brief, designs| {
+        assert!(brief.seeds().into_iter().any(|seed| passes(brief, &designs.lucky, seed)), "{key}");
+        assert!(!brief.is_passed(&brief.check(&designs.lucky).unwrap()), "{key}");
+    });
+}
+
+#[test]
+fn a_design_is_recovered_from_its_run() {
+    for_each_builtin(|key, brief, designs| {
+        for design in designs.right.iter().chain(&designs.wrong).chain([&designs.rejecting]) {
+            let mut config = brief.config(design, 2).unwrap();
+            let recovered = brief.design_in(&config).unwrap_or_else(|| panic!("{key}: {design:?}"));
+            assert_eq!(brief.config(&recovered, 2).unwrap(), config, "{key}");
+            config.scenario.until = Some(Time(1));
+            assert_eq!(brief.design_in(&config), None, "{key}");
+        }
+    });
+}
+
+#[test]
+fn a_code_holds_the_design_and_verifies_with_the_link() {
+    let assignment = Assignment::parse(OWN).unwrap();
+    let code = code_for(&assignment, PASSING);
+    assert_eq!(exercise::design_in_code(&code), Some(design(PASSING)));
+    let from_link = Assignment::parse(&assignment.link()).unwrap();
+    assert_eq!(from_link.verify(&code).unwrap().replayed, ReplayMatch::Same);
+}
+
+#[test]
+fn forged_codes_are_refused() {
+    let assignment = Assignment::parse(OWN).unwrap();
+    for (text, reason) in [
+        ("{}", "do not solve"),
+        ("{script: []}", "does not allow this change"),
+        ("{nodes.0.speed: 10}", "does not allow this change"),
+        ("{nodes.0.count: 9}", "expected 1 to 8"),
+        ("{nodes.0.count: null}", "expected 1 to 8"),
+        ("{nodes.0.cpu: 2.5}", "a whole number"),
+        ("{workload.0.timeout: 1m}", "expected 0.01 to 2, null"),
+        ("{nodes.0.count: 6}", "6 cores, and the budget is 5"),
+        ("{nodes.0.count: 1, nodes.0.cpu: 4}", "must keep web2"),
+    ] {
+        let error = assignment.verify(&code_for(&assignment, text)).unwrap_err().to_string();
+        assert!(error.contains(reason), "{text}: {error}");
+    }
+}
+
+#[test]
+fn a_code_needs_the_results_of_all_seeds() {
+    let assignment = Assignment::parse(OWN).unwrap();
+    let results = assignment.brief().unwrap().check(&design(PASSING)).unwrap();
+    let code = assignment.design_code(&design(PASSING), &results[1..]);
+    assert!(matches!(code, Err(CodeError::Unsolved(_))));
+    assert!(assignment.completion_code(&[]).is_err());
+}
+
+#[test]
+fn a_fault_follows_its_replica_when_names_change() {
+    for (nodes, before, after) in [("{}, {}", "w2", "w4"), ("{name: web}", "web", "web1")] {
+        let text = OWN.replace("{name: web, count: 2}", nodes).replace("web2", before);
+        let assignment = Assignment::parse(&text).unwrap();
+        let config = assignment.brief().unwrap().config(&design("{nodes.0.count: 3}"), 1).unwrap();
+        assert_eq!(config.scenario.script[0].input, Input::Crash(after.to_owned()));
+    }
+}
+
+#[test]
+fn a_result_is_the_same_in_portions_and_after_json() {
+    let assignment = Assignment::parse(OWN).unwrap();
+    let brief = assignment.brief().unwrap();
+    let mut run = SeedRun::new(&brief.config(&Design::default(), 1).unwrap()).unwrap();
+    let result = std::iter::repeat_with(|| run.advance(100).unwrap()).flatten().next().unwrap();
+    assert_eq!(result, brief.check_seed(&Design::default(), 1).unwrap());
+    let copy: SeedResult = serde_json::from_str(&serde_json::to_string(&result).unwrap()).unwrap();
+    assert_eq!(brief.verdict(0, &copy).value, Some(f64::INFINITY));
+    assert!(copy.share_within("requests.latency.p90").unwrap() < 0.9);
+}
+
+#[test]
+fn a_student_id_selects_the_seeds() {
+    let assignment = Assignment::parse(&format!("{OWN}student_seeds: [40]")).unwrap();
+    let personal = assignment.clone().for_student("ada");
+    assert_eq!(personal.brief().unwrap().seeds(), [40, 41, 42]);
+    let solution = assignment.verify(&code_for(&personal, PASSING)).unwrap();
+    assert_eq!(solution.replayed, ReplayMatch::Same);
+}
+
+#[test]
+fn a_class_is_graded_by_its_designs() {
+    let assignment = Assignment::parse(OWN).unwrap();
+    let rows = [("Ada", PASSING), ("Bob", "{}"), ("Eve", PASSING)].map(|(name, text)| {
+        format!("{name} {}\n", code_for(&assignment.clone().for_student(name), text))
+    });
+    let class = GradedClass::new(&rows.concat(), &[assignment], Lang::En).unwrap();
+    let verdicts: Vec<_> = class.entries().iter().map(|entry| entry.verdict).collect();
+    assert_eq!(verdicts, [CodeVerdict::Solved, CodeVerdict::Unsolved, CodeVerdict::Solved]);
+}
+
+#[test]
+fn the_name_depends_on_the_rules_and_not_on_the_wording() {
+    let name = |text: &str| Assignment::parse(text).unwrap().name().to_owned();
+    assert_eq!(name(&OWN.replace("Survive", "Outlast")), name(OWN));
+    for (old, new) in
+        [("budget: 5", "budget: 6"), ("1..8", "1..9"), ("0.3", "0.4"), ("seeds: 3", "seeds: 4")]
+    {
+        assert_ne!(name(&OWN.replace(old, new)), name(OWN), "{new}");
+    }
+}
+
+#[test]
+fn invalid_files_are_refused_with_the_reason() {
+    let many = format!("changes:{}", "\n  - {path: nodes.0.speed, range: 1..2}".repeat(30));
+    for (old, new, reason) in [
+        ("nodes.0.count", "script.0.at", "cannot change"),
+        ("nodes.0.count", "nodes.0.cuont", "cuont"),
+        ("nodes.0.count", "nodes.0.cpu", "only once"),
+        ("1..8", "8..1", "needs a range"),
+        (", range: 1..8", "", "needs a range"),
+        ("budget: 5", "budget: 0", "above 0"),
+        ("budget: 5", "may: [crash]", "other kinds"),
+        ("seeds: 3", "seeds: 21", "at most 20 seeds"),
+        (", max: 0.3", "", "needs min or max"),
+        ("requests.latency.p90", "happiness", "happiness"),
+        ("changes:", many.as_str(), "at most 32 changes"),
+    ] {
+        let error = Assignment::parse(&OWN.replace(old, new)).unwrap_err();
+        assert!(error.contains(reason), "{new}: {error}");
+    }
+}

@@ -1,0 +1,94 @@
+# Designs for each built-in brief, which core/tests/suite/briefs.rs checks.
+#
+# right: passes.  over_budget: is refused.  rejecting: fails more than half of a tier's requests.
+# lucky: passes only some seeds.  wrong: fails, as it misses all or part of the brief's idea.
+
+design-headroom:
+  right:
+    - {nodes.0.count: 4, nodes.0.cpu: 2}
+    - {nodes.0.count: 3, nodes.0.cpu: 3, nodes.2.count: 1, nodes.2.cpu: 3}
+  over_budget: {nodes.0.count: 3, nodes.0.cpu: 4}
+  rejecting: {nodes.0.count: 2, nodes.0.cpu: 1, workload.0.queue_limit: 0, nodes.2.count: 1, nodes.2.cpu: 1, workload.2.queue_limit: 0}
+  lucky: {nodes.0.count: 6, nodes.0.cpu: 1}
+  wrong:
+    - {nodes.0.count: 2, nodes.0.cpu: 5, nodes.2.count: 1, nodes.2.cpu: 3, nodes.3.count: 2}
+    - {workload.0.queue_limit: 5}
+
+design-backlog:
+  right:
+    - {nodes.0.count: 3, nodes.1.count: 8, nodes.1.cpu: 1}
+    - {nodes.0.count: 2, nodes.1.count: 9, nodes.1.cpu: 1}
+  over_budget: {nodes.1.count: 8}
+  rejecting: {nodes.1.count: 1, workload.1.queue_limit: 5}
+  lucky: {nodes.0.count: 4, nodes.1.count: 7, nodes.1.cpu: 1}
+  wrong:
+    - {nodes.0.count: 2, nodes.1.count: 3, nodes.1.cpu: 3}
+    - {nodes.0.count: 1, nodes.1.count: 10, nodes.1.cpu: 1}
+
+design-balancing:
+  right:
+    - {nodes.1.count: 6, workload.1.balance: least_connections}
+    - {nodes.1.count: 7, workload.1.balance: peak_ewma}
+  over_budget: {nodes.1.count: 12}
+  rejecting: {workload.1.timeout: 10ms}
+  lucky: {workload.1.balance: power_of_d_choices}
+  wrong:
+    - {nodes.1.count: 7}
+    - {nodes.1.count: 7, workload.1.balance: random}
+
+design-pools:
+  right:
+    - {nodes.0.count: 3, nodes.1.cpu: 9, workload.0.calls.0.connections: 4}
+    - {nodes.0.count: 2, nodes.1.cpu: 8, workload.0.calls.0.connections: 5}
+  over_budget: {nodes.0.count: 6, nodes.1.cpu: 12}
+  rejecting: {nodes.1.cpu: 2, workload.0.calls.0.connections: 100}
+  lucky: {nodes.1.cpu: 7, workload.0.calls.0.connections: 4}
+  wrong:
+    - {nodes.0.count: 5, workload.0.threads: 200, nodes.1.cpu: 7}
+    - {nodes.0.count: 2, nodes.1.cpu: 10, workload.0.calls.0.connections: null}
+
+design-fallback:
+  right:
+    - {workload.2.timeout: 250ms, workload.0.calls.1.optional: true}
+    - {nodes.2.count: 1, workload.2.timeout: 200ms, workload.0.calls.1.optional: true}
+  over_budget: {nodes.2.count: 6}
+  rejecting: {workload.2.timeout: 10ms}
+  lucky: {workload.2.timeout: 70ms, workload.0.calls.1.optional: true}
+  wrong:
+    - {workload.0.calls.1.optional: true}
+    - {workload.2.timeout: 200ms}
+    - {workload.2.timeout: 10ms, workload.0.calls.1.optional: true}
+
+design-shedding:
+  right:
+    - {nodes.0.count: 4, workload.0.queue_limit: 6}
+    - {nodes.0.count: 4, workload.0.queue_limit: 3, workload.0.timeout: null}
+  over_budget: {nodes.0.count: 8}
+  rejecting: {nodes.0.count: 1, workload.0.queue_limit: 0}
+  lucky: {nodes.0.count: 4, workload.0.queue_limit: 11}
+  wrong:
+    - {nodes.0.count: 4, workload.0.timeout: 400ms}
+    - {nodes.0.count: 4, workload.0.timeout: null}
+
+design-stampede:
+  right:
+    - {nodes.1.count: 1, workload.1.cache.coalesce: true, nodes.2.cpu: 7}
+    - {nodes.1.count: 1, workload.1.cache.capacity: 20, workload.1.cache.coalesce: true, nodes.2.cpu: 6}
+  over_budget: {nodes.2.cpu: 16}
+  rejecting: {workload.1.cache.capacity: 2}
+  lucky: {nodes.1.count: 1, workload.1.cache.coalesce: true, nodes.2.cpu: 4}
+  wrong:
+    - {nodes.1.count: 1, workload.1.cache.capacity: 1000, nodes.2.cpu: 7}
+    - {workload.1.cache.coalesce: true}
+
+design-retries:
+  right:
+    - {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 500ms, workload.1.retry.full_jitter.attempts: 2, workload.1.avoid_failed: true}
+    - {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 550ms, workload.1.retry.full_jitter.attempts: 3, workload.1.avoid_failed: true}
+  over_budget: {nodes.1.count: 8}
+  rejecting: {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 20ms, workload.1.retry.full_jitter.attempts: 1}
+  lucky: {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 250ms, workload.1.retry.full_jitter.attempts: 2, workload.1.avoid_failed: true}
+  wrong:
+    - {workload.0.retry.full_jitter.attempts: 1, workload.1.retry.full_jitter.attempts: 1}
+    - {workload.1.timeout: null}
+    - {workload.1.retry.full_jitter.attempts: 6, workload.1.avoid_failed: true}
