@@ -295,7 +295,7 @@ impl Component for App {
         }
         if let Some(document) = browser::document() {
             self.picture_painter.paint(&document, &self.frame, &self.ui, &self.knob_comparison);
-            paint_playhead(&document, self.frame.view.now, self.frame.timeline_end);
+            paint_playhead(&document, self.frame.playhead(), self.frame.timeline_end);
         }
         if let Some(id) = self.next_focus.take() {
             browser::focus(id);

@@ -16,6 +16,7 @@ mod spans;
 mod tree;
 mod history;
 mod comparison;
+mod request_spans;
 mod search;
 mod diff;
 mod world_access;
@@ -395,8 +396,13 @@ impl Session {
 
     /// Returns the configuration with the current branch's inputs added to its script.
     pub fn to_config(&self) -> RunConfig {
+        self.config_with_inputs(self.inputs())
+    }
+
+    /// Returns the original configuration with `inputs` added to its script.
+    pub fn config_with_inputs(&self, inputs: &[Step]) -> RunConfig {
         let mut config = self.config().clone();
-        config.scenario.script.extend_from_slice(self.inputs());
+        config.scenario.script.extend_from_slice(inputs);
         config.scenario.prune_and_sort_script();
         config
     }

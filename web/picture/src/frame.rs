@@ -4,8 +4,11 @@
 //! Frames are compared by identity, so a component that receives the frame it already has does not
 //! render again.
 
+mod system;
 mod task_step;
 
+pub(crate) use system::SpanCache;
+pub use system::{RunEnd, SystemFrame, SystemRun};
 pub(crate) use task_step::TaskStep;
 
 use crate::cue::Cues;
@@ -111,11 +114,12 @@ pub struct FrameData {
     pub cues: Option<Cues>,
     /// Whether this run, or the previous one, is being simulated ahead of the playhead.
     pub is_looking_ahead: bool,
-    /// The last frame of this run, once it has been simulated ahead.
+    /// The last frame of this run, once it has been simulated ahead. A system has none.
     pub final_frame: Option<Frame>,
     /// The run that this one is compared with, at the same time, as long as they differ in only
     /// one setting.
     pub baseline: Option<Frame>,
+    pub(crate) system: Option<SystemFrame>,
     pub(crate) session: Rc<RefCell<Session>>,
 }
 
@@ -139,6 +143,7 @@ impl FrameData {
             cues: None,
             final_frame: None,
             baseline: None,
+            system: None,
             session: Rc::clone(&self.session),
             ..*self
         }
@@ -174,6 +179,16 @@ impl Deref for Frame {
 }
 
 impl Frame {
+    /// Returns the history and the diagnosis, if the run is shown as a system of tiers.
+    pub fn system(&self) -> Option<&SystemFrame> {
+        self.system.as_ref()
+    }
+
+    /// Returns the time of the playhead. While a system seeks, it is ahead of the view.
+    pub fn playhead(&self) -> Time {
+        self.system().map_or(self.view.now, |system| system.now)
+    }
+
     /// Borrows the session for read-only queries about the trace, the spans and individual tasks.
     pub fn session(&self) -> Ref<'_, Session> {
         self.session.borrow()

@@ -20,31 +20,35 @@ mod notes;
 mod history;
 mod protocols;
 mod seeking;
+mod recording;
+mod system;
+mod frames;
 
 use crate::cue::Cues;
-use crate::follow::followed_task;
-use crate::frame::{ComparedBranch, Frame, FrameData, StageSide};
 use crate::race::{LaneChoice, LaneSessions};
 use crate::speed::{Speed, TimeRemainder};
-use crate::ticks;
 use crate::timeline::{MarkKind, Timeline};
 use lookahead::Lookahead;
 use notes::NotesCache;
 use pace::Pace;
 use protocols::ProtocolLanes;
 use slow_motion::SlowMotion;
-use std::cell::{OnceCell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
 use switchyard::race::RaceError;
 use switchyard::scenario::{Input, RunConfig, Scenario};
-use switchyard::session::{ActionRejected, Session, Watch, diff_views};
+use switchyard::session::{ActionRejected, Session, Watch};
 use switchyard::subject::PictureKind;
 use switchyard::view::View;
+use system::Recordings;
 
 /// The number of simulation steps between two checks of the time budget.
 const BATCH_STEPS: u64 = 2_000;
+/// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
+/// until it is played.
+const LOOKAHEAD_STEPS_MAX: u64 = 4_000_000;
 /// The maximum number of stop conditions.
 pub const STOP_CONDITIONS_MAX: usize = 12;
 
@@ -99,6 +103,8 @@ pub struct Player {
     baseline: Option<Box<Self>>,
     /// The ID of the run that [`Self::load_variant`] last started with a changed setting.
     variant_run_id: Option<u32>,
+    /// The recorded histories of a system of tiers.
+    recordings: Recordings,
 }
 
 impl Player {
@@ -149,6 +155,7 @@ impl Player {
             lookahead: None,
             baseline: None,
             variant_run_id: None,
+            recordings: Recordings::default(),
         }
     }
 
@@ -158,12 +165,15 @@ impl Player {
     /// Returns an error that describes the first problem if the scenario is invalid. The current
     /// run is then unchanged.
     pub fn load(&mut self, scenario: impl Into<RunConfig>) -> Result<(), String> {
-        let config = scenario.into();
-        self.session.borrow_mut().replace_config(config).map_err(|problem| problem.to_string())?;
+        self.replace_config(scenario.into())?;
         self.reset_after_load();
         self.seek_opening();
         self.playing = true;
         Ok(())
+    }
+
+    fn replace_config(&mut self, config: RunConfig) -> Result<(), String> {
+        self.session.borrow_mut().replace_config(config).map_err(|problem| problem.to_string())
     }
 
     /// Seeks to `at`, the start time of an exercise, and pauses.
@@ -209,6 +219,7 @@ impl Player {
     /// Returns whether a seek is still in progress or any lane has not reached the main run's time.
     pub fn is_catching_up(&self) -> bool {
         self.seek_target.is_some()
+            || self.are_recordings_behind()
             || self.active_baseline().is_some_and(Self::is_catching_up)
             || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
@@ -221,6 +232,7 @@ impl Player {
     /// true. Returns whether they all arrived.
     pub fn catch_up(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         if self.seek_target.is_some_and(|to| !self.continue_seek(to, &mut is_out_of_time))
+            || !self.catch_up_recordings(&mut is_out_of_time)
             || !self.catch_up_baseline(&mut is_out_of_time)
         {
             return false;
@@ -302,6 +314,7 @@ impl Player {
 
     /// Steps forward by one event and pauses.
     pub fn step(&mut self) -> Option<Seq> {
+        self.reach_playhead();
         self.playing = false;
         self.seek_target = None;
         self.session.borrow_mut().step()
@@ -309,6 +322,7 @@ impl Player {
 
     /// Steps back by one event and pauses.
     pub fn step_back(&mut self) -> Option<Seq> {
+        self.reach_playhead();
         self.playing = false;
         self.seek_target = None;
         self.session.borrow_mut().step_back()
@@ -322,6 +336,7 @@ impl Player {
         if self.protocols.is_some() {
             self.check_protocols_support(&input)?;
         }
+        self.reach_playhead();
         // The input changes the future, so pending targets and fingerprints no longer apply.
         self.target_cue = None;
         self.seek_target = None;
@@ -347,113 +362,6 @@ impl Player {
     /// Returns the session, which the address bar and the crash dialog need.
     pub fn session(&self) -> &Rc<RefCell<Session>> {
         &self.session
-    }
-
-    /// Returns the frame after all lanes have caught up, however long that takes.
-    pub fn frame_after_catch_up(&mut self) -> Frame {
-        self.sync_protocols();
-        self.catch_up(|| false);
-        self.frame()
-    }
-
-    /// Builds the frame that all panels show for the current time.
-    pub fn frame(&mut self) -> Frame {
-        let baseline = self.baseline_frame();
-        if self.protocols.is_some() || self.session.borrow().scenario().compare.is_some() {
-            self.sync_protocols();
-        }
-        let session = self.session.borrow();
-        let script = &session.scenario().script;
-        self.timeline.catch_up(session.revision(), session.trace(), [script, session.inputs()]);
-        if let Some(cues) = &mut self.cues {
-            cues.update(session.revision(), session.trace());
-        }
-        let view = session.view();
-        match &self.protocols {
-            Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
-            // The sandbox has its own pace.
-            None if self.is_sandbox => self.slow_motion.stop(),
-            None => self.slow_motion.observe(&view, &self.timeline),
-        }
-        let compared_state = session.compared_branch().and_then(|branch| {
-            let revision = session.revision_of(branch)?;
-            self.compared_timeline.catch_up(
-                revision,
-                session.trace_of(branch)?,
-                [script, session.inputs_of(branch)?],
-            );
-            Some((branch, revision, session.compared_view()?))
-        });
-        let branch_differences = Rc::new(
-            compared_state.as_ref().map_or_else(Default::default, |(_, _, compared_view)| {
-                diff_views(&view, compared_view)
-            }),
-        );
-        let simulated_until = session.simulated_until();
-        let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
-        let timeline_end = match view.until {
-            Time::NEVER if view.over => simulated_until.max(Time(1)),
-            Time::NEVER => final_frame.as_ref().map_or_else(
-                || ticks::timeline_end(simulated_until),
-                |end| end.view.now.max(Time(1)),
-            ),
-            until if self.timeline_grows => until.min(ticks::doubling_end(simulated_until)),
-            until => until,
-        };
-        let data = FrameData {
-            // The side tells the pictures of a side-by-side comparison apart.
-            side: StageSide::Current,
-            run_id: self.run_id,
-            picture_kind: self.picture_kind,
-            unused_setting_notes: self.notes.get(self.run_id, &session),
-            followed_task: followed_task(&session, &view, self.is_sandbox),
-            is_speed_auto: !self.is_speed_chosen && self.has_auto_speed(),
-            has_auto_speed: self.has_auto_speed(),
-            step_cache: OnceCell::new(),
-            playing: self.playing,
-            speed: self.current_speed_and_end().0,
-            chosen_speed: self.speed,
-            cannot_keep_up: self.cannot_keep_up,
-            simulated_until,
-            timeline_end,
-            revision: session.revision(),
-            undo_redo: [session.next_undo_action().cloned(), session.next_redo_action().cloned()],
-            stop_conditions: self
-                .stop_conditions
-                .predicates()
-                .map(|predicate| predicate.text().to_owned())
-                .collect(),
-            compared: None,
-            branch_differences,
-            branch: session.branch(),
-            branches: session.branches(),
-            timeline: self.timeline.clone(),
-            view,
-            race_lanes: self.race_lanes.as_ref().map(LaneSessions::snapshots),
-            protocol_frames: Vec::new(),
-            cues: self.cues.clone(),
-            is_looking_ahead: self.is_looking_ahead(),
-            final_frame,
-            baseline,
-            session: Rc::clone(&self.session),
-        };
-        let compared = compared_state.map(|(branch, revision, view)| ComparedBranch {
-            frame: Frame(Rc::new(FrameData {
-                revision,
-                branch,
-                ..data.for_side(StageSide::Compared, view, self.compared_timeline.clone())
-            })),
-            differing_inputs: session.differing_inputs().cloned().unwrap_or_default(),
-            branch_point: session.branch_point().cloned(),
-        });
-        let protocol_frames =
-            self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
-        let mut frame = Frame(Rc::new(FrameData { compared, protocol_frames, ..data }));
-        self.pace = Pace::for_frame(&frame, self.is_sandbox);
-        if let Some((pace, data)) = self.pace.zip(Rc::get_mut(&mut frame.0)) {
-            data.speed = data.speed.min(pace.speed());
-        }
-        frame
     }
 }
 

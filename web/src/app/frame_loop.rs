@@ -24,7 +24,8 @@ impl App {
     /// Handles one animation frame. Returns whether the panels must be rendered again.
     pub(super) fn tick(&mut self, cx: &Context<Self>, ms: f64) -> bool {
         let start_ms = browser::now_ms();
-        let is_out_of_time = || browser::now_ms() - start_ms > SIMULATION_BUDGET_MS;
+        let budget_ms = self.simulation_budget_ms();
+        let is_out_of_time = || browser::now_ms() - start_ms > budget_ms;
         if !self.player.is_playing() {
             self.last_frame_us = None;
             // Lanes (the side-by-side runs of a comparison) that lag are only shown once they have
@@ -71,15 +72,27 @@ impl App {
         panels_due
     }
 
+    /// Returns the time for playing or seeking in this frame. A system is drawn from its
+    /// precomputed history, so its seek gives way to that work, and then takes over its budget.
+    fn simulation_budget_ms(&self) -> f64 {
+        if self.player.playhead() == self.player.session().borrow().now() {
+            SIMULATION_BUDGET_MS
+        } else if self.player.is_looking_ahead() {
+            0.0
+        } else {
+            COMPUTE_AHEAD_MS
+        }
+    }
+
     /// Precomputes the run for part of a frame. Returns whether the computation has just reached
     /// the end.
     fn compute_ahead(&mut self) -> bool {
         let start_ms = browser::now_ms();
         // Use the larger budget when nothing is being drawn (paused), or when a comparison or the
-        // scenario builder needs the result.
+        // picture of a system needs the result.
         let is_awaited = !self.player.is_playing()
             || self.knob_comparison.turned_knob().is_some()
-            || self.ui.mode.builder().is_some();
+            || self.frame.system().is_some();
         let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
         self.player.advance_lookahead(|| browser::now_ms() - start_ms > budget_ms)
     }
@@ -88,7 +101,7 @@ impl App {
     /// use at most half of the wall-clock time.
     fn animate(&mut self) {
         let Some(document) = browser::document() else { return };
-        paint_playhead(&document, self.player.session().borrow().now(), self.frame.timeline_end);
+        paint_playhead(&document, self.player.playhead(), self.frame.timeline_end);
         let start_ms = browser::now_ms();
         if start_ms >= self.next_picture_ms
             && self.picture_painter.has_pictures()

@@ -34,8 +34,8 @@ pub fn Timeline(scene: &Scene) -> Html {
     let onkeydown = slider_keys(scene);
     html! {
         <div ref={node} class="timeline" role="slider" tabindex="0" data-testid="scrubber" aria-label={scene.translate(Text::Scrubber)}
-            aria-valuemin="0" aria-valuemax={(timeline_end.0 / 1_000).to_string()} aria-valuenow={(frame.view.now.0 / 1_000).to_string()}
-            aria-valuetext={format_time(frame.view.now)} onpointerdown={seek.clone()} onpointermove={seek} {onkeydown}>
+            aria-valuemin="0" aria-valuemax={(timeline_end.0 / 1_000).to_string()} aria-valuenow={(frame.playhead().0 / 1_000).to_string()}
+            aria-valuetext={format_time(frame.playhead())} onpointerdown={seek.clone()} onpointermove={seek} {onkeydown}>
             <div class="rail"><div class="known" ~style={width_style(window.percent(frame.simulated_until))}></div></div>
             if frame.view.control.is_empty() {
                 <svg class="density" viewBox={format!("0 0 {COLUMNS} 20")} preserveAspectRatio="none" aria-hidden="true">

@@ -2,6 +2,7 @@
 //! the playhead's time, so that both runs can be drawn over the same period.
 
 use super::Player;
+use super::recording::Recording;
 use crate::frame::Frame;
 use switchyard::clock::Time;
 use switchyard::scenario::RunConfig;
@@ -11,11 +12,18 @@ impl Player {
     /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
     /// and has no other baseline.
     pub fn set_default_baseline(&mut self, vary: impl FnOnce(&RunConfig) -> Option<RunConfig>) {
-        if self.lookahead.is_none() || self.baseline.is_some() {
-            return;
-        }
         let session = self.session.borrow();
-        self.baseline = vary(session.config()).and_then(start_baseline);
+        let recordings = &self.recordings;
+        if self.lookahead.is_some() && self.baseline.is_none() {
+            self.baseline = vary(session.config()).and_then(start_baseline);
+        } else if self.shows_system()
+            && recordings.looks_ahead
+            && !recordings.is_designing
+            && recordings.previous.is_none()
+        {
+            self.recordings.previous =
+                vary(session.config()).and_then(|config| Recording::new(config, None));
+        }
     }
 
     /// Starts `config`, which is `origin` with one setting changed, and compares the two. What has
@@ -27,6 +35,20 @@ impl Player {
         // `Deed::Edited` is the undoable action of changing the scenario.
         let follows_variant = self.variant_run_id == Some(self.run_id)
             && self.session.borrow().next_undo_action() == Some(&Deed::Edited);
+        if self.shows_system() {
+            self.load_system_variant(config, origin)?;
+        } else {
+            self.load_with_baseline(config, origin)?;
+        }
+        self.variant_run_id = Some(self.run_id);
+        // Consecutive changes, as from dragging a slider, form a single undo step.
+        if follows_variant {
+            self.session.borrow_mut().merge_last_action();
+        }
+        Ok(())
+    }
+
+    fn load_with_baseline(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
         let baseline = self.baseline.take();
         let lookahead = self.lookahead.take();
         let is_varied = config != origin;
@@ -34,11 +56,6 @@ impl Player {
             self.baseline = baseline;
             self.lookahead = lookahead;
             return Err(problem);
-        }
-        self.variant_run_id = Some(self.run_id);
-        // Consecutive changes, as from dragging a slider, form a single undo step.
-        if follows_variant {
-            self.session.borrow_mut().merge_last_action();
         }
         let baseline = baseline.filter(|player| *player.session.borrow().config() == origin);
         if is_varied {

@@ -22,6 +22,7 @@ impl Player {
         self.race_lanes = None;
         self.lookahead = None;
         self.baseline = None;
+        self.recordings.clear();
         self.is_sandbox = sandbox::is_sandbox(self.session.borrow().scenario());
         self.set_auto_speed();
         self.stop_hit = None;
@@ -45,6 +46,7 @@ impl Player {
     /// Undoes the last action, or redoes one if `redo` is set. If there was such an action, pauses
     /// and returns it.
     pub fn undo_or_redo(&mut self, redo: bool) -> Option<UserAction> {
+        let at = self.target_time();
         let previous_run = self.session.borrow().run_id();
         let action =
             if redo { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };
@@ -53,7 +55,11 @@ impl Player {
             self.carry = TimeRemainder::default();
         }
         if self.session.borrow().run_id() != previous_run {
-            self.reset_after_load();
+            if self.recordings.is_designing {
+                self.reset_after_edit(at);
+            } else {
+                self.reset_after_load();
+            }
         }
         action
     }

@@ -4,14 +4,11 @@
 //! The lookahead runs on the page's thread, because the web worker is a separate download that a
 //! first visit would have to wait for.
 
-use super::{BATCH_STEPS, Player, fast_forward::NotableTimes};
+use super::{BATCH_STEPS, LOOKAHEAD_STEPS_MAX, Player, fast_forward::NotableTimes};
 use crate::frame::Frame;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Step};
 
-/// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
-/// until it is played.
-const STEPS_MAX: u64 = 4_000_000;
 /// The maximum number of batches per animation frame, regardless of the time budget.
 const BATCHES_MAX: usize = 25;
 
@@ -55,7 +52,7 @@ impl Lookahead {
                 let frame = player.frame();
                 self.final_frame = Some((frame.clone(), NotableTimes::from_final_frame(&frame)));
             }
-            if is_over || self.steps >= STEPS_MAX {
+            if is_over || self.steps >= LOOKAHEAD_STEPS_MAX {
                 self.player = None;
             } else if is_out_of_time() {
                 break;
@@ -73,6 +70,9 @@ impl Player {
     /// Enables the lookahead, restarting it if the scenario or inputs have changed. If `enabled` is
     /// false, discards it.
     pub fn set_lookahead_enabled(&mut self, enabled: bool) {
+        self.recordings.looks_ahead = enabled;
+        self.sync_recordings();
+        let enabled = enabled && !self.shows_system();
         let session = self.session.borrow();
         let is_current =
             |ahead: &Lookahead| ahead.run_id == self.run_id && ahead.inputs == session.inputs();
@@ -83,14 +83,18 @@ impl Player {
 
     /// Returns whether the lookahead has work left.
     pub fn is_looking_ahead(&self) -> bool {
-        self.lookahead.as_ref().is_some_and(|run| {
-            run.player.is_some() || self.baseline.as_deref().is_some_and(Self::is_looking_ahead)
-        })
+        self.recordings.is_looking_ahead()
+            || self.lookahead.as_ref().is_some_and(|run| {
+                run.player.is_some() || self.baseline.as_deref().is_some_and(Self::is_looking_ahead)
+            })
     }
 
-    /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call finished the
-    /// work.
+    /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call has a new
+    /// result to show.
     pub fn advance_lookahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
+        if self.recordings.is_looking_ahead() {
+            return self.recordings.look_ahead(&mut is_out_of_time);
+        }
         self.is_looking_ahead()
             && self
                 .lookahead
@@ -108,8 +112,7 @@ impl Player {
     }
 
     /// Returns the frame after the lookahead has finished, however long that takes.
-    #[cfg(test)]
-    pub(crate) fn frame_after_lookahead(&mut self) -> Frame {
+    pub fn frame_after_lookahead(&mut self) -> Frame {
         self.set_lookahead_enabled(true);
         while self.is_looking_ahead() {
             self.advance_lookahead(|| false);

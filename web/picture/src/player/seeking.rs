@@ -61,11 +61,19 @@ impl Player {
                 || session.inputs().iter().any(|step| step.input.has_script())
         };
         self.seek_within(to, if has_script { SEEK_BATCH } else { u64::MAX });
+        self.catch_up_recordings(&mut || has_script);
     }
 
     /// Seeks to `to` incrementally, over several animation frames if it is far away.
     pub fn seek_gradually(&mut self, to: Time) {
-        self.seek_within(to, SEEK_BATCH);
+        self.seek_within(to, if self.shows_system() { BATCH_STEPS } else { SEEK_BATCH });
+    }
+
+    /// Completes a seek whose target the pictures already show, before an action at that time.
+    pub fn reach_playhead(&mut self) {
+        if let Some(to) = self.seek_target.filter(|_| self.shows_system()) {
+            self.seek(to);
+        }
     }
 
     /// Seeks incrementally to the end of the run, and pauses.

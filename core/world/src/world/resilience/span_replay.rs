@@ -86,6 +86,14 @@ impl SpanReplay {
     /// Returns an error if the run has no such request.
     pub fn finish(mut self) -> Result<SpanTree, SpanError> {
         self.advance(u64::MAX);
+        self.into_spans()
+    }
+
+    /// Returns the spans so far. Those that have not ended are marked as unfinished.
+    ///
+    /// # Errors
+    /// Returns an error if the replay has not reached the request.
+    pub fn into_spans(self) -> Result<SpanTree, SpanError> {
         let tree = match self.pass {
             Pass::Recording(recorder) => recorder.finish(self.world.now()),
             Pass::Choosing { .. } => None,
