@@ -1,7 +1,8 @@
 //! The stage, which is the page's main area: the picture of the run and its caption.
 //!
 //! [`switchyard_picture::subject`] draws the pictures. The [`painter`] writes them into the
-//! document, and [`picture`] turns clicks, strokes and keys on them into commands.
+//! document, and [`picture`] turns clicks, strokes and keys on them into commands. The picture of
+//! a [`system`] consists of several drawings, with controls between them.
 
 pub mod caption;
 mod accessibility;
@@ -14,6 +15,7 @@ pub mod painter;
 pub mod picture;
 mod roving_focus;
 mod stroke;
+pub mod system;
 mod zoom_gesture;
 
 use crate::boards::{batch, elastic, resilience};
@@ -27,7 +29,7 @@ pub fn stage(scene: &Scene) -> Html {
     let metrics = &scene.frame.view.metrics;
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
-            { picture::picture(scene) }
+            if scene.ui.shows_system(&scene.frame) { { system::picture(scene) } } else { { picture::picture(scene) } }
             if !scene.ui.shows_picture(&scene.frame) {
                 { metrics.resilience.as_ref().map(|view| resilience::dashboard(scene, view)) }
                 if metrics.elastic.is_some() { { elastic::dashboard(scene) } }

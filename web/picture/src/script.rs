@@ -53,7 +53,7 @@ pub fn role_for_picture(kind: PictureKind) -> Option<Role> {
         PictureKind::Queue => Role::Queue,
         PictureKind::Balance => Role::Balance,
         PictureKind::Packing => Role::Place,
-        PictureKind::Requests => Role::Retry,
+        PictureKind::Requests | PictureKind::System => Role::Retry,
         PictureKind::Autoscale => Role::Autoscaler,
         _ => return None,
     })

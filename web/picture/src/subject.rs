@@ -27,6 +27,7 @@ mod requests;
 mod detector;
 mod paxos;
 mod logs;
+mod system;
 
 mod outcome;
 mod comparison;
@@ -43,6 +44,7 @@ pub use knob::{Knob, KnobChoice};
 pub use outcome::{FinalMetrics, MetricChange};
 pub use results::WrittenResults;
 pub use ring::ring_items;
+pub use system::{SystemDiagram, TimeChart, Waterfall, run_summary};
 
 use crate::frame::Frame;
 use crate::text::Lang;
@@ -114,6 +116,7 @@ impl Picture {
             PictureKind::Detector => detector::PICTURE,
             PictureKind::Paxos => paxos::PICTURE,
             PictureKind::Logs => logs::PICTURE,
+            PictureKind::System => system::PICTURE,
             _ => cluster::PICTURE,
         }
     }

@@ -386,6 +386,11 @@ pub fn footer(scene: &Scene) -> Html {
         }
     };
     let lang: Lang = scene.ui.lang;
+    let label = if scene.ui.links_to_builder(scene.frame.picture_kind) {
+        Text::OpenInBuild
+    } else {
+        Text::OpenInSwitchyard
+    };
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
             if !scene.ui.embed.is_some_and(|embed| embed.headline) {
@@ -393,7 +398,7 @@ pub fn footer(scene: &Scene) -> Html {
                 { picture_controls(scene) }
             }
             if !page_url::site_root_url().is_empty() {
-                <a href={page_url::playground_url("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenInSwitchyard) }</a>
+                <a href={page_url::playground_url("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(label) }</a>
             }
             if let Some(guide) = page_url::embed_guide_url(lang) {
                 <a href={guide} data-testid="guide">{ lang.translate(Text::EmbedGuide) }</a>
@@ -413,6 +418,7 @@ fn picture_controls(scene: &Scene) -> Html {
         || ui.mode.editor().is_some()
         || ui.exercise.is_some()
         || ui.shows_protocols(frame)
+        || ui.shows_system(frame)
     {
         html! {}
     } else if frame.view.control.len() > 1 && !ui.shows_picture(frame) {

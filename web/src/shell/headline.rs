@@ -5,6 +5,7 @@
 //! shared links, lessons and the user's own runs.
 
 use crate::boards::resilience;
+use crate::stage::system;
 use crate::state::action::input_command;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::{
@@ -30,6 +31,9 @@ struct Headline {
 
 /// Renders the headline and its button from `scene`, the page's shared render state.
 pub fn headline(scene: &Scene) -> Html {
+    if scene.ui.shows_system(&scene.frame) && scene.frame.view.broken.is_none() {
+        return system::headline_bar(scene);
+    }
     // `control` lists the control nodes, and `broken` is the first safety violation.
     if scene.frame.view.metrics.resilience.is_some()
         && scene.frame.view.control.is_empty()

@@ -1,7 +1,6 @@
 //! The roles, names and tab stops of a picture's elements.
 
-use crate::state::action::part_command;
-use crate::state::{SelectedItem, Ui, data_about_token};
+use crate::state::{SelectedItem, data_about_token};
 use switchyard_diagram::svg::Element;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::subject::ClickAction;
@@ -20,15 +19,15 @@ impl TabStops {
         &mut self,
         elements: &mut [Element],
         frame: &Frame,
-        ui: &Ui,
+        is_enabled: &dyn Fn(ClickAction) -> bool,
+        selected: Option<ClickAction>,
         focused: Option<ClickAction>,
     ) {
         if let Some(part) = focused {
             self.0[group_index(part)] = focused;
         }
         let mut buttons = Vec::new();
-        collect_buttons(elements, frame, ui, &mut buttons);
-        let selected = ui.selected_part();
+        collect_buttons(elements, is_enabled, &mut buttons);
         let leader = frame.leader().map(|leader| ClickAction::Replica(leader.id));
         // The stop is the part focused last, or else the selected one, the leader or the first.
         let mut stops = [(usize::MAX, 0); GROUPS.len()];
@@ -44,8 +43,16 @@ impl TabStops {
             add("role", "button");
             add("data-member", GROUPS[group]);
             add("tabindex", if stops[group].1 == index { "0" } else { "-1" });
-            if let Some(token) = SelectedItem::from_part(part).and_then(data_about_token) {
-                add("data-about", &token);
+            let token = SelectedItem::from_part(part).and_then(data_about_token);
+            if let Some(token) = &token {
+                add("data-about", token);
+            }
+            if token.is_some()
+                || matches!(
+                    part,
+                    ClickAction::Clients | ClickAction::Tier(_) | ClickAction::Edge(_)
+                )
+            {
                 add("aria-pressed", if selected == Some(part) { "true" } else { "false" });
             }
             append_visible_text(element);
@@ -65,13 +72,12 @@ fn group_index(part: ClickAction) -> usize {
 /// Adds the enabled parts in `elements` to `buttons`, and annotates all other elements.
 fn collect_buttons<'a>(
     elements: &'a mut [Element],
-    frame: &Frame,
-    ui: &Ui,
+    is_enabled: &dyn Fn(ClickAction) -> bool,
     buttons: &mut Vec<(ClickAction, &'a mut Element)>,
 ) {
     for element in elements {
         match element.attribute("data-touch").and_then(ClickAction::parse) {
-            Some(part) if part_command(frame, ui, part).is_some() => buttons.push((part, element)),
+            Some(part) if is_enabled(part) => buttons.push((part, element)),
             Some(ClickAction::Heal) => *element = Element::new("g"),
             Some(_) => {
                 element
@@ -86,7 +92,7 @@ fn collect_buttons<'a>(
                 element.attributes.push(("role", "application".to_owned()));
                 element.attributes.push(("tabindex", "0".to_owned()));
             }
-            None => collect_buttons(&mut element.children, frame, ui, buttons),
+            None => collect_buttons(&mut element.children, is_enabled, buttons),
         }
     }
 }

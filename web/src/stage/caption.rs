@@ -6,12 +6,14 @@
 
 use crate::browser;
 use crate::state::{Command, Scene};
+use crate::widgets::headline::scenario_headline_text;
 use crate::widgets::icons::icon;
 use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::script::editor_button;
 use switchyard::subject::PictureKind;
+use switchyard_picture::frame::SystemRun;
 use switchyard_picture::script::role_for_picture;
-use switchyard_picture::subject::Picture;
+use switchyard_picture::subject::{Picture, run_summary};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::caption::StageCaption;
 use yew::{Component, Context, Html, html};
@@ -29,7 +31,31 @@ pub struct Caption {
 /// Returns the caption for what is on the stage: a picture dedicated to the scenario's topic, or
 /// the whole cluster.
 fn caption(scene: &Scene) -> StageCaption {
-    (Picture::of_kind(scene.ui.picture_kind(&scene.frame)).caption)(&scene.frame, scene.ui.lang)
+    let Scene { frame, ui, .. } = scene;
+    let caption = (Picture::of_kind(ui.picture_kind(frame)).caption)(frame, ui.lang);
+    if !ui.shows_system(frame) {
+        caption
+    } else if let Some(comparison) = compared_systems(scene) {
+        comparison
+    } else if ui.builtin_index.is_some() && !frame.view.over && caption.detail.is_empty() {
+        // The headline of a system names a cause, so the scenario is introduced in the caption.
+        StageCaption { text: scenario_headline_text(scene), detail: caption.text }
+    } else {
+        caption
+    }
+}
+
+/// Compares a system's run with its ghost, once the knob has been turned or the run has ended.
+fn compared_systems(scene: &Scene) -> Option<StageCaption> {
+    let knob = &scene.knob_comparison;
+    let is_due = knob.turned_knob().is_some() || scene.frame.view.over;
+    let system = scene.frame.system().filter(|_| is_due)?;
+    let [name, other_name] = &knob.comparison.as_ref()?.names;
+    let line = |name: &str, run: &SystemRun| {
+        Some(scene.translate_with(Text::LabelAndValue, &[name, &run_summary(run, scene.ui.lang)?]))
+    };
+    let detail = line(other_name, system.previous.as_deref()?)?;
+    Some(StageCaption { text: line(name, &system.run)?, detail })
 }
 
 /// Returns whether two sentences have the same words. Names such as `w2` count as words.

@@ -5,7 +5,7 @@ use super::card_position::move_card;
 use super::hit_test::{bounds, part_of};
 use crate::browser::{self, ResizeWatcher};
 use crate::state::Ui;
-use crate::state::action::picture_offers;
+use crate::state::action::{part_command, picture_offers};
 use crate::state::knob::KnobComparison;
 use crate::widgets::reconcile::{RenderedElement, reconcile_children};
 use switchyard::subject::PictureKind;
@@ -115,7 +115,8 @@ impl Drawing {
         }
         let mut elements = svg.take_elements();
         let focused = document.active_element().as_ref().and_then(part_of);
-        self.tab_stops.annotate(&mut elements, frame, ui, focused);
+        let is_enabled = |part| part_command(frame, ui, part).is_some();
+        self.tab_stops.annotate(&mut elements, frame, &is_enabled, ui.selected_part(), focused);
         self.content =
             reconcile_children(document, &self.svg, std::mem::take(&mut self.content), elements);
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {

@@ -47,8 +47,7 @@ pub(super) fn on_key_down(event: &KeyboardEvent) {
     let Some(focused) = enclosing(event, "[data-member]") else { return };
     // Home and End stay within the ring, the gateway or the workers.
     let is_jump = matches!(direction, FocusMove::First | FocusMove::Last);
-    let Some(scope) = enclosing(event, if is_jump { "[data-part], .picture" } else { ".picture" })
-    else {
+    let Some(scope) = enclosing(event, if is_jump { "[data-part], svg" } else { "svg" }) else {
         return;
     };
     let group = focused.get_attribute("data-member").unwrap_or_default();

@@ -135,7 +135,8 @@ impl KnobComparison {
                 is_stale = true;
             }
         }
-        let has_baseline = frame.baseline.is_some();
+        let has_baseline = frame.baseline.is_some()
+            || frame.system().is_some_and(|system| system.previous.is_some());
         if is_stale || has_baseline != self.comparison.is_some() {
             self.comparison =
                 has_baseline.then(|| self.compare(frame, builtin_key, lang)).flatten().map(Rc::new);

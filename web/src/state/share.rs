@@ -12,6 +12,7 @@ use switchyard::ids::Seq;
 use switchyard::link::RunLink;
 use switchyard::order::CollectOrdered as _;
 use switchyard::session::{ReplayDivergence, Session};
+use switchyard::subject::PictureKind;
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::{OpenedLink, ViewRequest, encode, open_link};
@@ -35,6 +36,8 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
                 race.lane_choices.iter().map(|choice| choice.overrides.clone()).collect();
         }
     }
+    let links_to_builder = ui.links_to_builder(PictureKind::from_scenario(session.scenario()));
+    let build = ui.mode.builder().map(BuilderState::link_token);
     let view_params = [
         ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
         // Whether the main area shows the picture of the scenario's topic or the whole cluster.
@@ -49,7 +52,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
         // The knob is a setting that the scenario offers the user to vary.
         ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
-        ("build", ui.mode.builder().map(BuilderState::link_token)),
+        ("build", build.or_else(|| links_to_builder.then(|| "open".to_owned()))),
         ("jobs", ui.mode.jobs().map(|jobs| jobs.settings.to_link_value())),
         (
             "practice",

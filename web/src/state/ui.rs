@@ -288,6 +288,19 @@ impl Ui {
         }
     }
 
+    /// Returns whether the stage shows `frame` as a system of tiers.
+    pub fn shows_system(&self, frame: &Frame) -> bool {
+        self.picture_kind(frame) == PictureKind::System
+    }
+
+    /// Returns whether the page is an embedded figure of a system, whose link opens the builder.
+    pub fn links_to_builder(&self, kind: PictureKind) -> bool {
+        kind == PictureKind::System
+            && self.embed.is_some_and(|embed| embed.starts_with_picture)
+            && self.exercise.is_none()
+            && matches!(self.mode, Mode::Run)
+    }
+
     /// Returns whether the parts of the picture of `frame` open cards.
     pub fn has_cards(&self, frame: &Frame) -> bool {
         frame.side == StageSide::Current && self.picture_kind(frame) == PictureKind::Cluster

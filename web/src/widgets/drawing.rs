@@ -4,7 +4,7 @@
 use super::reconcile::{RenderedElement, reconcile_children};
 use crate::browser;
 use std::rc::Rc;
-use switchyard_diagram::svg::{Area, Colour, SvgBuilder};
+use switchyard_diagram::svg::{Area, Colour, SvgBuilder, svg_number};
 use web_sys::Element;
 use yew::{Component, Context, Html, NodeRef, Properties, html};
 
@@ -15,17 +15,31 @@ pub fn drawing(
     height: Option<f64>,
     draw: impl Fn(&mut SvgBuilder, Area) + 'static,
 ) -> Html {
-    let draw: Draw = Rc::new(draw);
-    html! { <Drawing {label} {height} {draw} /> }
+    let draw: Draw = Rc::new(move |svg: &mut SvgBuilder, area| {
+        draw(svg, area);
+        [area.width, area.height]
+    });
+    html! { <Drawing {label} {height} {draw} scrolls=false /> }
 }
 
-type Draw = Rc<dyn Fn(&mut SvgBuilder, Area)>;
+/// Renders a container that scrolls if the width and height that `draw` returns exceed its own.
+/// Screen readers and the keyboard can reach the drawing's parts.
+pub fn scrolling_drawing(
+    label: &str,
+    draw: impl Fn(&mut SvgBuilder, Area) -> [f64; 2] + 'static,
+) -> Html {
+    let draw: Draw = Rc::new(draw);
+    html! { <Drawing label={Some(label.to_owned())} height={None::<f64>} {draw} scrolls=true /> }
+}
+
+type Draw = Rc<dyn Fn(&mut SvgBuilder, Area) -> [f64; 2]>;
 
 #[derive(Properties)]
 struct Props {
     label: Option<String>,
     height: Option<f64>,
     draw: Draw,
+    scrolls: bool,
 }
 
 impl PartialEq for Props {
@@ -61,10 +75,11 @@ impl Component for Drawing {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let Props { label, height, .. } = cx.props();
+        let Props { label, height, scrolls, .. } = cx.props();
+        let role = if *scrolls { "group" } else { "img" };
         html! {
             <div ref={&self.node} class="drawing" ~style={height.map(|height| format!("height:{height}px")).unwrap_or_default()}
-                role={label.is_some().then_some("img")} aria-label={label.clone()}><svg aria-hidden="true" /></div>
+                role={label.is_some().then_some(role)} aria-label={label.clone()}><svg aria-hidden={(!*scrolls).then_some("true")} /></div>
         }
     }
 
@@ -79,7 +94,10 @@ impl Component for Drawing {
         if let Some(svg) = node.first_element_child().filter(|_| self.area.width > 0.0) {
             // Colours are written as CSS variables, so that they follow the theme.
             let mut builder = SvgBuilder::with_palette(Colour::variable);
-            (cx.props().draw)(&mut builder, self.area);
+            let size = (cx.props().draw)(&mut builder, self.area);
+            if cx.props().scrolls {
+                self.resize(&node, &svg, size);
+            }
             self.content = reconcile_children(
                 &document,
                 &svg,
@@ -87,5 +105,18 @@ impl Component for Drawing {
                 builder.take_elements(),
             );
         }
+    }
+}
+
+impl Drawing {
+    /// Gives `svg` its size, and lets the keyboard scroll `container` if that is smaller.
+    fn resize(&self, container: &Element, svg: &Element, [width, height]: [f64; 2]) {
+        let overflows = width > self.area.width || height > self.area.height;
+        // The measured size is rounded, so a drawing that fits may exceed it by half a pixel.
+        let width = if width > self.area.width { svg_number(width) } else { "100%".to_owned() };
+        // The calls fail only for a malformed attribute name.
+        let _ = svg.set_attribute("width", &width);
+        let _ = svg.set_attribute("height", &svg_number(height));
+        let _ = container.set_attribute("tabindex", if overflows { "0" } else { "-1" });
     }
 }

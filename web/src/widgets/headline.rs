@@ -13,14 +13,19 @@ pub fn headline_bar(
     message: String,
     suggested_action: Option<(String, Option<Command>)>,
 ) -> Html {
+    headline_row(scene, sentence(scene, message), action_buttons(scene, suggested_action))
+}
+
+/// Renders `text` and `buttons` in a row with the knob and the links to related pages.
+pub fn headline_row(scene: &Scene, text: Html, buttons: Html) -> Html {
     // An introductory scenario is about the page itself and has no lesson.
     let has_links =
         scene.ui.base_builtin_index().is_some_and(|index| !library::is_introduction(index));
     // Each child keeps its position, so that Yew does not re-create the knob during a drag.
     html! {
         <div class="lead">
-            { sentence(scene, message) }
-            { action_buttons(scene, suggested_action) }
+            { text }
+            { buttons }
             { parameter_knob(scene) }
             if has_links { { related_links(scene) } }
         </div>
@@ -105,7 +110,9 @@ fn styled_button(
     let is_minor = match &command {
         // In a comparison, the knob is the main way to try another policy.
         Some(Command::ApplyInput(input)) => input.sets_policy() && scene.frame.baseline.is_some(),
-        command => matches!(command, Some(Command::Play(true) | Command::Race(_))),
+        command => {
+            matches!(command, Some(Command::Play(true) | Command::Race(_) | Command::Build(_)))
+        }
     };
     let onclick = command.map_or_else(Callback::noop, |command| scene.command_callback(command));
     html! { <button {class} data-testid={test_id} data-minor={is_minor.then_some("")} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }

@@ -75,6 +75,7 @@ mod subject {
     pub mod job;
     pub mod autoscale;
     pub mod requests;
+    pub mod system_charts;
     pub mod detector;
     pub mod paxos;
     pub mod logs;
@@ -125,6 +126,7 @@ const SECTIONS: &[Section] = &[
     subject::job::SECTION,
     subject::autoscale::SECTION,
     subject::requests::SECTION,
+    subject::system_charts::SECTION,
     subject::detector::SECTION,
     subject::paxos::SECTION,
     subject::logs::SECTION,

@@ -123,6 +123,13 @@ mod tests {
     /// The canvas sizes on a laptop, in an embed and on a phone.
     const SIZES: [[f64; 2]; 3] = [[1318.0, 400.0], [696.0, 260.0], [366.0, 504.0]];
 
+    /// Returns the contrasts of systems, which are drawn as ghosts, or those of other scenarios.
+    fn contrasts(of_systems: bool) -> impl Iterator<Item = (&'static str, Contrast)> {
+        CONTRASTS
+            .into_iter()
+            .filter(move |(key, _)| player(key).frame().system().is_some() == of_systems)
+    }
+
     fn open(key: &str) -> (Player, Comparison) {
         let contrast = Contrast::for_builtin(key).unwrap();
         let mut player = player(key);
@@ -140,7 +147,7 @@ mod tests {
 
     #[test]
     fn both_runs_are_drawn_in_the_first_frame() {
-        for (key, _) in CONTRASTS {
+        for (key, _) in contrasts(false) {
             let (mut player, comparison) = open(key);
             for size in SIZES {
                 let drawn = draw(&player.frame(), &comparison, size);
@@ -153,7 +160,7 @@ mod tests {
     #[test]
     fn each_result_supports_its_headline_and_moves_nothing() {
         let shows_a_drawback = ["slow-node", "sessions-ring", "sessions-maglev", "metastable"];
-        for (key, contrast) in CONTRASTS {
+        for (key, _) in contrasts(false) {
             let (mut player, mut comparison) = open(key);
             player.seek(Time(10_000_000));
             let before = draw(&player.frame(), &comparison, DESKTOP_SIZE);
@@ -161,8 +168,7 @@ mod tests {
             let [run, baseline] = outcomes(&frame);
             let [own, other] = run.key_metric(&baseline).unwrap();
             assert_ne!(own.value, other.value, "{key}");
-            let is_worse =
-                shows_a_drawback.contains(&key) || matches!(contrast, Contrast::With { .. });
+            let is_worse = shows_a_drawback.contains(&key);
             assert_eq!(own.amount > other.amount, is_worse, "{key}");
             comparison.results = run.key_results(&baseline, Lang::En);
             let mut after = draw(&frame, &comparison, DESKTOP_SIZE);
@@ -171,6 +177,18 @@ mod tests {
             for size in SIZES {
                 assert_eq!(draw(&frame, &comparison, size).layout_errors(size), [""; 0], "{key}");
             }
+        }
+    }
+
+    #[test]
+    fn the_ghost_of_a_system_has_fewer_failures() {
+        assert_eq!(contrasts(true).count(), 3);
+        for (key, _) in contrasts(true) {
+            let frame = open(key).0.frame_after_lookahead();
+            let system = frame.system().unwrap();
+            let [run, ghost] = [&system.run, system.previous.as_ref().unwrap()]
+                .map(|run| run.end.as_ref().unwrap().view.metrics.clients().unwrap().failed);
+            assert!(ghost < run, "{key}");
         }
     }
 

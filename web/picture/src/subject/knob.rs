@@ -3,7 +3,9 @@
 
 use crate::drawing::strip_parenthetical;
 use crate::ticks;
-use switchyard::scenario::{RunConfig, ScenarioError};
+use switchyard::diagnosis::Goal;
+use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
+use switchyard::subject::PictureKind;
 
 /// The label length that fits in two lines of a segmented button, in bytes. A Chinese character
 /// takes three.
@@ -49,7 +51,7 @@ impl KnobChoice {
     }
 
     /// Returns `config` with this value applied. Its expected results (`expect`) and policies to
-    /// compare (`lanes`) referred to the old value, so they are removed.
+    /// compare (`lanes`) referred to the old value, so they are removed. A design keeps its goals.
     ///
     /// # Errors
     /// Returns an error if the value is invalid for `config`.
@@ -60,7 +62,9 @@ impl KnobChoice {
         let overrides: Vec<_> =
             self.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let mut config = config.clone();
-        config.scenario.expect.clear();
+        if !is_design(&config.scenario) {
+            config.scenario.expect.clear();
+        }
         config.scenario.lanes.clear();
         config.into_overridden(&overrides)
     }
@@ -118,6 +122,13 @@ impl Knob {
         choices.insert(chosen, KnobChoice { overrides: Vec::new(), ..choice(current) });
         Self { label: label.to_owned(), choices, chosen, is_numeric: false }
     }
+}
+
+/// Returns whether `scenario` is a system whose expectations are all goals, as in the builder, and
+/// not a record of what one setting does.
+pub(super) fn is_design(scenario: &Scenario) -> bool {
+    PictureKind::from_scenario(scenario) == PictureKind::System
+        && Goal::all(scenario).len() == scenario.expect.len()
 }
 
 /// Returns round values strictly between `low` and `high`.

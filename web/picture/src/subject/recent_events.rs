@@ -14,7 +14,7 @@ pub const EVENT_WINDOW: u64 = 10_000;
 /// A period in which a node was crashed, paused or slow, or in which workers returned errors.
 #[derive(Clone, Copy)]
 pub struct Fault {
-    /// The affected node, or `None` for a cache flush and for errors that affect all workers.
+    /// The affected node, or `None` for errors that affect all workers.
     pub node: Option<NodeId>,
     /// The label for the kind of fault.
     pub kind: Text,
@@ -75,17 +75,6 @@ pub fn faults(frame: &Frame) -> Vec<Fault> {
         frame.view.metrics.resilience.as_ref().is_some_and(|view| view.errors.rate > 0.0);
     faults.retain(|fault| fault.node.is_some() || fault.to.is_some() || has_errors);
     faults
-}
-
-/// Returns the cache flushes so far, as faults without a duration.
-pub fn flushes(frame: &Frame) -> impl DoubleEndedIterator<Item = Fault> {
-    let past = frame.timeline.marks().iter().filter(|mark| mark.at <= frame.view.now);
-    past.filter(|mark| mark.is_flush()).map(|mark| Fault {
-        node: None,
-        kind: mark.label,
-        from: mark.at,
-        to: Some(mark.at),
-    })
 }
 
 /// Returns the state that a circuit breaker enters in `event`.

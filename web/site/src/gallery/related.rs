@@ -136,7 +136,7 @@ impl RelatedPages {
             // Without sharded data, the hash ring shows load balancing.
             PictureKind::Ring if scenario.data.is_none() => (&["balance"], ""),
             PictureKind::Packing => (&["place", "queue"], ""),
-            PictureKind::Requests => (&["guard", "admit", "retry"], ""),
+            PictureKind::Requests | PictureKind::System => (&["guard", "admit", "retry"], ""),
             PictureKind::Detector => (&["standby", "heal", "detect"], ""),
             PictureKind::Job | PictureKind::Autoscale | PictureKind::Ring => (&[], ""),
             _ => (&["consensus", "heal", "place", "detect"], ""),

@@ -1,13 +1,13 @@
 //! The caption and the text description of the request diagram on the stage (the page's main
-//! picture). The diagram has a tier for each depth of the call chain, in which attempts pass
-//! client-side guards (such as circuit breakers) and admission control on their way to a server.
+//! picture). In the diagram, attempts pass client-side guards (such as circuit breakers) and
+//! admission control on their way to a server.
 //!
 //! Captions leave the lengths of queues to the picture, which is redrawn more often.
 
 use super::charts::alarm_state;
 use super::model::{
     ADMISSION_GAUGE, GUARD_GAUGE, LOST_AT_ADMISSION, LOST_AT_GUARD, LOST_AT_SERVER, Model, Tier,
-    consumer_class, format_per_second,
+    format_per_second,
 };
 use super::pipeline_boxes::fault_label;
 use crate::frame::Frame;
@@ -19,7 +19,6 @@ use crate::wording::incident::{circuit_text, failure_label_and_explanation};
 use crate::wording::unfinished_work::unfinished_sentence;
 use switchyard::failure::Failure;
 use switchyard::guard::Circuit;
-use switchyard::ids::ClassId;
 use switchyard::view::ClientMetrics;
 use switchyard_diagram::svg::Font;
 
@@ -33,36 +32,30 @@ struct CaptionContext<'a> {
     frame: &'a Frame,
     lang: Lang,
     model: &'a Model,
-    /// The outermost tier.
     tier: &'a Tier,
     metrics: &'a ClientMetrics,
 }
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::from_frame(frame, lang);
-    let (Some(tier), Some(metrics)) = (model.tiers.first(), frame.view.metrics.clients()) else {
+    let (Some(model), Some(metrics)) = (&model, frame.view.metrics.clients()) else {
         return StageCaption {
             text: lang.translate(Text::RequestsNoneYet).to_owned(),
             detail: String::new(),
         };
     };
-    let context = CaptionContext { frame, lang, model: &model, tier, metrics };
+    let context = CaptionContext { frame, lang, model, tier: &model.tier, metrics };
     let has_run_ended = frame.view.over;
     if has_run_ended {
-        return context.result_caption();
+        return result_caption(frame, lang, metrics);
     }
     let candidates = [
         CaptionContext::alarm_caption,
-        CaptionContext::leaderless_caption,
-        CaptionContext::flush_caption,
         CaptionContext::breaker_caption,
-        CaptionContext::amplification_caption,
         CaptionContext::refusal_caption,
         CaptionContext::fault_caption,
-        CaptionContext::pool_caption,
         CaptionContext::wasted_work_caption,
         CaptionContext::retry_caption,
-        CaptionContext::backlog_caption,
     ];
     candidates
         .iter()
@@ -70,10 +63,39 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         .unwrap_or_else(|| context.rates_caption())
 }
 
+/// Returns the caption at the end of a run with clients.
+pub fn result_caption(frame: &Frame, lang: Lang, metrics: &ClientMetrics) -> StageCaption {
+    let sentence =
+        fill(lang, Text::RequestsResult, &[&metrics.requests, &metrics.answered, &metrics.failed]);
+    let unfinished = frame.world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
+    let costs: [&dyn ToString; 3] = [
+        &format_trimmed(metrics.amplification, 2),
+        &format_percent(metrics.wasted),
+        &format_seconds(metrics.latency.p99),
+    ];
+    let mut explanation = fill(lang, Text::RequestsCosts, &costs);
+    if let Some(most_frequent) = metrics.failures.iter().max_by_key(|count| count.requests) {
+        let [reason_label, _] = failure_label_and_explanation(most_frequent.reason);
+        explanation = fill(
+            lang,
+            Text::RequestsMainFailureReason,
+            &[&lang.translate(reason_label), &most_frequent.requests, &explanation],
+        );
+    }
+    StageCaption {
+        text: sentence,
+        detail: unfinished.map_or(explanation, |unfinished| unfinished_sentence(lang, &unfinished)),
+    }
+}
+
+fn fill(lang: Lang, text: Text, values: &[&dyn ToString]) -> String {
+    let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
+    lang.translate_with(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
 impl CaptionContext<'_> {
     fn fill(&self, text: Text, values: &[&dyn ToString]) -> String {
-        let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
-        self.lang.translate_with(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
+        fill(self.lang, text, values)
     }
 
     fn goodput(&self) -> String {
@@ -81,33 +103,6 @@ impl CaptionContext<'_> {
             Text::RequestsCaptionGoodput,
             &[&format_per_second(self.tier.answered), &format_per_second(self.tier.requested)],
         )
-    }
-
-    fn result_caption(&self) -> StageCaption {
-        let metrics = self.metrics;
-        let sentence = self
-            .fill(Text::RequestsResult, &[&metrics.requests, &metrics.answered, &metrics.failed]);
-        let unfinished =
-            self.frame.world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
-        let costs: [&dyn ToString; 3] = [
-            &format_trimmed(metrics.amplification, 2),
-            &format_percent(metrics.wasted),
-            &format_seconds(metrics.latency.p99),
-        ];
-        let mut explanation =
-            self.peak_backlog().unwrap_or_else(|| self.fill(Text::RequestsCosts, &costs));
-        if let Some(most_frequent) = metrics.failures.iter().max_by_key(|count| count.requests) {
-            let [reason_label, _] = failure_label_and_explanation(most_frequent.reason);
-            explanation = self.fill(
-                Text::RequestsMainFailureReason,
-                &[&self.lang.translate(reason_label), &most_frequent.requests, &explanation],
-            );
-        }
-        StageCaption {
-            text: sentence,
-            detail: unfinished
-                .map_or(explanation, |unfinished| unfinished_sentence(self.lang, &unfinished)),
-        }
     }
 
     fn alarm_caption(&self) -> Option<StageCaption> {
@@ -123,81 +118,12 @@ impl CaptionContext<'_> {
         })
     }
 
-    fn leaderless_caption(&self) -> Option<StageCaption> {
-        if self.frame.view.control.is_empty() || self.frame.effective_leader().is_some() {
-            return None;
-        }
-        let last = self.model.tiers.last()?;
-        Some(StageCaption {
-            text: self.fill(Text::RequestsCaptionLeaderless, &[]),
-            detail: self.fill(
-                Text::RequestsCaptionCallsGoOn,
-                &[&truncate_name(&last.name), &format_per_second(last.answered)],
-            ),
-        })
-    }
-
-    fn flush_caption(&self) -> Option<StageCaption> {
-        let flush = recent_events::flushes(self.frame).next_back()?;
-        (self.frame.view.now.since(flush.from) <= self.model.window).then(|| StageCaption {
-            text: self.fill(Text::RequestsCaptionFlushed, &[]),
-            detail: self.goodput(),
-        })
-    }
-
-    /// Returns a caption about a tier whose callers have no free connection.
-    fn pool_caption(&self) -> Option<StageCaption> {
-        let tier =
-            self.model.tiers.iter().rfind(|tier| tier.depth > 0 && !tier.queue.is_empty())?;
-        let layer = self.frame.world().layer(*tier.classes.first()?)?;
-        let pools = layer.connections.filter(|pools| pools.busy >= pools.capacity)?;
-        let name = truncate_name(&tier.name);
-        Some(StageCaption {
-            text: self
-                .fill(Text::RequestsCaptionPoolBusy, &[&name, &format_trimmed(pools.capacity, 0)]),
-            detail: self.goodput(),
-        })
-    }
-
-    fn consumers(&self) -> Option<ClassId> {
-        let session = self.frame.session();
-        let name = consumer_class(session.config())?;
-        Some(self.frame.view.classes.iter().find(|class| class.name == name)?.id)
-    }
-
-    /// Describes the consumers' largest backlog, which the clients' figures do not show.
-    fn peak_backlog(&self) -> Option<String> {
-        let backlog = self.frame.world().layer(self.consumers()?)?.backlog;
-        Some(
-            self.fill(
-                Text::RequestsPeakBacklog,
-                &[&backlog.peak, &format_seconds(backlog.peak_age)],
-            ),
-        )
-    }
-
-    /// Returns a caption about asynchronous calls that wait for a consumer.
-    fn backlog_caption(&self) -> Option<StageCaption> {
-        let class = self.consumers()?;
-        let tier = self.model.tiers.iter().find(|tier| tier.classes.contains(&class))?;
-        let [arriving, served] = [tier.requested, tier.served].map(format_per_second);
-        (tier.queue.len() > tier.nodes.len()).then(|| StageCaption {
-            text: self.fill(Text::RequestsCaptionBacklog, &[&arriving, &served]),
-            detail: self.goodput(),
-        })
-    }
-
     fn breaker_caption(&self) -> Option<StageCaption> {
-        let tiers = self.model.tiers.iter();
+        let tier = self.tier;
         // A gauge is the displayed state of a tier's retry, guard or admission policies.
-        let mut readings = tiers.flat_map(|tier| {
-            tier.gauges[GUARD_GAUGE].readings.iter().map(move |reading| (tier, reading))
-        });
-        let Some((tier, reading)) =
-            readings.find(|(_, reading)| reading.circuit > Some(Circuit::Closed))
-        else {
-            let has_closed = self.model.tiers.iter().any(|tier| tier.has_breaker_changed);
-            return has_closed.then(|| StageCaption {
+        let mut readings = tier.gauges[GUARD_GAUGE].readings.iter();
+        let Some(reading) = readings.find(|reading| reading.circuit > Some(Circuit::Closed)) else {
+            return tier.has_breaker_changed.then(|| StageCaption {
                 text: self.fill(Text::RequestsCaptionClosed, &[]),
                 detail: self.goodput(),
             });
@@ -224,31 +150,14 @@ impl CaptionContext<'_> {
         })
     }
 
-    fn amplification_caption(&self) -> Option<StageCaption> {
-        let last = self.model.tiers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
-        let values: [&dyn ToString; 3] = [
-            &format_per_second(self.tier.requested),
-            &format_per_second(last.sent_rate()),
-            &truncate_name(&last.name),
-        ];
-        let detail = self.fill(Text::RequestsCaptionEachTier, &[&last.attempts_max]);
-        (last.sent_rate() > 1.5 * self.tier.requested).then(|| StageCaption {
-            text: self.fill(Text::RequestsCaptionMultiplied, &values),
-            detail,
-        })
-    }
-
     /// Returns a caption about attempts refused by guards or admission control, or dropped by an
     /// admission rule or a deadline.
     fn refusal_caption(&self) -> Option<StageCaption> {
-        let loss_points = self.model.tiers.iter().flat_map(|tier| {
-            [LOST_AT_GUARD, LOST_AT_ADMISSION, LOST_AT_SERVER].map(|loss_point| (tier, loss_point))
-        });
-        let (tier, loss_point, reason) = loss_points
-            .filter_map(|(tier, loss_point)| {
-                Some((tier, loss_point, tier.lost[loss_point].most_frequent()?))
-            })
-            .next()?;
+        let tier = self.tier;
+        let (loss_point, reason) =
+            [LOST_AT_GUARD, LOST_AT_ADMISSION, LOST_AT_SERVER]
+                .into_iter()
+                .find_map(|point| Some((point, tier.lost[point].most_frequent()?)))?;
         // A fault, or several requests backing off, is more important to report.
         if loss_point == LOST_AT_SERVER && self.fault_caption().is_some()
             || loss_point == LOST_AT_ADMISSION && tier.backing_off > 1
@@ -266,7 +175,7 @@ impl CaptionContext<'_> {
             ),
             LOST_AT_SERVER => self.fill(
                 Text::RequestsCaptionDropped,
-                &[&truncate_name(&self.server_name(tier)), &lost],
+                &[&self.lang.translate(Text::RequestsServer), &lost],
             ),
             _ => self.fill(
                 Text::RequestsCaptionRefused,
@@ -284,15 +193,6 @@ impl CaptionContext<'_> {
         })
     }
 
-    /// Returns the name by which captions refer to a tier's workers.
-    fn server_name(&self, tier: &Tier) -> String {
-        if self.model.tiers.len() > 1 {
-            tier.name.clone()
-        } else {
-            self.lang.translate(Text::RequestsServer).to_owned()
-        }
-    }
-
     fn fault_caption(&self) -> Option<StageCaption> {
         let (worker, state) = self
             .frame
@@ -300,7 +200,7 @@ impl CaptionContext<'_> {
             .workers
             .iter()
             .find_map(|worker| Some((worker, fault_label(worker)?)))?;
-        let tier = self.model.tiers.iter().find(|tier| tier.nodes.contains(&worker.id))?;
+        let tier = Some(self.tier).filter(|tier| tier.nodes.contains(&worker.id))?;
         let name = truncate_name(&worker.name);
         let state = self.lang.translate(state);
         let sentence = match tier.backing_off {
@@ -314,15 +214,13 @@ impl CaptionContext<'_> {
 
     /// Returns a caption about work wasted on attempts that their clients have abandoned.
     fn wasted_work_caption(&self) -> Option<StageCaption> {
-        let tier = self.model.tiers.iter().rfind(|tier| {
+        let tier = Some(self.tier).filter(|tier| {
             tier.abandoned_count() > 0 && tier.wasted > 0.0 && tier.hedge.is_none()
         })?;
         let faults = recent_events::faults(self.frame);
         let [goodput, requested] = [self.tier.answered, self.tier.requested].map(format_per_second);
         let sentence = match faults
             .last()
-            .copied()
-            .or_else(|| recent_events::flushes(self.frame).next_back())
             .and_then(|fault| fault.to)
             .filter(|_| 2.0 * tier.answered < tier.requested)
         {
@@ -388,28 +286,26 @@ impl CaptionContext<'_> {
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let model = Model::from_frame(frame, lang);
+    let Some(model) = Model::from_frame(frame, lang) else { return Vec::new() };
     let mut sentences =
         vec![lang.translate_with(Text::RequestsDescribeWindow, &[&format_duration(model.window)])];
     let describe_state =
         |name: &str, state: &str| lang.translate_with(Text::RequestsDescribeState, &[name, state]);
-    for tier in model.tiers.iter().take(3) {
-        let rates = [tier.requested, tier.sent_rate(), tier.served, tier.answered, tier.wasted]
-            .map(format_per_second);
-        let counts = [tier.queue.len(), tier.abandoned_count()].map(|count| count.to_string());
-        let values: Vec<_> =
-            [&tier.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
-        sentences.push(lang.translate_with(Text::RequestsDescribeTier, &values));
-        for gauge in &tier.gauges {
-            let circuit = gauge.readings.first().and_then(|reading| reading.circuit);
-            sentences
-                .extend(circuit.map(|state| {
-                    describe_state(&gauge.title, lang.translate(circuit_text(state)))
-                }));
-            sentences.extend(
-                gauge.readings.iter().map(|reading| describe_state(&gauge.title, &reading.text)),
-            );
-        }
+    let tier = &model.tier;
+    let rates = [tier.requested, tier.sent_rate(), tier.served, tier.answered, tier.wasted]
+        .map(format_per_second);
+    let counts = [tier.queue.len(), tier.abandoned_count()].map(|count| count.to_string());
+    let values: Vec<_> =
+        [&tier.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
+    sentences.push(lang.translate_with(Text::RequestsDescribeTier, &values));
+    for gauge in &tier.gauges {
+        let circuit = gauge.readings.first().and_then(|reading| reading.circuit);
+        sentences.extend(
+            circuit.map(|state| describe_state(&gauge.title, lang.translate(circuit_text(state)))),
+        );
+        sentences.extend(
+            gauge.readings.iter().map(|reading| describe_state(&gauge.title, &reading.text)),
+        );
     }
     let faulty = frame.view.workers.iter().filter_map(|worker| {
         Some(describe_state(&worker.name, lang.translate(fault_label(worker)?)))

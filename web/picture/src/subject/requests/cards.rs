@@ -42,7 +42,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, index: usize, ar
     let body = inner.split_top(16.0, if area.height < 80.0 { 0.0 } else { 6.0 }).1;
     match index {
         RETRY_GAUGE => draw_attempts(svg, canvas, tier, body),
-        _ => keyed_group(svg, &format!("gauge-{}-{index}", tier.depth), (0.0, 0.0), |svg| {
+        _ => keyed_group(svg, &format!("gauge-{index}"), (0.0, 0.0), |svg| {
             draw_readings(svg, canvas, gauge, body)
         }),
     }

@@ -52,8 +52,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         if area.height < 140.0 { area } else { draw_card_background(svg, area).inset(0.0, -7.0) }
     };
     let chart_area = draw_card(svg, first);
-    // A tier holds the clients at one depth of the call chain. The first is the outermost.
-    let Some(tier) = model.tiers.first() else { return };
+    let tier = &model.tier;
     // Hedging targets tail latency, so show the latencies instead of the goodput.
     let hedges = |run: &Frame| {
         run.world().clients().next().is_some_and(|group| group.retry_schedule().hedge.is_some())
@@ -68,7 +67,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let chart_area = draw_card(svg, second);
     if has_alarms(canvas) {
         draw_alarm_rows(svg, canvas, chart_area)
-    } else if tier.timeout.is_none() && model.tiers.len() == 1 {
+    } else if tier.timeout.is_none() {
         draw_latencies(svg, canvas, &tier.classes, tier.hedge, chart_area)
     } else {
         let scale = waiting_chart::draw_chart(svg, canvas, Text::RequestsQueueChart, chart_area);
@@ -134,8 +133,7 @@ fn draw_faults(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let frame = canvas.frame;
     let style = TextStyle::new(12.0, Colour::Bad).bold();
     let mut next_label_x = f64::MIN;
-    let mut faults = recent_events::faults(frame);
-    faults.extend(recent_events::flushes(frame));
+    let faults = recent_events::faults(frame);
     for fault in &faults[faults.len().saturating_sub(FAULTS_MAX)..] {
         let [from, to] = [fault.from, fault.to.unwrap_or(frame.view.now)].map(|at| scale.x(at));
         svg.rect(

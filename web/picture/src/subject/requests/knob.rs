@@ -1,9 +1,7 @@
 //! The knob (the one setting that the user can vary) of the picture of client requests: the main
-//! parameter of the scenario's overload protection or of its tiers, or else a choice of
-//! protections.
+//! parameter of the scenario's overload protection, or else a choice of protections.
 
-use super::model::consumer_class;
-use crate::numbers::{format_duration, format_seconds, format_trimmed};
+use crate::numbers::{format_seconds, format_trimmed};
 use crate::subject::{Knob, KnobChoice};
 use crate::text::{Lang, Text, param_name, policy_name};
 use switchyard::clock::Duration;
@@ -39,39 +37,32 @@ const JITTERS: [&str; 4] = ["exponential", "full_jitter", "equal_jitter", "decor
 pub fn knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
     let scenario = &config.scenario;
     let policies = &scenario.policies;
-    let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
-    let has_call_chain = scenario.workload.iter().any(|source| source.calls.is_some());
-    let client = policies.client.unwrap_or_default();
+    let risks_retry_storm = policies.client.is_some_and(|client| client.timeout.is_some())
+        && policies.retry.as_ref().is_some_and(|policy| policy.key() == "fixed");
+    policy_knob(scenario, lang)
+        .or_else(|| reaction_time_knob(scenario, lang))
+        .or_else(|| risks_retry_storm.then(|| protection_knob(scenario, lang)))
+        .or_else(|| retry_knob(scenario, lang))
+        .or_else(|| Some(attempts_knob(lang)))
+}
+
+/// Returns a knob for the scenario's jitter, its first guard or its first admission rule.
+pub fn policy_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let policies = &scenario.policies;
     // A single policy is written without a list, so its path has no index.
     let first_path =
         |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
     // Guards are client-side protections, such as retry budgets and circuit breakers.
     let guards = &policies.guard.0;
-    let admission_rules = &policies.admit.0;
-    let risks_retry_storm = client.timeout.is_some()
-        && !has_call_chain
-        && retry.is_some_and(|policy| policy.key() == "fixed");
-    (retry.and_then(|policy| jitter_knob(lang, policy)))
+    let rules = &policies.admit.0;
+    (policies.retry.as_ref().and_then(|policy| jitter_knob(lang, policy)))
         .or_else(|| main_param_knob(lang, &first_path("guard", guards.len()), guards.first()?))
-        .or_else(|| {
-            main_param_knob(
-                lang,
-                &first_path("admit", admission_rules.len()),
-                admission_rules.first()?,
-            )
-        })
-        .or_else(|| control_nodes_knob(scenario, lang))
-        .or_else(|| pool_knob(config, lang))
-        .or_else(|| cache_knob(config, lang))
-        .or_else(|| consumers_knob(config, lang))
-        .or_else(|| reaction_time_knob(scenario, lang))
-        .or_else(|| risks_retry_storm.then(|| protection_knob(scenario, lang)))
-        .or_else(|| main_param_knob(lang, "retry", retry?))
-        .or_else(|| {
-            (has_call_chain && policies.client.is_some())
-                .then(|| deadline_propagation_knob(scenario, lang))
-        })
-        .or_else(|| Some(attempts_knob(lang)))
+        .or_else(|| main_param_knob(lang, &first_path("admit", rules.len()), rules.first()?))
+}
+
+/// Returns a knob for the main parameter of the scenario's retry policy.
+pub fn retry_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    main_param_knob(lang, "retry", scenario.policies.retry.as_ref()?)
 }
 
 fn main_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
@@ -98,7 +89,8 @@ pub fn parameter_knob<F: Family>(
     )
 }
 
-fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Knob> {
+/// Returns a knob for the number or duration at `path`.
+pub fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Knob> {
     let (current, is_time) = match *value {
         Value::Duration(span) => (span.as_secs_f64(), true),
         Value::Integer(count) => (count as f64, false),
@@ -152,71 +144,6 @@ fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     )
 }
 
-fn control_nodes_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let control = scenario.control.as_ref()?;
-    let (_, count) = control.params().find(|(param, _)| param.key == "nodes")?;
-    let path = format!("control.{}.nodes", control.key());
-    numeric(lang.translate(Text::RequestsKnobControlNodes), &path, count, &[3.0, 5.0, 7.0])
-}
-
-/// Returns a knob for the size of the first connection pool.
-fn pool_knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
-    config.additions.workload.iter().enumerate().find_map(|(source, added)| {
-        let call = added.calls.iter().position(|call| call.connections.is_some())?;
-        numeric(
-            lang.translate(Text::RequestsKnobConnections),
-            &format!("workload.{source}.calls.{call}.connections"),
-            &Value::Integer(added.calls[call].connections?.into()),
-            &[2.0, 8.0, 16.0],
-        )
-    })
-}
-
-/// Returns a knob that protects the class behind the first read-through cache: its queue limit if
-/// it has one, and otherwise the coalescing of misses.
-fn cache_knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
-    let (index, cache, callee) = config
-        .sources()
-        .enumerate()
-        .find_map(|(index, (source, added))| Some((index, added.cache?, source.calls.as_ref()?)))?;
-    let callee = config.scenario.workload.iter().position(|source| source.class == *callee)?;
-    if let Some(limit) = config.additions.source(callee).queue_limit {
-        return numeric(
-            lang.translate(Text::RequestsKnobQueueLimit),
-            &format!("workload.{callee}.queue_limit"),
-            &Value::Integer(limit.into()),
-            &[2.0, 10.0, 50.0],
-        );
-    }
-    Some(switch_knob(
-        lang.translate(Text::RequestsKnobMisses),
-        &format!("workload.{index}.cache.coalesce"),
-        cache.coalesce,
-        [Text::RequestsMissesSeparate, Text::RequestsMissesCoalesced].map(|it| lang.translate(it)),
-    ))
-}
-
-/// Returns a knob for the size of the node group that serves the first asynchronous call.
-fn consumers_knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
-    let Scenario { workload, nodes, .. } = &config.scenario;
-    let class = consumer_class(config)?;
-    let name = workload.iter().find(|source| source.class == class)?.nodes.first()?;
-    let group = nodes.iter().position(|group| group.name.as_ref() == Some(name))?;
-    numeric(
-        lang.translate(Text::RequestsKnobConsumers),
-        &format!("nodes.{group}.count"),
-        &Value::Integer(nodes[group].count.into()),
-        &[1.0, 8.0],
-    )
-}
-
-/// Returns a knob for the boolean at `path`, with the names of its two values.
-fn switch_knob(label: &str, path: &str, is_on: bool, [off, on]: [&str; 2]) -> Knob {
-    Knob::categorical(label, &is_on.to_string(), &["false", "true"], |value| {
-        KnobChoice::new(if value == "true" { on } else { off }, path, value)
-    })
-}
-
 fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
     let mut choices = [
         (Text::RequestsNoProtection, "policies.queue", "fcfs"),
@@ -242,17 +169,7 @@ fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
     }
 }
 
-fn deadline_propagation_knob(scenario: &Scenario, lang: Lang) -> Knob {
-    let client = scenario.policies.client.unwrap_or_default();
-    let label = lang.translate_with(
-        Text::RequestsDeadline,
-        &[&client.deadline.or(client.timeout).map(format_duration).unwrap_or_default()],
-    );
-    let names = [Text::NotPropagated, Text::DeadlinePropagation].map(|it| lang.translate(it));
-    switch_knob(label.trim(), "policies.client.propagate", client.propagate, names)
-}
-
-fn attempts_knob(lang: Lang) -> Knob {
+pub fn attempts_knob(lang: Lang) -> Knob {
     Knob::numeric(lang.translate(Text::RequestsKnobAttempts), 1.0, &[2.0, 3.0, 4.0], |count| {
         KnobChoice::new(
             format_trimmed(count, 0),

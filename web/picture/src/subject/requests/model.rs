@@ -1,5 +1,4 @@
-//! The recent request rates of each tier of a call chain, counted from the trace, and the tier's
-//! current queue.
+//! The recent request rates, counted from the trace, and the current queue.
 
 use super::gauge::{self, Gauge};
 use super::period::{Period, window};
@@ -10,7 +9,6 @@ use crate::text::{Lang, Text};
 use switchyard::clock::{Duration, Time};
 use switchyard::failure::Failure;
 use switchyard::ids::{ClassId, NodeId, TaskId};
-use switchyard::scenario::RunConfig;
 use switchyard::trace::{Event, EventKind, ResilienceEvent, Site, Trace};
 use switchyard::world::{ClientGroupView, World};
 use switchyard_diagram::svg::Colour;
@@ -31,18 +29,16 @@ pub const LOST_AT_ADMISSION: usize = 1;
 pub const LOST_AT_SERVER: usize = 2;
 
 pub struct Model {
-    /// The tiers of the call chain, outermost first.
-    pub tiers: Vec<Tier>,
+    pub tier: Tier,
     /// The length of the period over which rates are measured.
     pub window: Duration,
     /// The rate at which a flow is drawn at full thickness.
     pub full_rate: f64,
 }
 
-/// The request sources at one depth of their call chains. All rates are per second.
+/// The request sources and their servers. All rates are per second.
 #[derive(Default)]
 pub struct Tier {
-    pub depth: usize,
     pub name: String,
     /// The task classes of the sources.
     pub classes: Vec<ClassId>,
@@ -124,53 +120,35 @@ pub fn format_per_second(value: f64) -> String {
     }
 }
 
-/// Returns the class that receives the scenario's first asynchronous call.
-pub fn consumer_class(config: &RunConfig) -> Option<&str> {
-    let mut calls =
-        config.additions.workload.iter().take(SOURCES_MAX).flat_map(|added| &added.calls);
-    Some(&calls.find(|call| call.is_async)?.class)
-}
-
 impl Model {
-    pub fn from_frame(frame: &Frame, lang: Lang) -> Self {
+    /// Returns the model, unless the run has no clients.
+    pub fn from_frame(frame: &Frame, lang: Lang) -> Option<Self> {
         let world = frame.world();
         let trace = frame.trace();
         let sources: Vec<_> = world.clients().take(SOURCES_MAX).collect();
-        let at_depth = |depth| {
-            sources
-                .iter()
-                .copied()
-                .filter(|source| source.tier_depth() == depth)
-                .collect::<Vec<_>>()
-        };
-        let groups = (0..).map(at_depth).take_while(|group| !group.is_empty());
-        let tiers = groups.map(|group| Tier::new(frame, lang, &group)).collect();
+        let tier = (!sources.is_empty()).then(|| Tier::new(frame, lang, &sources))?;
         let requests = frame.view.metrics.clients().map_or(0, |metrics| metrics.requests);
         let mean_rate = requests as f64 / frame.view.now.as_secs_f64().max(1.0);
         let (from, to) = window(frame, &trace, mean_rate);
         let mut model =
-            Self { tiers, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
+            Self { tier, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
         let events = || recent_events::events_since(frame, &trace, from);
         let period = Period::new(from, to);
-        for tier in &mut model.tiers {
-            tier.set_periods(period, frame.view.now, events());
-        }
-        let mut counter =
-            RateCounter { world: &world, trace: &trace, period, retries: vec![], newest: None };
+        model.tier.set_periods(period, frame.view.now, events());
+        let mut counter = RateCounter { world: &world, trace: &trace, period, retries: vec![] };
         for event in events() {
             counter.count(&mut model, event);
         }
         model.fill_queues(frame, &world);
-        for tier in &model.tiers {
-            let offered = tier.streams.iter().map(|stream| stream.sent + stream.refused_by_guards);
-            model.full_rate =
-                offered.chain([tier.answered, tier.wasted]).fold(model.full_rate, f64::max);
-        }
-        model
+        let tier = &model.tier;
+        let offered = tier.streams.iter().map(|stream| stream.sent + stream.refused_by_guards);
+        model.full_rate =
+            offered.chain([tier.answered, tier.wasted]).fold(model.full_rate, f64::max);
+        Some(model)
     }
 
     fn tier(&mut self, class: ClassId) -> Option<&mut Tier> {
-        self.tiers.iter_mut().find(|tier| tier.classes.contains(&class))
+        Some(&mut self.tier).filter(|tier| tier.classes.contains(&class))
     }
 
     fn fill_queues(&mut self, frame: &Frame, world: &World) {
@@ -181,7 +159,9 @@ impl Model {
                 tier.queue.push(abandoned.binary_search(&task).is_err().then_some(stream));
             }
         }
-        self.tiers.iter_mut().filter(|tier| tier.is_lifo).for_each(|tier| tier.queue.reverse());
+        if self.tier.is_lifo {
+            self.tier.queue.reverse();
+        }
     }
 }
 
@@ -232,7 +212,6 @@ impl Tier {
             );
         }
         Self {
-            depth: sources[0].tier_depth(),
             name: names.join(lang.translate(Text::ListComma)),
             nodes: frame.view.workers.iter().map(|worker| worker.id).filter(serves).collect(),
             clients: sources.iter().map(|source| source.count()).sum(),
@@ -321,8 +300,6 @@ struct RateCounter<'a> {
     period: Period,
     /// The task IDs of the retries sent within the window, in ascending order.
     retries: Vec<TaskId>,
-    /// The attempt that arrived last, until it is assigned to a worker.
-    newest: Option<(TaskId, ClassId)>,
 }
 
 impl RateCounter<'_> {
@@ -333,17 +310,13 @@ impl RateCounter<'_> {
                 let cause = event.cause.and_then(|cause| self.trace.get(cause));
                 let is_retry = matches!(cause.map(|cause| &cause.kind), Some(EventKind::Resilience(incident)) if matches!(**incident, ResilienceEvent::RequestRetried { .. }));
                 self.retries.extend(is_retry.then_some(task));
-                self.newest = Some((task, class));
                 let tier = model.tier(class)?;
                 let stream = tier.stream_index(class, 1 + u32::from(is_retry));
                 tier.streams[stream].sent += tier.input_period.rate_of(at);
                 tier.highest_attempt = tier.highest_attempt.max(1);
             }
-            (EventKind::TaskAssigned { .. }, _) => self.newest = None,
-            (&EventKind::TaskFinished { task, .. }, _) => {
-                let class = self.class_of(model, task, event.site)?;
-                let tier = model.tier(class)?;
-                tier.served += tier.output_period.rate_of(at);
+            (EventKind::TaskFinished { .. }, _) => {
+                model.tier.served += model.tier.output_period.rate_of(at)
             }
             (EventKind::Resilience(incident), Site::Client(class)) => {
                 self.count_client_incident(model.tier(class)?, class, incident, at)
@@ -354,15 +327,14 @@ impl RateCounter<'_> {
                 else {
                     return None;
                 };
-                // A call is refused at its caller's worker, as soon as it is made.
-                let unsent_class =
-                    self.newest.filter(|(id, _)| *id == task).map(|(_, class)| class);
-                let class = unsent_class
-                    .or_else(|| self.class_of(model, task, site))
+                // The world discards tasks soon after they end.
+                let class = self
+                    .world
+                    .class_of(task)
+                    .or(model.tier.classes.first().copied())
                     .filter(|_| reason != Failure::Cancelled)?;
                 let tier = model.tier(class)?;
-                let is_refused =
-                    admission_rule.is_some() && (site == Site::Gateway || unsent_class.is_some());
+                let is_refused = admission_rule.is_some() && site == Site::Gateway;
                 tier.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0
                     [reason as usize] += tier.input_period.rate_of(at);
                 let stream = tier
@@ -373,17 +345,6 @@ impl RateCounter<'_> {
             _ => {}
         }
         Some(())
-    }
-
-    /// Returns the class of `task`. The world discards tasks soon after they end, so this falls
-    /// back to the first class served at `site`.
-    fn class_of(&self, model: &Model, task: TaskId, site: Site) -> Option<ClassId> {
-        let serves = |tier: &&Tier| {
-            if let Site::Worker(node) = site { tier.nodes.contains(&node) } else { true }
-        };
-        self.world
-            .class_of(task)
-            .or_else(|| model.tiers.iter().find(serves)?.classes.first().copied())
     }
 
     fn count_client_incident(

@@ -21,7 +21,7 @@ const CARD_WIDTH_MIN: f64 = 170.0;
 /// The minimum height of a card.
 const CARD_HEIGHT_MIN: f64 = 44.0;
 
-/// The data and layout of one tier's pipeline.
+/// The data and layout of the pipeline.
 struct Pipeline<'a> {
     canvas: &'a Canvas<'a>,
     model: &'a Model,
@@ -38,8 +38,9 @@ struct Pipeline<'a> {
     output: Area,
 }
 
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, tier: &Tier, area: Area) {
-    let pipe = Pipeline::new(canvas, model, tier, area);
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
+    let tier = &model.tier;
+    let pipe = Pipeline::new(canvas, model, area);
     let gates = if pipe.has_cards() { pipe.draw_cards(svg) } else { pipe.draw_summary_line(svg) };
     if pipe.footer.height >= 40.0 {
         pipe.draw_retries(svg);
@@ -51,8 +52,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, tier: &Tier, a
     pipe.draw_output(svg);
     pipe.draw_goodput(svg);
     if !canvas.is_narrow() {
-        let caller = model.tiers.get(tier.depth.wrapping_sub(1));
-        pipeline_boxes::draw_clients(svg, canvas, (tier, caller), pipe.clients);
+        pipeline_boxes::draw_clients(svg, canvas, tier, pipe.clients);
     }
     pipeline_boxes::draw_queue(svg, tier, pipe.queue);
     let right = if canvas.is_narrow() { area.right() } else { pipe.servers.right() };
@@ -63,19 +63,15 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, tier: &Tier, a
 }
 
 impl<'a> Pipeline<'a> {
-    fn new(canvas: &'a Canvas, model: &'a Model, tier: &'a Tier, area: Area) -> Self {
+    fn new(canvas: &'a Canvas, model: &'a Model, area: Area) -> Self {
+        let tier = &model.tier;
         let footer_height = match (area.height, tier.attempts_max > 1) {
             (280.0.., true) => 80.0,
             (190.0.., true) => 54.0,
             (190.0.., false) => 46.0,
             _ => 15.0,
         };
-        // In a call chain, one line of text replaces the cards.
-        let body = if model.tiers.len() > 1 {
-            (area.height - footer_height) * 0.7
-        } else {
-            (area.height - footer_height) * 0.48
-        };
+        let body = (area.height - footer_height) * 0.48;
         let body = body.clamp(18.0 * tier.streams.len().max(2) as f64, 150.0);
         let (head, rest) = area.split_top((area.height - footer_height - body).max(15.0), 0.0);
         let (body, foot) = rest.split_top(rest.height - footer_height, 0.0);
@@ -107,7 +103,7 @@ impl<'a> Pipeline<'a> {
     }
 
     fn has_cards(&self) -> bool {
-        self.header.height >= CARD_HEIGHT_MIN && self.model.tiers.len() == 1
+        self.header.height >= CARD_HEIGHT_MIN
     }
 
     /// Returns the thickness of a flow with this `rate`. All flows in the picture share one scale.
@@ -215,7 +211,7 @@ impl<'a> Pipeline<'a> {
             }
             let first =
                 if self.tier.gauges[GUARD_GAUGE].is_enabled { guard_x } else { admission_x };
-            keyed_group(svg, &format!("stream-{}-{index}", self.tier.depth), (0.0, 0.0), |svg| {
+            keyed_group(svg, &format!("stream-{index}"), (0.0, 0.0), |svg| {
                 draw_flow_label(
                     svg,
                     (self.flows.x + 4.0, y),
@@ -287,7 +283,7 @@ impl<'a> Pipeline<'a> {
                 Style::fill(Colour::Bad),
             );
             let end = x - half - 9.0;
-            keyed_group(svg, &format!("lost-{}-{index}", self.tier.depth), (0.0, 0.0), |svg| {
+            keyed_group(svg, &format!("lost-{index}"), (0.0, 0.0), |svg| {
                 let short_label = self.canvas.translate_with(
                     Text::RequestsRefused,
                     &[&format_per_second(self.tier.lost[index].sum())],
@@ -514,7 +510,7 @@ impl<'a> Pipeline<'a> {
         }
     }
 
-    /// Draws the goodput above the output flows of the outermost tier.
+    /// Draws the goodput above the output flows.
     fn draw_goodput(&self, svg: &mut SvgBuilder) {
         let tier = self.tier;
         let canvas = self.canvas;
@@ -522,7 +518,7 @@ impl<'a> Pipeline<'a> {
         let area = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.header };
         let name = canvas.translate(Text::RequestsGoodput);
         let value = format_per_second(tier.answered);
-        if tier.depth == 0 && !canvas.is_narrow() {
+        if !canvas.is_narrow() {
             let note = canvas
                 .translate_with(Text::RequestsOfRequested, &[&format_per_second(tier.requested)]);
             keyed_group(svg, "goodput", (0.0, 0.0), |svg| match area.height {

@@ -43,20 +43,14 @@ fn draw_centred_lines(svg: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &st
     }
 }
 
-/// Draws the box for the clients or, within a call chain, for the calling tier.
-pub fn draw_clients(
-    svg: &mut SvgBuilder,
-    canvas: &Canvas,
-    (tier, caller): (&Tier, Option<&Tier>),
-    area: Area,
-) {
+/// Draws the box for the clients.
+pub fn draw_clients(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area) {
     draw_box(svg, area);
     let count = canvas.lang.translate_count(
         tier.clients as u64,
         Text::ClientSingular,
         Text::RequestsClients,
     );
-    let title = caller.map_or(&count, |caller| &caller.name);
     let value_style =
         TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
     // `each` lists individual clients, each with its task class and its number of `open` requests.
@@ -66,7 +60,7 @@ pub fn draw_clients(
         all_clients.filter(|client| tier.classes.contains(&client.class)).take(24).collect();
     let has_dots = tier_clients.len() > 2 && area.height >= 110.0;
     let (above, below) = area.split_top(area.height - if has_dots { 34.0 } else { 0.0 }, 0.0);
-    let title = (TextStyle { size: value_style.size.min(15.0), ..name_style() }, title.as_str());
+    let title = (TextStyle { size: value_style.size.min(15.0), ..name_style() }, count.as_str());
     draw_centred_lines(
         svg,
         above,
@@ -149,7 +143,7 @@ pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, are
         let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned]
             .map(|template| canvas.translate_with(template, &[&count]));
         let text = if text_width(small_style(), &long) <= area.width - 16.0 { long } else { short };
-        keyed_group(svg, &format!("abandoned-{}", tier.depth), (0.0, 0.0), |svg| {
+        keyed_group(svg, "abandoned", (0.0, 0.0), |svg| {
             draw_label(svg, (area.x + 16.0, y), small_style(), area.width - 16.0, &text);
         });
         y -= if area.height >= 80.0 { 24.0 } else { 18.0 };
@@ -163,7 +157,7 @@ pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, are
     let max_size = if area.height >= 80.0 { 24.0 } else { (area.height / 2.0).clamp(12.0, 15.0) };
     let size =
         (max_size * area.width / (Font::bold(max_size).width(&text) + 1.0)).clamp(11.0, max_size);
-    keyed_group(svg, &format!("waiting-{}", tier.depth), (0.0, 0.0), |svg| {
+    keyed_group(svg, "waiting", (0.0, 0.0), |svg| {
         draw_label(svg, (area.x, y), TextStyle::new(size, Colour::Text).bold(), area.width, &text);
     });
     if area.height >= 80.0 {

@@ -29,16 +29,6 @@ policies:
   retry: fixed
   guard: [consecutive_breaker, envoy_budget, bulkhead]
   admit: [token_bucket, codel]";
-const CHAIN: &str = "version: 1
-title: A long chain without an end
-nodes: [{count: 1}]
-workload:
-  - {class: a, tasks: [{arrival: 100s, work: 1s}], calls: b}
-  - {class: b, service: {fixed: 1s}, calls: c}
-  - {class: c, service: {fixed: 1s}, calls: d}
-  - {class: d, service: {fixed: 1s}, calls: e}
-  - {class: e, service: {fixed: 1s}}
-policies: {client: {timeout: 3s}}";
 
 fn frame_at(player: &mut Player, millis: u64) -> Frame {
     player.seek(Time(millis * 1_000));
@@ -51,32 +41,24 @@ fn texts(frame: &Frame, key: &str) -> String {
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
-    assert_picture_invariants(PictureKind::Requests, &[MANY_CLIENTS, CHAIN]);
+    assert_picture_invariants(PictureKind::Requests, &[MANY_CLIENTS]);
 }
 
 #[test]
 fn queue_matches_the_queues_of_the_workers() {
-    for key in ["circuit-breaker", "newest-first", "bulkhead", "leaky-bucket", "backpressure"] {
+    for key in ["circuit-breaker", "newest-first", "bulkhead", "leaky-bucket"] {
         for_each_frame(&mut player(key), 8, |frame| {
-            let model = Model::from_frame(frame, Lang::En);
+            let model = Model::from_frame(frame, Lang::En).unwrap();
             let abandoned = &frame.view.metrics.clients().unwrap().abandoned;
-            let queued: usize = model.tiers.iter().map(|tier| tier.queue.len()).sum();
-            assert_eq!(queued as u64, frame.view.tally.waiting, "{key}");
+            let tier = &model.tier;
+            assert_eq!(tier.queue.len() as u64, frame.view.tally.waiting, "{key}");
             // A view does not list the tasks that have arrived at a paused worker.
-            for tier in model
-                .tiers
-                .iter()
-                .filter(|_| frame.view.workers.iter().all(|worker| worker.health == Health::Up))
-            {
+            if frame.view.workers.iter().all(|worker| worker.health == Health::Up) {
                 let queues = tier.nodes.iter().map(|node| &frame.worker(*node).unwrap().queue);
                 let waiting: Vec<_> = queues.flat_map(|queue| &queue.tasks).collect();
                 let abandoned_count =
                     waiting.iter().filter(|task| abandoned.contains(&task.id)).count();
-                assert_eq!(
-                    texts(frame, &format!("waiting-{}", tier.depth)),
-                    format!("{} waiting", waiting.len()),
-                    "{key}"
-                );
+                assert_eq!(texts(frame, "waiting"), format!("{} waiting", waiting.len()), "{key}");
                 assert_eq!(tier.abandoned_count(), abandoned_count, "{key}");
             }
         });
@@ -85,7 +67,7 @@ fn queue_matches_the_queues_of_the_workers() {
 
 #[test]
 fn rates_are_the_growth_of_the_counts() {
-    for key in ["retry-budget", "token-bucket", "retry-layers"] {
+    for key in ["retry-budget", "token-bucket"] {
         let mut player = player(key);
         for millis in [13_000, 8_500, 2_500] {
             let before = frame_at(&mut player, millis - 2_000)
@@ -96,9 +78,10 @@ fn rates_are_the_growth_of_the_counts() {
                 .layers
                 .clone();
             let frame = frame_at(&mut player, millis);
-            let model = Model::from_frame(&frame, Lang::En);
+            let model = Model::from_frame(&frame, Lang::En).unwrap();
             let after = &frame.view.metrics.clients().unwrap().layers;
-            for ((tier, old), new) in model.tiers.iter().zip(&before).zip(after) {
+            let tier = &model.tier;
+            for (old, new) in before.iter().zip(after) {
                 let increases = [
                     new.requests - old.requests,
                     new.attempts - old.attempts,
@@ -111,15 +94,15 @@ fn rates_are_the_growth_of_the_counts() {
                     "{key}"
                 );
             }
-            assert!(texts(&frame, "goodput").contains(&format_per_second(model.tiers[0].answered)));
+            assert!(texts(&frame, "goodput").contains(&format_per_second(model.tier.answered)));
         }
     }
 }
 
 #[test]
 fn a_paused_server_answers_nothing_while_requests_still_come() {
-    let model = Model::from_frame(&frame_at(&mut player("metastable"), 5_100), Lang::En);
-    let tier = &model.tiers[0];
+    let model = Model::from_frame(&frame_at(&mut player("metastable"), 5_100), Lang::En).unwrap();
+    let tier = &model.tier;
     assert_eq!([tier.served, tier.answered], [0.0, 0.0]);
     assert!(tier.sent_rate() > 60.0);
 }
@@ -135,7 +118,8 @@ policies: {binding: early, balance: round_robin, client: {timeout: 5s}}
 script: [{at: 3s, pause: w1}, {at: 4s, pause: w2}]",
     );
     for (millis, expected) in [(2_900, 200.0), (3_100, 100.0), (3_600, 100.0), (4_100, 0.0)] {
-        let served = Model::from_frame(&frame_at(&mut player, millis), Lang::En).tiers[0].served;
+        let served =
+            Model::from_frame(&frame_at(&mut player, millis), Lang::En).unwrap().tier.served;
         assert!((served - expected).abs() <= 0.1 * expected, "{served} /s at {millis} ms");
     }
 }
@@ -143,8 +127,8 @@ script: [{at: 3s, pause: w1}, {at: 4s, pause: w2}]",
 #[test]
 fn an_open_breaker_lets_nothing_pass() {
     let mut player = player("circuit-breaker");
-    let model = Model::from_frame(&frame_at(&mut player, 6_100), Lang::En);
-    assert_eq!(model.tiers[0].sent_rate(), 0.0);
+    let model = Model::from_frame(&frame_at(&mut player, 6_100), Lang::En).unwrap();
+    assert_eq!(model.tier.sent_rate(), 0.0);
     let drawn = RenderedPicture::render(&frame_at(&mut player, 8_700), Lang::En, DESKTOP_SIZE);
     assert!(drawn.texts.iter().any(|(text, ..)| text == "every retry is refused"));
 }
@@ -158,7 +142,7 @@ fn caption_and_gauge_match_the_breaker_state() {
         let clients = &frame.view.metrics.clients().unwrap().each;
         let is_open = clients[0].circuit == Some(Circuit::Open);
         assert_eq!((PICTURE.caption)(&frame, Lang::En).text.contains("breaker is open"), is_open);
-        assert_eq!(texts(&frame, "gauge-0-1").contains("open for"), is_open);
+        assert_eq!(texts(&frame, "gauge-1").contains("open for"), is_open);
         open += usize::from(is_open);
     }
     assert!(open >= 4);
@@ -178,9 +162,9 @@ fn a_budget_that_refuses_is_empty() {
         {
             let time = end.trace().get(count.last.unwrap()).unwrap().at;
             player.seek(time);
-            let model = Model::from_frame(&player.frame(), Lang::En);
+            let model = Model::from_frame(&player.frame(), Lang::En).unwrap();
             // Guards are client-side protections, such as retry budgets and circuit breakers.
-            let reading = &model.tiers[0].gauges[GUARD_GAUGE].readings[0];
+            let reading = &model.tier.gauges[GUARD_GAUGE].readings[0];
             assert!(
                 reading.value_and_max[0] <= reading.threshold.unwrap_or(0.0),
                 "{key}: {}",
@@ -200,9 +184,9 @@ fn caption_reports_a_fault_older_than_the_recent_events() {
 
 #[test]
 fn work_on_discarded_tasks_counts_as_served() {
-    let model = Model::from_frame(&frame_at(&mut player("metastable"), 40_000), Lang::En);
-    assert!(model.tiers[0].served > 80.0);
-    assert!(model.tiers[0].served == model.tiers[0].wasted);
+    let model = Model::from_frame(&frame_at(&mut player("metastable"), 40_000), Lang::En).unwrap();
+    assert!(model.tier.served > 80.0);
+    assert!(model.tier.served == model.tier.wasted);
 }
 
 /// A knob is the picture's control that varies one setting of the scenario.
@@ -229,21 +213,5 @@ fn each_knob_changes_the_result() {
                 .any(|choice| result(choice) != baseline),
             "{key}"
         );
-    }
-}
-
-#[test]
-fn captions_name_the_cause_of_a_failure_in_a_tier() {
-    for (key, millis, expected) in [
-        ("cache-flush", 15_200, "The cache was flushed"),
-        ("cache-flush", 30_500, "The fault ended 15 s ago"),
-        ("connection-pool", 9_000, "Calls to database wait for a connection: 4 of 4"),
-        ("consumer-backlog", 12_000, "The consumers have a backlog"),
-        ("calls-without-leader", 10_000, "No leader has a majority"),
-    ] {
-        let mut player = player(key);
-        player.seek(Time(millis * 1_000));
-        let text = (PICTURE.caption)(&player.frame(), Lang::En).text.replace('\u{a0}', " ");
-        assert!(text.starts_with(expected), "{key}: {text}");
     }
 }

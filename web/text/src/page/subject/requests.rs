@@ -77,8 +77,6 @@ texts! {
     RequestsCaptionClosed: "The circuit breaker has closed again, and lets calls pass.", "熔断器已重新闭合，调用可以通过了。";
     RequestsCaptionServerUp: "The server is up, and works off its queue.", "服务器正常，正在处理积压。";
     RequestsCaptionServerIdle: "The server is up, and its queue is empty.", "服务器正常，队列是空的。";
-    RequestsCaptionMultiplied: "Retries multiply: requests at {0} become attempts at {1} for {2}.", "重试逐层放大：{0} 的请求到 {2} 变成了 {1} 的尝试。";
-    RequestsCaptionEachTier: "A layer makes up to {0} attempts for each attempt of the layer before it.", "上一层的每次尝试，在下一层最多变成 {0} 次。";
     RequestsCaptionRefused: "{0}: attempts arrive at {2} and are refused at {1}.", "{0}：到达的尝试有 {2}，其中 {1} 被拒绝。";
     RequestsCaptionDropped: "{0} drops attempts at {1} without finishing them.", "{0}以 {1} 的速率丢弃尝试，不再处理。";
     RequestsCaptionWhy: "Why: {0}. {1}", "原因：{0}。{1}";
@@ -86,10 +84,6 @@ texts! {
     RequestsCaptionFaultQueue: "{0} is {1}, and requests wait in the queue.", "{0} {1}，请求在队列里等待。";
     RequestsCaptionFaultBackoff: "{0} is {1}, and requests wait at the client to retry.", "{0} {1}，请求在客户端等待重试。";
     RequestsCaptionLeaderless: "No leader has a majority, so new requests cannot be scheduled.", "没有得到多数派支持的领导者，新请求无法调度。";
-    RequestsCaptionCallsGoOn: "Calls need no leader: {0} answers {1}.", "调用不需要领导者：{0}的答复速率为 {1}。";
-    RequestsCaptionFlushed: "The cache was flushed, so each key misses until it is stored again.", "缓存已清空，每个键在重新写入之前都不会命中。";
-    RequestsCaptionPoolBusy: "Calls to {0} wait for a connection: {1} of {1} are in use.", "对{0}的调用在等待连接：{1} 个连接全被占用。";
-    RequestsCaptionBacklog: "The consumers have a backlog: work arrives at {0}, and they finish {1}.", "消费者有积压：到达速率为 {0}，完成速率为 {1}。";
     RequestsCaptionMetastable: "The fault ended {0} s ago, yet goodput is {1} while requests come at {2}.", "故障已结束 {0} 秒，有效吞吐量却只有 {1}，而请求速率为 {2}。";
     RequestsCaptionAbandoned: "The queue holds attempts that their clients have given up on.", "队列里有些请求已被客户端放弃。";
     RequestsCaptionLoad: "Attempts come at {0}, of which retries are {1}. The server does {2}, and {3} of that is wasted.", "尝试速率 {0}，其中重试 {1}；服务器处理 {2}，其中 {3} 白做。";

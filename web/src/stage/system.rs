@@ -1,0 +1,180 @@
+//! The picture of a system of tiers on the page: its headline, its diagram and its charts. The
+//! playground, the builder and design briefs each arrange these parts in their own layout.
+
+mod charts;
+
+pub use charts::charts;
+
+use super::accessibility::TabStops;
+use super::hit_test::{event_part, part_of};
+use super::roving_focus;
+use crate::browser;
+use crate::state::builder::BuildRequest;
+use crate::state::{Command, Scene, SelectedItem, filter_callback};
+use crate::widgets::drawing::scrolling_drawing;
+use crate::widgets::headline::{button, headline_row};
+use crate::widgets::knob::parameter_knob;
+use crate::widgets::stylesheet::Stylesheet;
+use switchyard::diagnosis::{ChainStep, Role};
+use switchyard::view::Health;
+use switchyard_diagram::svg::{Area, Element, SvgBuilder};
+use switchyard_picture::frame::SystemFrame;
+use switchyard_picture::subject::{Canvas, ClickAction, Interaction, SystemDiagram};
+use switchyard_picture::text::Text;
+use yew::{Callback, Html, KeyboardEvent, MouseEvent, html};
+
+const STYLESHEET: &str = include_str!("system/style.css");
+/// The space around the diagram for the outline of a focused card, in pixels.
+const MARGIN: f64 = 3.0;
+
+/// Renders the sentence that names the cause, and the chain from the cause to the symptom.
+pub fn headline(scene: &Scene, on_select: &Callback<ClickAction>) -> Html {
+    headline_with(scene, Some(on_select))
+}
+
+/// Renders the diagram, whose cards and edges are buttons.
+pub fn diagram(
+    scene: &Scene,
+    selected: Option<ClickAction>,
+    on_select: &Callback<ClickAction>,
+) -> Html {
+    diagram_with(scene, selected, Some(on_select))
+}
+
+/// Renders the playground's row above the stage: the headline, a way to the builder, and the knob.
+pub fn headline_bar(scene: &Scene) -> Html {
+    let open = Command::Build(BuildRequest::Open(None));
+    let action = (scene.translate(Text::OpenInBuild).to_owned(), Some(open));
+    let action = if scene.ui.embed.is_none() { button(scene, action) } else { Html::default() };
+    headline_row(scene, headline_with(scene, inspect(scene).as_ref()), action)
+}
+
+/// Renders the picture on the stage of the playground or of an embedded figure.
+pub(super) fn picture(scene: &Scene) -> Html {
+    let ui = &scene.ui;
+    let is_whole = ui.embed.is_none_or(|embed| !embed.main_only);
+    let is_plain_run = ui.exercise.is_none() && ui.mode.editor().is_none();
+    let own_header = ui.embed.filter(|embed| is_whole && is_plain_run && !embed.headline);
+    let previous = scene.knob_comparison.comparison.as_ref().map_or("", |it| it.names[1].as_str());
+    let chart = match ui.embed {
+        Some(_) if is_whole => charts::figure_chart(scene),
+        None if !ui.shows_details() => charts(scene, previous),
+        _ => Html::default(),
+    };
+    html! {
+        <div class="system-picture" data-testid="picture" data-subject="system">
+            if let Some(embed) = own_header {
+                <div class="system-header">
+                    { headline_with(scene, None) }
+                    if embed.controls && embed.knob { { parameter_knob(scene) } }
+                </div>
+            }
+            { diagram_with(scene, inspected_part(scene), inspect(scene).as_ref()) }
+            { chart }
+        </div>
+    }
+}
+
+fn headline_with(scene: &Scene, on_select: Option<&Callback<ClickAction>>) -> Html {
+    let Some(SystemFrame { diagnosis, .. }) = scene.frame.system() else { return Html::default() };
+    let lang = scene.ui.lang;
+    let step = |step: &ChainStep| {
+        let role = match step.role {
+            Role::Cause => "cause",
+            Role::Saturated => "saturated",
+            Role::Waiting => "waiting",
+        };
+        let part = step.tier.map_or(ClickAction::Clients, ClickAction::Tier);
+        let onclick = on_select.map(|select| select.reform(move |_: MouseEvent| part));
+        let tag = if onclick.is_some() { "button" } else { "span" };
+        let number = step.number.map(|number| number.to_string());
+        html! { <li><@{tag} data-role={role} data-number={number} {onclick}>{ step.text.get(lang).to_owned() }</@></li> }
+    };
+    html! {
+        <div class="system-headline">
+            <p data-testid="lead">{ diagnosis.headline.get(lang).to_owned() }</p>
+            <ol data-testid="chain">
+                { for diagnosis.chain.iter().map(step) }
+                if let Some(symptom) = &diagnosis.symptom { <li class="symptom">{ symptom.get(lang).to_owned() }</li> }
+            </ol>
+            <Stylesheet text={STYLESHEET} />
+        </div>
+    }
+}
+
+fn diagram_with(
+    scene: &Scene,
+    selected: Option<ClickAction>,
+    on_select: Option<&Callback<ClickAction>>,
+) -> Html {
+    let frame = scene.frame.clone();
+    let lang = scene.ui.lang;
+    let is_live = on_select.is_some();
+    let description = lang.join_sentences(SystemDiagram::describe(&frame, lang));
+    let draw = move |svg: &mut SvgBuilder, area: Area| {
+        let inner = area.inset(MARGIN, MARGIN);
+        let mut canvas = Canvas::new(&frame, lang, [inner.width, inner.height]);
+        canvas.interaction = Interaction { selected, is_live, ..Interaction::default() };
+        let Some(diagram) = SystemDiagram::new(&canvas, inner.height, true) else {
+            return [0.0; 2];
+        };
+        svg.transformed(MARGIN, MARGIN, 1.0, |svg| diagram.draw(svg, &canvas));
+        let mut group = Element::new("g");
+        group.children = svg.take_elements();
+        let focused = browser::focused_element().as_ref().and_then(part_of);
+        TabStops::default().annotate(&mut group.children, &frame, &|_| is_live, selected, focused);
+        svg.with_parent(group, |_| {});
+        diagram.size().map(|length| length + 2.0 * MARGIN)
+    };
+    let onclick = on_select.map(|it| filter_callback(it, |event: MouseEvent| event_part(&event)));
+    let onkeydown = on_select.map(|it| filter_callback(it, activated_part));
+    html! {
+        <div class="system-diagram" data-testid="system-diagram" {onclick} {onkeydown}>
+            <Stylesheet text={STYLESHEET} />
+            { scrolling_drawing(scene.translate(Text::Picture), draw) }
+            <p class="unseen" data-testid="description">{ description }</p>
+        </div>
+    }
+}
+
+/// Returns the part that a key activates, or moves the focus if the key is an arrow.
+fn activated_part(event: KeyboardEvent) -> Option<ClickAction> {
+    roving_focus::on_key_down(&event);
+    let part = event_part(&event).filter(|_| matches!(event.key().as_str(), "Enter" | " "))?;
+    event.prevent_default();
+    Some(part)
+}
+
+/// Returns the callback that selects a replica of a part, if the page can show a selection. A
+/// faulty replica is preferred, and each further click selects the next one.
+fn inspect(scene: &Scene) -> Option<Callback<ClickAction>> {
+    let ui = &scene.ui;
+    let system =
+        scene.frame.system().filter(|_| ui.embed.is_none() || ui.exercise.is_some())?.clone();
+    let selected = ui.selected;
+    Some(filter_callback(&scene.emit, move |part| {
+        let tier = match part {
+            ClickAction::Tier(tier) => tier,
+            ClickAction::Edge(edge) => system.history().topology.edges.get(edge)?.to,
+            _ => return Some(Command::Select(SelectedItem::Gateway)),
+        };
+        let replicas = &system.window.tiers.get(tier)?.replicas;
+        let current = replicas.iter().rposition(|it| SelectedItem::Worker(it.node) == selected);
+        let faulty = replicas.iter().position(|replica| replica.health != Health::Up);
+        let index = current.map(|index| (index + 1) % replicas.len()).or(faulty).unwrap_or(0);
+        Some(Command::Select(SelectedItem::Worker(replicas.get(index)?.node)))
+    }))
+}
+
+/// Returns the card that holds the selected item.
+fn inspected_part(scene: &Scene) -> Option<ClickAction> {
+    match scene.ui.selected {
+        SelectedItem::Gateway => Some(ClickAction::Clients),
+        SelectedItem::Worker(node) => {
+            let mut tiers = scene.frame.system()?.window.tiers.iter();
+            let tier = tiers.position(|tier| tier.replicas.iter().any(|it| it.node == node));
+            tier.map(ClickAction::Tier)
+        }
+        _ => None,
+    }
+}
