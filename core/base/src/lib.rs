@@ -14,6 +14,7 @@ macro_rules! static_text {
 }
 
 pub mod clock;
+pub mod numbers;
 pub mod ids;
 pub mod rng;
 pub mod hint;
