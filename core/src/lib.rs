@@ -110,6 +110,7 @@
 //! | To | Use |
 //! | --- | --- |
 //! | ask about a Kubernetes cluster | [`cluster`], [`kube`] |
+//! | find out why a system of services misses a goal | [`system`], [`diagnosis`] |
 //! | solve textbook problems | [`solve`], [`optimize`], [`jobs`] |
 //! | set and grade exercises | [`exercise`], [`homework`], [`class`], [`markup`], [`subject`] |
 //! | build another simulator | [`event_queue`], [`rng`], [`hint`] |
@@ -129,9 +130,9 @@
 pub use switchyard_laboratory as lab;
 pub use switchyard_playground::{
     admit, balance, batch, builtin, causality, check, class, clock, cluster, consensus, cost,
-    detect, dist, event_queue, exercise, expect, export, failure, graph, guard, heal, hint,
-    homework, ids, import, jobs, kube, ledger, link, markup, optimize, partition, place, policy,
-    predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, spans,
+    detect, diagnosis, dist, event_queue, exercise, expect, export, failure, graph, guard, heal,
+    hint, homework, ids, import, jobs, kube, ledger, link, markup, optimize, partition, place,
+    policy, predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, spans,
     standby, stats, subject, swarm, trace, view, world,
 };
 pub use switchyard_solve as solve;

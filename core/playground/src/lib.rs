@@ -9,10 +9,11 @@
 pub use switchyard_algorithms::{kube, optimize};
 // `candidate` has the options of a scheduling decision, `order` sorting, and `hint` "did you mean"
 // suggestions.
-pub use switchyard_base::{candidate, interpreter, limit, order, yaml};
+pub use switchyard_base::{candidate, interpreter, limit, numbers, order, yaml};
 pub use switchyard_base::{clock, dist, event_queue, failure, graph, hint, ids, policy, rng};
 pub use switchyard_cluster as cluster;
 pub use switchyard_consensus as consensus;
+pub use switchyard_diagnosis as diagnosis;
 pub use switchyard_import as import;
 pub use switchyard_policies::internals as policy_internals;
 pub use switchyard_policies::{

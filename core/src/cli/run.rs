@@ -1,5 +1,6 @@
 //! `switchyard run`: runs a scenario and writes its summary, metrics or trace.
 
+mod causes;
 mod driver;
 
 use super::input::{self, Overrides};
@@ -163,6 +164,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         loaded.config.scenario.expect.is_empty() && options.has_only_output() && !has_injected_bug;
     // The run that a share link recorded, to compare this one against.
     let shared_run = loaded.shared_run;
+    let initial_world = causes::has_goals(&loaded.config.scenario).then(|| world.clone());
     let mut run = RunDriver {
         world,
         fingerprint,
@@ -325,7 +327,11 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     }
     let violates_liveness =
         run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken);
-    Ok(exit_code(options, &report, violates_liveness))
+    let code = exit_code(options, &report, violates_liveness);
+    if let Some(world) = initial_world {
+        causes::print_causes(world, &report.claims);
+    }
+    Ok(code)
 }
 
 impl Options {

@@ -1,0 +1,336 @@
+//! Follows failures and waiting along the calls, to the place where they arise.
+//!
+//! A tier whose threads or connections are all taken is usually the victim of a tier that it calls.
+//! So the search goes down first, and blames threads and pools only on its way back.
+
+use crate::demand::{Demand, Flow, Period, index_of_max, ratio};
+use crate::fault::relative_speed;
+use crate::goal::{Goal, GoalKind};
+use crate::report::CauseKind;
+use switchyard_base::failure::Failure;
+use switchyard_world::system::{Load, ReplicaWindow};
+use switchyard_world::view::Health;
+
+/// The utilisation from which a resource counts as full.
+pub const FULL: f64 = 0.9;
+/// The utilisation from which random arrivals form long queues.
+pub const BUSY: f64 = 0.75;
+/// The multiple of the unloaded latency from which requests count as delayed.
+pub const DELAYED: f64 = 1.5;
+/// The smallest share of a caller's time or failures that a call must explain to be followed.
+const RELEVANT_SHARE: f64 = 0.2;
+/// The share of its normal speed at which a replica does harm even without a queue.
+const CRAWLING: f64 = 0.5;
+
+/// The place where requests wait or fail.
+pub struct Bottleneck {
+    /// The edges that lead to the place, outermost first.
+    pub path: Vec<usize>,
+    /// The last edge of the path.
+    pub edge: usize,
+    /// The tier at the end of the path.
+    pub tier: usize,
+    pub limit: Limit,
+}
+
+/// The thing that holds requests up at a bottleneck.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Limit {
+    Cores,
+    /// The replica at this index has a fault.
+    FaultyReplica(usize),
+    /// The replica at this index is the only one that is overloaded.
+    HotReplica(usize),
+    Threads,
+    Pool,
+    Network,
+    /// A limit on the rate, the concurrency or the queue.
+    Admission,
+    Breaker,
+    Errors,
+    Timeout,
+    Work,
+}
+
+impl Period<'_> {
+    /// Returns the bottleneck of the requests that `goal` is about, if there is one.
+    pub fn bottleneck(&self, goal: &Goal) -> Option<Bottleneck> {
+        let edges = &self.topology.edges;
+        let is_about_failures = self.is_about_failures(goal);
+        let edge = index_of_max(edges.len(), &|edge| {
+            let is_covered = match goal.kind {
+                GoalKind::DegradedShare => edges[edge].is_optional,
+                _ => goal.covers(self.topology, edge),
+            };
+            let harm = if is_about_failures {
+                self.failures(edge)
+            } else {
+                self.window.edges[edge].mean_open
+            };
+            if is_covered { harm } else { 0.0 }
+        })?;
+        self.follow(&[], edge, is_about_failures).or_else(|| self.long_work(goal, edge))
+    }
+
+    /// Returns whether failures, rather than waiting, make up much of what counts against `goal`.
+    pub fn is_about_failures(&self, goal: &Goal) -> bool {
+        let failed = goal.outcomes(self.topology, &self.window).failed;
+        match goal.kind {
+            GoalKind::BacklogAge | GoalKind::BacklogLength => false,
+            GoalKind::DegradedShare => true,
+            _ => {
+                let amount: f64 =
+                    self.range.clone().map(|window| goal.measure(self.history, window).0).sum();
+                failed > RELEVANT_SHARE * amount
+            }
+        }
+    }
+
+    /// Returns whether the requests of a tier wait for threads while it has idle cores.
+    pub fn is_out_of_threads(&self, tier: usize) -> bool {
+        let tier = &self.window.tiers[tier];
+        let is_full = |replica: &ReplicaWindow| {
+            !replica.is_down()
+                && replica.load.threads.is_some_and(|threads| replica.load.in_progress() >= threads)
+        };
+        tier.total.queued > 0 && tier.total.cpu() < FULL && tier.replicas.iter().any(is_full)
+    }
+
+    /// Searches `edge`, which the edges `above` lead to, and everything below it.
+    fn follow(&self, above: &[usize], edge: usize, is_failing: bool) -> Option<Bottleneck> {
+        if above.contains(&edge) {
+            return None;
+        }
+        let tier = self.topology.edges[edge].to;
+        let path = [above, &[edge]].concat();
+        let found = |limit| Bottleneck { path: path.clone(), edge, tier, limit };
+        let tries = &self.window.edges[edge];
+        let is_failing =
+            is_failing || tries.failed_tries.total() as f64 > RELEVANT_SHARE * tries.tries() as f64;
+        let failure = tries.failed_tries.most_common().filter(|_| is_failing);
+        match failure {
+            Some(Failure::Downstream) => {
+                let failures = |call: usize| {
+                    if self.topology.edges[call].is_optional { 0.0 } else { self.failures(call) }
+                };
+                return self.follow(&path, self.worst_call(tier, &failures)?, true);
+            }
+            Some(Failure::RateLimited) => return Some(found(Limit::Admission)),
+            Some(Failure::Error | Failure::Unreachable | Failure::Ejected) => {
+                let limit = self.error_source(edge, failure == Some(Failure::Error));
+                return limit.map(found);
+            }
+            _ => {}
+        }
+        let local = self.local_limit(tier).map(found);
+        let below = self
+            .delaying_call(tier, local.is_some())
+            .and_then(|call| self.follow(&path, call, false));
+        let shortage = self.slot_shortage(edge).map(found);
+        match (below.or(local), shortage) {
+            (Some(inner), Some(outer))
+                if self.is_short_anyway(&outer) && self.cpu_pressure(inner.tier) < 1.0 =>
+            {
+                Some(outer)
+            }
+            (Some(inner), _) => Some(inner),
+            _ if self.network_fault(edge).is_some() && (is_failing || self.is_delayed(edge)) => {
+                Some(found(Limit::Network))
+            }
+            (None, shortage) => shortage.or_else(|| self.refusal(tier, failure?).map(found)),
+        }
+    }
+
+    /// Returns the call that delays the requests of `tier` more than the tier itself does.
+    fn delaying_call(&self, tier: usize, has_local_limit: bool) -> Option<usize> {
+        let call = self.worst_call(tier, &|call| self.excess_open(call))?;
+        let load = &self.window.tiers[tier].total;
+        let queued = if self.is_out_of_threads(tier) { 0 } else { load.queued };
+        let threshold = if has_local_limit {
+            f64::from(load.working + load.awaiting_core + queued)
+        } else {
+            RELEVANT_SHARE * self.throughput(tier) * self.demand.tiers[tier].unloaded_latency()
+        };
+        (self.excess_open(call) > threshold).then_some(call)
+    }
+
+    /// Returns the limit among the tier's own replicas and cores, if any.
+    fn local_limit(&self, tier: usize) -> Option<Limit> {
+        let measured = &self.window.tiers[tier];
+        let replicas = &measured.replicas;
+        let held = |load: &Load| f64::from(load.working + load.awaiting_core + load.queued);
+        let is_busy = measured.total.cpu() >= BUSY;
+        let is_overloaded = is_busy && self.cpu_pressure(tier) >= FULL;
+        let faulty = index_of_max(replicas.len(), &|index| {
+            let replica = &replicas[index];
+            if self.does_harm(tier, replica) { 1.0 + held(&replica.load) } else { 0.0 }
+        });
+        if let Some(replica) = faulty.filter(|_| !is_overloaded) {
+            return Some(Limit::FaultyReplica(replica));
+        }
+        let has_no_cores = measured.total.cores == 0.0 && measured.backlog > 0;
+        if has_no_cores
+            || is_busy && (!self.is_out_of_threads(tier) || self.cpu_pressure(tier) >= 1.0)
+        {
+            return Some(Limit::Cores);
+        }
+        let fullest = index_of_max(replicas.len(), &|index| held(&replicas[index].load))?;
+        let load = &replicas[fullest].load;
+        (load.cpu() >= FULL && held(load) > 2.0 * load.cores).then_some(Limit::HotReplica(fullest))
+    }
+
+    /// Returns whether `replica` has a fault that requests suffer from.
+    fn does_harm(&self, tier: usize, replica: &ReplicaWindow) -> bool {
+        let Some(fault) = self.replica_fault(tier, replica) else { return false };
+        let total = &self.window.tiers[tier].total;
+        let load = &replica.load;
+        let is_used = load.tries > 0 || load.queued + load.in_progress() > 0;
+        if fault.kind != CauseKind::SlowReplica {
+            return fault.at < self.window.end && (is_used || total.cores == 0.0);
+        }
+        let is_overloaded =
+            self.replica_need(tier, replica) >= FULL * load.cores && load.cpu() >= BUSY;
+        is_used && (is_overloaded || relative_speed(replica) <= CRAWLING)
+    }
+
+    /// Returns the limit that makes the tries on `edge` fail at once.
+    fn error_source(&self, edge: usize, is_answered: bool) -> Option<Limit> {
+        let tier = self.topology.edges[edge].to;
+        let is_out = |replica: &ReplicaWindow| {
+            replica.health != Health::Slow && self.does_harm(tier, replica)
+        };
+        match self.window.tiers[tier].replicas.iter().position(is_out) {
+            Some(replica) => Some(Limit::FaultyReplica(replica)),
+            None if is_answered => Some(Limit::Errors),
+            None => self.network_fault(edge).map(|_| Limit::Network),
+        }
+    }
+
+    /// Returns the limit if requests on `edge` wait for threads or for connections.
+    fn slot_shortage(&self, edge: usize) -> Option<Limit> {
+        let tier = self.topology.edges[edge].to;
+        let measured = &self.window.edges[edge];
+        let load = &self.window.tiers[tier].total;
+        if self.is_out_of_threads(tier)
+            && f64::from(load.queued) > RELEVANT_SHARE * f64::from(load.in_progress())
+        {
+            return Some(Limit::Threads);
+        }
+        let pool = measured.pool?;
+        let waiting =
+            ratio(pool.total_wait.as_secs_f64(), self.window.seconds()).max(pool.waiting as f64);
+        (waiting > RELEVANT_SHARE * measured.mean_open).then_some(Limit::Pool)
+    }
+
+    /// Returns whether the threads or connections would run out even if nothing below them waited.
+    fn is_short_anyway(&self, shortage: &Bottleneck) -> bool {
+        shortage.flow(&self.demand).concurrency >= FULL * shortage.capacity(self)
+    }
+
+    /// Returns the setting that fails tries with `failure` although the tier has no other trouble.
+    fn refusal(&self, tier: usize, failure: Failure) -> Option<Limit> {
+        match failure {
+            Failure::BreakerOpen => Some(Limit::Breaker),
+            Failure::Shed | Failure::ConcurrencyLimit => Some(Limit::Admission),
+            Failure::Timeout | Failure::Deadline => {
+                let unloaded = self.demand.tiers[tier].unloaded_latency();
+                (self.try_time(tier) < DELAYED * unloaded).then_some(Limit::Timeout)
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the tier with the longest work, if requests miss a latency goal without waiting.
+    fn long_work(&self, goal: &Goal, mut edge: usize) -> Option<Bottleneck> {
+        if !matches!(goal.kind, GoalKind::Latency { .. })
+            || self.is_delayed(edge)
+            || self.is_about_failures(goal)
+        {
+            return None;
+        }
+        let flows = &self.demand.edges;
+        let mut path = vec![edge];
+        loop {
+            let tier = self.topology.edges[edge].to;
+            let longer_by = |call: usize| flows[call].unloaded_latency() - flows[edge].work();
+            match self.worst_call(tier, &longer_by).filter(|call| !path.contains(call)) {
+                Some(call) => edge = call,
+                None => return Some(Bottleneck { path, edge, tier, limit: Limit::Work }),
+            }
+            path.push(edge);
+        }
+    }
+
+    fn failures(&self, edge: usize) -> f64 {
+        self.window.edges[edge].failed.total() as f64
+    }
+
+    /// Returns the mean number of open requests on `edge` if none had to wait.
+    fn unloaded_open(&self, edge: usize) -> f64 {
+        self.window.rate(self.window.edges[edge].requests)
+            * self.demand.edges[edge].unloaded_latency()
+    }
+
+    /// Returns the mean number of requests on `edge` that are open only because something waits.
+    fn excess_open(&self, edge: usize) -> f64 {
+        self.window.edges[edge].mean_open - self.unloaded_open(edge)
+    }
+
+    pub fn is_delayed(&self, edge: usize) -> bool {
+        self.window.edges[edge].mean_open > DELAYED * self.unloaded_open(edge)
+    }
+}
+
+impl Bottleneck {
+    /// Returns whether requests queue for a resource of a known capacity.
+    pub fn is_queue(&self) -> bool {
+        matches!(self.limit, Limit::Cores | Limit::HotReplica(_) | Limit::Threads | Limit::Pool)
+    }
+
+    /// Returns the part of `demand` that passes through the bottleneck.
+    pub fn flow(&self, demand: &Demand) -> Flow {
+        if self.limit == Limit::Pool { demand.edges[self.edge] } else { demand.tiers[self.tier] }
+    }
+
+    /// Returns the connections, threads or cores that the bottleneck has in `period`.
+    pub fn capacity(&self, period: &Period) -> f64 {
+        match self.limit {
+            Limit::Pool => period.window.edges[self.edge].pool.map_or(0.0, |pool| pool.size as f64),
+            Limit::Threads => period.window.tiers[self.tier].total.threads.map_or(0.0, f64::from),
+            _ => period.available_cores(self.tier),
+        }
+    }
+
+    /// Returns the mean seconds for which a request holds a connection, a thread or a core.
+    pub fn holding_time(&self, period: &Period) -> f64 {
+        let flow = self.flow(&period.demand);
+        match self.limit {
+            // Tries that time out are cut short, and would have held their connection for longer.
+            Limit::Pool => period.try_time(self.tier).max(flow.unloaded_latency()),
+            Limit::Threads => period.thread_time(self.tier),
+            _ => flow.work(),
+        }
+    }
+
+    /// Returns the connections, threads or cores that the demand in `period` needs.
+    pub fn need(&self, period: &Period) -> f64 {
+        self.flow(&period.demand).rate * self.holding_time(period)
+    }
+
+    /// Returns the share of the bottleneck's capacity that the demand in `period` needs.
+    pub fn pressure(&self, period: &Period) -> f64 {
+        match self.limit {
+            Limit::HotReplica(index) => {
+                let replica = &period.window.tiers[self.tier].replicas[index];
+                ratio(period.replica_need(self.tier, replica), replica.load.cores)
+            }
+            _ => ratio(self.need(period), self.capacity(period)),
+        }
+    }
+
+    /// Returns the factor by which the retries along the path multiply the demand.
+    pub fn amplification(&self, period: &Period) -> f64 {
+        let edges = self.path.iter().map(|&edge| &period.window.edges[edge]);
+        edges.map(|edge| 1.0 + edge.retries as f64 / edge.requests.max(1) as f64).product()
+    }
+}

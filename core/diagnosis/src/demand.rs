@@ -1,0 +1,214 @@
+//! The demand on each tier: what it would have to do if every request got through exactly once.
+//!
+//! Measured rates mislead under overload, because queues hold requests back and retries multiply
+//! them. So the demand follows from the clients' rates, the calls and the hit ratios alone.
+
+use std::ops::Range;
+use switchyard_scenario::ResolvedCall;
+use switchyard_world::system::{Endpoint, ReplicaWindow, SystemHistory, Topology, Window};
+
+/// The measurements of consecutive windows, and the demand during them.
+pub struct Period<'a> {
+    pub history: &'a SystemHistory,
+    pub topology: &'a Topology,
+    /// The indices of the windows. Invariant: the range is not empty.
+    pub range: Range<usize>,
+    /// The windows merged into one.
+    pub window: Window,
+    /// The share of lookups that miss or fail, for each tier. It is 1 without a cache.
+    pub miss_shares: Vec<f64>,
+    pub demand: Demand,
+}
+
+/// The demand on all tiers and edges.
+pub struct Demand {
+    pub tiers: Vec<Flow>,
+    pub edges: Vec<Flow>,
+}
+
+/// The demand on one tier or edge.
+#[derive(Clone, Copy, Default)]
+pub struct Flow {
+    /// The requests per second.
+    pub rate: f64,
+    /// The cores of standard speed that their own work needs.
+    pub cores: f64,
+    /// The mean number of requests in progress, with their calls, if none had to wait.
+    pub concurrency: f64,
+}
+
+impl Flow {
+    /// Returns the mean CPU time of a request in seconds.
+    pub fn work(self) -> f64 {
+        ratio(self.cores, self.rate)
+    }
+
+    /// Returns the mean seconds that a request and its calls take if nothing waits.
+    pub fn unloaded_latency(self) -> f64 {
+        ratio(self.concurrency, self.rate)
+    }
+}
+
+impl<'a> Period<'a> {
+    pub fn new(history: &'a SystemHistory, range: Range<usize>) -> Self {
+        let topology = &*history.topology;
+        let window = history.merged(range.clone());
+        let mut miss_shares = vec![1.0; topology.tiers.len()];
+        for (tier, _) in topology.tiers.iter().enumerate().filter(|(_, tier)| tier.cache.is_some())
+        {
+            // Callers that are stuck look nothing up, so the last known share stands in.
+            let mut earlier = history.windows[..range.start].iter().rev();
+            miss_shares[tier] = miss_share(topology, &window, tier)
+                .or_else(|| earlier.find_map(|window| miss_share(topology, window, tier)))
+                .unwrap_or(1.0);
+        }
+        let demand = Demand::new(topology, &window, &miss_shares);
+        Self { history, topology, range, window, miss_shares, demand }
+    }
+
+    /// Returns the index of the last window.
+    pub fn last(&self) -> usize {
+        self.range.end - 1
+    }
+
+    pub fn tier_name(&self, tier: usize) -> &'a str {
+        &self.topology.tiers[tier].name
+    }
+
+    /// Returns the clients' requests per second, without retries.
+    pub fn client_rate(&self) -> f64 {
+        self.window.rate(self.window.clients.requests)
+    }
+
+    /// Returns the cores of the tier's running replicas, converted to standard speed.
+    pub fn available_cores(&self, tier: usize) -> f64 {
+        self.window.tiers[tier].total.cores * self.mean_speed(tier)
+    }
+
+    /// Returns the share of the tier's available cores that its demand needs.
+    pub fn cpu_pressure(&self, tier: usize) -> f64 {
+        ratio(self.demand.tiers[tier].cores, self.available_cores(tier))
+    }
+
+    /// Returns the cores that `replica` needs, at its speed, for its share of the tier's demand.
+    pub fn replica_need(&self, tier: usize, replica: &ReplicaWindow) -> f64 {
+        let share = ratio(replica.load.tries as f64, self.window.tiers[tier].total.tries as f64);
+        ratio(self.demand.tiers[tier].cores * share, replica.speed)
+    }
+
+    /// Returns the requests per second that the tier works on, whether or not their callers wait.
+    pub fn throughput(&self, tier: usize) -> f64 {
+        let busy_cores = self.window.tiers[tier].total.busy_cores * self.mean_speed(tier);
+        ratio(busy_cores, self.demand.tiers[tier].work())
+    }
+
+    /// Returns the mean seconds for which a request holds a thread of the tier, by Little's law.
+    pub fn thread_time(&self, tier: usize) -> f64 {
+        ratio(f64::from(self.window.tiers[tier].total.in_progress()), self.throughput(tier))
+    }
+
+    /// Returns the mean seconds that a try takes at the tier, without the wait for a connection.
+    pub fn try_time(&self, tier: usize) -> f64 {
+        self.window.tiers[tier].mean_latency().unwrap_or_default().as_secs_f64()
+    }
+
+    /// Returns the synchronous edge from `tier` to another tier that has the highest `score`.
+    pub fn worst_call(&self, tier: usize, score: &dyn Fn(usize) -> f64) -> Option<usize> {
+        index_of_max(self.topology.edges.len(), &|index| {
+            let edge = &self.topology.edges[index];
+            let is_awaited = edge.from == Some(tier) && edge.to != tier && !edge.is_async;
+            if is_awaited { score(index) } else { 0.0 }
+        })
+    }
+
+    fn mean_speed(&self, tier: usize) -> f64 {
+        let mut cores = 0.0;
+        let mut standard_cores = 0.0;
+        for replica in self.window.tiers[tier].replicas.iter().filter(|replica| !replica.is_down())
+        {
+            cores += replica.load.cores;
+            standard_cores += replica.load.cores * replica.speed;
+        }
+        ratio(standard_cores, cores)
+    }
+}
+
+impl Demand {
+    /// Computes the demand of the clients in `window`, if the caches had the given `miss_shares`.
+    pub fn new(topology: &Topology, window: &Window, miss_shares: &[f64]) -> Self {
+        let calls_per_request = |caller: &Endpoint, call: &ResolvedCall, edge: usize| {
+            let coalesces =
+                topology.tiers[caller.tier].cache.as_ref().is_some_and(|cache| cache.coalesce);
+            if caller.is_cache && coalesces {
+                let lookups = window.tiers[caller.tier].total.tries;
+                return ratio(window.edges[edge].requests as f64, lookups as f64).min(1.0);
+            }
+            let look_aside = call.on_miss.map_or(1.0, |position| {
+                let (lookup, edge) = caller.calls[position];
+                lookup.probability * miss_shares[topology.edges[edge].to]
+            });
+            let read_through = if caller.is_cache { miss_shares[caller.tier] } else { 1.0 };
+            call.probability * look_aside * read_through
+        };
+        let mut latencies = vec![0.0; topology.endpoints.len()];
+        for &index in topology.call_order.iter().rev() {
+            let endpoint = &topology.endpoints[index];
+            latencies[index] = endpoint.mean_work.as_secs_f64();
+            for (call, edge) in endpoint.calls.iter().filter(|(call, _)| !call.is_async) {
+                latencies[index] +=
+                    calls_per_request(endpoint, call, *edge) * latencies[call.callee];
+            }
+        }
+        let mut tiers = vec![Flow::default(); topology.tiers.len()];
+        let mut edges = vec![Flow::default(); topology.edges.len()];
+        let mut rates = vec![0.0; topology.endpoints.len()];
+        let mut send = |rates: &mut [f64], edge: usize, callee: usize, rate: f64| {
+            let endpoint = &topology.endpoints[callee];
+            rates[callee] += rate;
+            for flow in [&mut tiers[endpoint.tier], &mut edges[edge]] {
+                flow.rate += rate;
+                flow.cores += rate * endpoint.mean_work.as_secs_f64() * endpoint.cores;
+                flow.concurrency += rate * latencies[callee];
+            }
+        };
+        for &index in &topology.call_order {
+            let endpoint = &topology.endpoints[index];
+            if let Some(edge) = endpoint.client_edge {
+                send(&mut rates, edge, index, window.rate(window.endpoints[index].client_requests));
+            }
+            for (call, edge) in &endpoint.calls {
+                let rate = rates[index] * calls_per_request(endpoint, call, *edge);
+                send(&mut rates, *edge, call.callee, rate);
+            }
+        }
+        Self { tiers, edges }
+    }
+}
+
+/// Divides two amounts. Nothing out of nothing is 0, and something out of nothing is infinite.
+pub fn ratio(part: f64, whole: f64) -> f64 {
+    if part == 0.0 { 0.0 } else { part / whole }
+}
+
+/// Returns the first index below `count` with the highest `score`, if that is positive.
+pub fn index_of_max(count: usize, score: &dyn Fn(usize) -> f64) -> Option<usize> {
+    let mut best = None;
+    let mut best_score = 0.0;
+    for index in 0..count {
+        let score = score(index);
+        if score > best_score {
+            best = Some(index);
+            best_score = score;
+        }
+    }
+    best
+}
+
+/// Returns the share of the lookups in a cache tier that miss, or that are optional and fail.
+fn miss_share(topology: &Topology, window: &Window, tier: usize) -> Option<f64> {
+    let optional = topology.edges_to(tier).filter(|(_, edge)| edge.is_optional);
+    let failed: u64 = optional.map(|(edge, _)| window.edges[edge].failed.total()).sum();
+    let misses = window.tiers[tier].misses + failed;
+    let lookups = window.tiers[tier].hits + misses;
+    (lookups > 0).then(|| misses as f64 / lookups as f64)
+}

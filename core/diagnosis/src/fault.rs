@@ -1,0 +1,141 @@
+//! Looks up the faults that concern a replica, a cache or an edge, and when they began.
+
+use crate::demand::{Period, index_of_max};
+use crate::report::CauseKind;
+use switchyard_base::clock::Time;
+use switchyard_scenario::{Input, Intervention, Step};
+use switchyard_world::system::ReplicaWindow;
+use switchyard_world::view::Health;
+
+/// A fault or a change of the load.
+#[derive(Clone)]
+pub struct Trigger {
+    pub kind: CauseKind,
+    /// The tier that was hit, or `None` for the clients.
+    pub tier: Option<usize>,
+    /// The name of the replica or tier that was hit.
+    pub subject: String,
+    pub at: Time,
+}
+
+impl Period<'_> {
+    /// Creates a trigger that hit a whole tier.
+    pub fn tier_trigger(&self, kind: CauseKind, tier: usize, at: Time) -> Trigger {
+        Trigger { kind, tier: Some(tier), subject: self.tier_name(tier).into(), at }
+    }
+
+    /// Returns the fault that `replica` has at the end of the period, or else an outage during it.
+    pub fn replica_fault(&self, tier: usize, replica: &ReplicaWindow) -> Option<Trigger> {
+        let subject = &*replica.name;
+        let trigger = |kind, at| Trigger { kind, tier: Some(tier), subject: subject.into(), at };
+        let kind = match replica.health {
+            Health::Crashed => CauseKind::Crash,
+            Health::Paused => CauseKind::Pause,
+            Health::Slow => CauseKind::SlowReplica,
+            Health::Up => {
+                let (kind, at) = self.last_outage(subject, self.window.start)?;
+                return Some(trigger(kind, at));
+            }
+        };
+        let windows = self.history.windows[..self.range.end].iter().rev();
+        let has_fault =
+            |other: &ReplicaWindow| other.name == replica.name && other.health == replica.health;
+        let first = windows
+            .take_while(|window| window.tiers[tier].replicas.iter().any(has_fault))
+            .last()?;
+        // A container fails without an input, or through one that names its node.
+        let step = self.inputs_since(first.start).iter().find(|step| {
+            let is_match =
+                |(other, node)| other == kind && (node == subject || replica.container.is_some());
+            step.at <= first.end && node_fault(&step.input).is_some_and(is_match)
+        });
+        Some(trigger(kind, step.map_or(first.end, |step| step.at)))
+    }
+
+    /// Returns the fault that costs the tier the most capacity.
+    pub fn capacity_fault(&self, tier: usize) -> Option<Trigger> {
+        let replicas = &self.window.tiers[tier].replicas;
+        let worst = index_of_max(replicas.len(), &|index| 1.0 - relative_speed(&replicas[index]))?;
+        self.replica_fault(tier, &replicas[worst])
+    }
+
+    /// Returns the last flush or outage of a cache tier from `since` on.
+    pub fn cache_fault(&self, tier: usize, since: Time) -> Option<Trigger> {
+        self.inputs_since(since).iter().rev().find_map(|step| {
+            if let Some(Intervention::FlushCache(target)) = step.input.intervention() {
+                let is_hit = self.topology.tier_of_class(target) == Some(tier)
+                    || self.has_replica(tier, target);
+                return is_hit.then(|| self.tier_trigger(CauseKind::Flush, tier, step.at));
+            }
+            let (kind, node) = node_fault(&step.input)?;
+            (kind != CauseKind::SlowReplica && self.has_replica(tier, node)).then(|| Trigger {
+                kind,
+                tier: Some(tier),
+                subject: node.into(),
+                at: step.at,
+            })
+        })
+    }
+
+    /// Returns the last fault of the network that may concern `edge` during the period.
+    pub fn network_fault(&self, edge: usize) -> Option<Trigger> {
+        let edge = &self.topology.edges[edge];
+        // Other names stand for the gateway, the control plane, all peers or a container's node.
+        let is_other =
+            |name: &str| (0..self.topology.tiers.len()).all(|tier| !self.has_replica(tier, name));
+        let is_end = |name: &String| {
+            self.has_replica(edge.to, name)
+                || edge.from.is_some_and(|tier| self.has_replica(tier, name))
+                || is_other(name)
+        };
+        let is_healed =
+            |step: &Step| matches!(step.input, Input::Heal(_)) && step.at <= self.window.start;
+        let mut steps =
+            self.inputs_since(Time::ZERO).iter().rev().take_while(|step| !is_healed(step));
+        let step = steps.find(|step| match &step.input {
+            Input::Partition(groups) => {
+                groups.iter().filter(|group| group.iter().any(is_end)).count() > 1
+            }
+            Input::Isolate(node) => is_end(node),
+            Input::Cut(link) => is_end(&link.from) && is_end(&link.to),
+            Input::Impair(link) => is_end(&link.from) && is_end(&link.to),
+            _ => false,
+        })?;
+        Some(self.tier_trigger(CauseKind::Partition, edge.to, step.at))
+    }
+
+    /// Returns the last crash or pause of `node` from `since` on.
+    fn last_outage(&self, node: &str, since: Time) -> Option<(CauseKind, Time)> {
+        self.inputs_since(since).iter().rev().find_map(|step| {
+            let (kind, name) = node_fault(&step.input)?;
+            (name == node && kind != CauseKind::SlowReplica).then_some((kind, step.at))
+        })
+    }
+
+    fn has_replica(&self, tier: usize, name: &str) -> bool {
+        self.window.tiers[tier].replicas.iter().any(|replica| *replica.name == *name)
+    }
+
+    /// Returns the inputs from `since` to the end of the period.
+    fn inputs_since(&self, since: Time) -> &[Step] {
+        let inputs = &self.history.inputs;
+        let inputs = &inputs[..inputs.partition_point(|step| step.at <= self.window.end)];
+        &inputs[inputs.partition_point(|step| step.at < since)..]
+    }
+}
+
+/// Returns the speed of `replica` as a share of its normal speed, which is 0 while it is down.
+pub fn relative_speed(replica: &ReplicaWindow) -> f64 {
+    if replica.is_down() { 0.0 } else { replica.speed / replica.nominal_speed }
+}
+
+/// Returns the kind of fault that `input` gives to a node, and the node's name.
+fn node_fault(input: &Input) -> Option<(CauseKind, &str)> {
+    match input {
+        Input::Crash(node) => Some((CauseKind::Crash, node)),
+        Input::Pause(node) => Some((CauseKind::Pause, node)),
+        Input::Stall(stall) => Some((CauseKind::Pause, &stall.node)),
+        Input::Slow(slow) => Some((CauseKind::SlowReplica, &slow.node)),
+        _ => None,
+    }
+}

@@ -1,0 +1,232 @@
+//! Goals: the expectations that limit latency, errors or a backlog, judged window by window.
+
+use crate::demand::{Period, ratio};
+use std::ops::Range;
+use switchyard_base::clock::Duration;
+use switchyard_scenario::{Bounds, Scenario};
+use switchyard_trace::predicate::canonical_metric_key;
+use switchyard_world::system::{SystemHistory, TierKind, Topology, Window};
+
+/// The number of consecutive windows that may meet a goal without ending an episode of misses.
+const EPISODE_GAP_MAX: usize = 2;
+/// The multiple of a request's normal time that counts as trouble if no goal is stated.
+const IMPLIED_SLOWDOWN: f64 = 8.0;
+/// The error rate that counts as trouble if no goal is stated.
+const IMPLIED_ERROR_RATE: f64 = 0.01;
+
+/// An upper limit on latency, errors or a backlog.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Goal {
+    /// The name of the metric, as in the scenario's `expect`.
+    pub metric: String,
+    /// The quantity that is limited.
+    pub kind: GoalKind,
+    /// The limit: seconds, a share from 0 to 1, or a count.
+    pub max: f64,
+}
+
+/// The quantity that a goal limits.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum GoalKind {
+    /// The latency of requests.
+    Latency {
+        /// The share of the requests that must keep the limit, or `None` to limit their mean.
+        quantile: Option<f64>,
+    },
+    /// The share of requests that fail.
+    ErrorRate,
+    /// The number of requests that fail in the whole run.
+    FailedCount,
+    /// The share of answers that lack an optional call.
+    DegradedShare,
+    /// The time that requests wait before they start.
+    BacklogAge,
+    /// The number of requests that have not started.
+    BacklogLength,
+}
+
+/// The requests that ended in a window, on the edges that a goal is about.
+#[derive(Default)]
+pub(crate) struct Outcomes {
+    pub ended: f64,
+    pub failed: f64,
+    pub total_seconds: f64,
+}
+
+impl Goal {
+    /// Returns the goal that an expectation states, or `None` if it limits another metric or asks
+    /// for trouble, as a minimum latency does.
+    pub fn new(metric: &str, bounds: Bounds) -> Option<Self> {
+        let key = canonical_metric_key(metric);
+        if key == "clients.success" {
+            let min = bounds.min.filter(|_| bounds.max.is_none_or(|max| max >= 1.0))?;
+            return Some(Self { metric: metric.into(), kind: GoalKind::ErrorRate, max: 1.0 - min });
+        }
+        let (group, statistic) = key.rsplit_once('.')?;
+        if !matches!(key.split_once('.')?.0, "requests" | "clients" | "layers" | "all") {
+            return None;
+        }
+        let kind = match (group.rsplit_once('.').unwrap_or_default().1, statistic) {
+            ("latency" | "turnaround", "mean") => GoalKind::Latency { quantile: None },
+            ("latency" | "turnaround", "max") => GoalKind::Latency { quantile: Some(1.0) },
+            ("latency" | "turnaround", _) => {
+                GoalKind::Latency { quantile: Some(statistic.replace('p', "0.").parse().ok()?) }
+            }
+            ("backlog", "age" | "mean_age" | "peak_age") => GoalKind::BacklogAge,
+            ("backlog", "length" | "mean" | "peak") => GoalKind::BacklogLength,
+            (_, "error_rate") => GoalKind::ErrorRate,
+            (_, "failed") => GoalKind::FailedCount,
+            (_, "degraded_share") => GoalKind::DegradedShare,
+            _ => return None,
+        };
+        let max = bounds.max.filter(|_| bounds.min.is_none_or(|min| min <= 0.0))?;
+        Some(Self { metric: metric.into(), kind, max })
+    }
+
+    /// Returns the goals among the expectations of `scenario`.
+    pub fn all(scenario: &Scenario) -> Vec<Self> {
+        scenario.expect.iter().filter_map(|(metric, bounds)| Self::new(metric, *bounds)).collect()
+    }
+
+    /// Returns the class that the goal is about, or `None` if it is about all clients.
+    pub fn class(&self) -> Option<&str> {
+        let separator = match self.kind {
+            GoalKind::Latency { .. } => ".latency.",
+            GoalKind::BacklogAge | GoalKind::BacklogLength => ".backlog.",
+            _ => ".",
+        };
+        Some(self.metric.strip_prefix("layers.")?.rsplit_once(separator)?.0)
+    }
+
+    /// Returns whether the window at index `window`, taken alone, misses the goal.
+    pub fn is_missed(&self, history: &SystemHistory, window: usize) -> bool {
+        window < history.windows.len() && self.excess(history, window) > 0.0
+    }
+
+    /// Returns the goals by which a system without stated ones is judged.
+    pub(crate) fn implied(now: &Period) -> Vec<Self> {
+        let endpoints = now.topology.endpoints.iter();
+        let work: f64 = endpoints.map(|endpoint| endpoint.mean_work.as_secs_f64()).sum();
+        // The first answers include the network and I/O, and have hardly queued.
+        let first =
+            now.history.windows[..now.range.end].iter().find_map(|window| window.clients.median);
+        let first_latency = first.map_or(0.0, |request| request.latency.as_secs_f64());
+        let max = (IMPLIED_SLOWDOWN * work).max(2.0 * first_latency);
+        let mut goals = vec![
+            Self { metric: String::new(), kind: GoalKind::ErrorRate, max: IMPLIED_ERROR_RATE },
+            Self { metric: String::new(), kind: GoalKind::Latency { quantile: Some(0.9) }, max },
+        ];
+        for tier in now.topology.tiers.iter().filter(|tier| tier.kind == TierKind::Queue) {
+            let metric = format!("layers.{}.backlog.age", tier.name);
+            goals.push(Self { metric, kind: GoalKind::BacklogAge, max });
+        }
+        goals
+    }
+
+    pub(crate) fn tier(&self, topology: &Topology) -> Option<usize> {
+        topology.tier_of_class(self.class()?)
+    }
+
+    /// Returns whether the goal is about the requests on `edge`.
+    pub(crate) fn covers(&self, topology: &Topology, edge: usize) -> bool {
+        let edge = &topology.edges[edge];
+        self.tier(topology).map_or(edge.from.is_none(), |tier| edge.to == tier)
+    }
+
+    /// Returns the quantile of a latency goal that is about exactly the clients' requests. Windows
+    /// have only the mean latency of other requests.
+    pub(crate) fn client_quantile(&self, topology: &Topology) -> Option<f64> {
+        let GoalKind::Latency { quantile } = self.kind else { return None };
+        let mut edges = topology.edges.iter().enumerate();
+        quantile.filter(|_| {
+            edges.all(|(index, edge)| edge.from.is_none() == self.covers(topology, index))
+        })
+    }
+
+    pub(crate) fn outcomes(&self, topology: &Topology, window: &Window) -> Outcomes {
+        let mut outcomes = Outcomes::default();
+        for (index, edge) in window.edges.iter().enumerate() {
+            if self.covers(topology, index) {
+                outcomes.ended += (edge.answered + edge.failed.total()) as f64;
+                outcomes.failed += edge.failed.total() as f64;
+                outcomes.total_seconds += edge.total_latency.as_secs_f64();
+            }
+        }
+        outcomes
+    }
+
+    /// Returns the amount that counts against the goal in a window, and the amount that the goal
+    /// allows. Both are in requests, or scaled to be comparable with them.
+    pub(crate) fn measure(&self, history: &SystemHistory, index: usize) -> (f64, f64) {
+        let topology = &*history.topology;
+        let window = &history.windows[index];
+        let clients = &window.clients;
+        let Outcomes { ended, failed, total_seconds } = self.outcomes(topology, window);
+        let (backlog, age) = self.tier(topology).map_or((0.0, 0.0), |tier| {
+            (window.tiers[tier].backlog as f64, window.tiers[tier].backlog_age.as_secs_f64())
+        });
+        match self.kind {
+            GoalKind::Latency { .. } => {
+                let counts_failures = self.metric.starts_with("requests.");
+                // Requests that hang would otherwise count only once they end.
+                let hangs =
+                    self.class().is_none() && clients.oldest_open.as_secs_f64() > 2.0 * self.max;
+                let hanging = if hangs { (clients.requests as f64 - ended).max(0.0) } else { 0.0 };
+                let unanswered = hanging + if counts_failures { failed } else { 0.0 };
+                let Some(quantile) = self.client_quantile(topology) else {
+                    let allowed = if counts_failures && failed > 0.0 { 0.0 } else { ended };
+                    return (ratio(total_seconds, self.max) + unanswered, allowed);
+                };
+                let share =
+                    Duration::from_secs_f64(self.max).and_then(|max| clients.share_within(max));
+                let slow = (ended * (1.0 - share.unwrap_or(1.0))).round() - failed;
+                (slow + unanswered, ended - ended * quantile)
+            }
+            GoalKind::ErrorRate => (failed, ended * self.max),
+            GoalKind::FailedCount => (failed, 0.0),
+            GoalKind::DegradedShare => {
+                (clients.degraded as f64, clients.answered as f64 * self.max)
+            }
+            GoalKind::BacklogAge => (if age > self.max { backlog } else { 0.0 }, 0.0),
+            GoalKind::BacklogLength => (if backlog > self.max { backlog } else { 0.0 }, 0.0),
+        }
+    }
+
+    /// Returns the first window of the episode of misses that includes `window`.
+    pub(crate) fn onset(&self, history: &SystemHistory, window: usize) -> usize {
+        let mut onset = window;
+        while let Some(earlier) = (onset.saturating_sub(EPISODE_GAP_MAX + 1)..onset)
+            .find(|&earlier| self.is_missed(history, earlier))
+        {
+            onset = earlier;
+        }
+        onset
+    }
+
+    /// Returns the window by which the worst episode after the warm-up has done half of its harm.
+    pub(crate) fn middle_of_worst_episode(&self, history: &SystemHistory) -> Option<usize> {
+        let first = history.index_at(history.warm_up_end).map_or(0, |index| index + 1);
+        let mut worst: Range<usize> = 0..0;
+        let mut worst_harm = 0.0;
+        let mut end = history.windows.len();
+        while let Some(last) = (first..end).rfind(|&window| self.is_missed(history, window)) {
+            end = self.onset(history, last).max(first);
+            let harm: f64 = (end..last + 1).map(|window| self.excess(history, window)).sum();
+            if harm >= worst_harm {
+                worst = end..last + 1;
+                worst_harm = harm;
+            }
+        }
+        let mut harm = 0.0;
+        worst.find(|&window| {
+            harm += self.excess(history, window);
+            harm >= worst_harm / 2.0
+        })
+    }
+
+    fn excess(&self, history: &SystemHistory, window: usize) -> f64 {
+        let (amount, allowed) = self.measure(history, window);
+        (amount - allowed).max(0.0)
+    }
+}

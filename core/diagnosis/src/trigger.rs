@@ -1,0 +1,140 @@
+//! Finds the change that overloaded a bottleneck.
+//!
+//! The load on a resource is the clients' rate × the share that the caches let through ÷ its
+//! capacity. Each factor is compared with the last period in which the load was clearly lower and
+//! the goal was met. A fault that moved none of them is never named.
+
+use crate::bottleneck::{Bottleneck, FULL, Limit};
+use crate::demand::{Demand, Period, index_of_max, ratio};
+use crate::fault::{Trigger, relative_speed};
+use crate::goal::Goal;
+use crate::report::CauseKind;
+use switchyard_base::clock::Time;
+use switchyard_world::system::Window;
+
+/// The factor by which a load must grow to count as changed.
+pub const GROWTH_MIN: f64 = 1.2;
+/// The number of standard deviations from which a count is not put down to chance.
+pub const SIGNIFICANCE: f64 = 3.0;
+/// The number of windows in a period that serves for comparison.
+const REFERENCE_WINDOWS: usize = 4;
+
+/// Returns the fault or change of load that overloads `bottleneck` in the period `now`, or `None`
+/// if the bottleneck has never had much less to do.
+pub fn overload_trigger(now: &Period, goal: &Goal, bottleneck: &Bottleneck) -> Option<Trigger> {
+    let owner = match bottleneck.limit {
+        Limit::Pool => now.topology.edges[bottleneck.edge].from?,
+        _ => bottleneck.tier,
+    };
+    let Some(before) = reference_period(now, goal, bottleneck) else {
+        return early_trigger(now, bottleneck, owner);
+    };
+    let rate = |demand: &Demand| bottleneck.flow(demand).rate;
+    let rate_with_old_hits = rate(&Demand::new(now.topology, &now.window, &before.miss_shares));
+    let by_clients = ratio(rate_with_old_hits, rate(&before.demand));
+    let by_misses = ratio(rate(&now.demand), rate_with_old_hits);
+    let by_capacity = ratio(bottleneck.capacity(&before), bottleneck.capacity(now));
+    if by_capacity >= by_clients.max(by_misses) {
+        now.capacity_fault(owner)
+    } else if by_misses > by_clients {
+        let cache = most_relieving_cache(now, bottleneck, &before.miss_shares)?;
+        now.cache_fault(cache, before.window.start).or_else(|| expiry(now, &before, cache))
+    } else {
+        spike(now, before).or_else(|| early_trigger(now, bottleneck, owner))
+    }
+}
+
+/// Returns the last period that met the goal with a clearly lower load on the bottleneck.
+fn reference_period<'a>(
+    now: &Period<'a>,
+    goal: &Goal,
+    bottleneck: &Bottleneck,
+) -> Option<Period<'a>> {
+    let load =
+        |period: &Period| ratio(bottleneck.flow(&period.demand).rate, bottleneck.capacity(period));
+    let load_max = load(now) / GROWTH_MIN.max(bottleneck.pressure(now).min(f64::MAX) / FULL);
+    (0..now.range.start)
+        .rev()
+        .filter(|&last| !goal.is_missed(now.history, last))
+        .filter(|&last| load(&Period::new(now.history, last..last + 1)) < load_max)
+        .map(|last| period_before(now, last + 1))
+        .find(|period| load(period) < load_max)
+}
+
+fn period_before<'a>(now: &Period<'a>, end: usize) -> Period<'a> {
+    Period::new(now.history, end.saturating_sub(REFERENCE_WINDOWS)..end)
+}
+
+/// Returns a fault or an unfilled cache without which the bottleneck would cope. This serves when
+/// there is no better period to compare with.
+fn early_trigger(now: &Period, bottleneck: &Bottleneck, owner: usize) -> Option<Trigger> {
+    let replicas = &now.window.tiers[owner].replicas;
+    let intact_share = ratio(replicas.iter().map(relative_speed).sum(), replicas.len() as f64);
+    let pressure = bottleneck.pressure(now);
+    if intact_share < FULL && pressure * intact_share < FULL {
+        return now.capacity_fault(owner);
+    }
+    let cache = most_relieving_cache(now, bottleneck, &vec![0.0; now.miss_shares.len()])?;
+    let spec = now.topology.tiers[cache].cache.as_ref()?;
+    let measured = &now.window.tiers[cache];
+    let capacity = f64::from(spec.capacity) * f64::from(measured.replica_count);
+    if measured.keys as f64 >= FULL * capacity || now.miss_shares[cache] < 1.0 - FULL {
+        return None;
+    }
+    let emptied = now
+        .cache_fault(cache, Time::ZERO)
+        .unwrap_or_else(|| now.tier_trigger(CauseKind::ColdCache, cache, Time::ZERO));
+    spec.ttl.is_none_or(|ttl| now.window.start < emptied.at + ttl).then_some(emptied)
+}
+
+/// Returns the cache that would take the most load off the bottleneck if it had its share in
+/// `miss_shares`.
+fn most_relieving_cache(
+    now: &Period,
+    bottleneck: &Bottleneck,
+    miss_shares: &[f64],
+) -> Option<usize> {
+    index_of_max(miss_shares.len(), &|tier| {
+        let mut shares = now.miss_shares.clone();
+        shares[tier] = miss_shares[tier];
+        let relieved = bottleneck.flow(&Demand::new(now.topology, &now.window, &shares));
+        bottleneck.flow(&now.demand).rate - GROWTH_MIN * relieved.rate
+    })
+}
+
+/// Returns the expiry of keys as the trigger, if the cache has a TTL and misses far more often.
+fn expiry(now: &Period, before: &Period, cache: usize) -> Option<Trigger> {
+    now.topology.tiers[cache].cache.as_ref()?.ttl?;
+    has_risen(now, before, &|window| window.tiers[cache].misses)
+        .then(|| now.tier_trigger(CauseKind::Stampede, cache, before.window.end))
+}
+
+/// Returns the rise of the clients' rate since `before`, unless chance explains it.
+fn spike<'a>(now: &Period<'a>, mut before: Period<'a>) -> Option<Trigger> {
+    let requests = &|window: &Window| window.clients.requests;
+    // The period may lie on a ramp, whose foot is the start of the spike.
+    while before.range.start > 0 {
+        let earlier = period_before(now, before.range.start);
+        if !has_risen(&before, &earlier, requests) {
+            break;
+        }
+        before = earlier;
+    }
+    let threshold = FULL * before.client_rate() + (1.0 - FULL) * now.client_rate();
+    let windows = now.history.windows[before.range.start..now.range.start].iter().rev();
+    let first = windows.take_while(|window| window.rate(requests(window)) > threshold).last();
+    let at = first.map_or(now.window.start, |window| window.start);
+    has_risen(now, &before, requests).then(|| Trigger {
+        kind: CauseKind::Spike,
+        tier: None,
+        subject: String::new(),
+        at,
+    })
+}
+
+/// Returns whether the rate of a Poisson `count` is significantly higher `now` than `before`.
+fn has_risen(now: &Period, before: &Period, count: &dyn Fn(&Window) -> u64) -> bool {
+    let rate = |period: &Period| period.window.rate(count(&period.window));
+    let variance = |period: &Period| rate(period) / period.window.seconds();
+    rate(now) - rate(before) > SIGNIFICANCE * (variance(now) + variance(before)).sqrt()
+}

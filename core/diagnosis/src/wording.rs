@@ -1,0 +1,95 @@
+//! Puts findings into words. Figures come from the diagnosed window alone, so that they agree with
+//! a diagram of that window.
+
+mod template;
+mod goals;
+mod tiers;
+mod headline;
+mod chain;
+
+use crate::demand::{Period, index_of_max};
+use crate::finding::Finding;
+use crate::goal::Goal;
+use crate::report::{Badge, Diagnosis, Role};
+use switchyard_base::numbers::format_share;
+use switchyard_text::Text;
+use template::fill;
+
+/// Describes a window that misses no goal.
+pub fn healthy(now: &Period, has_goals: bool) -> Diagnosis {
+    let cpu = |tier: usize| now.window.tiers[tier].total.cpu();
+    let Some(busiest) = index_of_max(now.window.tiers.len(), &cpu) else {
+        return with_headline(now, fill(&["The system is idle.", "系统空闲。"], &[]), None);
+    };
+    let template = if has_goals {
+        &[
+            "The goal holds right now; {0} is busiest, at {1} CPU.",
+            "此刻达标；最忙的是 {0}，CPU 占用 {1}。",
+        ]
+    } else {
+        &[
+            "The system keeps up; {0} is busiest, at {1} CPU.",
+            "系统运行正常；最忙的是 {0}，CPU 占用 {1}。",
+        ]
+    };
+    with_headline(now, fill(template, &[now.tier_name(busiest), &format_share(cpu(busiest))]), None)
+}
+
+/// Describes a window that misses `goal` for no clear reason.
+pub fn unclear(now: &Period, goal: &Goal) -> Diagnosis {
+    let template = if now.is_about_failures(goal) {
+        &["Some requests fail, but the cause is unclear.", "有请求失败，但原因尚不明确。"]
+    } else {
+        &["Some requests are slow, but the cause is unclear.", "有请求较慢，但原因尚不明确。"]
+    };
+    Diagnosis {
+        symptom: Some(goals::symptom(now, goal)),
+        ..with_headline(now, fill(template, &[]), None)
+    }
+}
+
+/// Describes a window that misses `goal` because of `finding`.
+pub fn explained(now: &Period, goal: &Goal, finding: &Finding) -> Diagnosis {
+    let baseline = finding.trigger.as_ref().and_then(|trigger| now.history.index_at(trigger.at));
+    let before = baseline.map(|window| Period::new(now.history, window..window + 1));
+    let cause = headline::cause(now, finding);
+    let mut diagnosis = with_headline(now, headline::headline(now, finding), before.as_ref());
+    diagnosis.chain = chain::chain(now, before.as_ref(), finding);
+    diagnosis.path =
+        finding.bottleneck.path.iter().map(|&edge| now.topology.edges[edge].to).collect();
+    for step in diagnosis.chain.iter().filter(|step| step.number.is_some()) {
+        let Some(tier) = step.tier else { continue };
+        let label = if step.role == Role::Cause {
+            headline::badge_label(cause.kind)
+        } else {
+            step.role.label()
+        };
+        diagnosis.tiers[tier].badge = Some(Badge { number: step.number, role: step.role, label });
+        if !diagnosis.path.contains(&tier) {
+            diagnosis.path.push(tier);
+        }
+    }
+    Diagnosis {
+        cause: Some(cause),
+        symptom: Some(goals::symptom(now, goal)),
+        baseline,
+        ..diagnosis
+    }
+}
+
+impl Role {
+    /// Returns the role's name, as a label for a tier.
+    pub fn label(self) -> Text {
+        let template = match self {
+            Self::Cause => &["Cause", "起因"],
+            Self::Saturated => &["Saturated", "饱和"],
+            Self::Waiting => &["Waiting", "等待中"],
+        };
+        fill(template, &[])
+    }
+}
+
+fn with_headline(now: &Period, headline: Text, before: Option<&Period>) -> Diagnosis {
+    let tiers = (0..now.window.tiers.len()).map(|tier| tiers::report(now, before, tier)).collect();
+    Diagnosis { at: now.window.end, headline, tiers, ..Diagnosis::default() }
+}

@@ -1,0 +1,190 @@
+//! The steps from a cause to its symptom: the trigger, the bottleneck, and the tier that waits.
+
+use super::template::{fill, format_amount};
+use super::tiers::{product, slowness};
+use crate::bottleneck::{Bottleneck, Limit};
+use crate::demand::{Period, ratio};
+use crate::fault::{Trigger, relative_speed};
+use crate::finding::{Finding, Phase};
+use crate::report::{CauseKind, ChainStep, Role};
+use switchyard_base::numbers::{format_flow, format_seconds, format_share};
+use switchyard_text::Text;
+
+/// Returns the chain for `finding`. `before` is the period before its trigger.
+pub fn chain(now: &Period, before: Option<&Period>, finding: &Finding) -> Vec<ChainStep> {
+    let bottleneck = &finding.bottleneck;
+    let tier = Some(bottleneck.tier);
+    let mut steps = Vec::new();
+    if let Some(trigger) = finding.blamed_trigger() {
+        push(&mut steps, trigger.tier, Role::Cause, trigger_clause(now, before, finding, trigger));
+    }
+    let role = if steps.is_empty() { Role::Cause } else { Role::Saturated };
+    let clause = match finding.phase {
+        Phase::RetryStorm => Some(storm_clause(now, bottleneck)),
+        Phase::Backlog => Some(fill(
+            &["{0} is still catching up", "{0} 仍在消化积压"],
+            &[now.tier_name(bottleneck.tier)],
+        )),
+        Phase::Direct => limit_clause(now, bottleneck, steps.is_empty()),
+    };
+    if let Some(clause) = clause {
+        push(&mut steps, tier, role, clause);
+    }
+    let edge = &now.topology.edges[bottleneck.edge];
+    if let Some(caller) = edge.from.filter(|_| !edge.is_async && now.is_delayed(bottleneck.edge)) {
+        let template = match (bottleneck.limit, now.window.tiers[caller].total.threads) {
+            (Limit::Pool, _) => &["{0} waits for connections", "{0} 在等待连接"],
+            (_, Some(_)) => &["{0}’s threads wait for it", "{0} 的线程都在等它"],
+            (_, None) => &["{0} waits for it", "{0} 在等它"],
+        };
+        push(&mut steps, Some(caller), Role::Waiting, fill(template, &[now.tier_name(caller)]));
+    } else if let Some(clause) = growth_clause(now, bottleneck) {
+        push(&mut steps, tier, role, clause);
+    }
+    steps
+}
+
+/// Appends a step, which gets the next number if it is the first about its tier.
+fn push(steps: &mut Vec<ChainStep>, tier: Option<usize>, role: Role, text: Text) {
+    let next = steps.iter().filter(|step| step.number.is_some()).count() + 1;
+    let number = steps.iter().all(|step| step.tier != tier).then_some(next);
+    steps.push(ChainStep { number, tier, role, text });
+}
+
+/// Returns what the trigger has changed.
+fn trigger_clause(
+    now: &Period,
+    before: Option<&Period>,
+    finding: &Finding,
+    trigger: &Trigger,
+) -> Text {
+    let is_over = finding.phase == Phase::Backlog;
+    let Some(tier) = trigger.tier else {
+        let first = before.map_or(0, |before| before.range.end);
+        let windows =
+            now.history.windows[if is_over { first } else { now.last() }..now.range.end].iter();
+        let peak = windows.map(|window| window.rate(window.clients.requests)).fold(0.0, f64::max);
+        let old_rate = format_flow(before.map_or(0.0, Period::client_rate));
+        return fill(
+            &["Traffic rose from {0} to {1}", "流量从 {0} 升至 {1}"],
+            &[&old_rate, &format_flow(peak)],
+        );
+    };
+    let mut replicas = now.window.tiers[tier].replicas.iter();
+    let faulty =
+        replicas.find(|replica| *replica.name == *trigger.subject && relative_speed(replica) < 1.0);
+    let template = match (trigger.kind, faulty) {
+        (CauseKind::SlowReplica, Some(replica)) => return slowness(replica),
+        (CauseKind::SlowReplica, None) => &["{0} was slow", "{0} 曾经变慢"],
+        (CauseKind::Crash, Some(_)) => &["{0} is down", "{0} 已宕机"],
+        (CauseKind::Crash, None) => &["{0} was down", "{0} 曾经宕机"],
+        (CauseKind::Pause, Some(_)) => &["{0} does not answer", "{0} 没有响应"],
+        (CauseKind::Pause, None) => &["{0} was paused", "{0} 曾经暂停"],
+        (CauseKind::Partition, _) if is_over => &["{0} was hard to reach", "{0} 曾经难以连通"],
+        (CauseKind::Partition, _) => {
+            &["Messages to or from {0} are lost or late", "进出 {0} 的消息丢失或迟到"]
+        }
+        _ if is_over => &["Many lookups missed", "大量查询未命中"],
+        (CauseKind::ColdCache, _) => &["The hit ratio is only {1}", "命中率只有 {1}"],
+        _ => &["The hit ratio is down to {1}", "命中率降至 {1}"],
+    };
+    fill(template, &[&trigger.subject, &format_share(1.0 - now.miss_shares[tier])])
+}
+
+/// Returns the figures that show the limit. A clause that `is_first` has room for its arithmetic.
+fn limit_clause(now: &Period, bottleneck: &Bottleneck, is_first: bool) -> Option<Text> {
+    let name = now.tier_name(bottleneck.tier);
+    let edge = &now.window.edges[bottleneck.edge];
+    let flow = bottleneck.flow(&now.demand);
+    let template = match bottleneck.limit {
+        Limit::FaultyReplica(index) | Limit::HotReplica(index) => {
+            return replica_clause(now, bottleneck, index);
+        }
+        Limit::Network => return None,
+        Limit::Cores if bottleneck.pressure(now) < 1.0 => &[
+            "{0} needs {1} of its {2} {2|core|cores}, so bursts queue up",
+            "{0} 的 {2} 核要用掉 {1} 核，突发请求只能排队",
+        ],
+        Limit::Cores if is_first => &[
+            "{3} needs {1} {1|core|cores}, and {0} has {2}",
+            "{3} 需要 {1} 核，而 {0} 只有 {2} 核",
+        ],
+        Limit::Cores => {
+            &["{0} needs {1} {1|core|cores} and has {2}", "{0} 需要 {1} 核，只有 {2} 核"]
+        }
+        Limit::Threads => &[
+            "{3} needs {1} {1|thread|threads}, and {0} has {2}",
+            "{3} 需要 {1} 个线程，而 {0} 有 {2} 个",
+        ],
+        Limit::Pool => &[
+            "{3} needs {1} {1|connection|connections}, and the pool has {2}",
+            "{3} 需要 {1} 个连接，而连接池有 {2} 个",
+        ],
+        Limit::Admission | Limit::Breaker => {
+            &["{4} of tries to {0} are rejected", "发往 {0} 的尝试有 {4} 被拒绝"]
+        }
+        Limit::Errors => &["{4} of tries fail at {0}", "{4} 的尝试在 {0} 失败"],
+        Limit::Timeout => &[
+            "{0} needs {5} on average, and {4} of tries time out",
+            "{0} 平均需要 {5}，{4} 的尝试超时",
+        ],
+        Limit::Work => &["{0} needs {5} on average", "{0} 平均需要 {5}"],
+    };
+    let failed = edge.failed_tries.total();
+    let values: [&str; 6] = [
+        name,
+        &format_amount(bottleneck.need(now)),
+        &format_amount(bottleneck.capacity(now)),
+        &product(flow.rate, bottleneck.holding_time(now)),
+        &format_share(ratio(failed as f64, (failed + edge.answered) as f64)),
+        &format_seconds(flow.unloaded_latency()),
+    ];
+    Some(fill(template, &values))
+}
+
+/// Returns the load on the replica at `index`, if it gets any.
+fn replica_clause(now: &Period, bottleneck: &Bottleneck, index: usize) -> Option<Text> {
+    let tier = bottleneck.tier;
+    let replica = now.window.tiers[tier].replicas.get(index)?;
+    let need = now.replica_need(tier, replica);
+    let template = match bottleneck.limit {
+        Limit::HotReplica(_) => {
+            &["{0} needs {1} {1|core|cores} and has {2}", "{0} 需要 {1} 核，只有 {2} 核"]
+        }
+        _ if replica.load.tries == 0 || relative_speed(replica) >= 1.0 => return None,
+        _ if replica.is_down() => &["it still gets {3}", "它仍收到 {3} 的请求"],
+        _ if need > replica.load.cores => {
+            &["it needs {1} {1|core|cores} and has {2}", "它需要 {1} 核，只有 {2} 核"]
+        }
+        _ => &["its work takes {4}", "它处理一个请求要 {4}"],
+    };
+    let values: [&str; 5] = [
+        &replica.name,
+        &format_amount(need),
+        &format_amount(replica.load.cores),
+        &format_flow(now.window.rate(replica.load.tries)),
+        &format_seconds(ratio(now.demand.tiers[tier].work(), replica.speed)),
+    ];
+    Some(fill(template, &values))
+}
+
+fn storm_clause(now: &Period, bottleneck: &Bottleneck) -> Text {
+    let pressure = bottleneck.pressure(now);
+    let with_retries = format_share(pressure * bottleneck.amplification(now));
+    fill(
+        &["Retries raise the load on {0} from {1} to {2}", "重试使 {0} 的负载从 {1} 升至 {2}"],
+        &[now.tier_name(bottleneck.tier), &format_share(pressure), &with_retries],
+    )
+}
+
+/// Returns the growth of the bottleneck's queue, if it grows.
+fn growth_clause(now: &Period, bottleneck: &Bottleneck) -> Option<Text> {
+    let earlier = now.history.window_at(now.window.start).tiers[bottleneck.tier].backlog;
+    let growth = now.window.tiers[bottleneck.tier].backlog.saturating_sub(earlier);
+    (growth > 0 && bottleneck.is_queue()).then(|| {
+        fill(
+            &["its queue grows by {0}", "队列以 {0} 的速度增长"],
+            &[&format_flow(now.window.rate(growth))],
+        )
+    })
+}

@@ -1,0 +1,146 @@
+//! The names of causes, and the sentence that joins a cause to its effect.
+
+use super::template::{Template, fill};
+use crate::bottleneck::Limit;
+use crate::demand::Period;
+use crate::fault::Trigger;
+use crate::finding::{Finding, Phase};
+use crate::report::{Cause, CauseKind};
+use switchyard_base::numbers::format_seconds;
+use switchyard_text::{Text, capitalised};
+
+pub fn cause(now: &Period, finding: &Finding) -> Cause {
+    let kind = finding.kind();
+    let tier = finding.bottleneck.tier;
+    match finding.blamed_trigger() {
+        Some(trigger) => {
+            Cause { kind, tier: trigger.tier, at: Some(trigger.at), name: trigger_name(trigger) }
+        }
+        None => Cause {
+            kind,
+            tier: Some(tier),
+            at: None,
+            name: fill(name(kind), &[now.tier_name(tier)]),
+        },
+    }
+}
+
+pub fn headline(now: &Period, finding: &Finding) -> Text {
+    let tier = now.tier_name(finding.bottleneck.tier);
+    let Some(trigger) = &finding.trigger else { return fill(flaw(finding), &[tier]) };
+    let name = trigger_name(trigger);
+    let sentence = fill(effect(finding, trigger), &[tier, &name.en, &name.zh]);
+    Text { en: capitalised(&sentence.en), ..sentence }
+}
+
+/// Returns the label of the tier that has the cause, such as "Cause: flushed".
+pub fn badge_label(kind: CauseKind) -> Text {
+    let words = match kind {
+        CauseKind::SlowReplica | CauseKind::Work => &["slow", "太慢"],
+        CauseKind::Crash => &["crash", "崩溃"],
+        CauseKind::Pause => &["pause", "暂停"],
+        CauseKind::Partition => &["network", "网络"],
+        CauseKind::Flush => &["flushed", "被清空"],
+        CauseKind::ColdCache => &["cold", "未预热"],
+        CauseKind::Stampede => &["expiry", "过期"],
+        CauseKind::Spike => &["load", "负载"],
+        CauseKind::Retries => &["retries", "重试"],
+        CauseKind::Pool => &["pool", "连接池"],
+        CauseKind::Threads => &["threads", "线程"],
+        CauseKind::RateLimit => &["limit", "限流"],
+        CauseKind::Breaker => &["breaker", "熔断"],
+        CauseKind::TooSmall => &["cores", "核数"],
+        CauseKind::Imbalance => &["uneven", "不均衡"],
+        CauseKind::Errors => &["errors", "出错"],
+        CauseKind::Timeout => &["timeout", "超时"],
+    };
+    fill(&["Cause: {0}", "起因：{1}"], words)
+}
+
+fn trigger_name(trigger: &Trigger) -> Text {
+    fill(name(trigger.kind), &[&trigger.subject, &format_seconds(trigger.at.as_secs_f64())])
+}
+
+/// Returns the noun phrase for a cause at the replica or tier `{0}` and the time `{1}`.
+fn name(kind: CauseKind) -> Template {
+    match kind {
+        CauseKind::SlowReplica => &["the slowdown of {0} at {1}", "{0} 在 {1} 时变慢"],
+        CauseKind::Crash => &["the crash of {0} at {1}", "{0} 在 {1} 时崩溃"],
+        CauseKind::Pause => &["the pause of {0} at {1}", "{0} 在 {1} 时暂停"],
+        CauseKind::Partition => &["the network fault at {1}", "网络在 {1} 时发生故障"],
+        CauseKind::Flush => &["the {0} flush at {1}", "{0} 在 {1} 时被清空"],
+        CauseKind::ColdCache => &["the cold start of {0}", "{0} 冷启动"],
+        CauseKind::Stampede => {
+            &["the stampede on expired keys at {1}", "缓存的键在 {1} 时过期，引发击穿"]
+        }
+        CauseKind::Spike => &["the rise in traffic at {1}", "流量从 {1} 起上升"],
+        CauseKind::Retries => &["a retry storm at {0}", "{0} 遭遇重试风暴"],
+        CauseKind::Pool => &["too few connections to {0}", "到 {0} 的连接太少"],
+        CauseKind::Threads => &["too few threads in {0}", "{0} 的线程太少"],
+        CauseKind::RateLimit => &["the limit on requests to {0}", "{0} 被限流"],
+        CauseKind::Breaker => &["the open circuit breaker of {0}", "{0} 被熔断"],
+        CauseKind::TooSmall => &["too few cores in {0}", "{0} 的核数太少"],
+        CauseKind::Imbalance => &["uneven load in {0}", "{0} 的负载不均衡"],
+        CauseKind::Errors => &["errors in {0}", "{0} 出错"],
+        CauseKind::Timeout => &["the short timeout of {0}", "{0} 的超时太短"],
+        CauseKind::Work => &["the long work of {0}", "{0} 的处理时间太长"],
+    }
+}
+
+/// Returns the sentence for a flaw of the design at the tier `{0}`.
+fn flaw(finding: &Finding) -> Template {
+    match finding.kind() {
+        CauseKind::Retries => &["A retry storm keeps {0} overloaded.", "重试风暴使 {0} 持续过载。"],
+        CauseKind::Pool => &["The connection pool for {0} is too small.", "到 {0} 的连接池太小。"],
+        CauseKind::Threads => {
+            &["{0} has too few threads for this load.", "{0} 的线程太少，承受不了当前负载。"]
+        }
+        CauseKind::RateLimit => {
+            &["The limit on {0} turns requests away.", "{0} 的限流拒绝了请求。"]
+        }
+        CauseKind::Breaker => &["The circuit breaker of {0} is open.", "{0} 的熔断器已打开。"],
+        CauseKind::Imbalance => {
+            &["One replica of {0} gets more than it can serve.", "{0} 的一个副本分到了过多的请求。"]
+        }
+        CauseKind::Errors => &["{0} answers with errors.", "{0} 返回错误。"],
+        CauseKind::Timeout => {
+            &["The timeout of {0} is too short for its work.", "{0} 的超时太短，请求来不及完成。"]
+        }
+        CauseKind::Work => &[
+            "The work of {0} takes too long, even without a queue.",
+            "即使不排队，{0} 的处理时间也太长。",
+        ],
+        _ => &["{0} is too small for this load.", "{0} 的容量太小，承受不了当前负载。"],
+    }
+}
+
+/// Returns the sentence for the effect of `trigger` on the tier `{0}`. The trigger's name is `{1}`
+/// in English and `{2}` in Chinese.
+fn effect(finding: &Finding, trigger: &Trigger) -> Template {
+    let is_local = trigger.tier == Some(finding.bottleneck.tier);
+    match (finding.phase, finding.bottleneck.limit) {
+        (Phase::RetryStorm, _) => {
+            &["Retries keep {0} overloaded after {1}.", "{2}，此后重试使 {0} 持续过载。"]
+        }
+        (Phase::Backlog, _) => &["{1} left {0} with a backlog.", "{2}，给 {0} 留下了积压。"],
+        (_, Limit::FaultyReplica(_)) if trigger.kind == CauseKind::Crash => {
+            &["{1} made requests to it fail.", "{2}，发给它的请求因此失败。"]
+        }
+        (_, Limit::FaultyReplica(_)) => &["{1} holds up requests.", "{2}，拖住了请求。"],
+        (_, Limit::Network) => &["{1} disrupts requests to {0}.", "{2}，发往 {0} 的请求受阻。"],
+        (_, Limit::Threads) => {
+            &["{1} left {0} with too few threads.", "{2}，导致 {0} 的线程不足。"]
+        }
+        (_, Limit::Pool) => {
+            &["{1} exhausted the connection pool for {0}.", "{2}，耗尽了到 {0} 的连接池。"]
+        }
+        (_, Limit::Admission) => &["{1} pushed {0} over its limit.", "{2}，触发了 {0} 的限流。"],
+        (_, Limit::Breaker) => {
+            &["{1} opened the circuit breaker of {0}.", "{2}，导致 {0} 被熔断。"]
+        }
+        _ if is_local && trigger.kind != CauseKind::SlowReplica => {
+            &["{1} left {0} with too few cores.", "{2}，导致 {0} 的核数不足。"]
+        }
+        _ => &["{1} overloaded {0}.", "{2}，导致 {0} 过载。"],
+    }
+}
