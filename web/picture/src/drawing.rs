@@ -47,6 +47,11 @@ pub fn pending_style() -> Style {
     Style::line(Colour::StrongLine, 1.0).dash("4 3")
 }
 
+/// Returns the style of an invisible shape that receives clicks.
+pub fn hit_area_style() -> Style {
+    Style::fill(Colour::Panel).opacity(0.0)
+}
+
 /// Returns the width of `text` in `style`.
 pub fn text_width(style: TextStyle, text: &str) -> f64 {
     Font { size: style.size, bold: style.bold }.width(text)

@@ -81,6 +81,7 @@ mod subject {
     pub mod logs;
     pub mod results;
     pub mod cluster_parts;
+    pub mod system_diagram;
 }
 #[cfg(test)]
 mod tests;
@@ -132,6 +133,7 @@ const SECTIONS: &[Section] = &[
     subject::logs::SECTION,
     subject::results::SECTION,
     subject::cluster_parts::SECTION,
+    subject::system_diagram::SECTION,
 ];
 
 /// The key of a translatable string of the page. Two keys differ even if their words are the same.

@@ -33,7 +33,7 @@ mod truth_tests;
 use super::canvas::test_group;
 use super::metric_reader::control_plane_outcome;
 use super::{Canvas, DEFAULT_MAIN_HEIGHT, Picture};
-use crate::drawing::{heading_style, small_style, text_width};
+use crate::drawing::{heading_style, hit_area_style, small_style, text_width};
 use crate::text::Text;
 use crate::wording;
 use geometry::Obstacles;
@@ -196,11 +196,6 @@ fn draw_hint(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles: &mut
 /// the groups keep a change in one part from rewriting the others.
 fn part(name: &str) -> Element {
     Element::new("g").with("data-part", name)
-}
-
-/// Returns the style of an invisible shape that receives clicks.
-fn hit_area_style() -> Style {
-    Style::fill(Colour::Panel).opacity(0.0)
 }
 
 /// Returns the style of the halo behind a selected node or message.
