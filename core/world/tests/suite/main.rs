@@ -16,6 +16,7 @@ mod random_services;
 mod recovery;
 mod routing;
 mod sessions;
+mod system_history;
 mod tiers;
 
 #[cfg(target_arch = "wasm32")]

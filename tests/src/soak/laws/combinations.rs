@@ -6,6 +6,7 @@
 
 mod accounts;
 mod catalog;
+mod flows;
 mod observation;
 mod spans;
 

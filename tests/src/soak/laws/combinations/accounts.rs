@@ -5,7 +5,7 @@ use crate::soak::laws::{Law, Verdict, check_at_most, check_close};
 use switchyard::clock::Time;
 use switchyard::view::{CallCounts, LayerView, ResourceUsage};
 
-pub const LAWS: [Law<Run>; 15] = [
+pub const LAWS: [Law<Run>; 17] = [
     ("the order of events", order_of_events),
     ("the end of all work", all_work_ends),
     ("the return of resources", |run| each_layer(run, resources_return)),
@@ -21,6 +21,8 @@ pub const LAWS: [Law<Run>; 15] = [
     ("the CPU time of a tier", |run| each_layer(run, cpu_time)),
     ("a copy that runs unobserved", unobserved_copy),
     ("critical paths", super::spans::critical_paths_add_up),
+    ("flows on edges", super::flows::flows_add_up),
+    ("waterfalls", super::flows::waterfalls_add_up),
 ];
 
 /// The time by which the system has recovered from every fault and finished its earlier requests.

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, TaskId};
 use switchyard::scenario::RunConfig;
+use switchyard::system::SystemHistory;
 use switchyard::trace::{DecisionCandidate, Event, EventKind, ResilienceEvent, Sink, Site};
 use switchyard::view::LayerView;
 use switchyard::world::World;
@@ -22,6 +23,8 @@ pub struct Run {
     /// The metrics of each class at the end.
     pub layers: Vec<LayerView>,
     pub history: History,
+    /// The history that the world itself has recorded.
+    pub system: SystemHistory,
 }
 
 #[derive(Default)]
@@ -41,6 +44,8 @@ pub struct Request {
     pub class: ClassId,
     pub end: Option<Time>,
     pub is_answered: bool,
+    /// The times of the retries and hedged copies.
+    pub retries: Vec<Time>,
 }
 
 /// The life of a task. Times are in seconds.
@@ -63,6 +68,7 @@ pub struct Task {
 impl Run {
     pub fn new(config: &RunConfig) -> Self {
         let mut world = World::from_config(config).expect("the scenario was checked");
+        world.record_system();
         let mut history = History::default();
         assert!(world.run_with_step_limit(MIDWAY, STEPS_MAX, &mut history), "the run does not end");
         let midway = world.clone();
@@ -70,7 +76,8 @@ impl Run {
             world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut history),
             "the run does not end"
         );
-        Self { config: config.clone(), midway, layers: world.layers(), world, history }
+        let system = world.system_history().expect("the system is recorded");
+        Self { config: config.clone(), midway, layers: world.layers(), world, history, system }
     }
 
     /// Checks that both runs have the same requests, with the same times and results.
@@ -149,6 +156,7 @@ impl History {
                     class,
                     end: None,
                     is_answered: false,
+                    retries: Vec::new(),
                 });
                 request.index() + 1 == self.requests.len()
             }
@@ -156,6 +164,11 @@ impl History {
                 let request = &mut self.requests[request.index()];
                 request.is_answered = true;
                 request.end.replace(event.at).is_none() && self.task(*task).finish.is_some()
+            }
+            (ResilienceEvent::RequestRetried { request, .. }, _) => {
+                let request = &mut self.requests[request.index()];
+                request.retries.push(event.at);
+                request.end.is_none()
             }
             (ResilienceEvent::RequestFailed { request, .. }, _) => {
                 self.requests[request.index()].end.replace(event.at).is_none()
