@@ -1,5 +1,5 @@
-//! Tests, by scanning the sources, that the modules of the web page and of `switchyard-picture`
-//! have no dependency cycles.
+//! Tests, by scanning the sources, that the modules of the web page, `switchyard-picture` and
+//! `switchyard-diagnosis` have no dependency cycles.
 //!
 //! At a crate's root, a module may use only those that `lib.rs` declares before it. In every folder
 //! below, siblings must not form a cycle. The file of a module listed as a layer counts as a
@@ -25,6 +25,11 @@ fn page_modules_are_layered() {
 #[test]
 fn picture_modules_are_layered() {
     assert_eq!(layering_violations(&read_sources("../web/picture/src"), &["layout"]), [""; 0]);
+}
+
+#[test]
+fn diagnosis_modules_are_layered() {
+    assert_eq!(layering_violations(&read_sources("../core/diagnosis/src"), &["wording"]), [""; 0]);
 }
 
 #[test]
@@ -79,7 +84,7 @@ fn read_sources(folder: &str) -> Sources {
     }
     let mut sources = Sources::new();
     walk(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &[], &mut sources);
-    assert!(sources.len() > 50, "few sources were found: {}", sources.len());
+    assert!(sources.len() > 10, "few sources were found: {}", sources.len());
     sources
 }
 

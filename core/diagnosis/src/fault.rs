@@ -32,7 +32,7 @@ impl Period<'_> {
             Health::Crashed => CauseKind::Crash,
             Health::Paused => CauseKind::Pause,
             Health::Slow => CauseKind::SlowReplica,
-            Health::Up => {
+            Health::Up | Health::Removed => {
                 let (kind, at) = self.last_outage(subject, self.window.start)?;
                 return Some(trigger(kind, at));
             }

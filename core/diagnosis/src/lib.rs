@@ -24,6 +24,7 @@ mod trigger;
 mod finding;
 mod wording;
 
+pub use bottleneck::FULL;
 pub use goal::{Goal, GoalKind};
 pub use report::{
     Arithmetic, ArithmeticLine, Badge, Cause, CauseKind, ChainStep, Diagnosis, Role, TierReport,
