@@ -9,6 +9,7 @@ pub mod colour;
 pub mod stylesheet;
 pub mod speed;
 pub mod draft_input;
+pub mod setting;
 pub mod dialog;
 pub mod glossary;
 pub mod summary;

@@ -10,14 +10,23 @@ mod goal;
 mod spike;
 mod fault;
 mod system;
-mod tiers;
-mod edit;
+mod setting;
 mod distribution_form;
+mod policy_form;
+mod setting_table;
+mod tiers;
+mod new_tier;
+mod edit;
+mod outline;
+mod tier_outline;
+mod run_outline;
 mod outcome;
 mod curve;
 
 pub use curve::draw_capacity_curve;
-pub use distribution_form::DistributionForm;
+pub use new_tier::NewTier;
+pub use outline::{Outline, PanelItem, PanelSection};
+pub use setting::{Change, Choice, Control, Refusal, Setting, with_unit};
 pub use edit::Edit;
 pub use fault::{Fault, FaultKind};
 pub use goal::{LatencyGoal, STATISTICS, format_latency};
@@ -66,3 +75,5 @@ impl Template {
 
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod setting_tests;

@@ -116,7 +116,7 @@ impl App {
             .apply(config, &system)
             .and_then(|config| self.rerun_design(config).map_err(OpenError::from));
         if let Err(error) = rerun {
-            return self.show_refusal(edit.refusal(&error, self.ui.lang));
+            return self.show_refusal(edit.refusal(&error, &system, self.ui.lang));
         }
         self.mark_dirty();
         self.refresh_frame();

@@ -16,11 +16,12 @@ use switchyard::policy::{Family, Param, ParamKind, Policy, Value};
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::scenario::{Binding, Input};
-use switchyard::script::{self, Role};
+use switchyard::script::Role;
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
 use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::{Lang, Text, param_help, param_name, policy_name, policy_summary};
+use switchyard_picture::policy_table::PolicyTable;
+use switchyard_picture::text::{Lang, Text, param_help, param_name};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
@@ -63,31 +64,6 @@ pub fn policy_section(scene: &Scene) -> Html {
 /// an effect in this run.
 pub(super) fn editor_button_if_applicable(scene: &Scene, role: Role) -> Html {
     html! { if scene.frame.session().scenario().has_decisions_for(role) { { editor_button(scene, role, "write") } } }
-}
-
-/// A type-erased table of a policy family, so that one selector serves every family.
-pub(crate) struct PolicyTable {
-    /// The key and display name of each policy.
-    pub(crate) choices: Vec<(&'static str, &'static str)>,
-    /// Summary of the active policy.
-    pub(crate) summary: &'static str,
-    pub(crate) params: &'static [Param],
-}
-
-impl PolicyTable {
-    pub(crate) fn for_family<F: Family>(lang: Lang, key: &str) -> Option<Self> {
-        let entry = F::entry_of(key)?;
-        let script = (key == script::KEY).then_some(entry);
-        Some(Self {
-            choices: script
-                .into_iter()
-                .chain(F::TABLE)
-                .map(|choice| (choice.key, policy_name::<F>(lang, choice)))
-                .collect(),
-            summary: policy_summary::<F>(lang, entry),
-            params: entry.params,
-        })
-    }
 }
 
 /// The selectable policies of a family, and the functions that turn a choice into an `Input` to the

@@ -2,7 +2,7 @@
 //! retries, client-side guards, admission, failure detection and healing), generated from the
 //! simulator's policy tables.
 
-use super::policies::{PolicyTable, editor_button_if_applicable, param_control, with_param};
+use super::policies::{editor_button_if_applicable, param_control, with_param};
 use crate::boards::resilience;
 use crate::browser;
 use crate::state::{Command, Scene, filter_callback};
@@ -12,6 +12,7 @@ use switchyard::policy::{Family, Param, ParamKind, Policy, STACK_MAX, Stack, Val
 use switchyard::scenario::{Client, Errors, Input, Policies};
 use switchyard::script::Role;
 use switchyard::view::PolicyView;
+use switchyard_picture::policy_table::PolicyTable;
 use switchyard_picture::text::{Lang, Text, param_help, param_name};
 use yew::{Callback, Event, Html, html};
 

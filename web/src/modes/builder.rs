@@ -9,7 +9,7 @@ mod menu;
 mod panel;
 mod search;
 mod selection;
-mod tier;
+mod settings;
 
 pub use fault_bars::fault_bars;
 pub use faults::fault_menu;

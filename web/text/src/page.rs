@@ -55,6 +55,7 @@ mod embed;
 mod exercise_editor;
 // The scenario builder.
 mod builder;
+mod settings;
 mod script;
 mod presentation;
 mod protocols;
@@ -110,6 +111,7 @@ const SECTIONS: &[Section] = &[
     embed::SECTION,
     exercise_editor::SECTION,
     builder::SECTION,
+    settings::SECTION,
     script::SECTION,
     presentation::SECTION,
     protocols::SECTION,

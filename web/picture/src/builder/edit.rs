@@ -3,12 +3,20 @@
 
 use super::fault::Fault;
 use super::goal::LatencyGoal;
+use super::new_tier::{self, NewTier};
+use super::setting::{Change, Refusal, to_yaml_scalar};
+use super::setting_table::split_indexes;
 use super::system::TieredSystem;
 use super::tiers;
 use crate::library::OpenError;
-use switchyard::policy::{Policy, Value};
-use switchyard::scenario::{Call, Input, RunConfig, Scenario};
+use crate::text::{Lang, Text};
+use serde_json::Value;
+use switchyard::clock::{Duration, Time};
+use switchyard::scenario::{RateRow, RateTable, RunConfig};
 use switchyard_text::localise;
+
+/// The time between the last row of a load table and an added one.
+const LOAD_STEP_LENGTH: Duration = Duration::from_millis(10_000);
 
 /// A change to a scenario. A `usize` is the index of a workload source, unless the variant
 /// documents otherwise.
@@ -16,14 +24,20 @@ use switchyard_text::localise;
 pub enum Edit {
     /// Sets the field at a path (first) to a YAML value (second).
     Set(String, String),
-    /// Selects a policy from the start of the run.
-    Policy(Input),
-    /// Sets the number of retries, using the current retry policy or a new one.
-    Retries(usize, u32),
-    /// Replaces the calls that the source's requests make to other tiers.
-    Calls(usize, Vec<Call>),
+    /// Scales the source's load table, so that it begins with this rate.
+    BaseRate(usize, f64),
+    /// Appends a row to the source's load table.
+    AddLoadStep(usize),
+    /// Removes the row at an index (second) from the source's load table.
+    RemoveLoadStep(usize, usize),
+    /// Makes the first source call the second.
+    Connect(usize, usize),
+    /// Removes the source's call at a position (second).
+    Disconnect(usize, usize),
+    /// Adds an endpoint to the source's tier.
+    AddEndpoint(usize),
     /// Adds a tier that the source calls.
-    AddDownstream(usize),
+    AddDownstream(usize, NewTier),
     /// Adds a tier that takes over the source's clients and calls the source.
     AddUpstream(usize),
     Remove(usize),
@@ -54,58 +68,17 @@ impl Edit {
         mut config: RunConfig,
         system: &TieredSystem,
     ) -> Result<RunConfig, OpenError> {
-        let mut assignment = None;
-        match self {
-            Self::Set(path, value) => assignment = Some((path.clone(), value.clone())),
-            Self::Policy(input) => _ = config.scenario.policies.apply_input(input),
-            Self::Retries(source, count) => set_retries(&mut config.scenario, *source, *count),
-            Self::Calls(source, calls) => tiers::set_calls(&mut config, *source, calls.clone()),
-            Self::AddDownstream(source) => tiers::add(&mut config, system, *source, false),
-            Self::AddUpstream(source) => tiers::add(&mut config, system, *source, true),
-            Self::Remove(source) => tiers::remove(&mut config, system, *source),
-            Self::Rename(source, name) => {
-                if config.scenario.workload.iter().any(|other| other.class == name.trim()) {
-                    return Err(localise!(
-                        "there is a class {:?} already",
-                        "已有名为“{}”的类别",
-                        name.trim()
-                    )
-                    .into());
-                }
-                tiers::rename(&mut config, *source, name.trim());
-            }
-            Self::Autoscale(tier, is_on) => {
-                tiers::set_autoscaler(&mut config, &system.tiers[*tier], *is_on)
-            }
-            Self::Fault(old, new) => {
-                let script = &mut config.scenario.script;
-                let steps = old
-                    .and_then(|index| Fault::from_script(script).into_iter().nth(index))
-                    .map(|(_, steps)| steps);
-                tiers::remove_at(script, &steps.unwrap_or_default());
-                new.iter().for_each(|fault| fault.insert_into(script));
-            }
-            Self::Goal(statistic, max) => {
-                // `expect` holds the bounds that the run's metrics must meet.
-                config.scenario.expect.retain(|metric, _| {
-                    system.goal.as_ref().is_none_or(|goal| goal.metric != *metric)
-                });
-                if !max.trim().is_empty() {
-                    let max = switchyard::scenario::from_text::<switchyard::clock::Duration>(
-                        &to_yaml_scalar(max),
-                    )?;
-                    let goal = LatencyGoal {
-                        metric: LatencyGoal::metric_key(&config.scenario, statistic),
-                        max: max.as_secs_f64(),
-                    };
-                    config.scenario.expect.insert(goal.metric.clone(), goal.bounds());
-                }
-            }
-        }
+        self.restructure(&mut config, system)?;
         // The summary described the scenario before the edit.
         config.scenario.summary.clear();
-        let overrides: Vec<_> =
-            assignment.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let inherited;
+        let mut overrides = Vec::new();
+        if let Self::Set(path, value) = self {
+            // A class gets a copy of the default policy before one of its parameters changes.
+            inherited = system.inherited_policy(path);
+            overrides.extend(inherited.as_ref().map(|(root, policy)| (*root, policy.as_str())));
+            overrides.push((path.as_str(), value.as_str()));
+        }
         // The `additions` are the scenario keys added after the first release.
         let mut config =
             RunConfig::new(config.scenario, config.additions).into_overridden(&overrides)?;
@@ -122,45 +95,119 @@ impl Edit {
         }
         Ok(config)
     }
-}
 
-fn to_yaml_scalar(text: &str) -> String {
-    match text.trim() {
-        "" => "null".to_owned(),
-        number if number.parse::<f64>().is_ok_and(f64::is_finite) => number.to_owned(),
-        text => serde_json::to_string(text).unwrap_or_default(),
+    /// Words the `error` of this edit with the labels of controls, instead of paths.
+    pub fn refusal(&self, error: &OpenError, system: &TieredSystem, lang: Lang) -> Refusal {
+        let mut path = match self {
+            Self::Set(path, _) => path.clone(),
+            Self::Rename(source, _) => format!("workload.{source}.class"),
+            Self::BaseRate(source, _) => format!("workload.{source}.arrivals.table"),
+            _ => String::new(),
+        };
+        let mut message = replace_paths(&error.message, system, lang);
+        let is_elsewhere = path.is_empty() || !(path.starts_with(&error.path) || error.path.starts_with(&path));
+        if let Some(name) = name_of(&error.path, system, lang).filter(|_| is_elsewhere) {
+            message = lang.translate_with(Text::SettingLabelled, &[&name, &message]);
+        }
+        if system.setting(&path, lang).is_none() {
+            path.clear();
+        }
+        Refusal { path, message }
+    }
+
+    /// Makes the edits that are more than an override of one path.
+    fn restructure(&self, config: &mut RunConfig, system: &TieredSystem) -> Result<(), OpenError> {
+        match *self {
+            Self::Set(..) => {}
+            Self::BaseRate(source, rate) => {
+                let base = system.base_rate(source).unwrap_or(rate);
+edit_load(config, source, &|table| table.scale(rate / base));
+            }
+            Self::AddLoadStep(source) => edit_load(config, source, &|table| {
+                let at = table.rows.last().map_or(Time(0), |last| last.at + LOAD_STEP_LENGTH);
+                table.rows.push(RateRow::step(at, 1.5 * table.peak_rate()));
+            }),
+            Self::RemoveLoadStep(source, row) => {
+                edit_load(config, source, &|table| _ = table.rows.remove(row));
+            }
+            Self::Connect(caller, callee) => new_tier::connect(config, system, caller, callee),
+            Self::Disconnect(caller, position) => {
+                let mut calls = config.additions.calls(&config.scenario, caller);
+                calls.remove(position);
+                tiers::set_calls(config, caller, calls);
+            }
+            Self::AddEndpoint(source) => new_tier::add_endpoint(config, system, source),
+            Self::AddDownstream(source, kind) => new_tier::add_downstream(config, system, source, kind),
+            Self::AddUpstream(source) => new_tier::add_upstream(config, system, source),
+            Self::Remove(source) => tiers::remove(config, system, source),
+            Self::Rename(source, ref name) => {
+                if config.scenario.workload.iter().any(|other| other.class == *name) {
+                    return Err(localise!("{name:?} is already in use", "“{name}”已被使用").into());
+                }
+                tiers::rename(config, source, name);
+            }
+            Self::Autoscale(tier, is_on) => tiers::set_autoscaler(config, &system.tiers[tier], is_on),
+            Self::Fault(old, ref new) => Fault::replace(config, old, new.as_ref()),
+            Self::Goal(ref statistic, ref max) => set_goal(config, system, statistic, max)?,
+        }
+        Ok(())
     }
 }
 
-impl TieredSystem {
-    /// Returns the maximum number of times that a failed request to `source` is retried.
-    pub fn retries(&self, source: usize) -> u32 {
-        let scenario = self.scenario();
-        let policy = scenario.workload[source].retry.as_ref().or(scenario.policies.retry.as_ref());
-        let params = policy
-            .map(|policy| switchyard::view::PolicyView::from_policy(policy).params)
-            .unwrap_or_default();
-        match params.into_iter().find(|(key, _)| *key == "attempts") {
-            Some((_, Value::Integer(attempts))) => attempts.max(1) as u32 - 1,
-            _ => 0,
+impl From<Change> for Edit {
+    fn from(Change { path, yaml }: Change) -> Self {
+        let (pattern, indexes) = split_indexes(&path);
+        match (pattern.as_str(), &indexes[..], serde_json::from_str(&yaml)) {
+            ("workload.*.class", &[source], Ok(Value::String(name))) => Self::Rename(source, name),
+            ("workload.*.arrivals.table", &[source], Ok(Value::Number(rate))) => {
+                Self::BaseRate(source, rate.as_f64().unwrap_or_default())
+            }
+            _ => Self::Set(path, yaml),
         }
     }
 }
 
-/// Sets the retry count of `source`. The source gets its own retry policy only if that differs from
-/// the scenario's.
-fn set_retries(scenario: &mut Scenario, source: usize, count: u32) {
-    let default_policy = &scenario.policies.retry;
-    let source_policy = &mut scenario.workload[source].retry;
-    let with_attempts = |mut policy: Policy<_>| {
-        policy.set("attempts", Value::Integer(i64::from(count) + 1)).is_ok().then_some(policy)
-    };
-    let policy = match count {
-        0 => default_policy.as_ref().and_then(|_| Policy::new("none")),
-        _ => [source_policy.take(), default_policy.clone(), Policy::new("full_jitter")]
-            .into_iter()
-            .flatten()
-            .find_map(with_attempts),
-    };
-    *source_policy = policy.filter(|policy| default_policy.as_ref() != Some(policy));
+fn edit_load(config: &mut RunConfig, source: usize, edit: &dyn Fn(&mut RateTable)) {
+    config.edit_source(source, |_, additions| additions.arrivals.iter_mut().for_each(edit));
+}
+
+fn set_goal(config: &mut RunConfig, system: &TieredSystem, statistic: &str, max: &str) -> Result<(), OpenError> {
+    // `expect` holds the bounds that the run's metrics must meet.
+    if let Some(goal) = &system.goal {
+        config.scenario.expect.remove(&goal.metric);
+    }
+    if !max.trim().is_empty() {
+        let max = switchyard::scenario::from_text::<Duration>(&to_yaml_scalar(max))?;
+        let goal = LatencyGoal {
+            metric: LatencyGoal::metric_key(&config.scenario, statistic),
+            max: max.as_secs_f64(),
+        };
+        config.scenario.expect.insert(goal.metric.clone(), goal.bounds());
+    }
+    Ok(())
+}
+
+/// Returns the name that the builder has for `path`: its tier, its label, or both.
+fn name_of(path: &str, system: &TieredSystem, lang: Lang) -> Option<String> {
+    if path.starts_with("script.") {
+        return Some(lang.translate(Text::BuildFault).to_owned());
+    }
+    let tier = system.tier_at(path).map(|tier| system.tiers[tier].name.clone());
+    match (system.setting(path, lang).map(|setting| setting.label), tier) {
+        (Some(label), Some(tier)) => Some(lang.translate_with(Text::SettingOfTier, &[&label, &tier])),
+        (label, tier) => label.or(tier),
+    }
+}
+
+/// Replaces the dotted paths in `message` by their names.
+fn replace_paths(message: &str, system: &TieredSystem, lang: Lang) -> String {
+    let is_separator = |ch: char| !ch.is_ascii_alphanumeric() && !"._".contains(ch);
+    let mut text = String::new();
+    for part in message.split_inclusive(is_separator) {
+        let word = part.trim_end_matches(is_separator);
+        let name = word.contains('.').then(|| name_of(word, system, lang)).flatten();
+        text += name.as_deref().unwrap_or(word);
+        text += &part[word.len()..];
+    }
+    text
 }

@@ -5,7 +5,7 @@ use super::fault::Fault;
 use super::goal::LatencyGoal;
 use crate::text::{Lang, Text};
 use serde_json::Value;
-use switchyard::scenario::{Arrivals, CallGraph, RunConfig, Scenario, ServiceSpec, Source, Tiers};
+use switchyard::scenario::{Arrivals, CallGraph, Distribution, ResolvedCall, RunConfig, Scenario, ServiceSpec, Source, Tiers};
 
 /// The prefix of node labels that the builder creates. They tie nodes to a tier that cannot select
 /// them by name.
@@ -16,23 +16,27 @@ pub(super) const TIER_LABEL: &str = "tier/";
 pub const UI_CONTROLS_MAX: usize = 12;
 
 /// The top-level scenario keys that have UI controls or do not affect the run.
-const CONTROLLED_SCENARIO_KEYS: &str = "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale";
+const CONTROLLED_SCENARIO_KEYS: &str = "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale network";
 /// The keys of `policies` that have UI controls.
 const CONTROLLED_POLICY_KEYS: &str =
-    "queue balance queue_limit detect client retry guard admit heal";
+    "queue balance queue_limit detect client retry guard admit heal standby";
 /// The keys of a node group that the builder handles.
 const CONTROLLED_GROUP_KEYS: &str = "name count cpu speed labels";
 /// The keys of a workload source that the builder handles.
 const CONTROLLED_SOURCE_KEYS: &str =
-    "class nodes arrivals service calls holds_worker timeout retry";
+    "class nodes arrivals service calls holds_worker timeout retry \
+    keys threads balance queue queue_limit binding tier admit guard on_crash cache avoid_failed";
 
 /// A set of workload sources that run on the same nodes. A source that makes or receives calls
-/// forms its own tier.
+/// shares its tier only with the other endpoints of its service.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Tier {
     pub name: String,
     /// Indexes into `workload`.
     pub sources: Vec<usize>,
+    /// The source that holds the settings of the whole tier, or `None` if the sources have only
+    /// their nodes in common.
+    pub host: Option<usize>,
     /// Indexes into `nodes`.
     pub groups: Vec<usize>,
     /// Indexes of the workers that exist from the start.
@@ -104,10 +108,7 @@ impl TieredSystem {
         let graph = CallGraph::new(scenario, &config.additions).unwrap_or_default();
         let mut system = Self {
             tiers: tiers(&config, &graph),
-            faults: Fault::from_script(&scenario.script)
-                .into_iter()
-                .map(|(fault, _)| fault)
-                .collect(),
+            faults: Fault::all(&config),
             goal: LatencyGoal::from_scenario(scenario),
             variables: Vec::new(),
             uneditable_paths: Vec::new(),
@@ -126,8 +127,65 @@ impl TieredSystem {
         &self.config.scenario
     }
 
-    pub(super) fn value_at(&self, path: &str) -> Option<&Value> {
+    /// Returns the value that the scenario itself has at `path`.
+    pub(super) fn written_at(&self, path: &str) -> Option<&Value> {
         self.document.pointer(&format!("/{}", path.replace('.', "/")))
+    }
+
+    /// Returns the value at `path`. A class without a policy of its own has that of `policies`.
+    pub(super) fn value_at(&self, path: &str) -> Option<&Value> {
+        self.written_at(path).or_else(|| {
+            let (_, key) = path.strip_prefix("workload.")?.split_once('.')?;
+            let defaults = &self.document["policies"];
+            if key == "timeout" { defaults["client"].get(key) } else { defaults.get(key) }
+        })
+    }
+
+    /// Returns the path and YAML of the policy that has a parameter at `path`, if a class only
+    /// inherits that policy.
+    pub(super) fn inherited_policy<'a>(&self, path: &'a str) -> Option<(&'a str, String)> {
+        let (root, _) = split_root(path)?;
+        let is_inherited = root != path && self.written_at(root).is_none();
+        Some((root, self.value_at(root).filter(|_| is_inherited)?.to_string()))
+    }
+
+    pub(super) fn class(&self, source: usize) -> &str {
+        &self.scenario().workload[source].class
+    }
+
+    pub fn is_cache(&self, source: usize) -> bool {
+        self.config.additions.source(source).cache.is_some()
+    }
+
+    /// Returns the calls that `source` makes, in the order of its list.
+    pub(super) fn calls(&self, source: usize) -> impl Iterator<Item = &ResolvedCall> {
+        self.graph.stages.get(source).into_iter().flatten().flatten()
+    }
+
+    /// Returns the calls to `source`, each with the source that makes it.
+    pub(super) fn callers(&self, source: usize) -> Vec<(usize, ResolvedCall)> {
+        let mut callers = Vec::new();
+        for caller in 0..self.graph.stages.len() {
+            for call in self.calls(caller).filter(|call| call.callee == source) {
+                callers.push((caller, *call));
+            }
+        }
+        callers
+    }
+
+    /// Returns the first rate above 0 in the load table of `source`.
+    pub(super) fn base_rate(&self, source: usize) -> Option<f64> {
+        let table = self.config.additions.source(source).arrivals.as_ref()?;
+        table.rows.iter().map(|row| row.rate).find(|rate| *rate > 0.0)
+    }
+
+    /// Returns whether the network's latency is a constant that its control can show. An unset
+    /// latency is 0 only without a replicated control plane.
+    pub(super) fn has_latency_control(&self) -> bool {
+        match &self.scenario().network.latency {
+            Some(latency) => matches!(latency, Distribution::Fixed(_)),
+            None => !self.scenario().is_replicated(),
+        }
     }
 
     /// Returns the value at `path` formatted for an input field, or an empty string if there is
@@ -163,11 +221,6 @@ impl TieredSystem {
         nodes[group].name.clone().unwrap_or_else(|| format!("w{}", first + 1))
     }
 
-    /// Returns whether a task of `source` keeps its CPU on the worker until its calls are answered.
-    pub fn holds_worker(&self, source: usize) -> bool {
-        self.config.additions.source(source).holds_worker
-    }
-
     fn find_variables(&self) -> Vec<CapacityVariable> {
         let mut variables: Vec<CapacityVariable> = Vec::new();
         for (tier, group) in self.tiers.iter().enumerate().flat_map(|(index, tier)| {
@@ -193,7 +246,8 @@ impl TieredSystem {
     fn find_uneditable_paths(&self) -> Vec<String> {
         let scenario = self.scenario();
         let mut paths = Vec::new();
-        let defaults = to_json_value(&super::TEMPLATES[0].config(""));
+        // The shop sets only keys that have a control, so its other values are the defaults.
+        let defaults = to_json_value(&super::TEMPLATES[1].config(""));
         let mut collect_paths = |path: String, defaults: &Value, controlled: &str| {
             let keys = if path.is_empty() {
                 Some(&self.document)
@@ -209,6 +263,8 @@ impl TieredSystem {
             }
         };
         collect_paths(String::new(), &defaults, CONTROLLED_SCENARIO_KEYS);
+        let latency = if self.has_latency_control() { "latency" } else { "" };
+        collect_paths("network.".to_owned(), &defaults["network"], latency);
         collect_paths("policies.".to_owned(), &defaults["policies"], CONTROLLED_POLICY_KEYS);
         (0..scenario.nodes.len()).for_each(|index| {
             collect_paths(format!("nodes.{index}."), &defaults["nodes"][0], CONTROLLED_GROUP_KEYS)
@@ -233,9 +289,7 @@ impl TieredSystem {
                 .filter(|index| self.listed_task_counts[*index] > 0)
                 .map(|index| format!("workload.{index}.tasks")),
         );
-        let fault_steps: usize =
-            // A fault with an end time (`to`) takes a second script step.
-            self.faults.iter().map(|fault| 1 + usize::from(fault.to.is_some())).sum();
+        let fault_steps: usize = self.faults.iter().map(Fault::step_count).sum();
         let has_services = !scenario.services.iter().all(is_builder_service);
         let exceeds = |list: fn(&Tier) -> &Vec<usize>| {
             self.tiers.iter().any(|tier| list(tier).len() > UI_CONTROLS_MAX)
@@ -290,8 +344,22 @@ pub(super) fn format_value(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
         Value::Number(number) => number.to_string().trim_end_matches(".0").to_owned(),
+        Value::Bool(flag) => flag.to_string(),
+        Value::Array(list) => list.iter().map(format_value).collect::<Vec<_>>().join(", "),
         _ => String::new(),
     }
+}
+
+/// Returns the part of `path` that ends with a key of a source, of `policies` or of the scenario,
+/// and that key.
+pub(super) fn split_root(path: &str) -> Option<(&str, &str)> {
+    let depth = match path.split('.').next()? {
+        "workload" => 2,
+        "policies" => 1,
+        _ => 0,
+    };
+    let end = path.match_indices('.').nth(depth).map_or(path.len(), |(index, _)| index);
+    Some((&path[..end], path.split('.').nth(depth)?))
 }
 
 fn to_json_value(config: &RunConfig) -> Value {
@@ -355,9 +423,16 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
         let mut scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
         let autoscaler = scalers.position(|scaler| scaler.class == source.class);
         let setup = resolved.as_ref().map(|it| it.of_source(index));
+        let first = setup.map_or(index, |setup| setup.sources[0].into());
+        if let Some(tier) = tiers.iter_mut().find(|tier| tier.sources.contains(&first)) {
+            tier.sources.push(index);
+            tier.autoscaler = tier.autoscaler.or(autoscaler);
+            continue;
+        }
         let tier = Tier {
             name: source.class.clone(),
             sources: vec![index],
+            host: Some(index),
             depth: graph.depths[index],
             autoscaler,
             has_shared_queue: setup.is_some_and(|setup| setup.has_shared_queue),
@@ -368,14 +443,17 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
                 && !needs_separate_tier(existing.sources[0])
         };
         match tiers.iter_mut().find(can_merge).filter(|_| !needs_separate_tier(index)) {
-            Some(existing) => existing.sources.push(index),
+            Some(existing) => {
+existing.sources.push(index);
+existing.host = None;
+}
             None => tiers.push(tier),
         }
     }
     if tiers.is_empty() && !names.is_empty() {
         tiers.push(tier_for_selectors(&[]));
     }
-    for tier in tiers.iter_mut().filter(|tier| tier.sources.len() != 1) {
+    for tier in tiers.iter_mut().filter(|tier| tier.host.is_none()) {
         let named =
             if let [group] = tier.groups[..] { scenario.nodes[group].name.clone() } else { None };
         tier.name = named.unwrap_or_else(|| "workers".to_owned());

@@ -9,13 +9,13 @@ use switchyard::scenario::Call;
 use switchyard::session::Session;
 use switchyard::world::World;
 
-fn apply_edit(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
+pub(super) fn apply_edit(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
     edit.apply(config.clone(), &TieredSystem::from_config(config.clone()))
 }
 
 /// Applies `edits` to a starter scenario. Template 0 is a single server, and 1 a shop with web,
-/// cache and database tiers.
-fn edited_template(template: usize, edits: &[Edit]) -> RunConfig {
+/// cache, database and mail tiers.
+pub(super) fn edited_template(template: usize, edits: &[Edit]) -> RunConfig {
     edits
         .iter()
         .fold(TEMPLATES[template].config(""), |config, edit| apply_edit(&config, edit).unwrap())
@@ -48,26 +48,21 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
     }
     if let Some(source) = scenario.workload.first() {
         let new = scenario.workload.len();
-        let retries = system.retries(0);
         pairs.extend(
-            [Edit::AddDownstream(0), Edit::AddUpstream(0)].map(|add| [add, Edit::Remove(new)]),
+            [Edit::AddDownstream(0, NewTier::Service), Edit::AddUpstream(0)].map(|add| [add, Edit::Remove(new)]),
         );
         pairs.push([Edit::Rename(0, "renamed".to_owned()), Edit::Rename(0, source.class.clone())]);
-        pairs.push([Edit::Retries(0, retries + 1), Edit::Retries(0, retries)]);
         pairs.extend(
             system.tiers[0]
                 .autoscaler
                 .is_none()
                 .then(|| [true, false].map(|is_on| Edit::Autoscale(0, is_on))),
         );
-        let params = [DistributionForm::service(system, 0), DistributionForm::arrivals(system, 0)]
-            .into_iter()
-            .flatten();
-        pairs.extend(
-            params
-                .flat_map(|it| it.params(Lang::En))
-                .map(|(_, path, text)| set(&path, "1".to_owned(), text)),
-        );
+        for path in ["workload.0.service", "workload.0.arrivals"] {
+            for param in system.settings_of_form(path, Lang::En).iter().skip(1) {
+                pairs.push(["1", &param.value].map(|text| param.change(text, Lang::En).unwrap().into()));
+            }
+        }
     }
     pairs
 }
@@ -86,16 +81,9 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         let mut config = library::builtin_config(index).unwrap();
         config.scenario.summary.clear();
         let system = TieredSystem::from_config(config.clone());
-        // A wire is the line drawn for a call. Its ends are positions along two columns, from 0
-        // to 1.
-        assert!(
-            layout_columns(&system)
-                .iter()
-                .flat_map(|it| &it.wires)
-                .flat_map(|it| it.ends)
-                .all(|end| end < 1.0),
-            "{key}"
-        );
+        for outline in (0..system.tiers.len()).map(|tier| system.tier_outline(tier, Lang::Zh)) {
+            assert!(outline.settings().next().is_some(), "{key}");
+        }
         let before = tried;
         for [edit, opposite] in edits_with_inverses(&system) {
             // A rejected edit leaves the scenario unchanged.
@@ -134,7 +122,7 @@ fn settings_without_a_control_are_listed() {
     assert_eq!(
         paths,
         [
-            "network",
+            "network.loss",
             "policies.binding",
             "nodes.0.memory",
             "workload.0.priority",
@@ -144,12 +132,7 @@ fn settings_without_a_control_are_listed() {
     );
 }
 
-fn final_load(config: &RunConfig) -> TierLoad {
-    let world = run_to_end(config);
-    TierLoad::measure(&TieredSystem::from_config(config.clone()), &world.view(), &world)
-}
-
-const LOOK_ASIDE: &str = "version: 1
+pub(super) const LOOK_ASIDE: &str = "version: 1
 until: 5s
 nodes: [{name: web}, {name: cache}, {name: db}]
 workload:
@@ -201,57 +184,38 @@ fn the_rate_behind_a_cache_is_not_predicted() {
 }
 
 #[test]
-fn utilisation_law_matches_the_measured_load() {
-    let config = edited_template(1, &[Edit::set_from_text("until", "20s")]);
-    let system = TieredSystem::from_config(config.clone());
-    let (title, lines) = explain_load(&system, 0, Lang::En).unwrap();
-    assert_eq!(title, "Offered load: 90 %");
-    assert_eq!(
-        lines[1..],
-        ["20 ms here + 2 ms cache + 20 % × 25 ms database", "400 /s × 27 ms = 10.8 of 12 workers."]
-    );
-    let load = final_load(&config);
-    for (measured, predicted) in load.utilisations.iter().zip([0.9, 0.2, 0.4]) {
-        assert!((measured - predicted).abs() < 0.04, "{measured} {predicted}");
-    }
-    assert!(headline(&system, &load, Lang::En).ends_with("with no room for a crash."));
+fn a_flush_overloads_the_shop_and_more_database_replicas_cure_it() {
+    let meets_goal = |edits: &[Edit]| {
+        let world = run_to_end(&edited_template(1, edits));
+        expect::measured_value(&world.view(), &world, "requests.latency.p99").unwrap() <= 0.3
+    };
+    let edits = [
+        Edit::set_from_text("until", "8s"),
+        Edit::Set("script".into(), "[{at: 2s, flush: cache}]".into()),
+        Edit::set_from_text("nodes.2.count", "5"),
+    ];
+    assert_eq!([1, 2, 3].map(|count| meets_goal(&edits[..count])), [true, false, true]);
 }
 
 #[test]
-fn the_bottleneck_is_the_tier_that_the_others_wait_for() {
-    let config = edited_template(
-        1,
-        &[Edit::set_from_text("until", "5s"), Edit::set_from_text("nodes.2.cpu", "1")],
-    );
-    let load = final_load(&config);
-    assert!(load.utilisations[0] > 0.95);
-    assert_eq!(load.bottleneck(), Some(2));
+fn a_database_beside_a_cache_is_called_on_a_miss_whichever_is_added_first() {
+    for kinds in [[NewTier::Cache, NewTier::Database], [NewTier::Database, NewTier::Cache]] {
+        let config = edited_template(0, &kinds.map(|kind| Edit::AddDownstream(0, kind)));
+        assert_eq!(config.notes(), Vec::new(), "{kinds:?}");
+        let world = run_to_end(&config);
+        let measure = |metric| expect::measured_value(&world.view(), &world, metric).unwrap();
+        assert!((0.88..0.99).contains(&measure("layers.cache.cache.hit_ratio")), "{kinds:?}");
+        assert_eq!(measure("layers.database.requests"), measure("layers.cache.cache.misses"));
+    }
 }
 
 #[test]
-fn every_distribution_shape_keeps_the_mean() {
-    let config = edited_template(0, &[]);
-    let system = TieredSystem::from_config(config.clone());
-    let shapes = [DistributionForm::service(&system, 0), DistributionForm::arrivals(&system, 0)]
-        .into_iter()
-        .flatten();
-    for edit in shapes.flat_map(|shape| shape.choices(Lang::En)).filter_map(|(.., edit)| edit) {
-        let system = TieredSystem::from_config(apply_edit(&config, &edit).unwrap());
-        let load = system.rates[0].unwrap()
-            * system.scenario().workload[0].service.as_ref().unwrap().mean().as_secs_f64();
-        assert!((load - 0.5).abs() < 0.005, "{edit:?}: {load}");
-        let params =
-            [DistributionForm::service(&system, 0), DistributionForm::arrivals(&system, 0)]
-                .into_iter()
-                .flatten();
-        for (_, path, text) in params.flat_map(|shape| shape.params(Lang::En)) {
-            assert_eq!(
-                apply_edit(&system.config, &Edit::set_from_text(&path, &text)).unwrap(),
-                system.config,
-                "{path}"
-            );
-        }
-    }
+fn a_new_queue_is_shared_and_no_caller_waits_for_it() {
+    let edits = [Edit::AddDownstream(0, NewTier::Queue), Edit::Connect(3, 4)];
+    let system = TieredSystem::from_config(edited_template(1, &edits));
+    assert!(system.tiers[4].has_shared_queue);
+    let callers = system.callers(4).into_iter().map(|(caller, call)| (caller, call.is_async));
+    assert_eq!(callers.collect::<Vec<_>>(), [(0, true), (3, true)]);
 }
 
 #[test]
@@ -261,41 +225,8 @@ fn an_autoscaler_uses_the_replicas_that_the_load_needs() {
     let world = run_to_end(&config);
     let view = world.view();
     assert_eq!(TieredSystem::from_config(config.clone()).uneditable_paths, [""; 0]);
-    let busy = TierLoad::measure(&TieredSystem::from_config(config.clone()), &view, &world)
-        .utilisations[0];
-    assert!((0.15..0.6).contains(&busy), "{busy}");
     assert!(view.containers.len() <= 2, "{}", view.containers.len());
     assert!(expect::measured_value(&view, &world, "clients.failed") < Some(5.0));
-}
-
-#[test]
-fn a_call_that_skips_a_column_has_a_slot_in_it() {
-    let system = TieredSystem::from_config(edited_template(
-        1,
-        &[Edit::Calls(1, vec![Call::to("database")])],
-    ));
-    let columns = layout_columns(&system);
-    // `Passing` is the slot of a wire that only crosses the column, with its weight.
-    assert_eq!(columns[1].slots, [Slot::Tier(1), Slot::Passing(0.2)]);
-    assert_eq!(
-        columns[2].wires.iter().map(|wire| wire.ends).collect::<Vec<_>>(),
-        [[0.75, 0.5], [0.25, 0.5]]
-    );
-    assert_eq!(system.rates[2], Some(480.0));
-}
-
-#[test]
-fn bad_edits_are_refused_and_typed_text_stays_one_value() {
-    let config = edited_template(1, &[]);
-    let error_message =
-        |edit: Edit| library::describe_error(Lang::En, &apply_edit(&config, &edit).unwrap_err());
-    assert!(error_message(Edit::Calls(2, vec![Call::to("web")])).contains("cycle"));
-    assert!(error_message(Edit::Rename(1, "web".to_owned())).contains("already"));
-    assert!(error_message(Edit::set_from_text("nodes.0.count", "many")).contains("nodes.0.count"));
-    assert_eq!(
-        apply_edit(&config, &Edit::set_from_text("title", "{a: b} # c")).unwrap().scenario.title,
-        "{a: b} # c"
-    );
 }
 
 #[test]
@@ -313,7 +244,7 @@ fn faults_are_removed_or_renamed_with_their_tier() {
     assert_eq!(renamed.faults[0].node, "store1");
     let config = edited_template(1, &[fault, Edit::Remove(2)]);
     assert_eq!(config.scenario.script.len(), 0);
-    assert_eq!(config.scenario.nodes.len(), 2);
+    assert_eq!(config.scenario.nodes.len(), 3);
 }
 
 #[test]

@@ -1,19 +1,14 @@
-//! Structural edits in the scenario builder: adding, removing and renaming service tiers, and
+//! Structural edits in the scenario builder: removing and renaming service tiers, and
 //! setting their calls and autoscalers. A tier serves the tasks of one or more workload sources,
 //! each named by its task class.
 
 use super::fault::Fault;
+use super::setting::quoted;
 use super::system::{TIER_LABEL, Tier, TieredSystem, is_builder_service};
-use switchyard::clock::Duration;
-use switchyard::scenario::{
-    Autoscale, Call, Distribution, Intervention, NodeSpec, RunConfig, Scenario, Shared, Source,
-    SourceAdditions, from_text,
-};
+use switchyard::scenario::{Autoscale, Call, Intervention, RunConfig, Scenario, Shared, Source, SourceAdditions, from_text};
 
 /// The value of every node label that the builder creates.
 const TIER_LABEL_VALUE: &str = "member";
-const NEW_TIER_SERVICE_TIME: Duration = Duration::from_millis(5);
-const NEW_TIER_WORKERS: f64 = 4.0;
 
 /// Sets the calls of `source`, using the oldest scenario syntax that can express them.
 pub(super) fn set_calls(config: &mut RunConfig, source: usize, mut calls: Vec<Call>) {
@@ -74,50 +69,20 @@ fn tidy_labels(scenario: &mut Scenario) {
     });
 }
 
-/// Adds a tier with its own nodes, in front of or behind `source`. The tier becomes the last
-/// workload source.
-pub(super) fn add(config: &mut RunConfig, system: &TieredSystem, source: usize, is_in_front: bool) {
-    let scenario = &mut config.scenario;
+/// Confines the tiers that run on every node to the present nodes, so that a new tier has its nodes
+/// to itself.
+pub(super) fn pin_to_present_nodes(scenario: &mut Scenario, system: &TieredSystem) {
     for tier in system.tiers.iter().filter(|tier| tier.runs_on_every_node) {
         let selector = format!("{}={TIER_LABEL_VALUE}", add_tier_label(scenario, tier));
         tier.sources
             .iter()
             .for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
     }
-    // Use the 25 letters from `b` to `z`, because a name that ends with a digit could clash with a
-    // replica of another tier.
-    let mut names = (0..).map(|n| {
-        format!("service-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25))
-    });
-    let is_free = |name: &String| {
-        scenario.workload.iter().all(|it| it.class != *name)
-            && scenario.nodes.iter().all(|it| it.name.as_ref() != Some(name))
-    };
-    let name = names.find(is_free).expect("the names do not end");
-    scenario.nodes.push(NodeSpec {
-        name: Some(name.clone()),
-        cpu: NEW_TIER_WORKERS,
-        ..NodeSpec::default()
-    });
-    let service = Some(Distribution::Exponential { mean: NEW_TIER_SERVICE_TIME });
-    let mut new =
-        Source { class: name.clone(), nodes: vec![name.clone()], service, ..Source::default() };
-    let mut additions = SourceAdditions::default();
-    if is_in_front {
-        new.calls = Some(scenario.workload[source].class.clone());
-        swap_clients(config, source, &mut new, &mut additions);
-    }
-    config.push_source(new, additions);
-    if !is_in_front {
-        let mut calls = config.additions.calls(&config.scenario, source);
-        calls.push(Call::to(&name));
-        set_calls(config, source, calls);
-    }
 }
 
 /// Swaps the settings for external requests, such as arrivals and think time, between the source at
 /// `index` and an `other` source that is not in the workload.
-fn swap_clients(
+pub(super) fn swap_clients(
     config: &mut RunConfig,
     index: usize,
     other: &mut Source,
@@ -142,7 +107,10 @@ fn swap_clients(
 pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usize) {
     let index = system.tier_of(source);
     let tier = &system.tiers[index];
-    set_autoscaler(config, tier, false);
+    let is_whole_tier = tier.sources.len() == 1;
+    if is_whole_tier {
+        set_autoscaler(config, tier, false);
+    }
     let class = system.scenario().workload[source].class.clone();
     let calls = config.additions.calls(system.scenario(), source);
     replace_calls(config, &class, &|outer| {
@@ -158,7 +126,7 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
     let heir = config.scenario.workload.iter().position(|it| {
         it.arrivals.is_none() && calls.first().is_some_and(|call| call.class == it.class)
     });
-    if let Some(heir) = heir.filter(|_| system.graph.depths[source] == 0) {
+    if let Some(heir) = heir.filter(|_| is_whole_tier && system.graph.depths[source] == 0) {
         swap_clients(config, heir, &mut old, &mut old_additions);
     }
     let scenario = &mut config.scenario;
@@ -171,7 +139,7 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
             .filter(|(other_index, _)| *other_index != index)
             .map(|(_, other)| other)
     };
-    if tier.sources.len() == 1
+    if is_whole_tier
         && tier.groups.iter().all(|group| others().all(|other| !other.groups.contains(group)))
     {
         let node_index = scenario.node_index();
@@ -260,7 +228,6 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
             tidy_labels(&mut config.scenario);
         }
         (None, Some(&source), Some(&group)) if is_on => {
-            let quoted = |text: &str| serde_json::to_string(text).unwrap_or_default();
             let existing_service = config.edit_source(source, |_, added| added.served_by.take());
             let scenario = &mut config.scenario;
             let class = quoted(&scenario.workload[source].class);

@@ -9,7 +9,7 @@ texts! {
     BuildServer: "A server", "一台服务器";
     BuildServerHint: "1 queue and 5 requests a second. Add replicas, and slow one down.", "1 个队列，每秒 5 个请求。可以加副本，再让其中一个变慢。";
     BuildShop: "A web shop", "网上商店";
-    BuildShopHint: "3 web servers that ask a cache, and on a miss a database.", "3 台 Web 服务器先查缓存，未命中再查数据库。";
+    BuildShopHint: "3 web servers with a cache, a database on a miss, and a mail queue. Flush the cache.", "3 台 Web 服务器先查缓存，未命中再查数据库，另有邮件队列。试试清空缓存。";
     BuildScheduler: "A replicated scheduler", "带副本的调度器";
     BuildSchedulerHint: "3 control nodes agree by Raft which worker runs each task.", "3 个控制节点用 Raft 商定每个任务交给哪个工作节点。";
     BuildCurrentScenario: "This scenario", "当前场景";
@@ -24,66 +24,9 @@ texts! {
     BuildAddUpstream: "Service in front of {0}", "服务，位于 {0} 之前";
     BuildLeader: "Control plane: {0} leads", "控制平面：{0} 领导";
 
-    // The controls.
-    BuildTier: "Tier: {0}", "{0} 层";
-    BuildName: "Name", "名称";
-    BuildReplicas: "Replicas", "副本数";
-    BuildWorkers: "Workers per replica", "每副本线程数";
+    // Edits.
     BuildSpeed: "Speed", "速度";
-    BuildDecrement: "{0}: 1 less", "{0}：减 1";
-    BuildIncrement: "{0}: 1 more", "{0}：加 1";
-    BuildServiceTime: "Service time", "服务时间";
-    BuildArrivals: "Arrivals", "到达过程";
-    BuildQueue: "Queue", "队列";
-    BuildQueueLimit: "Queue limit", "队列上限";
-    BuildNoLimit: "none", "不限";
-    BuildAppliesToAllTiers: "Balancer and queue apply to all tiers.", "负载均衡和队列的设置对各层都生效。";
-    BuildTimeout: "Timeout", "超时";
-    BuildRetries: "Retries", "重试次数";
-    BuildAutoscale: "Autoscale", "自动伸缩";
-    BuildAutoscaleHint: "Uses as many of the replicas as keep the metric at its target.", "按需启用副本，使指标保持在目标值。";
-    BuildAutoscaleTarget: "Target", "目标值";
-    BuildMinReplicas: "At least", "最少副本";
-    BuildCalls: "Calls", "调用";
-    BuildCallShare: "Share of requests that call {0}", "调用 {0} 的请求比例";
-    BuildParallel: "in parallel", "并行";
-    BuildCallAlso: "Also call…", "再调用…";
-    BuildDropCall: "Do not call {0}", "不再调用 {0}";
-    BuildHoldsWorker: "Hold the worker during calls", "调用期间占用线程";
-    BuildRemoveTier: "Remove tier", "删除这一层";
-    BuildRunLength: "Length of the run", "运行时长";
-    BuildWarmUp: "Warm-up", "预热时间";
-    BuildSeed: "Seed", "随机种子";
-    BuildProtocol: "Protocol", "协议";
-    BuildYamlOnlySettings: "Kept without a control; change it in the YAML:", "以下设置没有控件，已原样保留，可在 YAML 中修改：";
     BuildEditRefused: "This change was not made.", "这项修改未生效。";
-    BuildOfferedLoad: "Offered load: {0} %", "理论负载：{0}%";
-    BuildWorkerHoldTime: "Without queueing, a request holds a worker for {0}.", "不计排队，每个请求占用线程 {0}。";
-    BuildTimeInTier: "{0} here", "本层 {0}";
-    BuildLoadFormula: "{0} × {1} = {2} of {3} workers.", "{0} × {1} = {2} 个线程，共有 {3} 个。";
-
-    // Distributions.
-    BuildExponential: "Exponential", "指数分布";
-    BuildFixed: "Fixed", "固定值";
-    BuildUniform: "Uniform", "均匀分布";
-    BuildNormal: "Normal", "正态分布";
-    BuildLognormal: "Log-normal", "对数正态分布";
-    BuildPareto: "Pareto", "帕累托分布";
-    BuildPercentiles: "Measured percentiles", "实测分位数";
-    BuildPoisson: "Poisson", "泊松到达";
-    BuildRegular: "Regular", "等间隔";
-    BuildBursty: "In bursts", "突发";
-    BuildDiurnal: "In waves", "周期起伏";
-    BuildMeanTime: "Mean", "均值";
-    BuildLow: "From", "下限";
-    BuildHigh: "To", "上限";
-    BuildDeviation: "Deviation", "标准差";
-    BuildRate: "Requests a second", "每秒请求数";
-    BuildArrivalInterval: "Interval", "间隔";
-    BuildBurst: "Burst", "突发时长";
-    BuildBurstGap: "Pause", "间歇时长";
-    BuildAmplitude: "Swing", "振幅";
-    BuildPeriod: "Period", "周期";
 
     // Faults.
     BuildFault: "Fault", "故障";
