@@ -134,7 +134,7 @@ impl Fault {
     }
 
     /// Returns the faults in `script`, each with the indexes of its steps.
-    pub(super) fn from_script(script: &[Step]) -> Vec<(Self, Vec<usize>)> {
+    pub(crate) fn from_script(script: &[Step]) -> Vec<(Self, Vec<usize>)> {
         let mut faults: Vec<(Self, Vec<usize>)> = Vec::new();
         for (index, Step { at, input }) in script.iter().enumerate() {
             // The second of a fault's inputs is the one that ends it.

@@ -83,7 +83,7 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
             emit.emit(Command::Play(false));
             emit.emit(Command::Seek(at));
         };
-        html! { <button data-testid="build-why" {onclick}>{ scene.translate(Text::BuildShowCause) }</button> }
+        html! { <button data-testid="build-show-cause" {onclick}>{ scene.translate(Text::BuildShowCause) }</button> }
     });
     html! {
         <>
