@@ -2,12 +2,15 @@
 //! YAML.
 
 use anyhow::{Result, ensure};
+use fantoccini::Locator;
 use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};
 use fantoccini::key::Key;
 use std::time::Duration;
 
-use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, with_page};
+use crate::layout::check_fits_window;
+use crate::resilience::expect_accessible;
+use crate::snippet::wait_for_preview;
 
 async fn fill_and_submit(page: &Page, id: &str, text: &str) -> Result<()> {
     page.fill(id, text).await?;
@@ -20,23 +23,132 @@ async fn wait_for_search(page: &Page) -> Result<()> {
         .await
 }
 
+/// Clicks a card of the diagram, such as `clients` or `tier-0`.
+async fn click_card(page: &Page, card: &str) -> Result<()> {
+    let selector = format!("[data-touch={card}]");
+    page.wait_for(&selector, async || {
+        let Ok(element) = page.client.find(Locator::Css(&selector)).await else { return Ok(None) };
+        Ok(element.click().await.ok())
+    })
+    .await
+}
+
+/// Opens a template on a laptop, and pauses its run.
+async fn open_template(page: &Page, id: &str) -> Result<()> {
+    page.set_viewport(1366, 650).await?;
+    page.open("#build").await?;
+    page.click(id).await?;
+    page.find("builder").await?;
+    page.set_playing(false).await
+}
+
+/// Flushes the cache of a healthy shop, follows the verdict to the cause, and selects the database.
+async fn flush_and_find_the_cause(page: &Page) -> Result<()> {
+    page.expect_text("build-verdict", &["Met"]).await?;
+    page.select_option("add-fault", "flush").await?;
+    page.click("build-show-cause").await?;
+    page.expect_text("lead", &["flush at 15", "database"]).await?;
+    page.dispatch_click("[data-testid=chain] [data-role=saturated]").await?;
+    page.find("nodes.2.count").await.map(drop)
+}
+
+async fn cure_the_database(page: &Page) -> Result<()> {
+    fill_and_submit(page, "nodes.2.count", "5").await?;
+    page.expect_text("build-verdict", &["Met", "Previous design"]).await.map(drop)
+}
+
+#[tokio::test]
+async fn the_shop_is_flushed_cured_shared_and_embedded() -> Result<()> {
+    with_page("builder_shop", async |page| {
+        open_template(page, "template-shop").await?;
+        flush_and_find_the_cause(page).await?;
+        check_fits_window(page, "the builder").await?;
+        expect_accessible(page, "the builder").await?;
+        cure_the_database(page).await?;
+        page.expect_text("system-charts", &["Previous design", "database"]).await?;
+        let has_kept_time = "one('[data-testid=scrubber]').ariaValueNow > 15000";
+        page.wait_for_js("the playhead to stay after the flush", has_kept_time).await?;
+        ensure!(!page.snapshot().await?.playing);
+
+        page.click("share").await?;
+        let second_page = page.open_another_browser().await?;
+        second_page.client.goto(page.client.current_url().await?.as_str()).await?;
+        second_page.expect_text("system-diagram", &["5 replicas"]).await?;
+        second_page.expect_text("fault-bar", &["cache flushed"]).await?;
+
+        page.click("embed").await?;
+        page.find("embed-sheet").await?;
+        wait_for_preview(page).await?;
+        page.click("embed-run").await?;
+        let figure = page.client.find(Locator::Css("[data-testid=embed-preview] iframe")).await?;
+        figure.enter_frame().await?;
+        page.expect_text("system-diagram", &["web", "cache", "database", "mail"]).await?;
+        Ok(page.client.clone().enter_parent_frame().await?)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_single_server_grows_into_the_shop() -> Result<()> {
+    with_page("builder_from_server", async |page| {
+        open_template(page, "template-server").await?;
+        fill_and_submit(page, "nodes.0.count", "3").await?;
+        fill_and_submit(page, "workload.0.threads", "32").await?;
+        fill_and_submit(page, "workload.0.service.exponential.mean", "2").await?;
+        for kind in ["cache", "database", "queue"] {
+            click_card(page, "tier-0").await?;
+            page.select_option("add-tier", kind).await?;
+        }
+        click_card(page, "clients").await?;
+        fill_and_submit(page, "workload.0.arrivals.poisson.rate", "400").await?;
+        fill_and_submit(page, "goal-max", "300").await?;
+        page.dispatch_click("[data-touch=edge-2]").await?;
+        page.expect_text("build-panel", &["server → database"]).await?;
+        flush_and_find_the_cause(page).await?;
+        cure_the_database(page).await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "needs an optimised site and an idle machine"]
+async fn an_edit_of_the_shop_shows_its_result_within_300_ms() -> Result<()> {
+    with_page("builder_speed", async |page| {
+        open_template(page, "template-shop").await?;
+        flush_and_find_the_cause(page).await?;
+        let answer = page.client.execute_async(include_str!("time_edits.js"), Vec::new()).await?;
+        let (mut times, longest_task): (Vec<f64>, f64) = serde_json::from_value(answer)?;
+        println!("edits: {times:.0?} ms; longest task: {longest_task} ms");
+        times.sort_by(f64::total_cmp);
+        let median = times[times.len() / 2];
+        ensure!(median <= 300.0, "the median edit took {median:.0} ms");
+        ensure!(longest_task <= 100.0, "a task blocked the page for {longest_task} ms");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_leader_of_the_replicated_scheduler_can_be_crashed() -> Result<()> {
+    with_page("builder_scheduler", async |page| {
+        open_template(page, "template-scheduler").await?;
+        page.expect_text("build-verdict", &["were under"]).await?;
+        page.click_all(&["build-control-plane", "build-crash-leader"]).await?;
+        page.expect_text("fault-bar", &["down"]).await?;
+        page.expect_text("build-verdict", &["Previous design"]).await.map(drop)
+    })
+    .await
+}
+
 #[tokio::test]
 async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link() -> Result<()> {
     with_page("builder_servers", async |page| {
         page.open_and_pause().await?;
         let add_server = "nodes.0.count-more";
-        page.click_all(&[
-            "new",
-            "template-server",
-            add_server,
-            add_server,
-            "build-slow",
-            "build-clients",
-        ])
-        .await?;
+        page.click_all(&["new", "template-server", add_server, add_server, "build-slow"]).await?;
+        click_card(page, "clients").await?;
         fill_and_submit(page, "workload.0.arrivals.poisson.rate", "10").await?;
-        page.expect_text("build-tiers", &["10 /s", "server3"]).await?;
-        page.expect_text("build-headline", &["server1 is the bottleneck"]).await?;
+        page.expect_text("system-diagram", &["3 replicas", "1 slow"]).await?;
 
         fill_and_submit(page, "goal-max", "900 ms").await?;
         page.expect_text("build-verdict", &["Not met"]).await?;
@@ -45,9 +157,7 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
         let answer = page
             .expect_text("build-answer", &["The fewest", "5 of 5 seeds", "confidence interval"])
             .await?;
-        if let Some(axe) = axe_source()? {
-            check_accessibility(page, &axe, "the builder").await?;
-        }
+        expect_accessible(page, "the search").await?;
         page.click("share").await?;
         let second_page = page.open_another_browser().await?;
         second_page.client.goto(page.client.current_url().await?.as_str()).await?;
@@ -62,26 +172,29 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
 #[tokio::test]
 async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()> {
     with_page("builder_edits", async |page| {
-        page.open_and_pause().await?;
-        page.click_all(&["new", "template-server", "build-crash", "add-behind-server"]).await?;
-        fill_and_submit(page, "tier-name", "store").await?;
-        page.find("tier-store").await?;
-        page.select_option("add-call", "server").await?;
-        page.expect_text("banner", &["was not made", "cycle"]).await?;
-        page.click("dismiss").await?;
+        open_template(page, "template-server").await?;
+        page.click("build-crash").await?;
+        page.select_option("add-tier", "service").await?;
+        page.click("section-more").await?;
+        fill_and_submit(page, "workload.1.class", "store").await?;
+        page.expect_text("system-diagram", &["store"]).await?;
 
         let expect_bar_label = async |expected: &str| {
-            let condition =
-                format!("document.querySelector('[data-testid=fault-bar]').ariaLabel.includes('{expected}')");
+            let condition = format!(
+                "document.querySelector('[data-testid=fault-bar]').ariaLabel.includes('{expected}')"
+            );
             page.wait_for_js(expected, &condition).await
         };
         expect_bar_label("0:15").await?;
-        let is_visible = "getComputedStyle(document.querySelector('[data-testid=fault-bar]')).overflow === 'visible'";
-        page.wait_for_js("the name beside the bar to be seen", is_visible).await?;
         let duration = Some(Duration::ZERO);
         let (_, _, width, _) = page.find("scrubber").await?.rectangle().await?;
         let drag = MouseActions::new("mouse".to_owned())
-            .then(PointerAction::MoveToElement { element: page.find("fault-bar").await?, duration, x: -6.0, y: 0.0 })
+            .then(PointerAction::MoveToElement {
+                element: page.find("fault-bar").await?,
+                duration,
+                x: -6.0,
+                y: 0.0,
+            })
             .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })
             .then(PointerAction::MoveBy { duration, x: (width / 4.0).round(), y: 0.0 })
             .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
@@ -93,11 +206,9 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
         page.press_with_control('z').await?;
         expect_bar_label("0:15").await?;
 
-        page.click_all(&["tier-server", "build-crash"]).await?;
-        page.set_viewport(390, 664).await?;
-        let is_short = "/^server1?$/.test(document.querySelector('[data-testid=fault-bar]').textContent)";
-        page.wait_for_js("a bar with little room to name only its node", is_short).await?;
-        page.set_viewport(1440, 900).await?;
+        page.select_option("add-fault", "spike").await?;
+        fill_and_submit(page, "fault-length", "7").await?;
+        page.expect_text("build-panel", &["load × 3 for 7"]).await?;
 
         page.click("build-yaml").await?;
         page.wait_for_js(
@@ -125,11 +236,13 @@ async fn the_goal_stays_in_view_on_a_phone_while_a_tier_is_edited() -> Result<()
     with_page("builder_phone", async |page| {
         page.set_viewport(390, 664).await?;
         page.open("#build").await?;
-        page.click_all(&["template-server", "tier-server", "nodes.0.count-more"]).await?;
+        page.click("template-server").await?;
+        click_card(page, "tier-0").await?;
+        page.click("nodes.0.count-more").await?;
         let is_in_view = "['goal-max', 'build-verdict'].every((id) => {
             const part = one(`[data-testid=${id}]`);
             const box = part.getBoundingClientRect();
-            return document.elementFromPoint(box.x + 10, box.y + box.height / 2) === part;
+            return part.contains(document.elementFromPoint(box.x + 10, box.y + box.height / 2));
         })";
         page.wait_for_js("the goal and its verdict to be in view", is_in_view).await
     })

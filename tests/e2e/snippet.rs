@@ -45,7 +45,7 @@ async fn open_embed_dialog(page: &Page) -> Result<()> {
     wait_for_preview(page).await
 }
 
-async fn wait_for_preview(page: &Page) -> Result<()> {
+pub async fn wait_for_preview(page: &Page) -> Result<()> {
     let is_ready_script = "return document.querySelector('[data-testid=embed-preview]').getAttribute('aria-busy') === 'false'
         && !!document.querySelector('[data-testid=embed-preview] > *')";
     page.wait_for("the picture", async || {

@@ -22,7 +22,7 @@ use crate::widgets::stylesheet::Stylesheet;
 use controls::Form;
 use switchyard_picture::builder::{Edit, NewTier};
 use switchyard_picture::text::Text;
-use yew::{Html, html};
+use yew::{Html, component, html, use_memo};
 
 /// Renders the system builder. `scene` holds the current frame of the run and the UI state.
 pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
@@ -39,7 +39,7 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
                     <div class="builder-results">
                         { goal::goal(scene, state) }
                         { search::button(scene, state) }
-                        { search::results(scene, state).unwrap_or_else(|| charts(scene, state)) }
+                        { search::results(scene, state).unwrap_or_else(|| html! { <Charts ..scene.clone() /> }) }
                     </div>
                 }
             </div>
@@ -48,10 +48,16 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
     }
 }
 
-fn charts(scene: &Scene, state: &BuilderState) -> Html {
-    let previous = state.previous.as_ref();
-    let difference = previous.and_then(|it| state.system.describe_difference(it, scene.ui.lang));
-    system::charts(scene, &difference.unwrap_or_default())
+/// Renders the charts. The designs are compared for their legend only once for each edit.
+#[component]
+fn Charts(scene: &Scene) -> Html {
+    let designs =
+        scene.ui.mode.builder().and_then(|it| Some([it.system.clone(), it.previous.clone()?]));
+    let difference = use_memo((designs, scene.ui.lang), |(designs, lang)| {
+        let [current, previous] = designs.as_ref()?;
+        current.describe_difference(previous, *lang)
+    });
+    system::charts(scene, difference.as_deref().unwrap_or_default())
 }
 
 /// Renders the buttons beside the headline.
