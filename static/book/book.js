@@ -85,7 +85,7 @@
     if (address) location.replace(address);
   }
 
-  // Guesses and codes are kept in this browser. The contents mark the lessons whose exercise is solved.
+  // Guesses and codes are kept in this browser. The contents mark the lessons whose exercise is solved, and so does the list of briefs.
   const KEPT = "switchyard.learn";
   const kept = (() => {
     try {
@@ -97,8 +97,8 @@
   })();
   const tick = () => {
     const nav = one(".contents");
-    for (const link of all("a", nav)) {
-      const key = (link.getAttribute("href") || "").replace(/\.html$/, "");
+    for (const link of all(".contents a, a[data-brief]")) {
+      const key = link.dataset.brief ?? (link.getAttribute("href") || "").replace(/\.html$/, "");
       if (`${key}-code` in kept && !one(".done", link)) link.append(make("span", "✓", { class: "done", role: "img", "aria-label": nav.dataset.done }));
     }
   };

@@ -34,8 +34,10 @@ async function exerciseIn(link) {
 async function save() {
   const { pack } = await import("./pack.js");
   const [kind, folder] = [value("kind"), say("en", "zh")];
-  const coding = kind === "coding" ? { exercise: value("coding"), title: form.querySelector("[name=coding] :checked")?.textContent ?? "" } : undefined;
-  const own = kind === "own" ? { exercise: await exerciseIn(value("link")), title: value("heading") } : coding;
+  const builtin = ["coding", "brief"].includes(kind)
+    ? { exercise: value(kind), title: form.querySelector(`[name=${kind}] :checked`)?.textContent ?? "" }
+    : undefined;
+  const own = kind === "own" ? { exercise: await exerciseIn(value("link")), title: value("heading") } : builtin;
   const file = await pack({ folder, lesson: own ? "index" : value("lesson"), whole: kind === "lesson", own }, (done, all) => {
     status.textContent = say(`Packing file ${done} of ${all}…`, `正在打包第 ${done} 个文件，共 ${all} 个……`);
   });

@@ -23,7 +23,9 @@ export const rubric = {
  */
 export function restore(work, student) {
   if (student) figure?.setAttribute("student", student);
-  if (work.script) figure?.setAttribute("solution", work.script);
+  // The code of a design brief holds its design.
+  const solution = work.script || work.code;
+  if (solution) figure?.setAttribute("solution", solution);
   try {
     const stored = { ...JSON.parse(localStorage.getItem(BOOK_KEY) ?? "{}") };
     for (const [id] of rubric.answers) Object.assign(stored, { [id]: work.guesses[id], [`${id}-passed`]: undefined });
@@ -34,10 +36,10 @@ export function restore(work, student) {
   }
 }
 
-/** Removes the figure's drafts and codes that have no student id, since they could be anybody's. */
+/** Removes the figure's drafts, designs and codes that have no student id, since they could be anybody's. */
 export function forgetAnonymousWork() {
   try {
-    const keys = Object.keys(localStorage).filter((key) => /^switchyard\.(typed\.)?(script|code|solution\.v1)-[^@]*$/.test(key));
+    const keys = Object.keys(localStorage).filter((key) => /^switchyard\.(typed\.)?(script|code|solution\.v1|design\.v1)-[^@]*$/.test(key));
     for (const key of keys) localStorage.removeItem(key);
   } catch {
     // A browser without storage has none.

@@ -3,6 +3,7 @@
 //! time.
 
 mod builder;
+mod brief;
 mod builtin;
 mod command_handling;
 mod breadcrumb;
@@ -22,7 +23,7 @@ mod picture;
 mod script;
 mod view;
 
-use crate::background::{BackgroundWorker, SearchPool, WorkerMessage};
+use crate::background::{BackgroundWorker, DesignCheck, SearchPool, WorkerMessage};
 use crate::modes::cluster::allows_shortcut;
 use crate::shell::announcer::Announcer;
 use crate::shell::keyboard;
@@ -78,6 +79,8 @@ pub enum Msg {
     FromSweepWorker(WorkerMessage),
     /// A message from a web worker that runs the system builder's capacity search.
     FromSearchWorker(WorkerMessage),
+    /// A message for the check of a design brief.
+    FromCheck(WorkerMessage),
     /// A command from the host page that embeds this one, preceded by its request ID.
     HostCommand(f64, HostCommand),
 }
@@ -114,6 +117,8 @@ pub struct App {
     sweep_worker: Option<BackgroundWorker>,
     /// The web workers of the builder's capacity search, while one is in progress.
     search_pool: Option<SearchPool>,
+    /// The check of a design brief, while one is in progress.
+    design_check: Option<DesignCheck>,
     /// Name of the file being read. A run that is opened in the meantime supersedes the file.
     loading_file: Option<String>,
     /// The note that names the chosen sheet, if the last file was a workbook with several.
@@ -180,6 +185,7 @@ impl Component for App {
             toast_timer: None,
             sweep_worker: None,
             search_pool: None,
+            design_check: None,
             loading_file: None,
             sheet_note: None,
             announcer: Announcer::default(),
@@ -257,6 +263,11 @@ impl Component for App {
                 with_language(Lang::En, || self.execute_host_command(cx, id, command))
             }
             Msg::FromSearchWorker(message) => self.on_search_message(message),
+            Msg::FromCheck(message) => {
+                if !self.on_check_message(message) {
+                    return false;
+                }
+            }
             Msg::FromSweepWorker(message) => self.on_sweep_message(message),
         }
         self.settle_picture();
@@ -303,6 +314,10 @@ impl Component for App {
         if std::mem::take(&mut self.should_restore_focus) && browser::focused_element().is_none() {
             browser::focus("subject");
         }
+        if self.ui.mode.brief().is_some() {
+            // The height of a brief depends on what has just been rendered.
+            self.post_events_to_host(false);
+        }
         self.update_panel_interval();
     }
 }
@@ -321,6 +336,7 @@ impl App {
             );
         }
         self.sync_builder_with_run();
+        self.sync_brief_with_run();
         self.grade_active_exercise();
         self.post_events_to_host(false);
     }

@@ -9,5 +9,6 @@ pub mod cluster;
 pub mod exercise;
 pub mod script;
 pub mod builder;
+pub mod brief;
 // Presentation mode.
 pub mod present;

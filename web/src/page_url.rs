@@ -55,8 +55,8 @@ pub fn store_student_id(id: &str) {
     browser::store(STUDENT_ID_KEY, id);
 }
 
-/// Returns the student's earlier solution of a code exercise, if this page is embedded and the host
-/// page has supplied one.
+/// Returns the student's earlier solution of a code exercise or a brief, if this page is embedded
+/// and the host page has supplied one.
 pub fn solution_parameter() -> Option<String> {
     parameter("solution")
         .filter(|source| is_embedded() && (1..=MAX_SOLUTION_BYTES).contains(&source.len()))
@@ -121,6 +121,23 @@ pub fn exercise_url(link: &str) -> String {
         site_root_url(),
         if link.len() > QUERY_MAX { '#' } else { '?' }
     )
+}
+
+/// Returns the [URL](exercise_url) that opens the exercise `link` for `student`.
+pub fn exercise_url_for(link: &str, student: Option<&str>) -> String {
+    let student = student.map(|id| format!("&student={}", js_sys::encode_uri_component(id)));
+    exercise_url(link) + &student.unwrap_or_default()
+}
+
+/// Returns the fragment with which this page's address opens the exercise `link`. A fragment that
+/// names the exercise already is kept, because it may also name the student.
+pub fn exercise_fragment(link: &str) -> String {
+    let wanted = format!("exercise={link}");
+    match fragment() {
+        current if current.split('&').any(|parameter| parameter == wanted) => current,
+        _ if exercise_parameter().as_deref() == Some(link) => String::new(),
+        _ => wanted,
+    }
 }
 
 /// Returns the URL of the teachers' guide to embedding, if the embed page was opened directly:

@@ -17,6 +17,7 @@ pub mod draft;
 pub mod exercise;
 pub mod script;
 pub mod builder;
+pub mod brief;
 // Presentation mode.
 pub mod present;
 pub mod saved;

@@ -59,6 +59,7 @@ pub fn describe_command(command: &Command) -> String {
         // A sweep repeats the run over a range of parameter values.
         Command::Sweep(_) => "sweep",
         Command::Build(_) => "builder",
+        Command::Brief(_) => "brief",
         Command::Jobs(_) => "jobs",
         Command::Columns(_) => "columns",
         Command::Script(_) => "script",

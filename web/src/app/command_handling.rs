@@ -103,11 +103,11 @@ fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     let opened = ActiveExercise::parse(key)
         .map_err(|detail| Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
     let exercise = Rc::new(opened.map_err(|banner| ui.banner = Some(banner)).ok()?);
-    let mut player = Player::new(exercise.assignment.config()).ok()?;
+    let mut player = Player::new(exercise.config()).ok()?;
     player.open_exercise_at(exercise.assignment.file().at);
     ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
     ui.exercise = Some(Rc::clone(&exercise));
-    ui.choose_mode_for(exercise.scenario());
+    ui.choose_mode_for(player.session().borrow().config());
     panic_report::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
 }
@@ -124,7 +124,7 @@ fn apply_loaded_link(ui: &mut Ui, loaded: LoadedLink) -> Player {
     .map(Rc::new);
     let Ui { lang, theme, layout, .. } = *ui;
     *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, ..loaded.ui };
-    ui.choose_mode_for(loaded.player.session().borrow().scenario());
+    ui.choose_mode_for(loaded.player.session().borrow().config());
     panic_report::remember_seed(loaded.player.session().borrow().scenario().seed);
     loaded.player
 }
@@ -199,6 +199,7 @@ impl App {
 
             Command::Cluster(dump) => self.set_cluster_view(cx, dump),
             Command::Build(request) => self.on_builder_request(cx, request),
+            Command::Brief(request) => self.on_brief_request(cx, request),
             Command::Jobs(request) => self.on_jobs_request(request),
             Command::Script(request) => self.on_script_request(request),
             Command::Present(request) => self.on_presentation_request(cx, request),
@@ -446,7 +447,7 @@ impl App {
         let ui = Rc::make_mut(&mut self.ui);
         ui.exercise = exercise;
         ui.mode.return_to_run();
-        ui.choose_mode_for(self.player.session().borrow().scenario());
+        ui.choose_mode_for(self.player.session().borrow().config());
         ui.tab = tab;
         ui.forget_selection();
         ui.prefers_picture = None;
@@ -483,11 +484,12 @@ impl App {
     /// Writes the current state into the URL fragment and returns the fragment. If the run is too
     /// long for a link, clears the fragment and returns its length as the error.
     pub(super) fn write_url_fragment(&mut self) -> Result<String, usize> {
-        let fragment = self
-            .ui
-            .mode
-            .cluster()
-            .map_or_else(|| share::fragment_of(&self.player, &self.ui), ClusterDump::fragment);
+        let fragment = match &self.ui.mode {
+            Mode::Cluster { dump, .. } => dump.fragment(),
+            // The design stays in the browser, so a link to a brief does not give it away.
+            Mode::Brief(state) => page_url::exercise_fragment(&state.assignment.link()),
+            _ => share::fragment_of(&self.player, &self.ui),
+        };
         let fragment =
             if fragment.len() > FRAGMENT_LENGTH_MAX { Err(fragment.len()) } else { Ok(fragment) };
         // An embedded player keeps the URL that the host page's author gave it.

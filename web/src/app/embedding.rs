@@ -6,7 +6,7 @@ use super::{App, Msg};
 use crate::shell::topbar::title;
 use crate::shell::{headline, host_messages};
 use crate::state::exercise::ActiveExercise;
-use crate::state::{Banner, Command, Scene, Ui, share};
+use crate::state::{Banner, Command, Mode, Scene, Ui, share};
 use crate::widgets::knob::parameter_knob;
 use crate::{browser, page_url, panic_report};
 use gloo_events::EventListener;
@@ -51,7 +51,7 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
         ui.lang = options.lang.unwrap_or(ui.lang);
         options.open().map(|opened| (opened, options))
     });
-    let ((player, view), options) = match opened {
+    let ((mut player, view), options) = match opened {
         Ok(opened) => opened,
         Err(detail) => {
             host_messages::post(&[("event", "error".into()), ("message", detail.english().into())]);
@@ -63,16 +63,17 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
         }
     };
     if let Some(source) = page_url::solution_parameter()
-        && let Some(Ok(exercise)) = options.exercise.as_deref().map(ActiveExercise::parse)
+        && let Some(Ok(mut exercise)) = options.exercise.as_deref().map(ActiveExercise::parse)
     {
         exercise.adopt_solution(&source);
     }
-    apply_view(ui, view, &player, &options);
+    apply_view(ui, view, &mut player, &options);
     (player, Embedding { options: Some(options), ..Embedding::default() })
 }
 
-/// Replaces the UI state with `view`, keeping the language and using the theme from `options`.
-fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOptions) {
+/// Replaces the UI state with `view`, keeping the language and using the theme from `options`. In a
+/// brief, `player` continues with the student's design.
+fn apply_view(ui: &mut Ui, view: ViewRequest, player: &mut Player, options: &EmbedOptions) {
     let requested_ui = share::ui_for(view, player);
     // `scaled_workers` is the worker count of the default scenario, which the user can resize.
     let (builtin_index, scaled_workers) = identify_builtin(player);
@@ -89,10 +90,17 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOp
             .map(Rc::new),
         ..requested_ui
     };
+    if let Some(exercise) = ui.exercise.as_ref().filter(|exercise| exercise.design().is_some())
+        && let Ok(resumed) = Player::new(exercise.config())
+    {
+        *player = resumed;
+        player.open_exercise_at(options.at.unwrap_or(exercise.assignment.file().at));
+        player.set_playing(options.autoplay);
+    }
     // An embedded player shows only the run of a policy script. The code editor opens only for an
     // exercise.
     if ui.exercise.is_some() {
-        ui.choose_mode_for(player.session().borrow().scenario());
+        ui.choose_mode_for(player.session().borrow().config());
     }
     panic_report::remember_seed(player.session().borrow().scenario().seed);
 }
@@ -204,8 +212,8 @@ impl App {
             }
             return;
         };
-        if let Ok((player, view)) = options.open() {
-            apply_view(self.ui_mut(), view, &player, &options);
+        if let Ok((mut player, view)) = options.open() {
+            apply_view(self.ui_mut(), view, &mut player, &options);
             self.player.replace(player);
         }
     }
@@ -253,7 +261,7 @@ impl App {
 
     /// Opens `exercise`, paused at its start time.
     pub(super) fn begin_exercise(&mut self, exercise: ActiveExercise) {
-        if self.player.load(exercise.assignment.config()).is_ok() {
+        if self.player.load(exercise.config()).is_ok() {
             self.player.open_exercise_at(exercise.assignment.file().at);
             self.ui_mut().exercise = Some(Rc::new(exercise));
             self.on_scenario_loaded();
@@ -269,9 +277,10 @@ impl App {
 
     fn post_all(&mut self, is_first_post: bool) {
         let (Some(_), Some(options)) = (self.ui.embed, &self.embedding.options) else { return };
-        let height = match self.ui.mode.editor() {
-            Some(_) => editor_height(browser::window_width()),
-            None => options.height(
+        let height = match self.ui.mode {
+            Mode::Script(_) => editor_height(browser::window_width()),
+            Mode::Brief(_) => browser::height_of(".page").unwrap_or_default(),
+            _ => options.height(
                 browser::window_width(),
                 browser::height_of(".task"),
                 Some(self.frame.picture_kind),
@@ -316,11 +325,11 @@ impl App {
         }
     }
 
-    /// Grades the active exercise by the user's inputs, unless it is a coding exercise.
+    /// Grades the active exercise by the user's inputs, unless it asks for a script or a design.
     fn grade_exercise(&mut self) {
-        let Some(exercise) =
-            self.ui.exercise.clone().filter(|exercise| exercise.assignment.coding().is_none())
-        else {
+        let Some(exercise) = self.ui.exercise.clone().filter(|exercise| {
+            exercise.assignment.coding().is_none() && exercise.design().is_none()
+        }) else {
             return;
         };
         let session = self.player.session().borrow();
@@ -334,14 +343,20 @@ impl App {
             .reveal_solved(self.frame.view.now, self.frame.at_end());
         let Some(graded) = revealed.or(graded) else { return };
         if let Some(code) = graded.completion_code() {
-            graded.store_code(code);
-            if self.ui.embed.is_some() {
-                host_messages::post(&[("event", "solved".into()), ("code", JsValue::from(code))]);
-            } else {
-                graded.store_for_lessons(code);
-            }
+            self.publish_completion_code(code);
         }
         self.ui_mut().exercise = Some(Rc::new(graded));
+    }
+
+    /// Stores the active exercise's completion code, and passes it to the host page or the lessons.
+    pub(super) fn publish_completion_code(&self, code: &str) {
+        let Some(exercise) = &self.ui.exercise else { return };
+        exercise.store_code(code);
+        if self.ui.embed.is_some() {
+            host_messages::post(&[("event", "solved".into()), ("code", JsValue::from(code))]);
+        } else {
+            exercise.store_for_lessons(code);
+        }
     }
 
     /// Returns the URL that opens the current run in the full playground.
@@ -352,6 +367,7 @@ impl App {
         let needs_url_parameter = |assignment: &&Assignment| {
             assignment.is_custom()
                 || assignment.coding().is_some()
+                || assignment.brief().is_some()
                 || assignment.student().is_some()
         };
         let Some(assignment) = self
@@ -363,15 +379,8 @@ impl App {
         else {
             return page_url::playground_url(&run);
         };
-        let exercise = if assignment.is_custom() {
-            assignment.link()
-        } else {
-            assignment.exercise().key.to_owned()
-        };
-        let student =
-            assignment.student().map(|id| format!("&student={}", js_sys::encode_uri_component(id)));
-        match page_url::exercise_url(&exercise) + &student.unwrap_or_default() {
-            url if url.contains('#') => url,
+        match page_url::exercise_url_for(&assignment.link(), assignment.student()) {
+            url if url.contains('#') || assignment.brief().is_some() => url,
             url => format!("{url}#{run}"),
         }
     }
@@ -393,7 +402,7 @@ pub fn footer(scene: &Scene) -> Html {
     };
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
-            if !scene.ui.embed.is_some_and(|embed| embed.headline) {
+            if !scene.ui.embed.is_some_and(|embed| embed.headline) && scene.ui.mode.brief().is_none() {
                 <button class="plain" data-testid="reset" onclick={scene.command_callback(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
                 { picture_controls(scene) }
             }

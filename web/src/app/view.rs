@@ -16,6 +16,7 @@ use crate::dialogs::saved_runs::SavedRunsDialog;
 use crate::dialogs::scenarios::ScenarioChooser;
 use crate::dialogs::templates::templates_dialog;
 use crate::inspector::inspector;
+use crate::modes::brief::brief;
 use crate::modes::builder::{builder, fault_bars, fault_menu};
 use crate::modes::cluster::cluster;
 use crate::modes::compare::compare;
@@ -52,7 +53,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
     // exercise.
     let is_covered = ui.race.is_some() || frame.compared.is_some() || ui.mode.editor().is_some();
     let embed = ui.embed;
-    let active_exercise = ui.exercise.as_ref().filter(|_| !is_covered);
+    let active_exercise = ui.exercise.as_ref().filter(|_| !is_covered && ui.mode.brief().is_none());
     if let Some(presentation) = ui.presentation {
         return html! {
             <div class="page" data-closer="true" data-playing={frame.playing.to_string()}>
@@ -80,6 +81,9 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
     let faults = match &ui.mode {
         Mode::Builder(state) if overlay.is_none() => {
             [fault_bars(scene, &state.system.faults), fault_menu(scene, state)]
+        }
+        Mode::Brief(state) if overlay.is_none() => {
+            [fault_bars(scene, &state.system.faults), Html::default()]
         }
         _ => Default::default(),
     };
@@ -128,6 +132,7 @@ fn mode_view(
             </>
         },
         Mode::Builder(state) => html! { <>{ builder(scene, state) }</> },
+        Mode::Brief(state) => html! { <>{ brief(scene, state) }</> },
         Mode::Run if ui.shows_protocols(frame) => html! {
             <>
                 { protocols(scene) }

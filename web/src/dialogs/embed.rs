@@ -466,6 +466,7 @@ impl EmbedDialog {
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)
             | WorkerMessage::Tried(..)
+            | WorkerMessage::Checked(_)
             | WorkerMessage::Done(_) => {}
         }
     }

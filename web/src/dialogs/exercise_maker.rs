@@ -1,5 +1,5 @@
-//! The exercise maker: a form that turns the current run into an exercise, a prediction question or
-//! a code exercise. The result is offered as a link, an embed snippet and a file.
+//! The exercise maker: a form that turns the current run into an exercise, a prediction question, a
+//! code exercise or a design brief. The result is offered as a link, an embed snippet and a file.
 //!
 //! The form is saved in browser storage, so it survives trying the exercise and reloading. Fields
 //! report a change when editing ends, not on every keystroke, because each change runs the whole
@@ -7,22 +7,27 @@
 
 mod bilingual;
 mod code;
+mod brief;
 mod draft;
 mod form;
 mod code_form;
+mod brief_form;
 mod suggestions;
 
+use crate::background::{DesignCheck, WorkerMessage};
 use crate::browser::{self, save};
 use crate::page_url;
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
+use brief_form::BriefForm;
 use draft::{CapturedRun, ExerciseDraft, GoalRow, Solvability};
 use gloo_events::EventListener;
 use std::rc::Rc;
-use switchyard::exercise::Assignment;
+use switchyard::exercise::{Assignment, Design};
 use switchyard::scenario::{Scenario, from_text, to_yaml};
 use switchyard::script::Role;
+use switchyard_picture::builder::{Refusal, TieredSystem};
 use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::snippet::{Snippet, SnippetForm};
 use switchyard_picture::embed_layout::EmbedLayout;
@@ -43,6 +48,10 @@ const FILE: &str = "exercise.yaml";
 pub enum Msg {
     /// The form was changed.
     Edit(Edit),
+    /// A field could not read its entry.
+    Refuse(Refusal),
+    /// A message for the check of a brief's starting design.
+    FromCheck(WorkerMessage),
     /// Replaces the form's run with the current run.
     CaptureRun,
     /// Resets the form.
@@ -70,6 +79,11 @@ pub struct ExerciseMaker {
     /// The policy roles (kinds of decision, such as load balancing) that have an effect in the
     /// draft's scenario. A scripted role comes first.
     roles: Vec<Role>,
+    /// The draft's run as a system, if it has tiers.
+    system: Option<TieredSystem>,
+    refusal: Option<Refusal>,
+    /// The check of a brief's starting design, while one is in progress.
+    check: Option<DesignCheck>,
     build_result: Result<(Assignment, Solvability), String>,
     status: String,
     /// Listener that blurs the focused field before a reload, so that its edit is saved too.
@@ -84,20 +98,28 @@ impl Component for ExerciseMaker {
     fn create(cx: &Context<Self>) -> Self {
         let stored = browser::load_stored(STORAGE_KEY)
             .and_then(|text| from_text::<ExerciseDraft>(&text).ok());
-        Self::new(
-            stored
-                .filter(|draft| !draft.is_blank())
-                .unwrap_or_else(|| ExerciseDraft::new(capture_run(cx.props()))),
+        let mut maker = Self::new(
+            stored.filter(|draft| !draft.is_blank()).unwrap_or_else(|| new_draft(cx.props())),
             cx.props(),
-        )
+        );
+        maker.start_check(cx);
+        maker
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let scene = cx.props();
         match msg {
-            Msg::Edit(Edit(edit)) => self.edit(scene, edit),
-            Msg::CaptureRun => self.edit(scene, |draft| draft.run = capture_run(scene)),
-            Msg::Clear => self.edit(scene, |draft| *draft = ExerciseDraft::new(capture_run(scene))),
+            Msg::Edit(Edit(edit)) => self.edit(cx, edit),
+            Msg::Refuse(refusal) => self.refusal = Some(refusal),
+            Msg::FromCheck(message) => return self.on_check_message(message),
+            Msg::CaptureRun => self.edit(cx, |draft| {
+                draft.run = capture_run(scene);
+                // The rules of a brief name the settings and metrics of its system.
+                if draft.brief.is_some() {
+                    draft.start_brief();
+                }
+            }),
+            Msg::Clear => self.edit(cx, |draft| *draft = new_draft(scene)),
             Msg::Try => {
                 scene.send(Command::CloseDialog);
                 scene.send(Command::OpenFile(FILE.to_owned(), self.yaml().into_bytes()));
@@ -133,12 +155,21 @@ impl Component for ExerciseMaker {
             <Modal scene={cx.props().clone()} title={Text::MakeTitle} name="maker-sheet">
                 <Stylesheet text={include_str!("exercise_maker/style.css")} />
                 <div class="maker">
-                    <div class="maker-form">{ self.form(cx, self.draft.code.as_ref().map(|code| code_form::fields(cx, code, &self.roles))) }</div>
+                    <div class="maker-form">{ self.form(cx, self.rule_fields(cx)) }</div>
                     <div class="maker-result">{ self.result(cx) }</div>
                 </div>
             </Modal>
         }
     }
+}
+
+/// Returns an empty form for the current run. A system in the builder becomes a design brief.
+fn new_draft(scene: &Scene) -> ExerciseDraft {
+    let mut draft = ExerciseDraft::new(capture_run(scene));
+    if scene.ui.mode.is_designing() {
+        draft.start_brief();
+    }
+    draft
 }
 
 fn capture_run(scene: &Scene) -> CapturedRun {
@@ -171,6 +202,9 @@ impl ExerciseMaker {
             browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
         Self {
             build_result: draft.build(scene.ui.lang),
+            system: draft.run.parse_system(),
+            refusal: None,
+            check: None,
             draft,
             offered_inputs: actions,
             suggested_goals: conditions,
@@ -180,11 +214,59 @@ impl ExerciseMaker {
         }
     }
 
-    fn edit(&mut self, scene: &Scene, edit: impl FnOnce(&mut ExerciseDraft)) {
+    fn edit(&mut self, cx: &Context<Self>, edit: impl FnOnce(&mut ExerciseDraft)) {
         let mut draft = std::mem::take(&mut self.draft);
         edit(&mut draft);
         browser::store(STORAGE_KEY, &serde_json::to_string(&draft).unwrap_or_default());
-        *self = Self::new(draft, scene);
+        let old = std::mem::replace(self, Self::new(draft, cx.props()));
+        // The name of an exercise is a hash of its rules, so new wording needs no new check.
+        match (old.build_result, &mut self.build_result) {
+            (Ok((before, known)), Ok((after, solvability @ Solvability::Checking)))
+                if before.name() == after.name() =>
+            {
+                *solvability = known;
+                self.check = old.check;
+            }
+            _ => self.start_check(cx),
+        }
+    }
+
+    /// Starts checking the starting design, if the exercise is a brief.
+    fn start_check(&mut self, cx: &Context<Self>) {
+        if let Ok((assignment, _)) = &self.build_result
+            && let Some(brief) = assignment.brief()
+        {
+            let callback = cx.link().callback(Msg::FromCheck);
+            self.check = Some(DesignCheck::start(assignment.config(), brief.seeds(), callback));
+        }
+    }
+
+    /// Continues the check, and returns whether it has ended.
+    fn on_check_message(&mut self, message: WorkerMessage) -> bool {
+        let (Some(check), Ok((assignment, solvability))) =
+            (&mut self.check, &mut self.build_result)
+        else {
+            return false;
+        };
+        match check.on_message(message) {
+            Ok(_) if !check.is_complete() => return false,
+            Ok(_) if assignment.design_code(&Design::default(), check.results()).is_ok() => {
+                *solvability = Solvability::SolvedWithoutInput
+            }
+            Ok(_) => *solvability = Solvability::NoKnownSolution,
+            Err(error) => self.build_result = Err(error),
+        }
+        self.check = None;
+        true
+    }
+
+    /// Renders the fields that are particular to a code exercise or a brief.
+    fn rule_fields(&self, cx: &Context<Self>) -> Option<Html> {
+        if let Some(code) = &self.draft.code {
+            return Some(code_form::fields(cx, code, &self.roles));
+        }
+        let (brief, system) = self.draft.brief.as_ref().zip(self.system.as_ref())?;
+        Some(BriefForm { cx, brief, system, refusal: self.refusal.as_ref() }.render())
     }
 
     fn yaml(&self) -> String {
@@ -204,6 +286,15 @@ impl ExerciseMaker {
         };
         let (key, finding) = match &self.build_result {
             Err(error) => ("lacking", error.clone()),
+            Ok((_, Solvability::Checking)) => {
+                ("checking", scene.translate(Text::BriefChecking).to_owned())
+            }
+            Ok((_, Solvability::SolvedWithoutInput)) if self.draft.brief.is_some() => {
+                ("idle", scene.translate(Text::MakeStartPasses).to_owned())
+            }
+            Ok(_) if self.draft.brief.is_some() => {
+                ("untried", scene.translate(Text::MakeStartFails).to_owned())
+            }
             Ok((_, Solvability::SolvedWithoutInput)) => {
                 ("idle", status(Text::MakeSolvedWithoutActions, Text::MakeStarterScriptPasses))
             }

@@ -251,6 +251,7 @@ impl ExportDialog {
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)
             | WorkerMessage::Tried(..)
+            | WorkerMessage::Checked(_)
             | WorkerMessage::Done(_) => {}
         }
     }

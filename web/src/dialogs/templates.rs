@@ -1,12 +1,20 @@
 //! The dialog for choosing the template of a new system in the builder, the visual editor of
-//! scenarios.
+//! scenarios. The dialog also lists the design briefs.
 
+use crate::page_url;
 use crate::state::builder::BuildRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
+use std::sync::LazyLock;
+use switchyard::exercise::{BRIEFS, ExerciseFile, LocalisedText};
 use switchyard_picture::builder::TEMPLATES;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
+
+/// The titles of the built-in briefs, which are read once because the dialog follows a playing run.
+static BRIEF_TITLES: LazyLock<Vec<LocalisedText>> = LazyLock::new(|| {
+    BRIEFS.iter().map(|(_, text)| ExerciseFile::parse(text).unwrap_or_default().title).collect()
+});
 
 /// Renders the template dialog.
 pub fn templates_dialog(scene: &Scene) -> Html {
@@ -17,12 +25,16 @@ pub fn templates_dialog(scene: &Scene) -> Html {
             </button></li>
         }
     };
+    let briefs = BRIEFS.iter().zip(&*BRIEF_TITLES).map(|((key, _), title)| {
+        html! { <li><a href={page_url::exercise_url(key)} data-testid={*key}>{ title.translate(scene.ui.lang.tag()) }</a></li> }
+    });
     html! {
         <Modal scene={scene.clone()} title={Text::BuildTitle} name="templates">
             <ul class="templates">
                 { for TEMPLATES.iter().enumerate().map(|(index, template)| choice(Some(index), template.key, template.title, template.hint)) }
                 if scene.ui.exercise.is_none() { { choice(None, "this", Text::BuildCurrentScenario, Text::BuildCurrentScenarioHint) } }
             </ul>
+            <div class="brief-list"><h3>{ scene.translate(Text::BriefList) }</h3><ol>{ for briefs }</ol></div>
         </Modal>
     }
 }

@@ -118,7 +118,7 @@ fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -
 }
 
 /// Renders the student's ID, as an editable field if the URL requires the student to enter one.
-fn student(scene: &Scene, active: &ActiveExercise) -> Html {
+pub(super) fn student(scene: &Scene, active: &ActiveExercise) -> Html {
     let id = active.assignment.student().unwrap_or_default().to_owned();
     if !page_url::prompts_for_student_id() {
         return html! { if !id.is_empty() { <small data-testid="student">{ scene.translate_with(Text::ExerciseForStudent, &[&id]) }</small> } };
@@ -134,7 +134,8 @@ fn student(scene: &Scene, active: &ActiveExercise) -> Html {
     }
 }
 
-fn solved_notice(scene: &Scene, heading: Text, code: &str) -> Html {
+/// Renders a completion code below `heading`, with a button that copies it.
+pub(super) fn solved_notice(scene: &Scene, heading: Text, code: &str) -> Html {
     let emit = scene.emit.clone();
     let lang = scene.ui.lang;
     let text = code.to_owned();

@@ -13,7 +13,13 @@ use yew::{Event, Html, html};
 /// stage (the animated picture of the run).
 pub fn top_bar(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
-    let current = if scene.ui.mode.builder().is_some() { Place::Build } else { Place::Play };
+    let current = if scene.ui.mode.builder().is_some() {
+        Place::Build
+    } else if scene.ui.mode.brief().is_some() {
+        Place::Learn
+    } else {
+        Place::Play
+    };
     html! {
         <header class="top">
             <a class="skip" href="#stage" onclick={|event: yew::MouseEvent| {

@@ -1,5 +1,6 @@
 //! Commands: every request that a component can send to the root.
 
+use super::brief::BriefRequest;
 use super::builder::BuildRequest;
 use super::cluster::ClusterDump;
 use super::column_mapping;
@@ -169,6 +170,8 @@ pub enum Command {
     Script(ScriptRequest),
     /// Opens the visual system builder, or changes the system in it.
     Build(BuildRequest),
+    /// Changes or checks the design of the open brief.
+    Brief(BriefRequest),
     /// Shows a Kubernetes cluster, or the run again.
     Cluster(Option<ClusterDump>),
     /// Shows a database of runs and sweeps, or begins one of its runs.

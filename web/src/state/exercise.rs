@@ -5,15 +5,17 @@ use crate::{browser, page_url};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::exercise::{Assignment, Exercise, Grade, RuleViolation};
-use switchyard::scenario::{RunConfig, Scenario, Step};
+use switchyard::exercise::{Assignment, Design, Exercise, Grade, RuleViolation, design_in_code};
+use switchyard::scenario::{RunConfig, Scenario, Step, from_text};
 use switchyard_picture::text::Lang;
 
 /// Local storage key for the completion codes (proofs of solved exercises) and the answers to
 /// prediction questions that the lesson pages read.
 const STORAGE_KEY: &str = "learn";
-/// Storage key prefix for the last solution of a coding exercise seen by this browser.
+/// Storage key prefix for the last solution of a coding exercise or a brief seen by this browser.
 const SOLUTION_KIND: &str = "solution.v1";
+/// Storage key prefix for the student's design of a brief, as a JSON map from paths to values.
+const DESIGN_KIND: &str = "design.v1";
 
 /// The exercise being attempted, and the grade of the student's inputs so far.
 #[derive(Clone, Debug)]
@@ -29,6 +31,8 @@ pub struct ActiveExercise {
     code: Option<String>,
     /// Whether playback has reached the time at which the exercise is solved.
     is_revealed: bool,
+    /// The student's design, if the exercise is a brief.
+    design: Option<Design>,
 }
 
 impl PartialEq for ActiveExercise {
@@ -37,6 +41,7 @@ impl PartialEq for ActiveExercise {
         Rc::ptr_eq(&self.assignment, &other.assignment)
             && self.inputs == other.inputs
             && self.is_revealed == other.is_revealed
+            && self.design == other.design
     }
 }
 
@@ -60,6 +65,7 @@ impl ActiveExercise {
             outcome: None,
             code: None,
             is_revealed: false,
+            design: None,
         }
     }
 
@@ -72,9 +78,49 @@ impl ActiveExercise {
         Assignment::parse(text).map(Self::for_student)
     }
 
-    /// Creates an attempt at `assignment` for the student named in the page URL.
+    /// Creates an attempt at `assignment` for the student named in the page URL. A brief continues
+    /// with the student's stored design, if it still allows that design.
     pub fn for_student(assignment: Assignment) -> Self {
-        Self::new(assignment.for_student(&page_url::student_id()))
+        let mut attempt = Self::new(assignment.for_student(&page_url::student_id()));
+        if attempt.assignment.brief().is_some() {
+            let stored = browser::load_stored(&attempt.storage_key(DESIGN_KIND))
+                .and_then(|text| Design::try_from(from_text::<serde_json::Value>(&text).ok()?).ok())
+                .filter(|design| attempt.design_config(design).is_some());
+            attempt.design = Some(stored.unwrap_or_default());
+        }
+        attempt
+    }
+
+    /// Returns the run with which the attempt opens.
+    pub fn config(&self) -> RunConfig {
+        self.design()
+            .and_then(|design| self.design_config(design))
+            .unwrap_or_else(|| self.assignment.config())
+    }
+
+    /// Returns the student's design, if the exercise is a brief.
+    pub fn design(&self) -> Option<&Design> {
+        self.design.as_ref()
+    }
+
+    /// Makes `design` the student's design, and stores it so that it survives a reload.
+    pub fn set_design(&mut self, design: Design) {
+        let json = serde_json::Value::from(design.clone()).to_string();
+        browser::store(&self.storage_key(DESIGN_KIND), &json);
+        self.design = Some(design);
+    }
+
+    fn design_config(&self, design: &Design) -> Option<RunConfig> {
+        self.assignment.brief()?.config(design, self.scenario().seed).ok()
+    }
+
+    /// Returns the attempt with the design that `config` runs, as after undo, if the brief allows it.
+    fn with_design_of(&self, config: &RunConfig) -> Option<Self> {
+        let mut attempt = self.clone();
+        if self.config() != *config {
+            attempt.set_design(self.assignment.brief()?.design_in(config)?);
+        }
+        Some(attempt)
     }
 
     /// Returns the exercise that uses `config`, trying `current`, then the one in the page URL,
@@ -92,10 +138,14 @@ impl ActiveExercise {
             *exercise.assignment.additions() == config.additions && has_same_scenario(exercise)
                 || exercise.is_attempted_in(config)
         };
-        let from_url = || Self::parse(&page_url::exercise_parameter()?).ok().filter(matches_config);
+        let attempt_in_config = |exercise: &Self| match exercise.assignment.brief() {
+            Some(_) => exercise.with_design_of(config),
+            None => matches_config(exercise).then(|| exercise.clone()),
+        };
+        let from_url = || attempt_in_config(&Self::parse(&page_url::exercise_parameter()?).ok()?);
         let builtin =
             || Assignment::from_config(config).map(Self::for_student).filter(has_same_scenario);
-        current.cloned().filter(matches_config).or_else(from_url).or_else(builtin)
+        current.and_then(attempt_in_config).or_else(from_url).or_else(builtin)
     }
 
     /// Returns whether the configuration is this coding exercise's scenario, with any script and
@@ -128,13 +178,19 @@ impl ActiveExercise {
         browser::store(&self.storage_key(SOLUTION_KIND), source);
     }
 
-    /// Makes a solution from another computer the latest draft in the script editor. Does nothing
-    /// if this browser has already seen it, so that later edits survive.
-    pub fn adopt_solution(&self, source: &str) {
-        let is_new =
-            browser::load_stored(&self.storage_key(SOLUTION_KIND)).as_deref() != Some(source);
-        if is_new && Draft::save(&self.draft_key(), source, source) {
-            self.remember_solution(source);
+    /// Continues from a solution from another computer: a script, or the completion code of a
+    /// brief. Does nothing if this browser has already seen it, so that later edits survive.
+    pub fn adopt_solution(&mut self, solution: &str) {
+        if browser::load_stored(&self.storage_key(SOLUTION_KIND)).as_deref() == Some(solution) {
+            return;
+        }
+        if let Some(design) = self.design().and(design_in_code(solution)) {
+            self.set_design(design);
+            self.remember_solution(solution);
+        } else if self.assignment.coding().is_some()
+            && Draft::save(&self.draft_key(), solution, solution)
+        {
+            self.remember_solution(solution);
         }
     }
 
@@ -154,6 +210,9 @@ impl ActiveExercise {
     /// does not encode the run.
     pub fn store_code(&self, code: &str) {
         browser::store(&self.storage_key("code"), code);
+        if self.design().is_some() {
+            self.remember_solution(code);
+        }
     }
 
     /// Returns the localised title, or `None` if it is empty.
@@ -192,6 +251,7 @@ impl ActiveExercise {
             outcome,
             code,
             is_revealed: false,
+            design: None,
         }
     }
 
@@ -262,7 +322,6 @@ impl ActiveExercise {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::scenario::from_text;
 
     fn goal_symbols(exercise: &ActiveExercise, now: u64, is_finished: bool) -> String {
         let symbol = |status: &GoalStatus| match status {

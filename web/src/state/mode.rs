@@ -2,12 +2,14 @@
 //!
 //! Opening a mode replaces the previous one. Presenting and embedding are not modes; they wrap one.
 
+use super::brief::BriefState;
 use super::builder::BuilderState;
 use super::cluster::ClusterDump;
 use super::jobs::JobTable;
 use super::race::Race;
 use super::script::EditorState;
 use std::mem;
+use std::rc::Rc;
 use switchyard_picture::frame::ComparedBranch;
 
 /// The view that fills the page, with its state.
@@ -21,6 +23,8 @@ pub enum Mode {
     Script(EditorState),
     /// The visual system builder.
     Builder(BuilderState),
+    /// A design brief, in which a student changes a system until it meets its goals.
+    Brief(Rc<BriefState>),
     /// The table of jobs.
     Jobs(Box<JobTable>),
     /// A Kubernetes cluster, which leaves the run untouched.
@@ -85,7 +89,30 @@ impl Mode {
         }
     }
 
-    /// Shows the cluster in `dump`, and suspends an open script editor or builder.
+    /// Returns the open brief, even if a cluster has suspended it.
+    pub fn brief(&self) -> Option<&Rc<BriefState>> {
+        match self {
+            Self::Brief(brief) => Some(brief),
+            Self::Cluster { suspended, .. } => suspended.brief(),
+            _ => None,
+        }
+    }
+
+    /// Returns the open brief for modification.
+    pub fn brief_mut(&mut self) -> Option<&mut BriefState> {
+        match self {
+            Self::Brief(brief) => Some(Rc::make_mut(brief)),
+            Self::Cluster { suspended, .. } => suspended.brief_mut(),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the user is designing a system, in the builder or for a brief.
+    pub fn is_designing(&self) -> bool {
+        self.builder().is_some() || self.brief().is_some()
+    }
+
+    /// Shows the cluster in `dump`, and suspends an open script editor, builder or brief.
     pub fn open_cluster(&mut self, dump: ClusterDump) {
         self.return_to_run();
         *self = Self::Cluster { dump, suspended: Box::new(mem::take(self)) };
@@ -96,7 +123,7 @@ impl Mode {
         match self {
             Self::Jobs(_) => *self = Self::Run,
             Self::Cluster { suspended, .. } => *self = mem::take(suspended),
-            Self::Run | Self::Script(_) | Self::Builder(_) => {}
+            Self::Run | Self::Script(_) | Self::Builder(_) | Self::Brief(_) => {}
         }
     }
 }

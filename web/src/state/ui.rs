@@ -1,5 +1,6 @@
 //! UI state: the user's choices, none of which change the run.
 
+use super::brief::BriefState;
 use super::column_mapping::ColumnDialog;
 use super::database::OpenedDatabase;
 use super::exercise::ActiveExercise;
@@ -16,7 +17,7 @@ use std::ops::Range;
 use std::rc::Rc;
 use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::RunConfig;
 use switchyard::subject::PictureKind;
 use switchyard_picture::embed_layout::EmbedLayout;
 use switchyard_picture::frame::{Frame, StageSide};
@@ -200,7 +201,7 @@ impl Ui {
     pub fn shows_details(&self) -> bool {
         let is_requested =
             self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
-        is_requested && self.mode.editor().is_none() && self.mode.builder().is_none()
+        is_requested && self.mode.editor().is_none() && !self.mode.is_designing()
     }
 
     /// Returns whether the timeline grows with the run. That suits the introductory scenario, which
@@ -213,13 +214,14 @@ impl Ui {
     }
 
     /// Returns whether the run is computed ahead of playback. Timeline marks and the result would
-    /// spoil the question posed by an exercise, a lecture or a figure without the headline.
+    /// spoil the question posed by an exercise, a lecture or a figure without the headline. A brief
+    /// asks for a design, and shows its whole run.
     pub fn precomputes_run(&self) -> bool {
         let may_pose_question = self.embed.is_some_and(|embed| !embed.headline)
             || self.exercise.is_some()
             || self.presentation.is_some();
         let is_hidden = !self.mode.shows_run();
-        !(may_pose_question
+        !(may_pose_question && self.mode.brief().is_none()
             || is_hidden
             || self.mode.editor().is_some()
             || self.is_intro_scenario())
@@ -350,12 +352,21 @@ impl Ui {
         }
     }
 
-    /// Opens the script editor if the newly loaded `scenario` or the exercise has a script, and
-    /// closes it otherwise. The builder takes precedence over the editor, except in an exercise.
-    pub fn choose_mode_for(&mut self, scenario: &Scenario) {
+    /// Chooses the mode for the newly loaded `config`: that of a brief, the script editor if the run
+    /// or the exercise has a script, or else the run. The builder stays open, except in an exercise.
+    pub fn choose_mode_for(&mut self, config: &RunConfig) {
         let keeps_builder = self.mode.builder().is_some() && self.exercise.is_none();
-        if self.mode.shows_run() && !keeps_builder {
-            let editor = EditorState::for_run(scenario, self.exercise.as_deref());
+        if !self.mode.shows_run() || keeps_builder {
+            return;
+        }
+        if let Some(exercise) = &self.exercise
+            && let Some(design) = exercise.design()
+        {
+            let old = self.mode.brief().map(Rc::as_ref);
+            let state = BriefState::new(&exercise.assignment, design.clone(), config.clone(), old);
+            self.mode = Mode::Brief(Rc::new(state));
+        } else {
+            let editor = EditorState::for_run(&config.scenario, self.exercise.as_deref());
             self.mode = editor.map_or(Mode::Run, Mode::Script);
         }
     }

@@ -13,7 +13,7 @@ use yew::{AttrValue, Component, Context, Html, NodeRef, Properties};
 pub struct Props {
     /// The committed value.
     pub value: AttrValue,
-    /// One `<input>`.
+    /// One `<input>`, or one `<textarea>`, which has the same `value` property.
     pub children: Html,
 }
 

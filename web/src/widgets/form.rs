@@ -41,10 +41,20 @@ pub(crate) fn checkbox(
     checked: bool,
     on_toggle: Callback<bool>,
 ) -> Html {
+    named_checkbox(scene.translate(label), id, checked, on_toggle)
+}
+
+/// Renders a check box whose label is not in the catalogue of texts.
+pub(crate) fn named_checkbox(
+    label: &str,
+    id: impl Into<AttrValue>,
+    checked: bool,
+    on_toggle: Callback<bool>,
+) -> Html {
     let onchange = filter_callback(&on_toggle, |event: Event| {
         event.target_dyn_into::<HtmlInputElement>().map(|input| input.checked())
     });
     html! {
-        <label class="tick"><input type="checkbox" data-testid={id.into()} {checked} {onchange} />{ scene.translate(label) }</label>
+        <label class="tick"><input type="checkbox" data-testid={id.into()} {checked} {onchange} />{ label }</label>
     }
 }

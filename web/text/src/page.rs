@@ -53,6 +53,7 @@ mod jobs;
 mod files;
 mod embed;
 mod exercise_editor;
+mod brief;
 // The scenario builder.
 mod builder;
 mod settings;
@@ -110,6 +111,7 @@ const SECTIONS: &[Section] = &[
     files::SECTION,
     embed::SECTION,
     exercise_editor::SECTION,
+    brief::SECTION,
     builder::SECTION,
     settings::SECTION,
     script::SECTION,

@@ -4,7 +4,7 @@
 use crate::book::read_chapters;
 use crate::learn::{self, element::escape_xml};
 use anyhow::Result;
-use switchyard::exercise::{Assignment, CODE_EXERCISES};
+use switchyard::exercise::{Assignment, BRIEFS, CODE_EXERCISES};
 use switchyard_picture::text::Lang;
 
 /// Returns the form's HTML, hidden until its script runs. The HTML is a single line, so that
@@ -22,27 +22,24 @@ pub fn form(lang: Lang) -> Result<String> {
     };
     let kinds = format!(
         "<select name=\"kind\" data-testid=\"scorm-kind\"><option value=\"lesson\">{}</option>\
-         <option value=\"exercise\">{}</option><option value=\"coding\">{}</option><option value=\"own\">{}</option></select>",
+         <option value=\"exercise\">{}</option><option value=\"coding\">{}</option>\
+         <option value=\"brief\">{}</option><option value=\"own\">{}</option></select>",
         translate("A whole lesson", "一整课"),
         translate("A lesson's exercise", "某一课的练习"),
         translate("A code exercise", "编程练习"),
+        translate("A design brief", "设计题"),
         translate("An exercise of your own", "自己编写的练习"),
     );
     let lesson = format!("<select name=\"lesson\" data-testid=\"scorm-lesson\">{options}</select>");
-    let coding_options = CODE_EXERCISES.iter().filter_map(|(key, _)| {
-        let title = escape_xml(Assignment::builtin(key)?.file().title.translate(lang.code()));
-        Some(format!("<option value=\"{key}\">{title}</option>"))
-    });
-    let coding = format!(
-        "<select name=\"coding\" data-testid=\"scorm-coding\">{}</select>",
-        coding_options.collect::<String>()
-    );
+    let coding = exercise_select("coding", CODE_EXERCISES, lang);
+    let brief = exercise_select("brief", BRIEFS, lang);
     let link = "<input name=\"link\" type=\"text\" required spellcheck=\"false\" data-testid=\"scorm-link\">";
     let title = "<input name=\"heading\" type=\"text\" required maxlength=\"100\" data-testid=\"scorm-title\">";
     let fields = [
-        field("lesson exercise coding own", translate("What to pack", "打包内容"), &kinds),
+        field("lesson exercise coding brief own", translate("What to pack", "打包内容"), &kinds),
         field("lesson exercise", translate("Lesson", "课程"), &lesson),
         field("coding", translate("Exercise", "练习"), &coding),
+        field("brief", translate("Design brief", "设计题"), &brief),
         field("own", translate("The exercise's link", "练习的链接"), link),
         field("own", translate("Title in the course system", "在教学平台中的标题"), title),
     ];
@@ -54,4 +51,14 @@ pub fn form(lang: Lang) -> Result<String> {
         translate("Save the package", "保存课件包"),
         translate("Making a package needs JavaScript.", "生成课件包需要 JavaScript。"),
     ))
+}
+
+/// Returns the drop-down list `name`, with the titles of the built-in `exercises`.
+fn exercise_select(name: &str, exercises: &[(&str, &str)], lang: Lang) -> String {
+    let options = exercises.iter().filter_map(|(key, _)| {
+        let title = escape_xml(Assignment::builtin(key)?.file().title.translate(lang.code()));
+        Some(format!("<option value=\"{key}\">{title}</option>"))
+    });
+    let options: String = options.collect();
+    format!("<select name=\"{name}\" data-testid=\"scorm-{name}\">{options}</select>")
 }

@@ -2,7 +2,7 @@
 //! `{{...}}`, inserts a number measured in a simulation run.
 
 use super::element::{Element, replace_blocks, replace_elements};
-use super::exercise::ExerciseSpec;
+use super::exercise::{ExerciseSpec, brief_list};
 use super::history::prediction::{self, Prediction};
 use super::history::puzzle;
 use super::question::Question;
@@ -13,6 +13,9 @@ use switchyard_picture::text::Lang;
 
 /// The tag name of the figure element.
 pub const FIGURE_TAG: &str = "switchyard-figure";
+
+/// The marker that stands for the list of the design briefs.
+const BRIEFS_MARKER: &str = "{{brief list}}";
 
 /// A function that renders an element as HTML. The `&str` is an ID that distinguishes the figure's
 /// controls from those of other figures.
@@ -33,7 +36,10 @@ pub const FIGURE_RENDERERS: &[(&str, FigureRenderer)] = &[
 /// # Errors
 /// Returns an error if any part cannot be parsed or rendered.
 pub fn expand_chapter(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<String> {
-    let (markdown, snippets) = mask_code(markdown);
+    let (mut markdown, snippets) = mask_code(markdown);
+    if markdown.contains(BRIEFS_MARKER) {
+        markdown = markdown.replace(BRIEFS_MARKER, &brief_list(lang)?);
+    }
     let mut count = 0;
     let mut next_figure_id = || {
         count += 1;

@@ -7,8 +7,9 @@ use super::lessons_folder;
 use anyhow::{Context as _, Error, Result, ensure};
 use serde::Deserialize;
 use std::fs;
-use switchyard::exercise::Assignment;
+use switchyard::exercise::{Assignment, BRIEFS};
 use switchyard::scenario::{Step, from_text};
+use switchyard_picture::builder::brief::goal_label;
 use switchyard_picture::text::Lang;
 
 /// The contents of an `exercise` block in a chapter.
@@ -76,15 +77,33 @@ impl ExerciseSpec {
         let key = &self.exercise;
         let tag = lang.tag();
         let assignment = load_assignment(key)?;
+        let brief_goals = assignment.brief().into_iter().flat_map(|brief| brief.goals());
         let goals: String = assignment
             .file()
             .goals()
-            .map(|goal| format!("<li>{}</li>", escape_xml(goal.description(tag))))
+            .map(|goal| goal.description(tag).to_owned())
+            .chain(brief_goals.map(|goal| goal_label(goal, lang)))
+            .map(|goal| format!("<li>{}</li>", escape_xml(&goal)))
             .collect();
         let task =
             format!("<p>{}</p><ol>{goals}</ol>", escape_xml(assignment.file().task.translate(tag)));
         Ok(exercise_box(key, "subject", &task, &format!("[[root]]play/?exercise={key}"), lang))
     }
+}
+
+/// Returns the list of the design briefs, each with its task and a link that opens it.
+pub(super) fn brief_list(lang: Lang) -> Result<String> {
+    let mut items = String::new();
+    for (key, _) in BRIEFS {
+        let assignment = load_assignment(key)?;
+        let file = assignment.file();
+        let [title, task] =
+            [&file.title, &file.task].map(|text| escape_xml(text.translate(lang.tag())));
+        items += &format!(
+            "<li><a href=\"[[root]]play/?exercise={key}\" data-brief=\"{key}\">{title}</a><p>{task}</p></li>"
+        );
+    }
+    Ok(format!("<div class=\"path briefs\"><ol>{items}</ol></div>"))
 }
 
 /// Returns an exercise's HTML section: a figure that shows `task` until started and then the

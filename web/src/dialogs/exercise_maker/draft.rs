@@ -5,6 +5,7 @@
 //! valid after that.
 
 use super::bilingual::fill_bilingual;
+use super::brief::BriefDraft;
 use super::code::CodeExercise;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -13,6 +14,7 @@ use switchyard::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedText}
 use switchyard::scenario::{RunConfig, Scenario, Step, from_text};
 use switchyard::script::Script;
 use switchyard::session::Session;
+use switchyard_picture::builder::TieredSystem;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_text::with_language;
 
@@ -72,6 +74,12 @@ impl CapturedRun {
         RunConfig::parse(&self.scenario.to_string()).ok().map(|config| config.scenario)
     }
 
+    /// Returns the run as a system of tiers, if it has any.
+    pub fn parse_system(&self) -> Option<TieredSystem> {
+        let system = TieredSystem::from_config(RunConfig::parse(&self.scenario.to_string()).ok()?);
+        (!system.tiers.is_empty()).then_some(system)
+    }
+
     /// Returns the inputs in the scenario's `script` list.
     pub fn scenario_inputs(&self) -> &[Value] {
         self.scenario["script"].as_array().map_or(&[], Vec::as_slice)
@@ -89,6 +97,8 @@ pub struct ExerciseDraft {
     /// The settings of an exercise in which the student writes a policy script. Never set together
     /// with `is_prediction`.
     pub code: Option<CodeExercise>,
+    /// The rules of a design brief. Never set together with `is_prediction` or `code`.
+    pub brief: Option<BriefDraft>,
     /// Whether the scenario's scripted inputs are left out of the exercise.
     pub drops_script: bool,
     /// Whether the teacher's manual inputs become part of the exercise's scenario.
@@ -116,6 +126,8 @@ pub enum Solvability {
     Trivial(String),
     /// The teacher's inputs or script solve the exercise.
     Solved,
+    /// The starting design of a brief is still being checked.
+    Checking,
     /// No solution is known.
     NoKnownSolution,
     /// The index of a prediction's correct choice, and the time at which it comes true.
@@ -131,10 +143,18 @@ impl ExerciseDraft {
     pub fn is_blank(&self) -> bool {
         let texts = [&self.title, &self.task, &self.hints];
         self.code.is_none()
+            && self.brief.is_none()
             && self.goals.is_empty()
             && self.choices.is_empty()
             && self.allowed_inputs.is_empty()
             && texts.iter().all(|text| text.is_empty())
+    }
+
+    /// Makes the draft a brief about its run, with rules that fit that run.
+    pub fn start_brief(&mut self) {
+        self.is_prediction = false;
+        self.code = None;
+        self.brief = self.run.parse_system().map(|system| BriefDraft::new(&system));
     }
 
     /// Returns the choices of a prediction, or else the goals of an exercise.
@@ -151,6 +171,10 @@ impl ExerciseDraft {
     pub fn build(&self, lang: Lang) -> Result<(Assignment, Solvability), String> {
         if let Some(code) = &self.code {
             return self.build_code_exercise(code, lang);
+        }
+        if let Some(brief) = &self.brief {
+            let assignment = brief.build(self.base_file(Text::MakeDefaultBriefTask), lang)?;
+            return Ok((assignment, Solvability::Checking));
         }
         let file = self.file();
         if self.is_prediction && file.choices.len() < 2 {

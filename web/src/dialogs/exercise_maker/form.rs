@@ -4,6 +4,7 @@ use super::code::CodeExercise;
 use super::draft::{ExerciseDraft, GoalKind, GoalRow};
 use super::{Edit, ExerciseMaker, Msg};
 use crate::browser;
+use crate::widgets::draft_input::DraftInput;
 use crate::widgets::form::{checkbox, labelled_select};
 use crate::widgets::icons::icon;
 use switchyard::clock::Time;
@@ -12,7 +13,7 @@ use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::exercise::allowed_input_label;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
-use yew::{Callback, Context, Event, Html, TargetCast, html};
+use yew::{Callback, Context, Event, Html, MouseEvent, TargetCast, html};
 
 /// The choices of when a goal's condition must hold: at some point, never, or at the end of the
 /// run.
@@ -60,26 +61,35 @@ fn edit_row<T>(index: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Exercise
 }
 
 impl ExerciseMaker {
-    /// Renders the form. If `code` (the fields of a coding exercise) is given, it replaces the
-    /// allowed inputs and the goals.
-    pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
+    /// Renders the form. If `rules` (the fields of a coding exercise or a brief) are given, they
+    /// replace the allowed inputs and the goals.
+    pub(super) fn form(&self, cx: &Context<Self>, rules: Option<Html>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
+        let button = |text: Text,
+                      id: &'static str,
+                      pressed: bool,
+                      onclick: Option<Callback<MouseEvent>>| {
+            html! { <button class="plain boxed" data-testid={id} aria-pressed={pressed.to_string()} {onclick}>{ scene.translate(text) }</button> }
+        };
         // In a prediction, students guess the run's outcome. In a coding exercise, they write a
         // script for `role`, a kind of policy.
         let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
             let onclick = edit_callback(cx, move |draft, _| {
                 draft.is_prediction = is_prediction;
+                draft.brief = None;
                 draft.code =
                     role.map(|role| draft.code.take().unwrap_or_else(|| CodeExercise::new(role)));
             });
-            let pressed = (draft.is_prediction == is_prediction
-                && draft.code.is_some() == role.is_some())
-            .to_string();
-            html! { <button class="plain boxed" data-testid={id} aria-pressed={pressed} {onclick}>{ scene.translate(text) }</button> }
+            let pressed = draft.is_prediction == is_prediction
+                && draft.code.is_some() == role.is_some()
+                && draft.brief.is_none();
+            button(text, id, pressed, Some(onclick))
         };
+        let start_brief =
+            draft.brief.is_none().then(|| edit_callback(cx, |draft, _| draft.start_brief()));
         let textarea = |text: Text, id: &'static str, value: &str, onchange: Callback<Event>| {
-            html! { <label class="field"><span>{ scene.translate(text) }</span><textarea rows="2" data-testid={id} value={value.to_owned()} {onchange} /></label> }
+            html! { <label class="field"><span>{ scene.translate(text) }</span><DraftInput value={value.to_owned()}><textarea rows="2" data-testid={id} {onchange} /></DraftInput></label> }
         };
         let task = if draft.is_prediction { Text::MakeQuestion } else { Text::MakeTask };
         html! {
@@ -88,14 +98,15 @@ impl ExerciseMaker {
                     { mode(false, None, Text::MakeExercise, "make-exercise") }
                     { mode(true, None, Text::MakePrediction, "make-prediction") }
                     { self.roles.first().map(|role| mode(false, Some(*role), Text::MakeCode, "make-code")) }
+                    if self.system.is_some() { { button(Text::MakeBrief, "make-brief", draft.brief.is_some(), start_brief) } }
                 </div>
                 { self.run_fields(cx) }
-                if let Some(code) = code { { code } } else {
+                if let Some(rules) = rules { { rules } } else {
                     if !draft.is_prediction { { self.allowed_input_fields(cx) } }
                     { self.goal_list(cx) }
                 }
                 <label class="field"><span>{ scene.translate(Text::MakeName) }</span>
-                    <input type="text" data-testid="make-title" value={draft.title.clone()} onchange={text_callback(cx, |draft, text| draft.title = text)} /></label>
+                    <DraftInput value={draft.title.clone()}><input type="text" data-testid="make-title" onchange={text_callback(cx, |draft, text| draft.title = text)} /></DraftInput></label>
                 { textarea(task, "make-task", &draft.task, text_callback(cx, |draft, text| draft.task = text)) }
                 if !draft.is_prediction { { textarea(Text::MakeHints, "make-hints", &draft.hints, text_callback(cx, |draft, text| draft.hints = text)) } }
             </>
@@ -128,7 +139,7 @@ impl ExerciseMaker {
                 </div>
                 <div class="verbs">
                     <label class="tick">{ scene.translate(Text::MakeUntil) }
-                        <input type="number" min="0" step="any" data-testid="make-until" value={(run.until.0 as f64 / 1e6).to_string()} onchange={until} /></label>
+                        <DraftInput value={(run.until.0 as f64 / 1e6).to_string()}><input type="number" min="0" step="any" data-testid="make-until" onchange={until} /></DraftInput></label>
                     if !draft.is_prediction && !run.scenario_inputs().is_empty() {
                         { checkbox(scene, Text::MakeKeepScript, "make-script", !draft.drops_script, edit_callback(cx, |draft, keeps: bool| draft.drops_script = !keeps)) }
                     }

@@ -1,0 +1,12 @@
+//! A design brief in the terms of the builder: its goals with their results, the controls of the
+//! changes that it allows, and their table.
+
+mod allowed;
+mod goals;
+mod table;
+
+pub use allowed::{entered_number, offered_change, range_ends};
+pub use goals::{
+    diagnosed_goal, format_result, goal_label, goal_limit, offered_goals, set_goal_limit,
+};
+pub use table::{Cell, ChangeRow, ChangeTable};
