@@ -22,15 +22,16 @@ mod tier_outline;
 mod run_outline;
 mod outcome;
 mod curve;
+pub mod brief;
 
 pub use curve::draw_capacity_curve;
-pub use new_tier::NewTier;
-pub use outline::{Outline, PanelItem, PanelSection};
-pub use setting::{Change, Choice, Control, Refusal, Setting, with_unit};
 pub use edit::Edit;
 pub use fault::{Fault, FaultKind};
 pub use goal::{LatencyGoal, STATISTICS, format_latency};
+pub use new_tier::NewTier;
 pub use outcome::{GoalResult, RunOutcome};
+pub use outline::{Outline, PanelItem, PanelSection};
+pub use setting::{Change, Choice, Control, Refusal, Setting, with_unit};
 pub use system::{CapacityVariable, Tier, TieredSystem, UI_CONTROLS_MAX};
 
 use crate::text::Text;

@@ -47,7 +47,7 @@ pub fn offered_goals(system: &TieredSystem) -> Vec<Test> {
     let at_most = |metric: String, max| (metric, Bounds { min: None, max: Some(max) });
     let layer = |source, statistic| format!("layers.{}.{statistic}", system.class(source));
     let mut expectations: Vec<_> = system.scenario().expect.clone().into_iter().collect();
-    if system.config.has_clients() {
+    if system.scenario().has_clients() {
         expectations.push(at_most("requests.latency.p99".to_owned(), 0.3));
         expectations.extend(
             system.entry_sources().map(|source| at_most(layer(source, "error_rate"), 0.01)),
