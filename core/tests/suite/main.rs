@@ -12,6 +12,7 @@ mod added_scenario_keys;
 mod added_keys_in_lab;
 mod briefs;
 mod capacity;
+mod causes_cli;
 mod check_cli;
 mod cli;
 mod cluster_cli;

@@ -1,0 +1,26 @@
+//! Tests of the explanation that `switchyard run` gives for a missed goal.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::TestFolder;
+
+const SCENARIO: &str = "version: 1
+until: 6s
+nodes: [{name: web}, {name: db}]
+workload:
+- {class: web, nodes: [web], arrivals: {poisson: {rate: 50}}, service: {fixed: 1ms}, calls: db}
+- {class: db, nodes: [db], service: {fixed: 5ms}}
+script: [{at: 2s, slow: {node: db, factor: 0.1}}]
+expect: {requests.latency.p99: {max: 100ms}}";
+
+#[test]
+fn only_a_missed_goal_is_explained_and_the_output_stays_json() {
+    let folder = TestFolder::new("causes");
+    folder.write("s.yaml", SCENARIO);
+    let (code, out, error) = folder.run("run s.yaml --format json");
+    assert_eq!(code, 1);
+    assert!(serde_json::from_str::<serde_json::Value>(&out).is_ok());
+    assert!(error.contains("under 100 ms\n  The slowdown of db at 2 s overloaded db."), "{error}");
+    assert_eq!(folder.stderr("run s.yaml --set script=[]"), "");
+}
