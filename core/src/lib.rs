@@ -35,7 +35,7 @@
 //! | describe a system | [`scenario`], [`builtin`], [`import`] |
 //! | give times, IDs and distributions | [`clock`], [`ids`], [`dist`], [`graph`] |
 //! | simulate | [`world`]; [`swarm`] for random faults |
-//! | read the state and the metrics | [`view`], [`ledger`], [`stats`], [`cost`] |
+//! | read the state and the metrics | [`view`], [`ledger`], [`stats`], [`system`], [`cost`] |
 //! | follow and explain events | [`trace`], [`causality`], [`spans`], [`failure`] |
 //! | check a run | [`expect`], [`predicate`], [`check`], [`progress`] |
 //! | write tables, traces and summaries | [`export`] |
@@ -133,7 +133,7 @@ pub use switchyard_playground::{
     detect, diagnosis, dist, event_queue, exercise, expect, export, failure, graph, guard, heal,
     hint, homework, ids, import, jobs, kube, ledger, link, markup, optimize, partition, place,
     policy, predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, spans,
-    standby, stats, subject, swarm, trace, view, world,
+    standby, stats, subject, swarm, system, trace, view, world,
 };
 pub use switchyard_solve as solve;
 

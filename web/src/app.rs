@@ -209,6 +209,10 @@ impl Component for App {
                 self.picture_painter.measure();
                 self.ui_mut().layout.fits_two_panels = browser::is_wide();
             }
+            Msg::WriteAddress if self.player.is_behind_playhead() => {
+                self.schedule_url_update(cx);
+                return false;
+            }
             Msg::WriteAddress => {
                 // Skip the write during playback, because the next pause does it. A changed knob is
                 // written at once so that it survives a reload. Never overwrite a fragment that the

@@ -484,6 +484,7 @@ impl App {
     /// Writes the current state into the URL fragment and returns the fragment. If the run is too
     /// long for a link, clears the fragment and returns its length as the error.
     pub(super) fn write_url_fragment(&mut self) -> Result<String, usize> {
+        self.player.reach_playhead();
         let fragment = match &self.ui.mode {
             Mode::Cluster { dump, .. } => dump.fragment(),
             // The design stays in the browser, so a link to a brief does not give it away.

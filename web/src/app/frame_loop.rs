@@ -75,7 +75,7 @@ impl App {
     /// Returns the time for playing or seeking in this frame. A system is drawn from its
     /// precomputed history, so its seek gives way to that work, and then takes over its budget.
     fn simulation_budget_ms(&self) -> f64 {
-        if self.player.playhead() == self.player.session().borrow().now() {
+        if !self.player.is_behind_playhead() {
             SIMULATION_BUDGET_MS
         } else if self.player.is_looking_ahead() {
             0.0

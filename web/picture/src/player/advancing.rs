@@ -22,7 +22,7 @@ impl Player {
             self.pace.map_or(simulated, |pace| simulated.min(pace.to_simulated(elapsed)));
         // The run waits for its lanes, so that they are never shown at different times.
         if !self.catch_up(&mut is_out_of_time) {
-            self.cannot_keep_up = self.seek_target.is_none() || !self.shows_system();
+            self.cannot_keep_up = !self.is_behind_playhead();
             self.carry = TimeRemainder::default();
             return;
         }

@@ -71,9 +71,14 @@ impl Player {
 
     /// Completes a seek whose target the pictures already show, before an action at that time.
     pub fn reach_playhead(&mut self) {
-        if let Some(to) = self.seek_target.filter(|_| self.shows_system()) {
-            self.seek(to);
+        if self.is_behind_playhead() {
+            self.seek(self.playhead());
         }
+    }
+
+    /// Returns whether the session has yet to reach the time that the pictures show.
+    pub fn is_behind_playhead(&self) -> bool {
+        self.session.borrow().now() < self.playhead()
     }
 
     /// Seeks incrementally to the end of the run, and pauses.

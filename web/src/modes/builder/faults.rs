@@ -25,7 +25,7 @@ fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     let end = frame.timeline_end.0;
     let step = snap_step(frame.timeline_end);
     let after_others = form.system.faults.iter().filter_map(Fault::end).map(|at| at.0 + end / 6);
-    let starts = after_others.chain([frame.view.now.0]).filter(|at| *at <= end / 4 * 3);
+    let starts = after_others.chain([frame.playhead().0]).filter(|at| *at <= end / 4 * 3);
     let from = Time(starts.fold(end / 4, u64::max) / step * step);
     let after = |length: u64| Some(from + Duration(length.next_multiple_of(step)));
     let (from, to) = match kind {
