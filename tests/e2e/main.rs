@@ -16,6 +16,7 @@
 mod newcomer;
 mod pictures;
 mod picture_controls;
+mod system_picture;
 mod experiment;
 mod legibility;
 mod presentation_mode;
