@@ -64,10 +64,14 @@ impl<'a> DistributionForm<'a> {
         let index: usize = path.split('.').nth(1)?.parse().ok()?;
         let source = system.scenario().workload.get(index)?;
         let (label, shapes, mean) = match field {
-            "service" => {
-                (Text::SettingDistribution, SERVICE_SHAPES, source.service.as_ref()?.mean().as_secs_f64())
+            "service" => (
+                Text::SettingDistribution,
+                SERVICE_SHAPES,
+                source.service.as_ref()?.mean().as_secs_f64(),
+            ),
+            "arrivals" => {
+                (Text::SettingArrivals, ARRIVAL_SHAPES, 1.0 / system.arrival_rate(index)?)
             }
-            "arrivals" => (Text::SettingArrivals, ARRIVAL_SHAPES, 1.0 / system.arrival_rate(index)?),
             _ => return None,
         };
         let (key, params) = system.value_at(path)?.as_object()?.iter().next()?;
@@ -94,7 +98,11 @@ impl<'a> DistributionForm<'a> {
             choices.push(Choice::new(key, lang.translate(*name), yaml));
         }
         if choices.iter().all(|choice| choice.key != self.key) {
-            choices.push(Choice::new(self.key, self.key, format!("{{{}: {}}}", self.key, self.params)));
+            choices.push(Choice::new(
+                self.key,
+                self.key,
+                format!("{{{}: {}}}", self.key, self.params),
+            ));
         }
         choices
     }

@@ -105,7 +105,8 @@ impl Edit {
             _ => String::new(),
         };
         let mut message = replace_paths(&error.message, system, lang);
-        let is_elsewhere = path.is_empty() || !(path.starts_with(&error.path) || error.path.starts_with(&path));
+        let is_elsewhere =
+            path.is_empty() || !(path.starts_with(&error.path) || error.path.starts_with(&path));
         if let Some(name) = name_of(&error.path, system, lang).filter(|_| is_elsewhere) {
             message = lang.translate_with(Text::SettingLabelled, &[&name, &message]);
         }
@@ -121,7 +122,7 @@ impl Edit {
             Self::Set(..) => {}
             Self::BaseRate(source, rate) => {
                 let base = system.base_rate(source).unwrap_or(rate);
-edit_load(config, source, &|table| table.scale(rate / base));
+                edit_load(config, source, &|table| table.scale(rate / base));
             }
             Self::AddLoadStep(source) => edit_load(config, source, &|table| {
                 let at = table.rows.last().map_or(Time(0), |last| last.at + LOAD_STEP_LENGTH);
@@ -137,7 +138,9 @@ edit_load(config, source, &|table| table.scale(rate / base));
                 tiers::set_calls(config, caller, calls);
             }
             Self::AddEndpoint(source) => new_tier::add_endpoint(config, system, source),
-            Self::AddDownstream(source, kind) => new_tier::add_downstream(config, system, source, kind),
+            Self::AddDownstream(source, kind) => {
+                new_tier::add_downstream(config, system, source, kind)
+            }
             Self::AddUpstream(source) => new_tier::add_upstream(config, system, source),
             Self::Remove(source) => tiers::remove(config, system, source),
             Self::Rename(source, ref name) => {
@@ -146,7 +149,9 @@ edit_load(config, source, &|table| table.scale(rate / base));
                 }
                 tiers::rename(config, source, name);
             }
-            Self::Autoscale(tier, is_on) => tiers::set_autoscaler(config, &system.tiers[tier], is_on),
+            Self::Autoscale(tier, is_on) => {
+                tiers::set_autoscaler(config, &system.tiers[tier], is_on)
+            }
             Self::Fault(old, ref new) => Fault::replace(config, old, new.as_ref()),
             Self::Goal(ref statistic, ref max) => set_goal(config, system, statistic, max)?,
         }
@@ -171,7 +176,12 @@ fn edit_load(config: &mut RunConfig, source: usize, edit: &dyn Fn(&mut RateTable
     config.edit_source(source, |_, additions| additions.arrivals.iter_mut().for_each(edit));
 }
 
-fn set_goal(config: &mut RunConfig, system: &TieredSystem, statistic: &str, max: &str) -> Result<(), OpenError> {
+fn set_goal(
+    config: &mut RunConfig,
+    system: &TieredSystem,
+    statistic: &str,
+    max: &str,
+) -> Result<(), OpenError> {
     // `expect` holds the bounds that the run's metrics must meet.
     if let Some(goal) = &system.goal {
         config.scenario.expect.remove(&goal.metric);
@@ -194,7 +204,9 @@ fn name_of(path: &str, system: &TieredSystem, lang: Lang) -> Option<String> {
     }
     let tier = system.tier_at(path).map(|tier| system.tiers[tier].name.clone());
     match (system.setting(path, lang).map(|setting| setting.label), tier) {
-        (Some(label), Some(tier)) => Some(lang.translate_with(Text::SettingOfTier, &[&label, &tier])),
+        (Some(label), Some(tier)) => {
+            Some(lang.translate_with(Text::SettingOfTier, &[&label, &tier]))
+        }
         (label, tier) => label.or(tier),
     }
 }

@@ -93,7 +93,12 @@ impl NewTier {
 }
 
 /// Adds a tier that `caller` calls. The tier becomes the last workload source.
-pub(super) fn add_downstream(config: &mut RunConfig, system: &TieredSystem, caller: usize, kind: NewTier) {
+pub(super) fn add_downstream(
+    config: &mut RunConfig,
+    system: &TieredSystem,
+    caller: usize,
+    kind: NewTier,
+) {
     pin_to_present_nodes(&mut config.scenario, system);
     let is_behind_cache = system.is_cache(caller)
         || kind == NewTier::Database && look_aside_cache(system, caller).is_some();
@@ -153,7 +158,13 @@ pub(super) fn connect(config: &mut RunConfig, system: &TieredSystem, caller: usi
 
 /// Adds `call` to a tier of `kind`. A cache is asked first, a database only after a miss, and a
 /// queue is not waited for.
-fn add_call(config: &mut RunConfig, system: &TieredSystem, caller: usize, mut call: Call, kind: NewTier) {
+fn add_call(
+    config: &mut RunConfig,
+    system: &TieredSystem,
+    caller: usize,
+    mut call: Call,
+    kind: NewTier,
+) {
     let mut calls = system.config.additions.calls(system.scenario(), caller);
     let mut position = calls.len();
     match kind {

@@ -45,7 +45,12 @@ impl Outline {
     }
 
     /// Returns the first setting of `system` that had another value in `previous`, with that value.
-    pub fn first_changed(&self, system: &TieredSystem, previous: &TieredSystem, lang: Lang) -> Option<Setting> {
+    pub fn first_changed(
+        &self,
+        system: &TieredSystem,
+        previous: &TieredSystem,
+        lang: Lang,
+    ) -> Option<Setting> {
         // A path means something else once a source or a call is added or removed.
         let count = system.rates.len();
         let is_comparable = count == previous.rates.len()
@@ -153,7 +158,12 @@ impl<'a> OutlineWriter<'a> {
         self.heading = None;
         let items = std::mem::take(&mut self.items);
         if !items.is_empty() {
-            self.outline.sections.push(PanelSection { key, title: title.to_owned(), summary, items });
+            self.outline.sections.push(PanelSection {
+                key,
+                title: title.to_owned(),
+                summary,
+                items,
+            });
         }
     }
 
@@ -168,7 +178,8 @@ impl<'a> OutlineWriter<'a> {
         let mut parts = Vec::new();
         for setting in self.items.iter().filter_map(PanelItem::setting) {
             let key = setting.path.rsplit('.').find(|key| key.parse::<usize>().is_err());
-            if keys.split(' ').any(|it| Some(it) == key) && !PLAIN_VALUES.contains(&&*setting.value) {
+            if keys.split(' ').any(|it| Some(it) == key) && !PLAIN_VALUES.contains(&&*setting.value)
+            {
                 parts.push(match setting.control {
                     Control::Select(_) => setting.text(self.lang),
                     Control::Switch => setting.label.to_lowercase(),
@@ -208,7 +219,9 @@ pub(super) fn describe(setting: &Setting, lang: Lang) -> String {
         }
         (Some("connections"), Ok(_)) => lang.translate_with(Text::PanelPoolOf, &[value]),
         // An abbreviation such as CPU keeps its capitals.
-        _ if label.chars().skip(1).any(char::is_uppercase) => format!("{label} {}", setting.text(lang)),
+        _ if label.chars().skip(1).any(char::is_uppercase) => {
+            format!("{label} {}", setting.text(lang))
+        }
         _ => format!("{} {}", label.to_lowercase(), setting.text(lang)),
     }
 }

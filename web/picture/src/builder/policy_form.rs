@@ -38,7 +38,13 @@ struct FamilyRow {
 }
 
 const fn row<F: Family>(key: &'static str, label: Text, arity: Arity) -> FamilyRow {
-    FamilyRow { key, label, arity, first_policy: F::TABLE[0].key, table: PolicyTable::for_family::<F> }
+    FamilyRow {
+        key,
+        label,
+        arity,
+        first_policy: F::TABLE[0].key,
+        table: PolicyTable::for_family::<F>,
+    }
 }
 
 static FAMILIES: [FamilyRow; 9] = [
@@ -146,7 +152,9 @@ impl<'a> PolicyForm<'a> {
             }
             (Arity::Optional, _) if key == "none" => "null".to_owned(),
             // A scenario leaves the default control plane unset.
-            _ if self.family.key == "control" && key == self.family.first_policy => "null".to_owned(),
+            _ if self.family.key == "control" && key == self.family.first_policy => {
+                "null".to_owned()
+            }
             // Another backoff keeps the number of retries.
             (_, Some(attempts)) if key != "none" => format!("{{{key}: {{attempts: {attempts}}}}}"),
             _ => key.to_owned(),
@@ -174,7 +182,9 @@ impl<'a> PolicyForm<'a> {
                 let choice = |key: &&str| Choice::new(key, key, (*key).to_owned());
                 (Control::Select(options.iter().map(choice).collect()), Unit::Word)
             }
-            ParamKind::Durations { .. } | ParamKind::Integers { .. } => (Control::Field, Unit::List),
+            ParamKind::Durations { .. } | ParamKind::Integers { .. } => {
+                (Control::Field, Unit::List)
+            }
         };
         Setting::new(&path, &label, stored, control, unit)
     }

@@ -21,7 +21,10 @@ impl TieredSystem {
         writer.end_summarised("load", Text::PanelLoad, "arrivals", Text::NoPolicy);
         writer.for_sources(&sources, &|writer, source| {
             let has_keys = self.scenario().workload[source].keys.is_some();
-            writer.add_of_source(source, if has_keys { "keys.count keys.skew" } else { "keys.count" });
+            writer.add_of_source(
+                source,
+                if has_keys { "keys.count keys.skew" } else { "keys.count" },
+            );
         });
         writer.end_summarised("keys", Text::PanelKeys, "count skew", Text::PanelNoKeys);
         writer.for_sources(&sources, &OutlineWriter::add_backoff);

@@ -24,7 +24,10 @@ pub struct Setting {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Control {
     /// A number between a decrement and an increment button.
-    Stepper { min: f64, max: f64 },
+    Stepper {
+        min: f64,
+        max: f64,
+    },
     Field,
     Switch,
     Select(Vec<Choice>),
@@ -173,7 +176,9 @@ impl Setting {
         };
         match self.unit {
             _ if number < min => Err(lang.translate_with(Text::SettingTooLow, &[&min.to_string()])),
-            _ if number > max => Err(lang.translate_with(Text::SettingTooHigh, &[&max.to_string()])),
+            _ if number > max => {
+                Err(lang.translate_with(Text::SettingTooHigh, &[&max.to_string()]))
+            }
             Unit::Retries => Ok(number + 1.0),
             Unit::Percent => Ok(number / 100.0),
             _ => Ok(number),

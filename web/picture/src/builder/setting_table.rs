@@ -117,7 +117,9 @@ impl TieredSystem {
         let (pattern, indexes) = split_indexes(path);
         let index = *indexes.first()?;
         let source = match indexes[..] {
-            [caller, position] if pattern.contains(".calls.") => self.calls(caller).nth(position)?.callee,
+            [caller, position] if pattern.contains(".calls.") => {
+                self.calls(caller).nth(position)?.callee
+            }
             _ => index,
         };
         self.tiers.iter().position(|tier| match path.split('.').next() {
@@ -141,7 +143,8 @@ impl TieredSystem {
     /// the caller and the position of the call.
     fn cache_choices(&self, indexes: &[usize], lang: Lang) -> Option<Vec<Choice>> {
         let [caller, position] = *indexes else { return None };
-        let mut choices = vec![Choice::new("", lang.translate(Text::SettingAlways), "null".to_owned())];
+        let mut choices =
+            vec![Choice::new("", lang.translate(Text::SettingAlways), "null".to_owned())];
         for call in self.calls(caller).take(position).filter(|call| self.is_cache(call.callee)) {
             let class = self.class(call.callee);
             let name = lang.translate_with(Text::SettingAfterMiss, &[class]);

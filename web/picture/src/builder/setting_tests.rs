@@ -243,7 +243,12 @@ fn random_edit(system: &TieredSystem, rng: &mut Rng) -> Result<Edit, Refusal> {
         ["", "0", "1", "2", "7", "0.5", "-3", "1e30", "99999", "5 ms", "true", "a: [b"];
     let tier = rng.below(system.tiers.len() as u64) as usize;
     let outline = match rng.below(8) {
-        0 => return Ok(Edit::AddDownstream(system.tiers[tier].sources[0], *pick(rng, &NewTier::ALL))),
+        0 => {
+            return Ok(Edit::AddDownstream(
+                system.tiers[tier].sources[0],
+                *pick(rng, &NewTier::ALL),
+            ));
+        }
         1 | 2 => system.clients_outline(Lang::En),
         _ => system.tier_outline(tier, Lang::En),
     };
@@ -278,7 +283,8 @@ fn random_edits_give_a_valid_scenario_or_an_error_without_a_path() {
                     system = edited;
                     accepted += 1;
                     let world = World::from_config(&system.config);
-                    let mut world = world.unwrap_or_else(|error| panic!("seed {seed}, step {step}: {error:?}"));
+                    let mut world =
+                        world.unwrap_or_else(|error| panic!("seed {seed}, step {step}: {error:?}"));
                     world.run_with_step_limit(Time::NEVER, 200, &mut ());
                 }
                 Err(Refusal { message, .. }) => {

@@ -5,7 +5,10 @@ use super::fault::Fault;
 use super::goal::LatencyGoal;
 use crate::text::{Lang, Text};
 use serde_json::Value;
-use switchyard::scenario::{Arrivals, CallGraph, Distribution, ResolvedCall, RunConfig, Scenario, ServiceSpec, Source, Tiers};
+use switchyard::scenario::{
+    Arrivals, CallGraph, Distribution, ResolvedCall, RunConfig, Scenario, ServiceSpec, Source,
+    Tiers,
+};
 
 /// The prefix of node labels that the builder creates. They tie nodes to a tier that cannot select
 /// them by name.
@@ -23,8 +26,7 @@ const CONTROLLED_POLICY_KEYS: &str =
 /// The keys of a node group that the builder handles.
 const CONTROLLED_GROUP_KEYS: &str = "name count cpu speed labels";
 /// The keys of a workload source that the builder handles.
-const CONTROLLED_SOURCE_KEYS: &str =
-    "class nodes arrivals service calls holds_worker timeout retry \
+const CONTROLLED_SOURCE_KEYS: &str = "class nodes arrivals service calls holds_worker timeout retry \
     keys threads balance queue queue_limit binding tier admit guard on_crash cache avoid_failed";
 
 /// A set of workload sources that run on the same nodes. A source that makes or receives calls
@@ -444,9 +446,9 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
         };
         match tiers.iter_mut().find(can_merge).filter(|_| !needs_separate_tier(index)) {
             Some(existing) => {
-existing.sources.push(index);
-existing.host = None;
-}
+                existing.sources.push(index);
+                existing.host = None;
+            }
             None => tiers.push(tier),
         }
     }

@@ -49,7 +49,8 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
     if let Some(source) = scenario.workload.first() {
         let new = scenario.workload.len();
         pairs.extend(
-            [Edit::AddDownstream(0, NewTier::Service), Edit::AddUpstream(0)].map(|add| [add, Edit::Remove(new)]),
+            [Edit::AddDownstream(0, NewTier::Service), Edit::AddUpstream(0)]
+                .map(|add| [add, Edit::Remove(new)]),
         );
         pairs.push([Edit::Rename(0, "renamed".to_owned()), Edit::Rename(0, source.class.clone())]);
         pairs.extend(
@@ -60,7 +61,9 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
         );
         for path in ["workload.0.service", "workload.0.arrivals"] {
             for param in system.settings_of_form(path, Lang::En).iter().skip(1) {
-                pairs.push(["1", &param.value].map(|text| param.change(text, Lang::En).unwrap().into()));
+                pairs.push(
+                    ["1", &param.value].map(|text| param.change(text, Lang::En).unwrap().into()),
+                );
             }
         }
     }

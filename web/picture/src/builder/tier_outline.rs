@@ -190,10 +190,16 @@ impl OutlineWriter<'_> {
                 writer.add_of_source(source, "holds_worker");
             }
             if tier.host != Some(source) {
-                writer.button("remove-", Text::PanelRemove, system.class(source), Edit::Remove(source));
+                writer.button(
+                    "remove-",
+                    Text::PanelRemove,
+                    system.class(source),
+                    Edit::Remove(source),
+                );
             }
         });
-        if let Some(host) = tier.host.filter(|it| system.scenario().workload[*it].service.is_some()) {
+        if let Some(host) = tier.host.filter(|it| system.scenario().workload[*it].service.is_some())
+        {
             self.button("add-endpoint", Text::PanelAddEndpoint, "", Edit::AddEndpoint(host));
         }
         let calls = tier.sources.iter().flat_map(|source| system.calls(*source));
@@ -239,7 +245,8 @@ impl OutlineWriter<'_> {
     }
 
     fn source_with(&self, tier: &Tier, key: &str) -> Option<usize> {
-        let has_key = |it: &usize| self.system.written_at(&format!("workload.{it}.{key}")).is_some();
+        let has_key =
+            |it: &usize| self.system.written_at(&format!("workload.{it}.{key}")).is_some();
         tier.sources.iter().copied().find(has_key)
     }
 

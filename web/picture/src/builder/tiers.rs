@@ -5,7 +5,9 @@
 use super::fault::Fault;
 use super::setting::quoted;
 use super::system::{TIER_LABEL, Tier, TieredSystem, is_builder_service};
-use switchyard::scenario::{Autoscale, Call, Intervention, RunConfig, Scenario, Shared, Source, SourceAdditions, from_text};
+use switchyard::scenario::{
+    Autoscale, Call, Intervention, RunConfig, Scenario, Shared, Source, SourceAdditions, from_text,
+};
 
 /// The value of every node label that the builder creates.
 const TIER_LABEL_VALUE: &str = "member";

@@ -33,7 +33,9 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     let body = match part {
         // All faults share one key, so that the fields are not recreated when an edit changes a
         // fault's index.
-        SystemPart::Fault(index) => html! { <div class="builder-form" key="fault">{ faults::controls(form, index) }</div> },
+        SystemPart::Fault(index) => {
+            html! { <div class="builder-form" key="fault">{ faults::controls(form, index) }</div> }
+        }
         _ => html! {
             <PartSettings key={format!("{part:?}")} {part} system={Rc::clone(&state.system)} previous={state.previous.clone()}
                 refusal={state.refusal.clone()} lang={scene.ui.lang} emit={scene.emit.clone()} />
@@ -99,7 +101,9 @@ fn fault_buttons(form: Form, part: SystemPart) -> Vec<Html> {
         }
     } else if part == SystemPart::Control {
         let edit = faults::leader_crash_edit(form);
-        buttons.extend(edit.map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)));
+        buttons.extend(
+            edit.map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)),
+        );
     }
     buttons
 }

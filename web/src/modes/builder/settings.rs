@@ -55,9 +55,13 @@ impl Props {
     /// others. `changed` is the last edited setting with its previous value.
     fn item(&self, index: usize, item: &PanelItem, changed: Option<&Setting>) -> Html {
         match item {
-            PanelItem::Setting(setting) => self.row(setting, changed.filter(|old| old.path == setting.path)),
+            PanelItem::Setting(setting) => {
+                self.row(setting, changed.filter(|old| old.path == setting.path))
+            }
             PanelItem::Heading(text) => html! { <h4 key={index}>{ text }</h4> },
-            PanelItem::Note(text) => html! { <small key={index}>{ self.lang.translate(*text) }</small> },
+            PanelItem::Note(text) => {
+                html! { <small key={index}>{ self.lang.translate(*text) }</small> }
+            }
             PanelItem::Button { id, label, edit } => {
                 let command = Command::Build(BuildRequest::Edit(Box::new(edit.clone())));
                 html! { <button key={index} class="plain boxed" data-testid={id.clone()} onclick={self.emit.reform(move |_| command.clone())}>{ label }</button> }
@@ -73,7 +77,13 @@ impl Props {
                 Err(refusal) => BuildRequest::Refuse(refusal),
             })
         });
-        let control = SettingControl { setting, lang, name: &setting.label, refusal: self.refusal.as_ref(), emit };
+        let control = SettingControl {
+            setting,
+            lang,
+            name: &setting.label,
+            refusal: self.refusal.as_ref(),
+            emit,
+        };
         html! {
             <div key={setting.path.as_str()} class="builder-row">
                 <div>
