@@ -86,7 +86,11 @@ impl App {
         let history = self.frame.system().filter(|system| system.run.end.is_some())?.history();
         let diagnosis = diagnosed_goal(&state.rules().goals()[index])
             .and_then(|goal| explain_miss(history, &goal))
-            .unwrap_or_else(|| Diagnosis { at: history.end(), ..Diagnosis::default() });
+            .unwrap_or_else(|| {
+                let mut unexplained = Diagnosis::default();
+                unexplained.at = history.end();
+                unexplained
+            });
         Some((index, diagnosis))
     }
 
