@@ -12,7 +12,7 @@ use crate::layout::check_fits_window;
 use crate::resilience::expect_accessible;
 use crate::snippet::wait_for_preview;
 
-async fn fill_and_submit(page: &Page, id: &str, text: &str) -> Result<()> {
+pub(crate) async fn fill_and_submit(page: &Page, id: &str, text: &str) -> Result<()> {
     page.fill(id, text).await?;
     page.press(&[Key::Enter]).await
 }

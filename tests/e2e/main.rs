@@ -36,6 +36,7 @@ mod resilience;
 mod saving;
 mod export;
 mod builder;
+mod settings;
 mod clip; // Video export.
 mod scorm;
 mod site_artifacts;

@@ -206,7 +206,7 @@ pub fn input_policy_view(input: &Input) -> Option<PolicyView> {
 
 /// Returns the policy in `view` with the parameter `key` set to `value`, or `None` if the value is
 /// invalid.
-pub(crate) fn with_param<F: Family>(
+pub(super) fn with_param<F: Family>(
     view: &PolicyView,
     key: &str,
     value: Value,
@@ -247,7 +247,7 @@ fn param_picker(id: &str, param: &'static Param, value: Value, set: &Callback<Va
 }
 
 /// Renders the control for one parameter. Invalid text is reverted to the previous value.
-pub(crate) fn param_control(
+pub(super) fn param_control(
     id: &str,
     param: &'static Param,
     value: Value,

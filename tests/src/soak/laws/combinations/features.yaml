@@ -27,7 +27,7 @@ features:
   cache:
     read-through: {workload.1.cache: {capacity: 2}, workload.1.calls: [{class: db, connections: 2}]}
     coalescing: {workload.1.cache: {capacity: 1, ttl: 50ms, coalesce: true}, workload.1.calls: [db, db]}
-    flush: {workload.1.cache: {capacity: 3, coalesce: true}, workload.1.calls: db, script: [{at: 0.75s, flush: cache}, {at: 0.9s, flush: mem1}]}
+    flush: {workload.1.cache: {capacity: 3, coalesce: true, warm: true}, workload.1.calls: db, script: [{at: 0.75s, flush: cache}, {at: 0.9s, flush: mem1}]}
     look-aside: {workload.1.cache: {capacity: 2, ttl: 200ms}, workload.0.calls: [{class: cache, optional: true}, {class: db, on_miss: cache}]}
     cache at the edge: {workload.0.cache: {capacity: 1, coalesce: true}}
   calls:
