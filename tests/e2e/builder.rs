@@ -112,7 +112,7 @@ async fn a_single_server_grows_into_the_shop() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "needs an optimised site and an idle machine"]
-async fn an_edit_of_the_shop_shows_its_result_within_300_ms() -> Result<()> {
+async fn timed_edits_of_the_shop_show_their_results_within_300_ms() -> Result<()> {
     with_page("builder_speed", async |page| {
         open_template(page, "template-shop").await?;
         flush_and_find_the_cause(page).await?;

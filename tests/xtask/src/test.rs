@@ -204,7 +204,8 @@ fn end_to_end(checks: &mut Checks, browser: &Browser) {
     let mut tests = checks.cargo(&[&["test", "--workspace", "--test", "e2e"]]);
     if checks.is_full_run {
         checks.step("the site's budgets", || site::report_sizes(root));
-        tests.args(["--", "--include-ignored"]);
+        // Tests that measure time cannot share the machine with others.
+        tests.args(["--", "--include-ignored", "--skip", "::timed_edit"]);
     }
     tests.env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
     checks.run_tests("end-to-end tests", tests, stopwatch::test_threads());

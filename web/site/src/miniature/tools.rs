@@ -7,11 +7,11 @@ use std::f64::consts::TAU;
 use switchyard::consensus::Role;
 use switchyard::scenario::{Step, from_text};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
-use switchyard_picture::builder::{TEMPLATES, TierLoad, TieredSystem, format_load};
+use switchyard_picture::builder::{TEMPLATES, TieredSystem};
 use switchyard_picture::drawing::{
     draw_card_background, draw_centred_label, draw_label, draw_progress_bar, small_style,
 };
-use switchyard_picture::numbers::format_percent;
+use switchyard_picture::numbers::{format_flow, format_percent};
 use switchyard_picture::text::Lang;
 
 /// Draws a numbered tile for each lesson. `parts` has each part's title and number of lessons.
@@ -37,12 +37,12 @@ pub fn lessons(svg: &mut SvgBuilder, parts: &[(String, usize)]) -> Result<()> {
     Ok(())
 }
 
-/// Draws the builder's web shop with the utilisation of its tiers.
+/// Draws the builder's web shop with the CPU utilisation of its tiers.
 pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
     let template = TEMPLATES.iter().find(|template| template.key == "shop").context("no shop")?;
     let system = TieredSystem::from_config(template.config(""));
     let run = run_to_end(system.config.clone())?;
-    let load = TierLoad::measure(&system, &run.view(), run.world());
+    let layers = run.world().layers();
     let clients = Area::new(10.0, 32.0, 56.0, 40.0);
     let front = Area { x: 80.0, width: 82.0, ..clients };
     let back = Area { x: 180.0, width: 114.0, ..CONTENT };
@@ -53,28 +53,28 @@ pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
         x,
         y + 13.0,
         small_style().centred(),
-        &format_load(system.arrival_rate(0).context("no load")?),
+        &format_flow(system.arrival_rate(0).context("no load")?),
     );
-    for (index, (tier, utilisation)) in system.tiers.iter().zip(&load.utilisations).enumerate() {
+    for (index, tier) in layers.iter().enumerate() {
+        let utilisation = tier.cpu.as_ref().context("a tier has no CPU")?.utilisation;
         let (caller, card) = match index {
             0 => (clients, front),
-            _ => (front, back.cell(index - 1, [1, system.tiers.len() - 1], 6.0)),
+            _ => (front, back.cell(index - 1, [1, layers.len() - 1], 3.0)),
         };
         let (_, card_y) = card.middle();
         let wire = [(caller.right(), y), (card.x, y), (caller.right(), card_y), (card.x, card_y)];
         svg.curve(wire, Style::line(Colour::Indigo, 4.0).opacity(0.3));
         draw_card_background(svg, card);
-        let colour = if load.bottleneck() == Some(index) { Colour::Orange } else { Colour::Indigo };
-        let (heading, bar) = card.inset(8.0, 7.0).split_top(13.0, 6.0);
+        let (heading, bar) = card.inset(8.0, (card.height - 20.0) / 2.0).split_top(13.0, 3.0);
         draw_row_text(svg, heading.x, heading, bold(Colour::Text), &tier.name);
         draw_row_text(
             svg,
             heading.right(),
             heading,
-            bold(colour).right_aligned(),
-            &(format_percent(*utilisation) + " %"),
+            bold(Colour::Indigo).right_aligned(),
+            &(format_percent(utilisation) + " %"),
         );
-        draw_progress_bar(svg, bar, colour, *utilisation);
+        draw_progress_bar(svg, bar, Colour::Indigo, utilisation);
     }
     Ok(())
 }
