@@ -33,12 +33,15 @@ const RUNS: [(&str, u64, ColourScheme, Lang); 6] = [
 ];
 
 fn figure(key: &str, millis: u64, request: &FigureOptions) -> String {
-    let scenario = builtin::scenario(key).expect("it comes with the program");
-    draw(&mut Player::new(scenario).expect("it runs"), Time(millis * 1_000), request)
+    let config = builtin::config(key).expect("it comes with the program");
+    draw(&mut Player::new(config).expect("it runs"), Time(millis * 1_000), request)
 }
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
-    RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
+    let request = FigureOptions { kind: FigureKind::TopicPicture, ..FigureOptions::default() };
+    let system =
+        ("connection-pool.subject.svg".to_owned(), figure("connection-pool", 9_000, &request));
+    let others = RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
         // `FigureKind::TopicPicture` is the picture specific to a scenario's topic, which not every
         // scenario has.
         let has_picture =
@@ -56,7 +59,8 @@ fn every_figure() -> impl Iterator<Item = (String, String)> {
                 };
                 (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &request))
             })
-    })
+    });
+    others.chain([system])
 }
 
 fn golden_path(name: &str) -> PathBuf {

@@ -261,6 +261,11 @@ impl Player {
                 || session.world().script_fault().is_some())
     }
 
+    /// Returns the kind of picture that suits the scenario.
+    pub fn picture_kind(&self) -> PictureKind {
+        self.picture_kind
+    }
+
     /// Returns whether playback is running.
     pub fn is_playing(&self) -> bool {
         self.playing

@@ -162,6 +162,10 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
 /// Renders a figure like [`draw`]. If `player` is playing, the figure leaves out the labels that
 /// would pass too quickly to be read.
 fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String {
+    if request.kind == FigureKind::TopicPicture && player.picture_kind() == PictureKind::System {
+        // The chart shows the whole run, so that its axes stand still in an animation.
+        player.frame_after_lookahead();
+    }
     player.seek(at);
     let frame = player.frame_after_catch_up();
     if request.kind == FigureKind::TopicPicture && frame.picture_kind == PictureKind::Cluster {

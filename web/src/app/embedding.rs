@@ -395,7 +395,7 @@ pub fn footer(scene: &Scene) -> Html {
         }
     };
     let lang: Lang = scene.ui.lang;
-    let label = if scene.ui.links_to_builder(scene.frame.picture_kind) {
+    let label = if scene.ui.is_system_figure(scene.frame.picture_kind) {
         Text::OpenInBuild
     } else {
         Text::OpenInSwitchyard

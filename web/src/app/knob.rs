@@ -14,7 +14,8 @@ use switchyard_picture::text::Text;
 /// Tells `player` which runs to simulate ahead: none, its own, or also a baseline.
 pub(super) fn set_up_lookahead(player: &mut Player, ui: &Ui) {
     player.set_records_system(ui.mode.is_designing());
-    player.set_lookahead_enabled(ui.precomputes_run());
+    player
+        .set_lookahead_enabled(ui.precomputes_run() || ui.is_system_figure(player.picture_kind()));
     player.set_default_baseline(|config| {
         // A link may open a built-in scenario with its knob already turned.
         let knob = ui.knob.as_ref().filter(|knob| knob.builtin_index.is_some());

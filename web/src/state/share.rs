@@ -36,7 +36,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
                 race.lane_choices.iter().map(|choice| choice.overrides.clone()).collect();
         }
     }
-    let links_to_builder = ui.links_to_builder(PictureKind::from_scenario(session.scenario()));
+    let is_system_figure = ui.is_system_figure(PictureKind::from_scenario(session.scenario()));
     let build = ui.mode.builder().map(BuilderState::link_token);
     let view_params = [
         ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
@@ -52,7 +52,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
         // The knob is a setting that the scenario offers the user to vary.
         ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
-        ("build", build.or_else(|| links_to_builder.then(|| "open".to_owned()))),
+        ("build", build.or_else(|| is_system_figure.then(|| "open".to_owned()))),
         ("jobs", ui.mode.jobs().map(|jobs| jobs.settings.to_link_value())),
         (
             "practice",

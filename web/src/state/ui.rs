@@ -274,9 +274,11 @@ impl Ui {
     /// Returns whether the stage currently shows the topic-specific picture.
     pub fn shows_picture(&self, frame: &Frame) -> bool {
         self.has_picture(frame)
-            && self
-                .prefers_picture
-                .unwrap_or(self.embed.is_some() || !self.layout.prefers_cluster_view)
+            && self.prefers_picture.unwrap_or(
+                self.embed.is_some()
+                    || self.mode.is_designing()
+                    || !self.layout.prefers_cluster_view,
+            )
     }
 
     /// Returns the kind of picture that is drawn for `frame`. Compared runs show their clusters.
@@ -295,8 +297,9 @@ impl Ui {
         self.picture_kind(frame) == PictureKind::System
     }
 
-    /// Returns whether the page is an embedded figure of a system, whose link opens the builder.
-    pub fn links_to_builder(&self, kind: PictureKind) -> bool {
+    /// Returns whether the page is an embedded figure of a system, which charts the whole run and
+    /// links to the builder.
+    pub fn is_system_figure(&self, kind: PictureKind) -> bool {
         kind == PictureKind::System
             && self.embed.is_some_and(|embed| embed.starts_with_picture)
             && self.exercise.is_none()
