@@ -46,9 +46,6 @@ use system::Recordings;
 
 /// The number of simulation steps between two checks of the time budget.
 const BATCH_STEPS: u64 = 2_000;
-/// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
-/// until it is played.
-const LOOKAHEAD_STEPS_MAX: u64 = 4_000_000;
 /// The maximum number of stop conditions.
 pub const STOP_CONDITIONS_MAX: usize = 12;
 

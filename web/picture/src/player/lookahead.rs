@@ -4,11 +4,14 @@
 //! The lookahead runs on the page's thread, because the web worker is a separate download that a
 //! first visit would have to wait for.
 
-use super::{BATCH_STEPS, LOOKAHEAD_STEPS_MAX, Player, fast_forward::NotableTimes};
+use super::{BATCH_STEPS, Player, fast_forward::NotableTimes};
 use crate::frame::Frame;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Step};
 
+/// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
+/// until it is played.
+const STEPS_MAX: u64 = 4_000_000;
 /// The maximum number of batches per animation frame, regardless of the time budget.
 const BATCHES_MAX: usize = 25;
 
@@ -52,7 +55,7 @@ impl Lookahead {
                 let frame = player.frame();
                 self.final_frame = Some((frame.clone(), NotableTimes::from_final_frame(&frame)));
             }
-            if is_over || self.steps >= LOOKAHEAD_STEPS_MAX {
+            if is_over || self.steps >= STEPS_MAX {
                 self.player = None;
             } else if is_out_of_time() {
                 break;

@@ -1,7 +1,7 @@
 //! The recording of a system's history by a world of its own. Without a trace or checkpoints, that
 //! world is several times faster than the session.
 
-use super::{BATCH_STEPS, LOOKAHEAD_STEPS_MAX};
+use super::BATCH_STEPS;
 use crate::frame::{RunEnd, SpanCache, SystemFrame, SystemRun};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,7 +10,12 @@ use switchyard::clock::Time;
 use switchyard::diagnosis::{Diagnosis, Goal, diagnose, explain_miss};
 use switchyard::scenario::{RunConfig, Step};
 use switchyard::session::{BranchId, Session};
+use switchyard::system::Topology;
 use switchyard::world::World;
+
+/// The number of steps after which a recording only follows the playhead. They take some seconds,
+/// and cover one or two million requests.
+const STEPS_MAX: u64 = 20_000_000;
 
 /// A run that is being recorded, or has been.
 pub(super) struct Recording {
@@ -33,14 +38,11 @@ impl Recording {
         let mut world = Box::new(World::from_config(&config).ok()?);
         world.record_system();
         let mut history = world.system_history()?;
-        if let Some(old) = replaced.map(|old| &old.run.history) {
-            let [old_shape, shape] = [&old.topology, &history.topology].map(|topology| {
-                [topology.tiers.len(), topology.edges.len(), topology.endpoints.len()]
-            });
-            if old_shape == shape {
-                history = old.clone();
-                history.is_complete = false;
-            }
+        if let Some(old) = replaced.map(|old| &old.run.history)
+            && has_same_shape(&old.topology, &history.topology)
+        {
+            history = old.clone();
+            history.is_complete = false;
         }
         Some(Self {
             goals: Goal::all(&config.scenario),
@@ -62,7 +64,7 @@ impl Recording {
     }
 
     pub fn can_look_ahead(&self) -> bool {
-        self.world.as_ref().is_some_and(|world| world.steps() < LOOKAHEAD_STEPS_MAX)
+        self.world.as_ref().is_some_and(|world| world.steps() < STEPS_MAX)
     }
 
     /// Simulates towards `playhead` until `is_out_of_time` returns true. Returns whether the
@@ -154,4 +156,13 @@ impl Recording {
         self.run = Rc::new(SystemRun { config: Rc::clone(&self.run.config), history, end, focus });
         self.diagnosis = None;
     }
+}
+
+/// Returns whether two systems have the same endpoints, on the same tiers and edges.
+fn has_same_shape(old: &Topology, new: &Topology) -> bool {
+    let [old_endpoints, new_endpoints] =
+        [old, new].map(|all| all.endpoints.iter().map(|it| (&it.class, it.tier)));
+    let [old_edges, new_edges] =
+        [old, new].map(|all| all.edges.iter().map(|edge| (edge.from, edge.to)));
+    old_endpoints.eq(new_endpoints) && old_edges.eq(new_edges)
 }
