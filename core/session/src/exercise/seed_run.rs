@@ -1,7 +1,7 @@
 //! The run of a design with one seed, and its result.
 
 use serde::{Deserialize, Serialize};
-use switchyard_base::clock::{Duration, Time};
+use switchyard_base::clock::Time;
 use switchyard_scenario::{Problem, RunConfig, Scenario};
 use switchyard_text::localise;
 use switchyard_world::expect::{self, ExpectationResult};
@@ -10,8 +10,6 @@ use xxhash_rust::xxh64::xxh64;
 
 /// The maximum number of simulation steps in the run of one seed.
 const STEPS_MAX: u64 = 3_000_000;
-/// The prefix of the percentiles of the latency of all requests.
-const PERCENTILE_PREFIX: &str = "requests.latency.p";
 
 /// A run that advances in portions, so that a page without workers stays responsive.
 pub struct SeedRun {
@@ -65,14 +63,10 @@ impl SeedRun {
 
     fn result(&self) -> SeedResult {
         let Self { scenario, world } = self;
-        let measure = |ExpectationResult { name, bounds, value }| {
-            let bound = bounds.max.filter(|_| name.starts_with(PERCENTILE_PREFIX));
-            Measurement {
-                metric: name,
-                value: value.map(|value| value.to_string()).unwrap_or_default(),
-                share_within: bound
-                    .and_then(|max| world.share_within(Duration::from_secs_f64(max)?)),
-            }
+        let measure = |ExpectationResult { name, bounds, value }| Measurement {
+            share_within: bounds.max.and_then(|max| world.share_within(&name, max)),
+            metric: name,
+            value: value.map(|value| value.to_string()).unwrap_or_default(),
         };
         let results = expect::check_expectations(scenario, &world.view(), world);
         SeedResult { seed: scenario.seed, measurements: results.into_iter().map(measure).collect() }

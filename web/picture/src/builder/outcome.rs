@@ -3,7 +3,7 @@
 use super::goal::LatencyGoal;
 use super::system::TieredSystem;
 use crate::frame::{RunEnd, SystemFrame};
-use switchyard::clock::{Duration, Time};
+use switchyard::clock::Time;
 use switchyard::diagnosis::{Goal, explain_miss};
 use switchyard::expect;
 use switchyard::system::SystemHistory;
@@ -57,12 +57,9 @@ impl GoalResult {
         let goal = system.goal.as_ref();
         let default_metric = LatencyGoal::metric_key(system.scenario(), "p99");
         let metric = goal.map_or(&default_metric, |goal| &goal.metric);
-        let bound = goal
-            .filter(|goal| goal.statistic() != "mean")
-            .and_then(|goal| Duration::from_secs_f64(goal.max));
         Some(Self {
             latency: expect::measured_value(&end.view, &end.world, metric)?,
-            share_within: bound.and_then(|bound| end.world.share_within(bound)),
+            share_within: goal.and_then(|goal| end.world.share_within(metric, goal.max)),
         })
     }
 }

@@ -81,10 +81,12 @@ impl ClientStats {
 }
 
 impl World {
-    /// Returns the share of requests that took at most `bound`, or `None` if clients have made
-    /// none since the warm-up. Failed requests count as too slow, so the share is at least 0.99
-    /// exactly if the metric `requests.latency.p99` is at most `bound`.
-    pub fn share_within(&self, bound: Duration) -> Option<f64> {
+    /// Returns the share of requests that took at most `max` seconds, if `metric` is a percentile of
+    /// all requests and clients have made any since the warm-up. Failed requests count as too slow,
+    /// so the share is at least 0.99 exactly if `requests.latency.p99` is at most `max`.
+    pub fn share_within(&self, metric: &str, max: f64) -> Option<f64> {
+        let bound =
+            Duration::from_secs_f64(max).filter(|_| metric.starts_with("requests.latency.p"))?;
         let clients = self.extensions.clients()?;
         let latencies = clients.latencies_so_far(&self.setup, self.timeline.now);
         latencies.share_within(bound, clients.stats.outcomes.measured_failures)

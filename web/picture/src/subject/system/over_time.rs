@@ -14,7 +14,7 @@ use crate::numbers::{format_seconds, format_share};
 use crate::subject::canvas::test_group;
 use crate::text::{Lang, Text};
 use panel::{Axis, Panel, Quantity};
-use switchyard::clock::{Duration, Time};
+use switchyard::clock::Time;
 use switchyard::diagnosis::{Goal, GoalKind};
 use switchyard::system::SystemHistory;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -171,17 +171,17 @@ impl TimeChart {
         (0..history.windows.len()).rev().take_while(is_good).count()
     }
 
-    /// Returns the quantile and the limit of the latency goal, if `area` has its summary.
-    fn summarised_goal(&self, area: Area) -> Option<(f64, f64)> {
+    /// Returns the latency goal and its quantile, if `area` has its summary.
+    fn summarised_goal(&self, area: Area) -> Option<(&Goal, f64)> {
         let goal = self.goals.iter().find(|goal| goal.metric.starts_with("requests."))?;
         let GoalKind::Latency { quantile } = goal.kind else { return None };
-        (self.wants_summary && area.width >= 4.0 * SUMMARY_WIDTH).then_some((quantile?, goal.max))
+        (self.wants_summary && area.width >= 4.0 * SUMMARY_WIDTH).then_some((goal, quantile?))
     }
 
     fn draw_summary(&self, svg: &mut SvgBuilder, area: Area) {
-        let Some((quantile, limit)) = self.summarised_goal(area) else { return };
-        let bound = Duration::from_secs_f64(limit).unwrap_or_default();
-        let share_of = |run: &SystemRun| run.end.as_ref()?.world.share_within(bound);
+        let Some((goal, quantile)) = self.summarised_goal(area) else { return };
+        let share_of =
+            |run: &SystemRun| run.end.as_ref()?.world.share_within(&goal.metric, goal.max);
         let Some(share) = share_of(&self.system.run) else { return };
         let (sign, colour) =
             if share >= quantile { ("✓", Colour::Good) } else { ("×", Colour::Bad) };
@@ -190,7 +190,7 @@ impl TimeChart {
         let mut line = |y: f64, style, text: String| {
             draw_label(svg, (area.right() - width, area.y + y), style, width, &text);
         };
-        line(18.0, small_style(), note(Text::TrendUnder, format_seconds(limit)));
+        line(18.0, small_style(), note(Text::TrendUnder, format_seconds(goal.max)));
         line(41.0, TextStyle::new(17.0, colour).bold(), format!("{sign} {}", format_share(share)));
         line(60.0, small_style(), note(Text::TrendGoal, format_share(quantile)));
         if let Some(previous) = self.system.previous.as_deref().and_then(share_of) {
