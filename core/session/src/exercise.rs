@@ -80,43 +80,43 @@ use switchyard_world::world::World;
 // Alias kept for compatibility with earlier releases.
 pub use self::RuleViolation as Foul;
 
-macro_rules! table {
-    ($($key:literal),+ $(,)?) => {
-        /// The key and YAML source of every exercise, in the order of the lessons.
-        pub const EXERCISES: &[(&str, &str)] = &[
-            $(($key, switchyard_base::static_text!("learn/exercises/", $key, ".yaml")),)+
-            #[cfg(test)]
-            builtin::tests::EXERCISE,
-        ];
+/// Expands to the key and the YAML source of a built-in exercise.
+macro_rules! entry {
+    ($key:literal) => {
+        ($key, switchyard_base::static_text!("learn/exercises/", $key, ".yaml"))
     };
 }
+use entry;
 
-table! {
-    "queues",
-    "shortest",
-    "starvation",
-    "turns",
-    "feedback",
-    "shares",
-    "choices",
-    "hashing",
-    "packing",
-    "graphs",
-    "autoscaling",
-    "generals",
-    "retries",
-    "detectors",
-    "failover",
-    "log",
-    "election",
-    "replication",
-    "partition",
-    "leases",
-    "once",
-    "paxos",
-    "protocols",
-    "monitoring",
-}
+/// The key and YAML source of every exercise, in the order of the lessons.
+pub const EXERCISES: &[(&str, &str)] = &[
+    entry!("queues"),
+    entry!("shortest"),
+    entry!("starvation"),
+    entry!("turns"),
+    entry!("feedback"),
+    entry!("shares"),
+    entry!("choices"),
+    entry!("hashing"),
+    entry!("packing"),
+    entry!("graphs"),
+    entry!("autoscaling"),
+    entry!("generals"),
+    entry!("retries"),
+    entry!("detectors"),
+    entry!("failover"),
+    entry!("log"),
+    entry!("election"),
+    entry!("replication"),
+    entry!("partition"),
+    entry!("leases"),
+    entry!("once"),
+    entry!("paxos"),
+    entry!("protocols"),
+    entry!("monitoring"),
+    #[cfg(test)]
+    builtin::tests::EXERCISE,
+];
 
 /// The rules of an exercise: a scenario, the allowed inputs and the goals.
 #[derive(Clone, Debug)]

@@ -127,19 +127,6 @@ fn a_lucky_seed_is_not_enough() {
 }
 
 #[test]
-fn a_design_is_recovered_from_its_run() {
-    for_each_builtin(|key, brief, designs| {
-        for design in designs.right.iter().chain(&designs.wrong).chain([&designs.rejecting]) {
-            let mut config = brief.config(design, 2).unwrap();
-            let recovered = brief.design_in(&config).unwrap_or_else(|| panic!("{key}: {design:?}"));
-            assert_eq!(brief.config(&recovered, 2).unwrap(), config, "{key}");
-            config.scenario.until = Some(Time(1));
-            assert_eq!(brief.design_in(&config), None, "{key}");
-        }
-    });
-}
-
-#[test]
 fn a_code_holds_the_design_and_verifies_with_the_link() {
     let assignment = Assignment::parse(OWN).unwrap();
     let code = code_for(&assignment, PASSING);

@@ -17,6 +17,9 @@ const SOLUTION_KIND: &str = "solution.v1";
 /// Storage key prefix for the student's design of a brief, as a JSON map from paths to values.
 const DESIGN_KIND: &str = "design.v1";
 
+/// The number of earlier designs that an attempt at a brief remembers.
+const EARLIER_DESIGNS_MAX: usize = 100;
+
 /// The exercise being attempted, and the grade of the student's inputs so far.
 #[derive(Clone, Debug)]
 pub struct ActiveExercise {
@@ -33,6 +36,8 @@ pub struct ActiveExercise {
     is_revealed: bool,
     /// The student's design, if the exercise is a brief.
     design: Option<Design>,
+    /// The designs to which undo can return, the latest first.
+    earlier_designs: Vec<Design>,
 }
 
 impl PartialEq for ActiveExercise {
@@ -66,6 +71,7 @@ impl ActiveExercise {
             code: None,
             is_revealed: false,
             design: None,
+            earlier_designs: Vec::new(),
         }
     }
 
@@ -107,18 +113,26 @@ impl ActiveExercise {
     pub fn set_design(&mut self, design: Design) {
         let json = serde_json::Value::from(design.clone()).to_string();
         browser::store(&self.storage_key(DESIGN_KIND), &json);
-        self.design = Some(design);
+        if let Some(earlier) = self.design.replace(design) {
+            self.earlier_designs.insert(0, earlier);
+            self.earlier_designs.truncate(EARLIER_DESIGNS_MAX);
+        }
     }
 
     fn design_config(&self, design: &Design) -> Option<RunConfig> {
         self.assignment.brief()?.config(design, self.scenario().seed).ok()
     }
 
-    /// Returns the attempt with the design that `config` runs, as after undo, if the brief allows it.
+    /// Returns the attempt with the design that `config` runs: the present one, or after undo an
+    /// earlier one.
     fn with_design_of(&self, config: &RunConfig) -> Option<Self> {
+        let brief = self.assignment.brief()?;
+        let seed = brief.seeds().into_iter().find(|seed| *seed == config.scenario.seed)?;
+        let is_run = |design: &&Design| brief.config(design, seed).is_ok_and(|run| run == *config);
+        let design = self.design.iter().chain(&self.earlier_designs).find(is_run)?;
         let mut attempt = self.clone();
-        if self.config() != *config {
-            attempt.set_design(self.assignment.brief()?.design_in(config)?);
+        if self.design() != Some(design) {
+            attempt.set_design(design.clone());
         }
         Some(attempt)
     }

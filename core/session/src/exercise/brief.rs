@@ -5,30 +5,24 @@
 //! with a small serialisable result, so several threads can share one check.
 
 use super::design::{AllowedChange, Design};
+use super::entry;
 use super::file::{ExerciseFile, Test};
 use super::judge::TestVerdict;
 use super::seed_run::SeedResult;
 use switchyard_scenario::{Bounds, Problem, RunConfig, Scenario};
 use switchyard_text::localise;
 
-macro_rules! table {
-    ($($key:literal),+ $(,)?) => {
-        /// The key and YAML source of every built-in design brief, from easy to hard.
-        pub const BRIEFS: &[(&str, &str)] =
-            &[$(($key, switchyard_base::static_text!("learn/exercises/", $key, ".yaml"))),+];
-    };
-}
-
-table! {
-    "design-headroom",
-    "design-backlog",
-    "design-balancing",
-    "design-pools",
-    "design-fallback",
-    "design-shedding",
-    "design-stampede",
-    "design-retries",
-}
+/// The key and YAML source of every built-in design brief, from easy to hard.
+pub const BRIEFS: &[(&str, &str)] = &[
+    entry!("design-headroom"),
+    entry!("design-backlog"),
+    entry!("design-balancing"),
+    entry!("design-pools"),
+    entry!("design-fallback"),
+    entry!("design-shedding"),
+    entry!("design-stampede"),
+    entry!("design-retries"),
+];
 
 /// The rules of a design brief.
 ///
@@ -132,16 +126,6 @@ impl DesignBrief {
         let mut config = design.apply(&self.start, &self.changes)?;
         config.scenario.seed = seed;
         Ok(config)
-    }
-
-    /// Returns the design for which [`Self::config`] gives `config` with one of the brief's seeds.
-    pub fn design_in(&self, config: &RunConfig) -> Option<Design> {
-        let seed = self.seeds().into_iter().find(|seed| *seed == config.scenario.seed)?;
-        let design = Design::between(&self.start, config, &self.changes)?;
-        let rebuilt = self.config(&design, seed).ok()?;
-        let is_same = rebuilt.scenario.eq_ignoring_description(&config.scenario)
-            && rebuilt.additions == config.additions;
-        is_same.then_some(design)
     }
 
     /// Returns the cores of all nodes of `scenario`, with each node pool at its maximum size.

@@ -4,6 +4,7 @@
 //! A test bounds a metric, either absolutely or relative to its value under a reference policy. It
 //! passes if the bounds hold with every seed.
 
+use super::entry;
 use super::file::{ExerciseFile, Test};
 use super::judge::{Judge, TestVerdict};
 use super::turn_waits;
@@ -15,27 +16,20 @@ use switchyard_text::{localise, phrase};
 /// The value of a test's `reference` that selects the scenario's own policy.
 const AS_IS: &str = "as-is";
 
-macro_rules! table {
-    ($($key:literal),+ $(,)?) => {
-        /// The key and YAML source of every built-in code exercise, in the order of the lessons. A
-        /// key is `write-` followed by the lesson's key.
-        pub const CODE_EXERCISES: &[(&str, &str)] =
-            &[$((concat!("write-", $key), switchyard_base::static_text!("learn/exercises/", "write-", $key, ".yaml"))),+];
-    };
-}
-
-table! {
-    "queues",
-    "shortest",
-    "starvation",
-    "turns",
-    "shares",
-    "choices",
-    "packing",
-    "graphs",
-    "autoscaling",
-    "retries",
-}
+/// The key and YAML source of every built-in code exercise, in the order of the lessons. A key is
+/// `write-` followed by the lesson's key.
+pub const CODE_EXERCISES: &[(&str, &str)] = &[
+    entry!("write-queues"),
+    entry!("write-shortest"),
+    entry!("write-starvation"),
+    entry!("write-turns"),
+    entry!("write-shares"),
+    entry!("write-choices"),
+    entry!("write-packing"),
+    entry!("write-graphs"),
+    entry!("write-autoscaling"),
+    entry!("write-retries"),
+];
 
 /// The rules of a code exercise.
 #[derive(Clone, Debug)]

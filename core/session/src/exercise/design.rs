@@ -4,9 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::quantity;
-use switchyard_scenario::{
-    Bounds, Problem, RunConfig, Scenario, ScenarioError, from_text, is_default,
-};
+use switchyard_scenario::{Bounds, Problem, RunConfig, Scenario, ScenarioError, is_default};
 use switchyard_text::localise;
 
 /// The sections of a scenario that a design may change. The others hold the faults, the seed and
@@ -14,8 +12,6 @@ use switchyard_text::localise;
 const SECTIONS: [&str; 5] = ["nodes", "workload", "services", "autoscale", "policies"];
 /// The maximum number of choices for one setting.
 const CHOICES_MAX: usize = 64;
-/// The largest number that is tried as the default of a setting.
-const DEFAULT_NUMBER_MAX: u32 = 10;
 
 /// A student's answer to a design brief: the new value of each changed setting, by its path in the
 /// scenario. The default is the starting design.
@@ -55,28 +51,6 @@ impl Design {
     /// Returns the path and value of each changed setting.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &Value)> {
         self.0.iter().map(|(path, value)| (path.as_str(), value))
-    }
-
-    /// Returns the allowed settings in which `config` differs from `start`, or `None` if one has a
-    /// value that is not allowed. Other differences are ignored.
-    pub(super) fn between(
-        start: &RunConfig,
-        config: &RunConfig,
-        allowed: &[AllowedChange],
-    ) -> Option<Self> {
-        let to_tree =
-            |config: &RunConfig| from_text::<Value>(&serde_json::to_string(config).ok()?).ok();
-        let (before, after) = (to_tree(start)?, to_tree(config)?);
-        let mut design = Self::default();
-        for change in allowed {
-            let pointer = format!("/{}", change.path.replace('.', "/"));
-            let written = after.pointer(&pointer);
-            if written != before.pointer(&pointer) {
-                let value = written.filter(|value| change.allows(value)).cloned();
-                design.set(&change.path, value.or_else(|| change.value_implied_by(config))?);
-            }
-        }
-        Some(design)
     }
 
     /// Returns `start` with the design's changes, which are applied in the order of `allowed`.
@@ -157,24 +131,12 @@ impl AllowedChange {
         // One valid value is enough, since others may be valid only together with a second change.
         let ends = self.ends().into_iter().flat_map(|(min, max)| [max, min]).map(Value::from);
         for value in ends.chain(self.choices.iter().cloned()) {
-            match self.set_in(start, &value) {
+            match start.clone().into_overridden(&[(&self.path, &value.to_string())]) {
                 Ok(_) => return Ok(()),
                 Err(refusal) => error = refusal.to_string(),
             }
         }
         Err(error)
-    }
-
-    /// Returns an allowed value that leaves `config` unchanged. A configuration is written without
-    /// its defaults, so these can only be found by trying: the choices, and small numbers.
-    fn value_implied_by(&self, config: &RunConfig) -> Option<Value> {
-        let numbers = (0..=DEFAULT_NUMBER_MAX).map(Value::from).filter(|value| self.allows(value));
-        let mut candidates = self.choices.iter().cloned().chain(numbers);
-        candidates.find(|value| self.set_in(config, value).is_ok_and(|result| result == *config))
-    }
-
-    fn set_in(&self, config: &RunConfig, value: &Value) -> Result<RunConfig, ScenarioError> {
-        config.clone().into_overridden(&[(&self.path, &value.to_string())])
     }
 
     /// Returns the ends of the range, if it is finite and not empty.
