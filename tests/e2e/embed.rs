@@ -49,7 +49,7 @@ pub async fn call_figure(page: &Page, call: &str) -> Result<Value> {
     Ok(page.client.execute_async(&script, Vec::new()).await?)
 }
 
-fn figure_element_html(page: &Page, attributes: &str) -> String {
+pub fn figure_element_html(page: &Page, attributes: &str) -> String {
     let script = format!("<script type=\"module\" src=\"{}figure.js\"></script>", page.address);
     let listeners = "<script>window.heard = {}; for (const name of ['ready', 'event', 'solved', 'error'])
         addEventListener(name, (event) => { if (event.detail) (heard[name] ??= []).push(event.detail); }, true);</script>";

@@ -11,8 +11,22 @@ use crate::accessibility::{axe_source, check_accessibility};
 use crate::exercises::{finish_exercise, perform_steps_with_mouse};
 use crate::harness::{Page, with_page};
 
-async fn value(page: &Page, id: &str) -> Result<String> {
+/// Returns the value of the field with the test ID `id`.
+pub async fn value(page: &Page, id: &str) -> Result<String> {
     Ok(page.find(id).await?.prop("value").await?.unwrap_or_default())
+}
+
+/// Checks that the class table accepts `code` for the exercise at `link`.
+pub async fn expect_valid_in_class_table(page: &Page, code: &str, link: &str) -> Result<()> {
+    page.load("embed/guide/en/class.html").await?;
+    page.fill("class-text", &format!("Student 1\t{code}")).await?;
+    page.evaluate::<()>(
+        "document.querySelector('[name=links]').value = arguments[0]",
+        vec![json!(link)],
+    )
+    .await?;
+    page.click("class-check").await?;
+    page.expect_text("class-status", &["Valid codes: 1 of 1"]).await.map(drop)
 }
 
 #[tokio::test]
@@ -40,16 +54,7 @@ async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_cl
         let solved = Assignment::parse(&link).map_err(Error::msg)?.verify(&code)?;
         ensure!(solved.inputs.len() == 1, "{:?}", solved.inputs);
         println!("switchyard verify-code '{code}' --exercise '{link}'");
-
-        page.load("embed/guide/en/class.html").await?;
-        page.fill("class-text", &format!("Student 1\t{code}")).await?;
-        page.evaluate::<()>(
-            "document.querySelector('[name=links]').value = arguments[0]",
-            vec![json!(link)],
-        )
-        .await?;
-        page.click("class-check").await?;
-        page.expect_text("class-status", &["Valid codes: 1 of 1"]).await.map(drop)
+        expect_valid_in_class_table(page, &code, &link).await
     })
     .await
 }

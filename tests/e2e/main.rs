@@ -47,6 +47,7 @@ mod snippet;
 mod converters;
 mod exercises;
 mod exercise_maker;
+mod briefs;
 mod script;
 mod puzzles;
 mod widths;

@@ -13,6 +13,7 @@ use switchyard::exercise::{self, Assignment};
 use xtask::{scope::report_if_missing, server::Server, tools};
 
 use crate::accessibility::{axe_source, check_accessibility};
+use crate::briefs::SALE_SOLUTION;
 use crate::clip::CAPTURE_DOWNLOAD;
 use crate::harness::{Page, scratch_dir, with_page, workspace_root};
 
@@ -252,6 +253,38 @@ async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -
             serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
         ensure!(stored["script"] == solution, "{stored}");
         ensure!([source("s2").await?, source("s1").await?] == [&*start, solution]);
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_packed_brief_reports_its_score_and_has_its_design_on_another_computer() -> Result<()> {
+    let Some(tools) = report_if_missing("scorm-again", tools::node_modules()?) else {
+        return Ok(());
+    };
+    with_page("scorm_brief", async |page| {
+        let in_figure = async |expression: &str| {
+            let script = format!(
+                "{LESSON_PRELUDE} {EDITOR_PRELUDE} return figure.start().then(() => {expression})"
+            );
+            page.evaluate::<Value>(&script, vec![]).await
+        };
+        page.load(SCORM_GUIDE_PAGE).await?;
+        page.select_option("scorm-kind", "brief").await?;
+        let course = pack_and_serve(page, &tools, "scorm-brief").await?;
+        launch(page, &course, &json!({})).await?;
+        wait_for_commit(page, "incomplete", 0).await?;
+        for id in SALE_SOLUTION {
+            in_figure(&format!("one(CSS.escape('{id}')).click()")).await?;
+        }
+        let record = wait_for_commit(page, "completed", 100).await?;
+
+        page.evaluate::<()>("localStorage.clear()", vec![]).await?;
+        launch(page, &course, &json!({ "suspend_data": record["suspend_data"] })).await?;
+        let replicas = in_figure("one(CSS.escape('nodes.0.count')).value").await?;
+        ensure!(replicas == "4", "web has {replicas} replicas");
         Ok(())
     })
     .await

@@ -39,7 +39,7 @@ fn link_and_fingerprints() -> Result<(String, [String; 2])> {
 const LATER: Time = Time(7_000_000);
 
 /// Opens the embed dialog and waits for its preview.
-async fn open_embed_dialog(page: &Page) -> Result<()> {
+pub async fn open_embed_dialog(page: &Page) -> Result<()> {
     page.type_text("q").await?;
     page.find("embed-sheet").await?;
     wait_for_preview(page).await

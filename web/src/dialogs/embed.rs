@@ -130,6 +130,8 @@ pub struct EmbedDialog {
     /// The scenario's key, if it is a built-in scenario without manual inputs (the user's actions
     /// during the run).
     builtin_key: Option<&'static str>,
+    /// The key or link of the open design brief, which is embedded instead of the run.
+    brief: Option<String>,
     /// The simulated time at which the dialog was opened.
     at: Time,
     title: String,
@@ -176,6 +178,7 @@ impl Component for EmbedDialog {
             link_at_start,
             builtin_key: builtin::key_of_config(session.config())
                 .filter(|_| session.inputs().is_empty()),
+            brief: cx.props().ui.mode.brief().map(|state| state.assignment.link()),
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),
             starts_now: true,
@@ -326,6 +329,7 @@ impl EmbedDialog {
     /// a file next to that page.
     fn options(&self) -> EmbedOptions {
         let (scenario, at) = match self.builtin_key {
+            _ if self.brief.is_some() => (String::new(), None),
             Some(key) => {
                 (key.to_owned(), (self.starts_now && self.at > Time::ZERO).then_some(self.at))
             }
@@ -336,7 +340,7 @@ impl EmbedDialog {
         EmbedOptions {
             layout: embed,
             scenario,
-            exercise: None,
+            exercise: self.brief.clone(),
             student: None,
             at,
             autoplay,
@@ -348,7 +352,7 @@ impl EmbedDialog {
     /// Returns the chosen options without any reference to a separate run file.
     fn inline_options(&self) -> EmbedOptions {
         let options = self.options();
-        if self.builtin_key.is_some() {
+        if self.builtin_key.is_some() || self.brief.is_some() {
             options
         } else {
             EmbedOptions { scenario: self.run_link().to_owned(), ..options }
@@ -371,7 +375,9 @@ impl EmbedDialog {
     /// Returns the run's URL in the playground, or an empty string if the run is too long for a
     /// link.
     fn playground_url(&self) -> String {
-        if self.run_link().len() > share::FRAGMENT_LENGTH_MAX {
+        if let Some(brief) = &self.brief {
+            page_url::exercise_url(brief)
+        } else if self.run_link().len() > share::FRAGMENT_LENGTH_MAX {
             String::new()
         } else {
             page_url::playground_url(self.run_link())

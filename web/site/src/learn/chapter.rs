@@ -63,7 +63,7 @@ pub fn expand_chapter(key: &str, markdown: &str, runs: &RunCache, lang: Lang) ->
         if puzzle::is_puzzle(&spec.exercise) {
             puzzle::html(&spec.exercise, lang)
         } else {
-            spec.html(lang)
+            spec.html(key, lang)
         }
     })?;
     Ok(snippets
@@ -128,6 +128,16 @@ fn mask_inline_code(line: &str, hide: &mut impl FnMut(String) -> String) -> Stri
 mod tests {
     use super::*;
     use crate::learn::lessons_folder;
+
+    #[test]
+    fn a_lesson_can_end_in_a_brief() {
+        let runs = RunCache::new(lessons_folder().join("scenarios"));
+        let text = "```exercise\nexercise: design-headroom\n```\n";
+        let html = expand_chapter("sizing", text, &runs, Lang::En).unwrap();
+        assert!(html.contains("data-exercise=\"sizing\""), "{html}");
+        assert!(html.contains("<switchyard-figure exercise=\"design-headroom\""), "{html}");
+        assert!(html.contains("<li>99 % under 300 ms</li>"), "{html}");
+    }
 
     #[test]
     fn markup_in_code_samples_is_not_expanded() {

@@ -27,6 +27,16 @@ pub(crate) fn load_assignment(key: &str) -> Result<Assignment> {
     Assignment::parse(&text).map_err(Error::msg)
 }
 
+/// Returns whether the Markdown of a lesson has a block with the exercise `key`.
+pub(super) fn has_exercise(markdown: &str, key: &str) -> bool {
+    markdown.contains(&format!("```exercise\nexercise: {key}\n"))
+}
+
+/// Returns whether the Markdown of a lesson has a design brief as its exercise.
+pub(super) fn ends_in_brief(markdown: &str) -> bool {
+    BRIEFS.iter().any(|(key, _)| has_exercise(markdown, key))
+}
+
 /// Replays the exercise of a lesson with its scripted solution, and with no input. For a puzzle (an
 /// exercise that is solved by choosing options), evaluates every combination instead.
 ///
@@ -36,6 +46,10 @@ pub(crate) fn load_assignment(key: &str) -> Result<Assignment> {
 pub fn check(key: &str) -> Result<()> {
     if super::history::puzzle::is_puzzle(key) {
         return super::history::puzzle::check(key);
+    }
+    // The briefs have their own tests, with designs that pass and fail.
+    if ends_in_brief(&fs::read_to_string(lessons_folder().join(format!("en/{key}.md")))?) {
+        return Ok(());
     }
     let assignment = load_assignment(key)?;
     let file = assignment.file();
@@ -69,11 +83,11 @@ impl ExerciseSpec {
         from_text(block).map_err(|error| anyhow::anyhow!("{error}"))
     }
 
-    /// Renders the exercise as HTML.
+    /// Renders the exercise as HTML. A brief counts as the exercise of `lesson`.
     ///
     /// # Errors
     /// Returns an error if the exercise cannot be loaded.
-    pub fn html(&self, lang: Lang) -> Result<String> {
+    pub fn html(&self, lesson: &str, lang: Lang) -> Result<String> {
         let key = &self.exercise;
         let tag = lang.tag();
         let assignment = load_assignment(key)?;
@@ -87,7 +101,8 @@ impl ExerciseSpec {
             .collect();
         let task =
             format!("<p>{}</p><ol>{goals}</ol>", escape_xml(assignment.file().task.translate(tag)));
-        Ok(exercise_box(key, "subject", &task, &format!("[[root]]play/?exercise={key}"), lang))
+        let progress_key = if assignment.brief().is_some() { lesson } else { key };
+        Ok(exercise_box(key, progress_key, &task, lang))
     }
 }
 
@@ -106,13 +121,13 @@ pub(super) fn brief_list(lang: Lang) -> Result<String> {
     Ok(format!("<div class=\"path briefs\"><ol>{items}</ol></div>"))
 }
 
-/// Returns an exercise's HTML section: a figure that shows `task` until started and then the
-/// pictures named in `views`, a link to `page`, and a slot for the completion code.
-pub(super) fn exercise_box(key: &str, views: &str, task: &str, page: &str, lang: Lang) -> String {
+/// Returns an exercise's HTML section: a figure that shows `task` until started, a link to the
+/// playground, and a slot for the completion code, which the page stores under `progress_key`.
+fn exercise_box(key: &str, progress_key: &str, task: &str, lang: Lang) -> String {
     format!(
-        "<section class=\"exercise\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p>\
-         <switchyard-figure exercise=\"{key}\" views=\"{views}\" language=\"{}\">{task}</switchyard-figure>\
-         <p class=\"open\"><a href=\"{page}\">{}</a></p>\
+        "<section class=\"exercise\" id=\"exercise\" data-exercise=\"{progress_key}\"><p class=\"kind\">{}</p>\
+         <switchyard-figure exercise=\"{key}\" views=\"subject\" language=\"{}\">{task}</switchyard-figure>\
+         <p class=\"open\"><a href=\"[[root]]play/?exercise={key}\">{}</a></p>\
          <p class=\"code\" role=\"status\" hidden>{} <code></code></p></section>",
         UiText::Exercise.translate(lang),
         lang.tag(),

@@ -3,6 +3,7 @@
 
 use super::chapter::FIGURE_RENDERERS;
 use super::element::{replace_blocks, replace_elements};
+use super::exercise::{ends_in_brief, has_exercise};
 use super::history::prediction::{self, Prediction};
 use super::question::Question;
 use super::{formula, lessons_folder, marker};
@@ -218,8 +219,8 @@ impl LessonStructure {
                 "an id of its own for each question",
             ),
             (
-                text.contains(&format!("```exercise\nexercise: {key}\n")),
-                "the exercise of its own name",
+                has_exercise(text, key) || ends_in_brief(text),
+                "the exercise of its own name, or a design brief",
             ),
             (items(summary) == 3, "a summary of 3 lines"),
             (items(courses) >= 1, "the chapters that it goes with"),

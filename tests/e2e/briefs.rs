@@ -1,0 +1,181 @@
+//! Tests of design briefs: solving one in the playground, in a figure and in a single file, finding
+//! the built-in ones, and making one from a built system. `scorm.rs` tests a packed brief.
+
+use std::fs;
+
+use anyhow::{Result, ensure};
+use fantoccini::elements::Element;
+use fantoccini::key::Key;
+use serde_json::json;
+use switchyard::exercise::{self, BRIEFS};
+
+use crate::embed::{ThirdPartySite, call_figure, figure_element_html};
+use crate::exercise_maker::{expect_valid_in_class_table, value};
+use crate::export::{RECORD_DOWNLOADS, download};
+use crate::harness::{Page, scratch_dir, with_page};
+use crate::resilience::expect_accessible;
+use crate::snippet::open_embed_dialog;
+
+const SALE_PAGE: &str = "play/?exercise=design-headroom";
+/// The clicks that give web 4 replicas of 2 cores, which survive the sale, and check that design.
+pub const SALE_SOLUTION: [&str; 5] =
+    ["nodes.0.cpu-less", "nodes.0.cpu-less", "nodes.0.count-more", "nodes.0.count-more", "check"];
+
+async fn completion_code(page: &Page) -> Result<String> {
+    page.expect_text("code", &["SY1."]).await
+}
+
+async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
+    page.fill(id, text).await?;
+    page.press(&[Key::Enter]).await
+}
+
+#[tokio::test]
+async fn a_failed_goal_names_its_cause_and_the_mended_design_earns_a_code_and_survives_a_reload()
+-> Result<()> {
+    with_page("brief", async |page| {
+        page.load(&format!("{SALE_PAGE}&student=s1")).await?;
+        page.click("check").await?;
+        page.expect_text("verdict", &["Not passed"]).await?;
+        page.expect_text("cause", &["crash", "the worst"]).await?;
+        expect_accessible(page, "a failed brief").await?;
+
+        page.click_all(&SALE_SOLUTION).await?;
+        let code = completion_code(page).await?;
+        exercise::verify(&code)?;
+        ensure!(exercise::student_id_in_code(&code).as_deref() == Some("s1"), "{code}");
+        page.client.refresh().await?;
+        page.expect_text("earlier-code", &[&code]).await?;
+        ensure!(value(page, "nodes.0.count").await? == "4", "the design was lost");
+        page.load(&format!("{SALE_PAGE}&student=s2")).await?;
+        ensure!(value(page, "nodes.0.count").await? == "2", "another student got the design");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn results_open_their_seed_and_grey_after_an_edit_within_the_rules() -> Result<()> {
+    with_page("brief_rules", async |page| {
+        page.load(SALE_PAGE).await?;
+        page.click("check").await?;
+        page.expect_text("cause", &["the worst"]).await?;
+        for seed in ["1", "2"] {
+            page.click(&format!("result-0-{seed}")).await?;
+            page.expect_text("cause", &[&format!("Seed {seed}")]).await?;
+            ensure!(value(page, "brief-seed").await? == seed);
+        }
+        page.click("goal-0").await?;
+        page.expect_text("cause", &["the worst"]).await?;
+
+        page.click_all(&["nodes.0.count-more", "check"]).await?;
+        page.expect_text("verdict", &["Over budget", "20 of 16"]).await?;
+        ensure!(page.attribute(".brief-goals", "data-stale").await?.as_deref() == Some("true"));
+        page.press_with_control('z').await?;
+        page.expect_text("verdict", &["Not passed"]).await?;
+        enter(page, "workload.0.queue_limit", "5000").await?;
+        page.expect_text("setting-error", &["web", "0 to 1000"]).await?;
+
+        ensure!(page.text("hint").await?.unwrap_or_default().is_empty(), "a hint was open");
+        page.click("next-hint").await?;
+        page.expect_text("hint", &["A crash takes"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_lessons_and_the_builder_lead_to_briefs_that_are_accessible_and_fit_a_phone()
+-> Result<()> {
+    with_page("brief_list", async |page| {
+        page.load("play/#build").await?;
+        page.click(BRIEFS[0].0).await?;
+        page.expect_text("exercise", &["Design brief 1 of"]).await?;
+        for (index, (key, _)) in BRIEFS.iter().enumerate() {
+            page.load("learn/en/index.html").await?;
+            page.dispatch_click(&format!("[data-brief={key}]")).await?;
+            page.expect_text("exercise", &[&format!("Design brief {} of", index + 1)]).await?;
+            for (width, height) in [(320, 664), (1366, 650)] {
+                page.set_viewport(width, height).await?;
+                let fits = "[...document.querySelectorAll('html, .brief, .brief-main, .brief-changes')].every((box) => box.scrollWidth <= box.clientWidth)";
+                page.wait_for_js(&format!("{key} to fit {width} px"), fits).await?;
+                expect_accessible(page, key).await?;
+            }
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn an_embedded_brief_gets_its_height_and_tells_its_host_the_code() -> Result<()> {
+    with_page("brief_embed", async |page| {
+        let host = ThirdPartySite::serve("brief", "", &figure_element_html(page, "exercise=\"design-headroom\""))?;
+        page.set_viewport(800, 1600).await?;
+        page.client.goto(&host.server.address()).await?;
+        page.wait_for_js("the element", "!!customElements.get('switchyard-figure')").await?;
+        call_figure(page, "start()").await?;
+        let frame = page.client.execute("return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')", vec![]).await?;
+        let id = frame.as_object().and_then(|element| element.values().next()?.as_str()).unwrap_or_default();
+        Element::from_element_id(page.client.clone(), id.to_owned().into()).enter_frame().await?;
+        page.click_all(&SALE_SOLUTION).await?;
+        let code = completion_code(page).await?;
+        page.wait_for_js("the frame to fit", "Math.abs(document.querySelector('.page').offsetHeight - innerHeight) < 2").await?;
+        page.client.enter_parent_frame().await?;
+        page.wait_for_js("the code", &format!("heard.solved?.[0].code === {}", json!(code))).await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_brief_in_one_file_is_checked_without_workers() -> Result<()> {
+    with_page("brief_file", async |page| {
+        page.load(SALE_PAGE).await?;
+        page.find("brief").await?;
+        open_embed_dialog(page).await?;
+        page.evaluate::<bool>(RECORD_DOWNLOADS, vec![]).await?;
+        let (.., text) = download(page, "save-html").await?;
+        let file = scratch_dir()?.join("brief.html");
+        fs::write(&file, text)?;
+        page.client.goto(&format!("file://{}", file.display())).await?;
+        // Files share their storage, which may hold the design of an earlier test.
+        page.click("task-again").await?;
+        page.click_all(&SALE_SOLUTION).await?;
+        exercise::verify(&completion_code(page).await?)?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_brief_made_from_a_built_system_is_solved_from_its_link_and_counts_in_the_class_table()
+-> Result<()> {
+    with_page("brief_maker", async |page| {
+        page.load("play/#build").await?;
+        page.click_all(&["template-shop", "menu", "make"]).await?;
+        enter(page, "make-until", "5").await?;
+        page.expect_text("make-finding", &["passes already"]).await?;
+        enter(page, "make-budget", "11").await?;
+        page.expect_text("make-finding", &["does not pass"]).await?;
+        enter(page, "requests.latency.p99", "250").await?;
+        page.click_all(&["make-tier-0", "may-workload.0.threads"]).await?;
+        enter(page, "workload.0.threads-max", "many").await?;
+        page.expect_text("setting-error", &["Threads"]).await?;
+        enter(page, "workload.0.threads-max", "40").await?;
+        expect_accessible(page, "the maker of briefs").await?;
+        let link = value(page, "make-link").await?;
+
+        let student = page.open_another_browser().await?;
+        student.client.goto(&link).await?;
+        student.expect_text("goal-0", &["250"]).await?;
+        enter(&student, "workload.0.threads", "41").await?;
+        student.expect_text("setting-error", &["40"]).await?;
+        student.click_all(&["nodes.0.count-less", "check"]).await?;
+        expect_valid_in_class_table(page, &completion_code(&student).await?, &link).await
+    })
+    .await
+}
