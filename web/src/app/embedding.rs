@@ -12,7 +12,7 @@ use crate::{browser, page_url, panic_report};
 use gloo_events::EventListener;
 use std::mem::discriminant;
 use std::rc::Rc;
-use switchyard::exercise::Assignment;
+use switchyard::exercise::{Assignment, Design};
 use switchyard::ids::Seq;
 use switchyard::link::RunLink;
 use switchyard::scenario::{Input, Step};
@@ -90,7 +90,8 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &mut Player, options: &Emb
             .map(Rc::new),
         ..requested_ui
     };
-    if let Some(exercise) = ui.exercise.as_ref().filter(|exercise| exercise.design().is_some())
+    if let Some(exercise) = &ui.exercise
+        && exercise.design().is_some_and(|design| *design != Design::default())
         && let Ok(resumed) = Player::new(exercise.config())
     {
         *player = resumed;
