@@ -126,7 +126,9 @@ impl ActiveExercise {
     /// Returns the attempt with the design that `config` runs: the present one, or after undo an
     /// earlier one.
     fn with_design_of(&self, config: &RunConfig) -> Option<Self> {
-        let brief = self.assignment.brief()?;
+        // Another scenario is told apart by its goals, without building every earlier design.
+        let has_same_goals = config.scenario.expect == self.scenario().expect;
+        let brief = self.assignment.brief().filter(|_| has_same_goals)?;
         let seed = brief.seeds().into_iter().find(|seed| *seed == config.scenario.seed)?;
         let is_run = |design: &&Design| brief.config(design, seed).is_ok_and(|run| run == *config);
         let design = self.design.iter().chain(&self.earlier_designs).find(is_run)?;
@@ -266,6 +268,7 @@ impl ActiveExercise {
             code,
             is_revealed: false,
             design: None,
+            earlier_designs: Vec::new(),
         }
     }
 
