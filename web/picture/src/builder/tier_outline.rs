@@ -3,6 +3,7 @@
 use super::edit::Edit;
 use super::outline::{Outline, OutlineWriter, describe};
 use super::setting::{Setting, Unit};
+use super::setting_table::split_indexes;
 use super::system::{Tier, TieredSystem, UI_CONTROLS_MAX};
 use crate::text::{Lang, Text};
 use switchyard::scenario::ResolvedCall;
@@ -51,7 +52,8 @@ impl TieredSystem {
         writer.outline
     }
 
-    /// Returns the settings of the tier at `index` that an override can change on its own.
+    /// Returns the settings of the tier at `index` that an override can change on its own. A
+    /// label that several of them have is completed by its caller, endpoint or node group.
     pub fn tier_settings(&self, index: usize, lang: Lang) -> Vec<Setting> {
         let is_independent = |setting: &&Setting| {
             let key = setting.path.rsplit('.').next().unwrap_or_default();
@@ -60,7 +62,18 @@ impl TieredSystem {
                 && setting.unit != Unit::List
                 && self.inherited_policy(&setting.path).is_none()
         };
-        self.tier_outline(index, lang).settings().filter(is_independent).cloned().collect()
+        let outline = self.tier_outline(index, lang);
+        let mut settings: Vec<_> = outline.settings().filter(is_independent).cloned().collect();
+        for Setting { path, label, .. } in &mut settings {
+            let is_ambiguous = outline.settings().any(|it| it.label == *label && it.path != *path);
+            let owner = match (path.split('.').next(), split_indexes(path).1.first()) {
+                (Some("nodes"), Some(group)) if is_ambiguous => self.group_name(*group),
+                (Some("workload"), Some(source)) if is_ambiguous => self.class(*source).to_owned(),
+                _ => continue,
+            };
+            *label = lang.translate_with(Text::SettingLabelled, &[&owner, label]);
+        }
+        settings
     }
 
     /// Describes the first setting in which `previous` differs, as in "database with 1 replica".
