@@ -7,13 +7,10 @@ use crate::frame::SystemFrame;
 use crate::numbers::{format_duration, format_share, format_trimmed};
 use crate::subject::system::marks::{WAITING, WORKING};
 use crate::text::{Lang, Text};
-use switchyard::diagnosis::{Badge, CauseKind, TierReport};
+use switchyard::diagnosis::{Badge, CauseKind, FULL, TierReport};
 use switchyard::system::{Load, Tier, TierWindow};
 use switchyard::view::Health;
 use switchyard_diagram::svg::Colour;
-
-/// The share of a resource above which it is shown as nearly used up.
-const BUSY_SHARE: f64 = 0.9;
 
 /// One measurement on a card.
 pub(super) struct Reading {
@@ -112,7 +109,7 @@ impl<'a> Readings<'a> {
             let is_slow = replica.health == Health::Slow;
             let colour = if is_slow {
                 Colour::Bad
-            } else if share > BUSY_SHARE {
+            } else if share > FULL {
                 WAITING
             } else {
                 WORKING
@@ -120,7 +117,7 @@ impl<'a> Readings<'a> {
             cells.push(Cell { is_down: replica.is_down(), ..Cell::new(share, colour) });
         }
         let share = self.now.total.cpu();
-        let value = highlighted(&format_share(share), share > BUSY_SHARE);
+        let value = highlighted(&format_share(share), share > FULL);
         self.reading(Text::TierCpu, value, Some(Meter::Cells(cells)))
     }
 
@@ -185,7 +182,7 @@ impl<'a> Readings<'a> {
 
     fn threads(&self) -> Reading {
         let total = &self.now.total;
-        let is_busy = share_of(total.in_progress(), total.threads) > BUSY_SHARE;
+        let is_busy = share_of(total.in_progress(), total.threads) > FULL;
         let value = self.usage(total.in_progress(), total.threads, is_busy);
         let meter = total.threads.map(|_| Meter::Cells(self.thread_cells()));
         let name = if meter.is_some() { Text::TierThreads } else { Text::TierInProgress };
