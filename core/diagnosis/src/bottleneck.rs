@@ -9,7 +9,6 @@ use crate::goal::{Goal, GoalKind};
 use crate::report::CauseKind;
 use switchyard_base::failure::Failure;
 use switchyard_world::system::{Load, ReplicaWindow};
-use switchyard_world::view::Health;
 
 /// The utilisation from which a resource counts as full.
 pub const FULL: f64 = 0.9;
@@ -148,6 +147,9 @@ impl Period<'_> {
         let queued = if self.is_out_of_threads(tier) { 0 } else { load.queued };
         let threshold = if has_local_limit {
             f64::from(load.working + load.awaiting_core + queued)
+        } else if self.is_out_of_threads(tier) && self.is_delayed(call) {
+            // Even a small delay can take the last free threads.
+            0.0
         } else {
             RELEVANT_SHARE * self.throughput(tier) * self.demand.tiers[tier].unloaded_latency()
         };
@@ -186,7 +188,8 @@ impl Period<'_> {
         let load = &replica.load;
         let is_used = load.tries > 0 || load.queued + load.in_progress() > 0;
         if fault.kind != CauseKind::SlowReplica {
-            return fault.at < self.window.end && (is_used || total.cores == 0.0);
+            let is_new = fault.at >= self.window.start;
+            return fault.at < self.window.end && (is_new || is_used || total.cores == 0.0);
         }
         let is_overloaded =
             self.replica_need(tier, replica) >= FULL * load.cores && load.cpu() >= BUSY;
@@ -196,10 +199,13 @@ impl Period<'_> {
     /// Returns the limit that makes the tries on `edge` fail at once.
     fn error_source(&self, edge: usize, is_answered: bool) -> Option<Limit> {
         let tier = self.topology.edges[edge].to;
-        let is_out = |replica: &ReplicaWindow| {
-            replica.health != Health::Slow && self.does_harm(tier, replica)
-        };
-        match self.window.tiers[tier].replicas.iter().position(is_out) {
+        let replicas = &self.window.tiers[tier].replicas;
+        let latest_outage = index_of_max(replicas.len(), &|index| {
+            let fault = self.replica_fault(tier, &replicas[index]);
+            let outage = fault.filter(|fault| fault.kind != CauseKind::SlowReplica);
+            outage.map_or(0.0, |outage| 1.0 + outage.at.as_secs_f64())
+        });
+        match latest_outage {
             Some(replica) => Some(Limit::FaultyReplica(replica)),
             None if is_answered => Some(Limit::Errors),
             None => self.network_fault(edge).map(|_| Limit::Network),
@@ -224,7 +230,7 @@ impl Period<'_> {
 
     /// Returns whether the threads or connections would run out even if nothing below them waited.
     fn is_short_anyway(&self, shortage: &Bottleneck) -> bool {
-        shortage.flow(&self.demand).concurrency >= FULL * shortage.capacity(self)
+        shortage.load(&self.demand) >= shortage.capacity(self)
     }
 
     /// Returns the setting that fails tries with `failure` although the tier has no other trouble.
@@ -292,6 +298,16 @@ impl Bottleneck {
         if self.limit == Limit::Pool { demand.edges[self.edge] } else { demand.tiers[self.tier] }
     }
 
+    /// Returns the connections, threads or cores that `demand` would take if nothing waited.
+    pub fn load(&self, demand: &Demand) -> f64 {
+        let flow = self.flow(demand);
+        if matches!(self.limit, Limit::Pool | Limit::Threads) {
+            flow.concurrency
+        } else {
+            flow.cores
+        }
+    }
+
     /// Returns the connections, threads or cores that the bottleneck has in `period`.
     pub fn capacity(&self, period: &Period) -> f64 {
         match self.limit {
@@ -319,9 +335,9 @@ impl Bottleneck {
 
     /// Returns the share of the bottleneck's capacity that the demand in `period` needs.
     pub fn pressure(&self, period: &Period) -> f64 {
+        let replicas = &period.window.tiers[self.tier].replicas;
         match self.limit {
-            Limit::HotReplica(index) => {
-                let replica = &period.window.tiers[self.tier].replicas[index];
+            Limit::HotReplica(index) if let Some(replica) = replicas.get(index) => {
                 ratio(period.replica_need(self.tier, replica), replica.load.cores)
             }
             _ => ratio(self.need(period), self.capacity(period)),

@@ -66,6 +66,10 @@ impl<'a> Period<'a> {
         Self { history, topology, range, window, miss_shares, demand }
     }
 
+    pub fn of_window(history: &'a SystemHistory, window: usize) -> Self {
+        Self::new(history, window..window + 1)
+    }
+
     /// Returns the index of the last window.
     pub fn last(&self) -> usize {
         self.range.end - 1

@@ -7,6 +7,9 @@ use switchyard_scenario::{Input, Intervention, Step};
 use switchyard_world::system::ReplicaWindow;
 use switchyard_world::view::Health;
 
+/// The share of a period below which a pause is taken to be harmless.
+const PAUSE_SHARE_MIN: f64 = 0.05;
+
 /// A fault or a change of the load.
 #[derive(Clone)]
 pub struct Trigger {
@@ -27,14 +30,17 @@ impl Period<'_> {
     /// Returns the fault that `replica` has at the end of the period, or else an outage during it.
     pub fn replica_fault(&self, tier: usize, replica: &ReplicaWindow) -> Option<Trigger> {
         let subject = &*replica.name;
-        let trigger = |kind, at| Trigger { kind, tier: Some(tier), subject: subject.into(), at };
+        let trigger = |kind, at| self.replica_trigger(kind, tier, subject, at);
         let kind = match replica.health {
             Health::Crashed => CauseKind::Crash,
             Health::Paused => CauseKind::Pause,
             Health::Slow => CauseKind::SlowReplica,
             Health::Up | Health::Removed => {
-                let (kind, at) = self.last_outage(subject, self.window.start)?;
-                return Some(trigger(kind, at));
+                let mut steps = self.inputs_since(self.window.start).iter().rev();
+                return steps.find_map(|step| {
+                    let (kind, node) = self.outage(step)?;
+                    (node == subject).then(|| trigger(kind, step.at))
+                });
             }
         };
         let windows = self.history.windows[..self.range.end].iter().rev();
@@ -67,13 +73,8 @@ impl Period<'_> {
                     || self.has_replica(tier, target);
                 return is_hit.then(|| self.tier_trigger(CauseKind::Flush, tier, step.at));
             }
-            let (kind, node) = node_fault(&step.input)?;
-            (kind != CauseKind::SlowReplica && self.has_replica(tier, node)).then(|| Trigger {
-                kind,
-                tier: Some(tier),
-                subject: node.into(),
-                at: step.at,
-            })
+            let (kind, node) = self.outage(step)?;
+            self.has_replica(tier, node).then(|| self.replica_trigger(kind, tier, node, step.at))
         })
     }
 
@@ -104,12 +105,28 @@ impl Period<'_> {
         Some(self.tier_trigger(CauseKind::Partition, edge.to, step.at))
     }
 
-    /// Returns the last crash or pause of `node` from `since` on.
-    fn last_outage(&self, node: &str, since: Time) -> Option<(CauseKind, Time)> {
-        self.inputs_since(since).iter().rev().find_map(|step| {
-            let (kind, name) = node_fault(&step.input)?;
-            (name == node && kind != CauseKind::SlowReplica).then_some((kind, step.at))
-        })
+    /// Creates a trigger for the replica `name`, or for its tier if all replicas were hit at once.
+    fn replica_trigger(&self, kind: CauseKind, tier: usize, name: &str, at: Time) -> Trigger {
+        let is_hit = |replica: &ReplicaWindow| {
+            self.inputs_at(at).any(|input| node_fault(input) == Some((kind, &*replica.name)))
+        };
+        let replicas = &self.window.tiers[tier].replicas;
+        let is_whole_tier = replicas.len() > 1 && replicas.iter().all(is_hit);
+        let subject = if is_whole_tier { self.tier_name(tier) } else { name };
+        Trigger { kind, tier: Some(tier), subject: subject.into(), at }
+    }
+
+    /// Returns the [`node_fault`] of a crash, or of a pause that is long enough to matter.
+    fn outage<'s>(&self, step: &'s Step) -> Option<(CauseKind, &'s str)> {
+        let (kind, node) = node_fault(&step.input)?;
+        let seconds_min = PAUSE_SHARE_MIN * self.window.seconds();
+        let is_brief = |input: &Input| matches!(input, Input::Stall(stall) if stall.node == node && stall.length.as_secs_f64() < seconds_min);
+        (kind != CauseKind::SlowReplica && !self.inputs_at(step.at).any(is_brief))
+            .then_some((kind, node))
+    }
+
+    fn inputs_at(&self, at: Time) -> impl Iterator<Item = &Input> {
+        self.inputs_since(at).iter().take_while(move |step| step.at == at).map(|step| &step.input)
     }
 
     fn has_replica(&self, tier: usize, name: &str) -> bool {

@@ -5,16 +5,16 @@ use crate::demand::Period;
 use crate::fault::Trigger;
 use crate::goal::Goal;
 use crate::report::CauseKind;
-use crate::trigger::{GROWTH_MIN, SIGNIFICANCE, overload_trigger};
+use crate::trigger::{GROWTH_MIN, SIGNIFICANCE, has_risen, overload_trigger};
 use std::sync::Arc;
 use switchyard_world::system::{SystemHistory, Window};
 
 /// The number of requests that make a period's rates steady enough to judge.
-const SAMPLE_REQUESTS: u64 = 400;
+const SAMPLE_REQUESTS: u64 = 1_500;
 /// The maximum number of windows that are merged to reach [`SAMPLE_REQUESTS`].
 const SAMPLE_WINDOWS_MAX: usize = 4;
 /// The number of windows at the start of an episode that are searched for its trigger.
-const ONSET_WINDOWS: usize = 5;
+const ONSET_WINDOWS: usize = 8;
 
 /// A bottleneck and the reason for it.
 pub struct Finding {
@@ -40,15 +40,20 @@ impl Finding {
     pub fn new(history: &SystemHistory, goal: &Goal, window: usize) -> Option<Self> {
         let onset = goal.onset(history, window);
         let now = sample(history, onset, window);
-        let mut finding = Self::in_period(&now, goal)?;
-        if finding.phase != Phase::Direct || finding.trigger.is_none() {
+        let mut finding = Self::in_period(&now, goal).or_else(|| {
+            // The requests that end now may have been held up by a fault that has just ended.
+            let previous = window.checked_sub(1)?;
+            let finding = Self::in_period(&Period::of_window(history, previous), goal)?;
+            let leaves_backlog = finding.trigger.is_some() && finding.kind() != CauseKind::Crash;
+            Some(if leaves_backlog { Self { phase: Phase::Backlog, ..finding } } else { finding })
+        })?;
+        if finding.trigger.is_none() {
             finding.trace_back(&now, goal, onset);
         }
         let is_plain = matches!(finding.bottleneck.limit, Limit::FaultyReplica(_))
             && now.is_about_failures(goal);
         let is_explained = finding.phase != Phase::Backlog || finding.trigger.is_some();
-        (is_explained && (is_plain || is_significant(history, goal, onset, window)))
-            .then_some(finding)
+        (is_explained && (is_plain || is_significant(history, goal, window))).then_some(finding)
     }
 
     /// Returns the trigger if it is the cause, which it is not once retries have taken over.
@@ -76,18 +81,54 @@ impl Finding {
     /// Returns what the period shows by itself.
     fn in_period(now: &Period, goal: &Goal) -> Option<Self> {
         let bottleneck = now.bottleneck(goal)?;
-        let tier = bottleneck.tier;
-        let phase = phase(now, &bottleneck);
         let trigger = match bottleneck.limit {
-            Limit::FaultyReplica(index) => {
-                now.replica_fault(tier, &now.window.tiers[tier].replicas[index])
-            }
+            Limit::FaultyReplica(index) => return Self::at_replica(now, goal, bottleneck, index),
             Limit::Network => now.network_fault(bottleneck.edge),
-            Limit::Breaker | Limit::Errors | Limit::Timeout | Limit::Work => None,
-            _ if phase == Phase::Direct => overload_trigger(now, goal, &bottleneck),
+            Limit::Admission => overload_trigger(now, goal, &bottleneck),
+            _ if bottleneck.is_queue() => return Some(Self::at_queue(now, goal, bottleneck)),
             _ => None,
         };
-        Some(Self { bottleneck, trigger, phase })
+        Some(Self { bottleneck, trigger, phase: Phase::Direct })
+    }
+
+    /// Blames the fault of the replica at `index`, unless the replica is only slow and coped until
+    /// its load grew.
+    fn at_replica(
+        now: &Period,
+        goal: &Goal,
+        mut bottleneck: Bottleneck,
+        index: usize,
+    ) -> Option<Self> {
+        let tier = bottleneck.tier;
+        let mut trigger = now.replica_fault(tier, &now.window.tiers[tier].replicas[index])?;
+        if trigger.kind == CauseKind::SlowReplica
+            && let Some(later) = overload_trigger(now, goal, &bottleneck)
+            && let Some(between) = now.history.index_at(later.at)
+            && now.history.windows[between].start > trigger.at
+            && !goal.is_missed(now.history, between)
+        {
+            bottleneck.limit = Limit::HotReplica(index);
+            trigger = later;
+        }
+        Some(Self { bottleneck, trigger: Some(trigger), phase: Phase::Direct })
+    }
+
+    /// Tells an overload from a storm of retries and from a backlog that is left over.
+    fn at_queue(now: &Period, goal: &Goal, bottleneck: Bottleneck) -> Self {
+        let pressure = bottleneck.pressure(now);
+        let amplification = bottleneck.amplification(now);
+        let is_storm =
+            amplification >= GROWTH_MIN && pressure < 1.0 && pressure * amplification >= 1.0;
+        let is_loaded = pressure >= if is_storm { FULL } else { BUSY };
+        let trigger = if is_loaded { overload_trigger(now, goal, &bottleneck) } else { None };
+        let phase = if is_storm && trigger.is_none() {
+            Phase::RetryStorm
+        } else if is_loaded {
+            Phase::Direct
+        } else {
+            Phase::Backlog
+        };
+        Self { bottleneck, trigger, phase }
     }
 
     /// Looks for a trigger at the start of the trouble, if the bottleneck may be its after-effect.
@@ -101,41 +142,44 @@ impl Finding {
             window.tiers[self.bottleneck.tier].backlog_age.as_secs_f64() < window.seconds() / 2.0
         };
         let start = now.history.windows[..onset].iter().rposition(is_calm).unwrap_or(0);
-        self.trigger = (start..now.range.end).take(ONSET_WINDOWS).find_map(|window| {
-            Self::in_period(&Period::new(now.history, window..window + 1), goal)?.trigger
-        });
+        let mut periods = (start..now.range.end)
+            .take(ONSET_WINDOWS)
+            .map(|window| Period::of_window(now.history, window));
+        let overload = periods
+            .clone()
+            .filter(|period| {
+                self.bottleneck.load(&period.demand) >= self.bottleneck.capacity(period)
+            })
+            .find_map(|period| overload_trigger(&period, goal, &self.bottleneck));
+        self.trigger =
+            overload.or_else(|| periods.find_map(|period| Self::in_period(&period, goal)?.trigger));
         if is_draining && self.phase == Phase::Direct && self.trigger.is_some() {
             self.phase = Phase::Backlog;
         }
     }
 }
 
-fn phase(now: &Period, bottleneck: &Bottleneck) -> Phase {
-    let pressure = bottleneck.pressure(now);
-    let amplification = bottleneck.amplification(now);
-    if !bottleneck.is_queue() || pressure >= FULL {
-        Phase::Direct
-    } else if amplification >= GROWTH_MIN && pressure * amplification >= 1.0 {
-        Phase::RetryStorm
-    } else if pressure >= BUSY {
-        Phase::Direct
-    } else {
-        Phase::Backlog
-    }
-}
-
-/// Returns a period that ends with the window `last`, and begins no earlier than `onset`.
+/// Returns a period that ends with the window `last`. It reaches back no further than `onset`, an
+/// input, or a change of the clients' rate.
 fn sample(history: &SystemHistory, onset: usize, last: usize) -> Period<'_> {
-    let requests = history.windows[last].clients.requests.max(1);
-    let count = (SAMPLE_REQUESTS.div_ceil(requests) as usize).min(SAMPLE_WINDOWS_MAX);
-    Period::new(history, (last + 1).saturating_sub(count).max(onset)..last + 1)
+    let requests = &|window: &Window| window.clients.requests;
+    let latest = &history.windows[last];
+    let count = SAMPLE_REQUESTS.div_ceil(requests(latest).max(1)) as usize;
+    let input = history.inputs.iter().rfind(|step| step.at < latest.end);
+    let is_alike = |window: &&Arc<Window>| {
+        input.is_none_or(|step| step.at < window.start)
+            && !has_risen(latest, window, requests)
+            && !has_risen(window, latest, requests)
+    };
+    let earlier = history.windows[onset..last].iter().rev().take(count.min(SAMPLE_WINDOWS_MAX) - 1);
+    Period::new(history, last - earlier.take_while(is_alike).count()..last + 1)
 }
 
-/// Returns whether the windows from `onset` to `last` miss the goal by more than chance explains.
-fn is_significant(history: &SystemHistory, goal: &Goal, onset: usize, last: usize) -> bool {
+/// Returns whether the episode up to the window `last` misses the goal by more than chance.
+pub fn is_significant(history: &SystemHistory, goal: &Goal, last: usize) -> bool {
     let mut total = 0.0;
     let mut total_allowed = 0.0;
-    for window in onset..last + 1 {
+    for window in goal.onset(history, last)..last + 1 {
         let (amount, allowed) = goal.measure(history, window);
         total += amount;
         total_allowed += allowed;

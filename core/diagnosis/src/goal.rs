@@ -104,8 +104,17 @@ impl Goal {
         window < history.windows.len() && self.excess(history, window) > 0.0
     }
 
-    /// Returns the goals by which a system without stated ones is judged.
-    pub(crate) fn implied(now: &Period) -> Vec<Self> {
+    /// Returns the goals that go without saying. Beside `stated` ones that is only a limit on
+    /// errors, if they ignore the clients' failures.
+    pub(crate) fn implied(now: &Period, stated: &[Self]) -> Vec<Self> {
+        let errors =
+            Self { metric: String::new(), kind: GoalKind::ErrorRate, max: IMPLIED_ERROR_RATE };
+        if stated.iter().any(|goal| goal.class().is_none() && goal.counts_failures()) {
+            return Vec::new();
+        }
+        if !stated.is_empty() {
+            return vec![errors];
+        }
         let endpoints = now.topology.endpoints.iter();
         let work: f64 = endpoints.map(|endpoint| endpoint.mean_work.as_secs_f64()).sum();
         // The first answers include the network and I/O, and have hardly queued.
@@ -114,7 +123,7 @@ impl Goal {
         let first_latency = first.map_or(0.0, |request| request.latency.as_secs_f64());
         let max = (IMPLIED_SLOWDOWN * work).max(2.0 * first_latency);
         let mut goals = vec![
-            Self { metric: String::new(), kind: GoalKind::ErrorRate, max: IMPLIED_ERROR_RATE },
+            errors,
             Self { metric: String::new(), kind: GoalKind::Latency { quantile: Some(0.9) }, max },
         ];
         for tier in now.topology.tiers.iter().filter(|tier| tier.kind == TierKind::Queue) {
@@ -168,7 +177,7 @@ impl Goal {
         });
         match self.kind {
             GoalKind::Latency { .. } => {
-                let counts_failures = self.metric.starts_with("requests.");
+                let counts_failures = self.counts_failures();
                 // Requests that hang would otherwise count only once they end.
                 let hangs =
                     self.class().is_none() && clients.oldest_open.as_secs_f64() > 2.0 * self.max;
@@ -223,6 +232,11 @@ impl Goal {
             harm += self.excess(history, window);
             harm >= worst_harm / 2.0
         })
+    }
+
+    fn counts_failures(&self) -> bool {
+        matches!(self.kind, GoalKind::ErrorRate | GoalKind::FailedCount)
+            || self.metric.starts_with("requests.")
     }
 
     fn excess(&self, history: &SystemHistory, window: usize) -> f64 {

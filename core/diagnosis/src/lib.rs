@@ -41,11 +41,10 @@ pub fn diagnose(history: &SystemHistory, goals: &[Goal], window: usize) -> Diagn
     if window >= history.windows.len() {
         return Diagnosis::default();
     }
-    let now = Period::new(history, window..window + 1);
-    let has_goals = !goals.is_empty();
-    let goals = if has_goals { goals } else { &Goal::implied(&now) };
+    let now = Period::of_window(history, window);
+    let implied = Goal::implied(&now, goals);
     let mut unexplained = None;
-    for goal in goals.iter().filter(|goal| goal.is_missed(history, window)) {
+    for goal in goals.iter().chain(&implied).filter(|goal| goal.is_missed(history, window)) {
         if let Some(finding) = Finding::new(history, goal, window) {
             return wording::explained(&now, goal, &finding);
         }
@@ -53,7 +52,7 @@ pub fn diagnose(history: &SystemHistory, goals: &[Goal], window: usize) -> Diagn
     }
     match unexplained {
         Some(goal) => wording::unclear(&now, goal),
-        None => wording::healthy(&now, has_goals),
+        None => wording::healthy(&now, !goals.is_empty()),
     }
 }
 

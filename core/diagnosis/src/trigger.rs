@@ -18,6 +18,8 @@ pub const GROWTH_MIN: f64 = 1.2;
 pub const SIGNIFICANCE: f64 = 3.0;
 /// The number of windows in a period that serves for comparison.
 const REFERENCE_WINDOWS: usize = 4;
+/// The number of periods that are tried for comparison. A slower change counts as none.
+const CANDIDATES_MAX: usize = 60;
 
 /// Returns the fault or change of load that overloads `bottleneck` in the period `now`, or `None`
 /// if the bottleneck has never had much less to do.
@@ -29,10 +31,11 @@ pub fn overload_trigger(now: &Period, goal: &Goal, bottleneck: &Bottleneck) -> O
     let Some(before) = reference_period(now, goal, bottleneck) else {
         return early_trigger(now, bottleneck, owner);
     };
-    let rate = |demand: &Demand| bottleneck.flow(demand).rate;
-    let rate_with_old_hits = rate(&Demand::new(now.topology, &now.window, &before.miss_shares));
-    let by_clients = ratio(rate_with_old_hits, rate(&before.demand));
-    let by_misses = ratio(rate(&now.demand), rate_with_old_hits);
+
+    let with_old_hits =
+        bottleneck.load(&Demand::new(now.topology, &now.window, &before.miss_shares));
+    let by_clients = ratio(with_old_hits, bottleneck.load(&before.demand));
+    let by_misses = ratio(bottleneck.load(&now.demand), with_old_hits);
     let by_capacity = ratio(bottleneck.capacity(&before), bottleneck.capacity(now));
     if by_capacity >= by_clients.max(by_misses) {
         now.capacity_fault(owner)
@@ -51,17 +54,20 @@ fn reference_period<'a>(
     bottleneck: &Bottleneck,
 ) -> Option<Period<'a>> {
     let load =
-        |period: &Period| ratio(bottleneck.flow(&period.demand).rate, bottleneck.capacity(period));
-    let load_max = load(now) / GROWTH_MIN.max(bottleneck.pressure(now).min(f64::MAX) / FULL);
+        |period: &Period| ratio(bottleneck.load(&period.demand), bottleneck.capacity(period));
+    // A period may meet the goal although it is overloaded, because its queue is still short.
+    let load_max = (load(now) / GROWTH_MIN).min(1.0);
     (0..now.range.start)
         .rev()
         .filter(|&last| !goal.is_missed(now.history, last))
-        .filter(|&last| load(&Period::new(now.history, last..last + 1)) < load_max)
+        .take(CANDIDATES_MAX)
+        .filter(|&last| load(&Period::of_window(now.history, last)) < load_max)
         .map(|last| period_before(now, last + 1))
         .find(|period| load(period) < load_max)
 }
 
-fn period_before<'a>(now: &Period<'a>, end: usize) -> Period<'a> {
+/// Returns a period for comparison that ends before the window `end`.
+pub fn period_before<'a>(now: &Period<'a>, end: usize) -> Period<'a> {
     Period::new(now.history, end.saturating_sub(REFERENCE_WINDOWS)..end)
 }
 
@@ -97,15 +103,15 @@ fn most_relieving_cache(
     index_of_max(miss_shares.len(), &|tier| {
         let mut shares = now.miss_shares.clone();
         shares[tier] = miss_shares[tier];
-        let relieved = bottleneck.flow(&Demand::new(now.topology, &now.window, &shares));
-        bottleneck.flow(&now.demand).rate - GROWTH_MIN * relieved.rate
+        let relieved = bottleneck.load(&Demand::new(now.topology, &now.window, &shares));
+        bottleneck.load(&now.demand) - relieved / FULL
     })
 }
 
 /// Returns the expiry of keys as the trigger, if the cache has a TTL and misses far more often.
 fn expiry(now: &Period, before: &Period, cache: usize) -> Option<Trigger> {
     now.topology.tiers[cache].cache.as_ref()?.ttl?;
-    has_risen(now, before, &|window| window.tiers[cache].misses)
+    has_risen(&now.window, &before.window, &|window| window.tiers[cache].misses)
         .then(|| now.tier_trigger(CauseKind::Stampede, cache, before.window.end))
 }
 
@@ -115,16 +121,21 @@ fn spike<'a>(now: &Period<'a>, mut before: Period<'a>) -> Option<Trigger> {
     // The period may lie on a ramp, whose foot is the start of the spike.
     while before.range.start > 0 {
         let earlier = period_before(now, before.range.start);
-        if !has_risen(&before, &earlier, requests) {
+        if !has_risen(&before.window, &earlier.window, requests) {
             break;
         }
         before = earlier;
     }
-    let threshold = FULL * before.client_rate() + (1.0 - FULL) * now.client_rate();
+
+    let halfway = f64::midpoint(before.client_rate(), now.client_rate());
     let windows = now.history.windows[before.range.start..now.range.start].iter().rev();
-    let first = windows.take_while(|window| window.rate(requests(window)) > threshold).last();
+    let first = windows
+        .take_while(|window| {
+            has_risen(window, &before.window, requests) || window.rate(requests(window)) > halfway
+        })
+        .last();
     let at = first.map_or(now.window.start, |window| window.start);
-    has_risen(now, &before, requests).then(|| Trigger {
+    has_risen(&now.window, &before.window, requests).then(|| Trigger {
         kind: CauseKind::Spike,
         tier: None,
         subject: String::new(),
@@ -133,8 +144,8 @@ fn spike<'a>(now: &Period<'a>, mut before: Period<'a>) -> Option<Trigger> {
 }
 
 /// Returns whether the rate of a Poisson `count` is significantly higher `now` than `before`.
-fn has_risen(now: &Period, before: &Period, count: &dyn Fn(&Window) -> u64) -> bool {
-    let rate = |period: &Period| period.window.rate(count(&period.window));
-    let variance = |period: &Period| rate(period) / period.window.seconds();
+pub fn has_risen(now: &Window, before: &Window, count: &dyn Fn(&Window) -> u64) -> bool {
+    let rate = |window: &Window| window.rate(count(window));
+    let variance = |window: &Window| rate(window) / window.seconds();
     rate(now) - rate(before) > SIGNIFICANCE * (variance(now) + variance(before)).sqrt()
 }

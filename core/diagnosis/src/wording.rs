@@ -8,9 +8,10 @@ mod headline;
 mod chain;
 
 use crate::demand::{Period, index_of_max};
-use crate::finding::Finding;
+use crate::finding::{Finding, is_significant};
 use crate::goal::Goal;
 use crate::report::{Badge, Diagnosis, Role};
+use crate::trigger::period_before;
 use switchyard_base::numbers::format_share;
 use switchyard_text::Text;
 use template::fill;
@@ -37,7 +38,9 @@ pub fn healthy(now: &Period, has_goals: bool) -> Diagnosis {
 
 /// Describes a window that misses `goal` for no clear reason.
 pub fn unclear(now: &Period, goal: &Goal) -> Diagnosis {
-    let template = if now.is_about_failures(goal) {
+    let template = if !is_significant(now.history, goal, now.last()) {
+        &["Too few requests are affected to name a cause.", "受影响的请求很少，不足以判断原因。"]
+    } else if now.is_about_failures(goal) {
         &["Some requests fail, but the cause is unclear.", "有请求失败，但原因尚不明确。"]
     } else {
         &["Some requests are slow, but the cause is unclear.", "有请求较慢，但原因尚不明确。"]
@@ -51,7 +54,7 @@ pub fn unclear(now: &Period, goal: &Goal) -> Diagnosis {
 /// Describes a window that misses `goal` because of `finding`.
 pub fn explained(now: &Period, goal: &Goal, finding: &Finding) -> Diagnosis {
     let baseline = finding.trigger.as_ref().and_then(|trigger| now.history.index_at(trigger.at));
-    let before = baseline.map(|window| Period::new(now.history, window..window + 1));
+    let before = baseline.map(|window| period_before(now, window + 1));
     let cause = headline::cause(now, finding);
     let mut diagnosis = with_headline(now, headline::headline(now, finding), before.as_ref());
     diagnosis.chain = chain::chain(now, before.as_ref(), finding);

@@ -9,6 +9,7 @@ use crate::finding::{Finding, Phase};
 use crate::report::{CauseKind, ChainStep, Role};
 use switchyard_base::numbers::{format_flow, format_seconds, format_share};
 use switchyard_text::Text;
+use switchyard_world::system::TierKind;
 
 /// Returns the chain for `finding`. `before` is the period before its trigger.
 pub fn chain(now: &Period, before: Option<&Period>, finding: &Finding) -> Vec<ChainStep> {
@@ -70,11 +71,11 @@ fn trigger_clause(
             &[&old_rate, &format_flow(peak)],
         );
     };
+    let is_hit = |name: &str| trigger.subject == name || trigger.subject == now.tier_name(tier);
     let mut replicas = now.window.tiers[tier].replicas.iter();
-    let faulty =
-        replicas.find(|replica| *replica.name == *trigger.subject && relative_speed(replica) < 1.0);
+    let faulty = replicas.find(|replica| is_hit(&replica.name) && relative_speed(replica) < 1.0);
     let template = match (trigger.kind, faulty) {
-        (CauseKind::SlowReplica, Some(replica)) => return slowness(replica),
+        (CauseKind::SlowReplica, Some(replica)) => return slowness(&trigger.subject, replica),
         (CauseKind::SlowReplica, None) => &["{0} was slow", "{0} 曾经变慢"],
         (CauseKind::Crash, Some(_)) => &["{0} is down", "{0} 已宕机"],
         (CauseKind::Crash, None) => &["{0} was down", "{0} 曾经宕机"],
@@ -112,6 +113,10 @@ fn limit_clause(now: &Period, bottleneck: &Bottleneck, is_first: bool) -> Option
         Limit::Cores => {
             &["{0} needs {1} {1|core|cores} and has {2}", "{0} 需要 {1} 核，只有 {2} 核"]
         }
+        Limit::Threads if now.topology.tiers[bottleneck.tier].kind == TierKind::Queue => &[
+            "{3} needs {1} {1|consumer|consumers}, and {0} has {2}",
+            "{3} 需要 {1} 个消费者，而 {0} 有 {2} 个",
+        ],
         Limit::Threads => &[
             "{3} needs {1} {1|thread|threads}, and {0} has {2}",
             "{3} 需要 {1} 个线程，而 {0} 有 {2} 个",
@@ -177,11 +182,12 @@ fn storm_clause(now: &Period, bottleneck: &Bottleneck) -> Text {
     )
 }
 
-/// Returns the growth of the bottleneck's queue, if it grows.
+/// Returns the growth of the bottleneck's queue, unless it only fluctuates.
 fn growth_clause(now: &Period, bottleneck: &Bottleneck) -> Option<Text> {
     let earlier = now.history.window_at(now.window.start).tiers[bottleneck.tier].backlog;
     let growth = now.window.tiers[bottleneck.tier].backlog.saturating_sub(earlier);
-    (growth > 0 && bottleneck.is_queue()).then(|| {
+    let is_growing = growth as f64 > (earlier as f64).sqrt();
+    (is_growing && bottleneck.is_queue()).then(|| {
         fill(
             &["its queue grows by {0}", "队列以 {0} 的速度增长"],
             &[&format_flow(now.window.rate(growth))],

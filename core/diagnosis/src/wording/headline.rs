@@ -8,6 +8,7 @@ use crate::finding::{Finding, Phase};
 use crate::report::{Cause, CauseKind};
 use switchyard_base::numbers::format_seconds;
 use switchyard_text::{Text, capitalised};
+use switchyard_world::system::TierKind;
 
 pub fn cause(now: &Period, finding: &Finding) -> Cause {
     let kind = finding.kind();
@@ -29,7 +30,7 @@ pub fn headline(now: &Period, finding: &Finding) -> Text {
     let tier = now.tier_name(finding.bottleneck.tier);
     let Some(trigger) = &finding.trigger else { return fill(flaw(finding), &[tier]) };
     let name = trigger_name(trigger);
-    let sentence = fill(effect(finding, trigger), &[tier, &name.en, &name.zh]);
+    let sentence = fill(effect(now, finding, trigger), &[tier, &name.en, &name.zh]);
     Text { en: capitalised(&sentence.en), ..sentence }
 }
 
@@ -116,7 +117,8 @@ fn flaw(finding: &Finding) -> Template {
 
 /// Returns the sentence for the effect of `trigger` on the tier `{0}`. The trigger's name is `{1}`
 /// in English and `{2}` in Chinese.
-fn effect(finding: &Finding, trigger: &Trigger) -> Template {
+fn effect(now: &Period, finding: &Finding, trigger: &Trigger) -> Template {
+    let is_queue = now.topology.tiers[finding.bottleneck.tier].kind == TierKind::Queue;
     let is_local = trigger.tier == Some(finding.bottleneck.tier);
     match (finding.phase, finding.bottleneck.limit) {
         (Phase::RetryStorm, _) => {
@@ -128,6 +130,9 @@ fn effect(finding: &Finding, trigger: &Trigger) -> Template {
         }
         (_, Limit::FaultyReplica(_)) => &["{1} holds up requests.", "{2}，拖住了请求。"],
         (_, Limit::Network) => &["{1} disrupts requests to {0}.", "{2}，发往 {0} 的请求受阻。"],
+        (_, Limit::Threads) if is_queue => {
+            &["{1} left {0} with too few consumers.", "{2}，导致 {0} 的消费者不足。"]
+        }
         (_, Limit::Threads) => {
             &["{1} left {0} with too few threads.", "{2}，导致 {0} 的线程不足。"]
         }

@@ -49,15 +49,15 @@ pub fn report(now: &Period, before: Option<&Period>, tier: usize) -> TierReport 
         needed_cores,
         footer,
         is_short,
-        fault: slow.map(slowness),
+        fault: slow.map(|replica| slowness(&replica.name, replica)),
         arithmetic,
     }
 }
 
 /// Returns a clause such as "database-1 runs at 10 % speed".
-pub fn slowness(replica: &ReplicaWindow) -> Text {
+pub fn slowness(name: &str, replica: &ReplicaWindow) -> Text {
     let speed = format_share(relative_speed(replica));
-    fill(&["{0} runs at {1} speed", "{0} 的速度只有 {1}"], &[&replica.name, &speed])
+    fill(&["{0} runs at {1} speed", "{0} 的速度只有 {1}"], &[name, &speed])
 }
 
 /// Returns a product such as "304 /s × 20 ms".

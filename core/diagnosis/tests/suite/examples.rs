@@ -134,6 +134,37 @@ fn retries_are_blamed_once_they_outlive_their_trigger() {
     );
 }
 
+/// A shop whose web tier holds its cores while it waits, and has 90 % of them taken when healthy.
+const TIGHT_SHOP: &str = "
+version: 1
+until: 20s
+nodes: [{name: web, count: 3, cpu: 4}, {name: db, count: 2, cpu: 5}]
+workload:
+  - class: web
+    nodes: [web]
+    arrivals: {poisson: {rate: 400}}
+    service: {exponential: {mean: 22ms}}
+    calls: [{class: db, probability: 0.2}]
+    holds_worker: true
+    timeout: 1s
+    retry: {full_jitter: {attempts: 4}}
+  - {class: db, nodes: [db], service: {exponential: {mean: 25ms}}}
+policies: {balance: least_connections, queue_limit: 200}
+";
+
+#[test]
+fn a_tier_with_little_headroom_is_not_blamed_for_the_faults_below_it() {
+    for (input, expected) in [
+        ("slow: {node: db1, factor: 0.1}", "The slowdown of db1 at 5 s holds up requests."),
+        ("stall: {node: db, for: 2s}", "Retries keep web overloaded after the pause of db at 5 s."),
+    ] {
+        let run = Run::new(TIGHT_SHOP, &[("script", &format!("[{{at: 5s, {input}}}]"))]);
+        for diagnosis in run.diagnoses().skip(11) {
+            assert_eq!(diagnosis.headline.en, expected, "at {}", diagnosis.at);
+        }
+    }
+}
+
 #[test]
 fn an_open_breaker_is_traced_to_the_fault_that_opened_it() {
     let guard = ("workload.2.guard", "{circuit_breaker: {size: 10, wait: 12s}}");

@@ -23,7 +23,9 @@ pub struct Case {
     /// The replica or tier that the cause must name. It is empty for spikes and retries.
     pub subject: String,
     pub decoy_count: usize,
+    /// The run without any fault.
     pub healthy: Run,
+    /// The run with the decoys and the problem.
     pub broken: Run,
     /// The scenario of `broken`.
     pub yaml: String,
@@ -43,11 +45,12 @@ impl Case {
 
     fn draw(kind: CauseKind, decoy_count: usize, dice: &mut Dice) -> Option<Self> {
         let mut system = System::random(dice);
+        let healthy_yaml = system.yaml();
         let at = dice.between(8.0, 14.0);
         for _ in 0..decoy_count {
             add_decoy(&mut system, at, dice);
         }
-        let healthy_yaml = system.yaml();
+        let decoy_yaml = system.yaml();
         let subject = plant(&mut system, kind, at, dice)?;
         let yaml = system.yaml();
         let broken = Some(Run::new(&yaml, &[])).filter(|run| !run.meets_goals)?;
@@ -59,6 +62,9 @@ impl Case {
             {
                 return None;
             }
+        }
+        if decoy_count > 0 && !Run::new(&decoy_yaml, &[]).meets_goals {
+            return None;
         }
         let healthy = Some(Run::new(&healthy_yaml, &[])).filter(|run| run.meets_goals)?;
         Some(Self { kind, subject, decoy_count, healthy, broken, yaml })
