@@ -72,7 +72,8 @@ impl App {
             let is_stale = old.run_id != frame.run_id || old.inputs != frame.session().inputs();
             let mut new = is_stale.then(|| old.for_new_run(frame));
             let current = new.as_ref().unwrap_or(old);
-            let unmeasured = frame.system().filter(|_| current.outcome.is_none());
+            let unmeasured =
+                frame.system().filter(|_| current.outcome.is_none() && !frame.is_looking_ahead);
             let outcome = unmeasured.and_then(|run| RunOutcome::measure(&current.system, run));
             if outcome.is_some() {
                 new = Some(BuilderState { outcome, ..current.clone() });

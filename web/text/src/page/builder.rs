@@ -18,7 +18,6 @@ texts! {
     // The diagram.
     BuildDiagram: "Diagram", "结构图";
     BuildWatchRun: "Watch the run", "观看运行";
-    BuildClients: "Clients", "客户端";
     BuildAddTier: "+ Tier", "+ 层";
     BuildAddDownstream: "{0}, called by {1}", "{0}，由 {1} 调用";
     BuildAddUpstream: "Service in front of {0}", "服务，位于 {0} 之前";
