@@ -13,7 +13,7 @@ workload:
     admit: {token_bucket: {rate: 200}}
     calls: [{class: cache, optional: true}, {class: db, on_miss: cache, connections: 2}]
   - {class: search, tier: page, arrivals: {poisson: {rate: 5}}, service: {fixed: 20ms}}
-  - {class: cache, nodes: [cache], service: {fixed: 1ms}, cache: {capacity: 100}}
+  - {class: cache, nodes: [cache], service: {fixed: 1ms}, cache: {capacity: 100, warm: true}}
   - class: db
     nodes: [db]
     service: {exponential: {mean: 20ms}}
