@@ -145,7 +145,8 @@ impl Demand {
                 topology.tiers[caller.tier].cache.as_ref().is_some_and(|cache| cache.coalesce);
             if caller.is_cache && coalesces {
                 let lookups = window.tiers[caller.tier].total.tries;
-                return ratio(window.edges[edge].requests as f64, lookups as f64).min(1.0);
+                return ratio(window.edges[edge].requests as f64, lookups as f64)
+                    .min(miss_shares[caller.tier]);
             }
             let look_aside = call.on_miss.map_or(1.0, |position| {
                 let (lookup, edge) = caller.calls[position];

@@ -145,15 +145,21 @@ impl Finding {
         let mut periods = (start..now.range.end)
             .take(ONSET_WINDOWS)
             .map(|window| Period::of_window(now.history, window));
-        let overload = periods
+        let mut overloaded = periods
             .clone()
             .filter(|period| {
                 self.bottleneck.load(&period.demand) >= self.bottleneck.capacity(period)
             })
-            .find_map(|period| overload_trigger(&period, goal, &self.bottleneck));
+            .peekable();
+        let began_overloaded = overloaded.peek().is_some();
+        let overload =
+            overloaded.find_map(|period| overload_trigger(&period, goal, &self.bottleneck));
         self.trigger =
             overload.or_else(|| periods.find_map(|period| Self::in_period(&period, goal)?.trigger));
-        if is_draining && self.phase == Phase::Direct && self.trigger.is_some() {
+        if self.trigger.is_none() && began_overloaded {
+            // The first tries alone were too many, although nothing had happened.
+            self.phase = Phase::Direct;
+        } else if is_draining && self.phase == Phase::Direct && self.trigger.is_some() {
             self.phase = Phase::Backlog;
         }
     }

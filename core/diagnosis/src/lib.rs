@@ -7,7 +7,8 @@
 //! | `demand` | What would each tier have to do if every request got through once? |
 //! | `goal` | Does a window miss a goal, and since when? |
 //! | `fault` | Which faults concern a tier or an edge? |
-//! | `bottleneck` | Where do the requests wait or fail? |
+//! | `bottleneck` | How full is a resource? |
+//! | `search` | Where do the requests wait or fail? |
 //! | `trigger` | What has changed since the bottleneck last coped? |
 //! | `finding` | Is the cause that change, the retries or the design? |
 //! | `wording` | How is that put into sentences? |
@@ -20,6 +21,7 @@ mod demand;
 mod goal;
 mod fault;
 mod bottleneck;
+mod search;
 mod trigger;
 mod finding;
 mod wording;

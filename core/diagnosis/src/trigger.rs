@@ -75,7 +75,10 @@ pub fn period_before<'a>(now: &Period<'a>, end: usize) -> Period<'a> {
 /// there is no better period to compare with.
 fn early_trigger(now: &Period, bottleneck: &Bottleneck, owner: usize) -> Option<Trigger> {
     let replicas = &now.window.tiers[owner].replicas;
-    let intact_share = ratio(replicas.iter().map(relative_speed).sum(), replicas.len() as f64);
+    // A slow replica keeps all its threads and connections.
+    let intact = |speed: f64| if bottleneck.limit == Limit::Cores { speed } else { speed.ceil() };
+    let intact_share =
+        ratio(replicas.iter().map(relative_speed).map(intact).sum(), replicas.len() as f64);
     let pressure = bottleneck.pressure(now);
     if intact_share < FULL && pressure * intact_share < FULL {
         return now.capacity_fault(owner);
@@ -146,6 +149,7 @@ fn spike<'a>(now: &Period<'a>, mut before: Period<'a>) -> Option<Trigger> {
 /// Returns whether the rate of a Poisson `count` is significantly higher `now` than `before`.
 pub fn has_risen(now: &Window, before: &Window, count: &dyn Fn(&Window) -> u64) -> bool {
     let rate = |window: &Window| window.rate(count(window));
-    let variance = |window: &Window| rate(window) / window.seconds();
-    rate(now) - rate(before) > SIGNIFICANCE * (variance(now) + variance(before)).sqrt()
+    // This is the variance of the difference if both windows have the same true rate.
+    let variance = (count(now) + count(before)) as f64 / (now.seconds() * before.seconds());
+    rate(now) - rate(before) > SIGNIFICANCE * variance.sqrt()
 }

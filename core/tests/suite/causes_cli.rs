@@ -21,6 +21,6 @@ fn only_a_missed_goal_is_explained_and_the_output_stays_json() {
     let (code, out, error) = folder.run("run s.yaml --format json");
     assert_eq!(code, 1);
     assert!(serde_json::from_str::<serde_json::Value>(&out).is_ok());
-    assert!(error.contains("under 100 ms\n  The slowdown of db at 2 s overloaded db."), "{error}");
+    assert!(error.contains("under 100 ms\n  The slowdown of db at 2 s holds up"), "{error}");
     assert_eq!(folder.stderr("run s.yaml --set script=[]"), "");
 }

@@ -118,6 +118,7 @@ fn flaw(finding: &Finding) -> Template {
 /// Returns the sentence for the effect of `trigger` on the tier `{0}`. The trigger's name is `{1}`
 /// in English and `{2}` in Chinese.
 fn effect(now: &Period, finding: &Finding, trigger: &Trigger) -> Template {
+    const HOLDS_UP: Template = &["{1} holds up requests.", "{2}，拖住了请求。"];
     let is_queue = now.topology.tiers[finding.bottleneck.tier].kind == TierKind::Queue;
     let is_local = trigger.tier == Some(finding.bottleneck.tier);
     match (finding.phase, finding.bottleneck.limit) {
@@ -128,7 +129,8 @@ fn effect(now: &Period, finding: &Finding, trigger: &Trigger) -> Template {
         (_, Limit::FaultyReplica(_)) if trigger.kind == CauseKind::Crash => {
             &["{1} made requests to it fail.", "{2}，发给它的请求因此失败。"]
         }
-        (_, Limit::FaultyReplica(_)) => &["{1} holds up requests.", "{2}，拖住了请求。"],
+        (_, Limit::FaultyReplica(_)) => HOLDS_UP,
+        _ if is_local && trigger.kind == CauseKind::SlowReplica => HOLDS_UP,
         (_, Limit::Network) => &["{1} disrupts requests to {0}.", "{2}，发往 {0} 的请求受阻。"],
         (_, Limit::Threads) if is_queue => {
             &["{1} left {0} with too few consumers.", "{2}，导致 {0} 的消费者不足。"]
@@ -143,9 +145,7 @@ fn effect(now: &Period, finding: &Finding, trigger: &Trigger) -> Template {
         (_, Limit::Breaker) => {
             &["{1} opened the circuit breaker of {0}.", "{2}，导致 {0} 被熔断。"]
         }
-        _ if is_local && trigger.kind != CauseKind::SlowReplica => {
-            &["{1} left {0} with too few cores.", "{2}，导致 {0} 的核数不足。"]
-        }
+        _ if is_local => &["{1} left {0} with too few cores.", "{2}，导致 {0} 的核数不足。"],
         _ => &["{1} overloaded {0}.", "{2}，导致 {0} 过载。"],
     }
 }

@@ -1,6 +1,7 @@
 //! The verdict on each tier's size, and the arithmetic behind it.
 
 use super::template::{Template, fill, format_amount};
+use crate::bottleneck::BUSY;
 use crate::demand::{Period, index_of_max, ratio};
 use crate::fault::relative_speed;
 use crate::report::{Arithmetic, ArithmeticLine, TierReport};
@@ -32,7 +33,7 @@ pub fn report(now: &Period, before: Option<&Period>, tier: usize) -> TierReport 
     let is_blocked = !is_short
         && now.is_out_of_threads(tier)
         && load.awaiting_call > load.working
-        && load.cpu() < 0.5;
+        && load.cpu() < BUSY;
     let awaited = now.worst_call(tier, &|call| now.window.edges[call].mean_open);
     let (footer, arithmetic) = match awaited.filter(|_| is_blocked) {
         Some(call) => (

@@ -18,6 +18,8 @@ fn problems_in_200_random_systems_are_named() {
 #[derive(Debug, Default)]
 struct Score {
     right: usize,
+    /// Headlines that blame retries after the planted problem count as neither right nor wrong.
+    as_trigger: usize,
     wrong: usize,
     unclear: usize,
 }
@@ -26,6 +28,7 @@ impl Score {
     fn add(&mut self, case: &Case, diagnosis: &Diagnosis) {
         match &diagnosis.cause {
             Some(cause) if case.is_planted(cause) => self.right += 1,
+            Some(_) if case.is_trigger_in(&diagnosis.headline.en) => self.as_trigger += 1,
             Some(_) => self.wrong += 1,
             None => self.unclear += 1,
         }

@@ -1,7 +1,7 @@
 //! Plants one problem in a random system, beside faults that do no harm.
 //!
 //! Runs decide which draws count, without any diagnosis: the system must meet its goal with the
-//! decoys, and miss it once the problem is added.
+//! decoys alone, and miss it with the problem, whether or not the decoys are there.
 
 use crate::Run;
 use crate::random_system::{Dice, SECONDS, System, Tier};
@@ -43,6 +43,18 @@ impl Case {
         cause.kind == self.kind && cause.name.en.contains(&self.subject)
     }
 
+    /// Returns whether `headline` names the problem as the event that set off a storm of retries.
+    pub fn is_trigger_in(&self, headline: &str) -> bool {
+        let name = match self.kind {
+            CauseKind::SlowReplica => format!("slowdown of {}", self.subject),
+            CauseKind::Crash => format!("crash of {}", self.subject),
+            CauseKind::Flush => format!("{} flush", self.subject),
+            CauseKind::Spike => "rise in traffic".into(),
+            _ => return false,
+        };
+        headline.contains(&format!("overloaded after the {name}"))
+    }
+
     fn draw(kind: CauseKind, decoy_count: usize, dice: &mut Dice) -> Option<Self> {
         let mut system = System::random(dice);
         let healthy_yaml = system.yaml();
@@ -53,6 +65,8 @@ impl Case {
         let decoy_yaml = system.yaml();
         let subject = plant(&mut system, kind, at, dice)?;
         let yaml = system.yaml();
+        let mut alone = system.clone();
+        alone.script.drain(..decoy_count);
         let broken = Some(Run::new(&yaml, &[])).filter(|run| !run.meets_goals)?;
         if kind == CauseKind::Retries {
             // The retries are to blame only if the system would recover without them.
@@ -63,7 +77,7 @@ impl Case {
                 return None;
             }
         }
-        if decoy_count > 0 && !Run::new(&decoy_yaml, &[]).meets_goals {
+        if decoy_count > 0 && (!meets_goal(&decoy_yaml) || meets_goal(&alone.yaml())) {
             return None;
         }
         let healthy = Some(Run::new(&healthy_yaml, &[])).filter(|run| run.meets_goals)?;
@@ -135,6 +149,10 @@ fn plant(system: &mut System, kind: CauseKind, at: f64, dice: &mut Dice) -> Opti
             (!system.cancels && tier.utilisation() > 0.25).then(String::new)
         }
     }
+}
+
+fn meets_goal(yaml: &str) -> bool {
+    Run::new(yaml, &[]).meets_goals
 }
 
 fn final_error_rate(run: &Run) -> f64 {
