@@ -120,7 +120,10 @@ impl Period<'_> {
     fn outage<'s>(&self, step: &'s Step) -> Option<(CauseKind, &'s str)> {
         let (kind, node) = node_fault(&step.input)?;
         let seconds_min = PAUSE_SHARE_MIN * self.window.seconds();
-        let is_brief = |input: &Input| matches!(input, Input::Stall(stall) if stall.node == node && stall.length.as_secs_f64() < seconds_min);
+        let is_brief = |input: &Input| match input {
+            Input::Stall(stall) => stall.node == node && stall.length.as_secs_f64() < seconds_min,
+            _ => false,
+        };
         (kind != CauseKind::SlowReplica && !self.inputs_at(step.at).any(is_brief))
             .then_some((kind, node))
     }
