@@ -3,6 +3,7 @@
 
 use super::{App, Msg};
 use crate::background::{DesignCheck, WorkerMessage};
+use crate::browser;
 use crate::state::Banner;
 use crate::state::brief::{BriefRequest, BriefState, CheckReport, ShownFailure};
 use serde_json::Value;
@@ -161,6 +162,10 @@ impl App {
         let Some(state) = self.ui.mode.brief().cloned() else { return };
         if let Some(code) = state.completion_code() {
             self.publish_completion_code(code);
+        }
+        // A phone has the outcome out of sight, and the focus scrolls to it.
+        if browser::is_narrow() {
+            self.next_focus = Some(state.completion_code().map_or("brief-goals", |_| "brief-help"));
         }
         let mut goals = 0..state.rules().goals().len();
         if let Some((goal, seed)) =

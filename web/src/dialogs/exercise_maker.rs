@@ -43,6 +43,8 @@ use yew::{Component, Context, Html, classes, html};
 const STORAGE_KEY: &str = "maker";
 /// Name of the downloaded file.
 const FILE: &str = "exercise.yaml";
+/// Height of the frame of a brief, in CSS pixels. A course page shows its parts in one column.
+const BRIEF_FRAME_HEIGHT: u32 = 1_200;
 
 /// A message to the exercise maker.
 pub enum Msg {
@@ -367,7 +369,7 @@ impl ExerciseMaker {
         Snippet {
             form: SnippetForm::Iframe,
             options: &options,
-            height: None,
+            height: assignment.brief().map(|_| BRIEF_FRAME_HEIGHT),
             site,
             title,
             picture_url: "",

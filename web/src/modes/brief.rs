@@ -28,7 +28,7 @@ pub fn brief(scene: &Scene, state: &BriefState) -> Html {
             <div class="brief-side">
                 { task(scene, state) }
                 { goals::goals(scene, state) }
-                <div class="brief-help">{ completion_code(scene, state) }{ hints(scene, state) }</div>
+                <div class="brief-help" id="brief-help" tabindex="-1">{ completion_code(scene, state) }{ hints(scene, state) }</div>
                 { footer(scene, state) }
             </div>
             <div class="brief-main">

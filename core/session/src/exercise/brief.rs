@@ -181,10 +181,17 @@ impl DesignBrief {
     }
 
     /// Returns the [verdict](Self::verdict) of the first run that misses a goal by most, or else
-    /// comes closest to missing it.
+    /// comes closest to missing it. A percentile is ranked by the share of requests within its limit.
     pub fn worst(&self, goal: usize, results: &[SeedResult]) -> Option<TestVerdict> {
-        let verdicts = results.iter().map(|result| self.verdict(goal, result));
-        verdicts.min_by(|a, b| a.slack().total_cmp(&b.slack()))
+        let margin = |result: &SeedResult| {
+            let share = result.share_within(&self.goals[goal].metric);
+            share.unwrap_or_else(|| self.verdict(goal, result).slack())
+        };
+        let rank = |result: &SeedResult| (self.verdict(goal, result).passed, margin(result));
+        let worst = results
+            .iter()
+            .reduce(|worst, next| if rank(next) < rank(worst) { next } else { worst })?;
+        Some(self.verdict(goal, worst))
     }
 
     /// Returns whether `results` has the brief's seeds in order, and each meets every goal.

@@ -18,7 +18,7 @@ pub fn goals(scene: &Scene, state: &BriefState) -> Html {
         _ => String::new(),
     };
     html! {
-        <div class="brief-goals" data-testid="goals" data-stale={state.current_report().is_none().to_string()}>
+        <div class="brief-goals" id="brief-goals" tabindex="-1" data-testid="goals" data-stale={state.current_report().is_none().to_string()}>
             <header><h3>{ scene.translate(Text::MakeGoals) }</h3><small>{ seeds }</small></header>
             <ol>{ for (0..state.rules().goals().len()).map(|goal| goal_item(scene, state, goal)) }</ol>
         </div>
