@@ -24,6 +24,9 @@ async fn a_setting_keeps_its_unit_shows_its_error_and_is_undone() -> Result<()> 
         page.expect_text("build-previous", &["previous 100 ms"]).await?;
         page.click("build-undo").await?;
         expect_value(page, time, "100 ms").await?;
+        page.expect_text("build-previous", &["previous 20 ms"]).await?;
+        page.click("build-undo").await?;
+        expect_value(page, time, "20 ms").await?;
 
         page.click_all(&["section-incoming", "section-balancer"]).await?;
         page.select_option("workload.0.balance", "least_connections").await?;

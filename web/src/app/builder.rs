@@ -34,6 +34,7 @@ impl App {
                 self.with_builder(|builder| builder.shows_yaml = shows_yaml)
             }
             BuildRequest::Edit(edit) => self.edit_system(&edit),
+            BuildRequest::Revert => self.revert_design(),
             BuildRequest::Refuse(refusal) => self.show_refusal(refusal),
             BuildRequest::SetSearchVariable(path) => {
                 self.with_builder(|builder| builder.search_variable_path = Some(path));
@@ -105,6 +106,15 @@ impl App {
             self.ui_mut().banner = Some(Banner::error(title, refusal.message));
         } else {
             self.with_builder(|builder| builder.refusal = Some(refusal));
+        }
+    }
+
+    /// Runs the previous design again. After an undo, that is not the one that another undo gives.
+    fn revert_design(&mut self) {
+        let previous = self.frame.system().and_then(|system| system.previous.clone());
+        if previous.is_some_and(|run| self.rerun_design((*run.config).clone()).is_ok()) {
+            self.mark_dirty();
+            self.refresh_frame();
         }
     }
 

@@ -46,6 +46,8 @@ pub enum BuildRequest {
     ShowYaml(bool),
     /// Changes the scenario.
     Edit(Box<Edit>),
+    /// Returns to the previous design.
+    Revert,
     /// Shows why a change was not made.
     Refuse(Refusal),
     /// Starts the search anew for the variable at a path of the scenario.

@@ -33,7 +33,7 @@ impl TieredSystem {
         writer.add("", "until warm_up seed title");
         writer.end_summarised("run", Text::PanelRun, "until seed", Text::PanelRunSummary);
         writer.add("", "control");
-        writer.end_summarised("control", Text::ControlPlane, "control", Text::NoPolicy);
+        writer.end_summarised("control", Text::ControlPlane, "control", Text::PanelNotReplicated);
         writer.outline
     }
 

@@ -180,6 +180,12 @@ fn removing_a_cache_makes_the_call_behind_it_unconditional() {
 }
 
 #[test]
+fn removing_a_queue_removes_the_calls_of_its_consumers() {
+    let system = TieredSystem::from_config(edited_template(1, &[Edit::Remove(3)]));
+    assert_eq!(system.callers(2).len(), 1);
+}
+
+#[test]
 fn the_rate_behind_a_cache_is_not_predicted() {
     let system = TieredSystem::from_config(RunConfig::parse(LOOK_ASIDE).unwrap());
     assert!(system.rates[1].is_some());

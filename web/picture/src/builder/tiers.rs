@@ -116,7 +116,11 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
     let class = system.scenario().workload[source].class.clone();
     let calls = config.additions.calls(system.scenario(), source);
     replace_calls(config, &class, &|outer| {
-        let mut inner = calls.clone();
+        // The work behind a queue goes with it, unless that would leave a tier without callers.
+        let kept = system
+            .calls(source)
+            .filter(|it| !outer.is_async || system.callers(it.callee).len() == 1);
+        let mut inner: Vec<_> = kept.map(|it| calls[it.position].clone()).collect();
         for call in &mut inner {
             call.probability *= outer.probability;
             call.is_async |= outer.is_async;

@@ -19,13 +19,6 @@ use yew::{Html, html};
 /// control for.
 const PRESERVED_PATHS_MAX: usize = 40;
 
-/// The faults that have a button in the panel of a tier, with their test IDs.
-const TIER_FAULTS: [(FaultKind, &str); 3] = [
-    (FaultKind::Crash, "build-crash"),
-    (FaultKind::Slow(0.5), "build-slow"),
-    (FaultKind::Flush, "build-flush"),
-];
-
 pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
     let part = state.selected;
@@ -41,6 +34,8 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
                 refusal={state.refusal.clone()} lang={scene.ui.lang} emit={scene.emit.clone()} />
         },
     };
+    let leader_crash =
+        (part == SystemPart::Control).then(|| faults::leader_crash_edit(form)).flatten();
     let preserved_paths = &state.system.uneditable_paths;
     html! {
         <section class="builder-side" id="builder-side" tabindex="-1" data-testid="build-panel" aria-label={title.clone()}>
@@ -48,15 +43,20 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
             { setting::styles() }
             <header>
                 <h3>{ title }</h3>
+                { fault_button(form, part, FaultKind::Flush, "build-flush") }
                 <button class="round" data-testid="build-sheet-close" aria-label={scene.translate(Text::Close)}
                     onclick={scene.command_callback(Command::Build(BuildRequest::CloseSheet))}>{ icon("close") }</button>
             </header>
             <>{ body }</>
-            { arithmetic(form, part).unwrap_or_default() }
+            { arithmetic(form, part) }
             if !preserved_paths.is_empty() {
                 <p class="builder-note builder-kept" data-testid="build-kept">{ scene.translate(Text::PanelYamlOnly) }{ " " }<code>{ preserved_paths[..preserved_paths.len().min(PRESERVED_PATHS_MAX)].join(", ") }{ (preserved_paths.len() > PRESERVED_PATHS_MAX).then_some(", …") }</code></p>
             }
-            <div class="builder-verbs">{ for fault_buttons(form, part) }</div>
+            <div class="builder-verbs">
+                { fault_button(form, part, FaultKind::Crash, "build-crash") }
+                { fault_button(form, part, FaultKind::Slow(0.5), "build-slow") }
+                { leader_crash.map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)) }
+            </div>
         </section>
     }
 }
@@ -80,30 +80,24 @@ fn arithmetic(Form { scene, system }: Form, part: SystemPart) -> Option<Html> {
     let lang = scene.ui.lang;
     let frame = scene.frame.system()?;
     let endpoint = frame.history().topology.endpoints.get(system.tiers[index].host?)?;
-    let arithmetic = &frame.diagnosis.tiers.get(endpoint.tier)?.arithmetic;
+    // The box stays while a run is computed, so that the sections below it do not move.
+    let (title, lines) = match frame.diagnosis.tiers.get(endpoint.tier) {
+        Some(report) => (report.arithmetic.title.get(lang), &report.arithmetic.lines[..]),
+        None => (scene.translate(Text::BuildComputing), &[][..]),
+    };
     let line = |line: &ArithmeticLine| match line {
         ArithmeticLine::Remark(text) => html! { <small>{ text.get(lang) }</small> },
         ArithmeticLine::Equation { left, right, is_result } => html! {
             <span>{ left.get(lang) }{ " = " }<@{if *is_result { "b" } else { "span" }}>{ right.get(lang) }</@></span>
         },
     };
-    (!arithmetic.lines.is_empty()).then(|| html! {
-        <p class="builder-note" data-testid="build-why"><b>{ arithmetic.title.get(lang) }</b>{ for arithmetic.lines.iter().map(line) }</p>
+    Some(html! {
+        <p class="builder-note builder-why" data-testid="build-why"><b>{ title }</b>{ for lines.iter().map(line) }</p>
     })
 }
 
-fn fault_buttons(form: Form, part: SystemPart) -> Vec<Html> {
-    let mut buttons = Vec::new();
-    if let SystemPart::Tier(index) = part {
-        for (kind, id) in TIER_FAULTS {
-            let edit = faults::tier_fault_edit(form, index, kind);
-            buttons.extend(edit.map(|edit| form.button(kind.label(), id, edit)));
-        }
-    } else if part == SystemPart::Control {
-        let edit = faults::leader_crash_edit(form);
-        buttons.extend(
-            edit.map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)),
-        );
-    }
-    buttons
+/// Renders the button that adds a fault of `kind`, if `part` is a tier that can have one.
+fn fault_button(form: Form, part: SystemPart, kind: FaultKind, id: &'static str) -> Option<Html> {
+    let SystemPart::Tier(index) = part else { return None };
+    Some(form.button(kind.label(), id, faults::tier_fault_edit(form, index, kind)?))
 }

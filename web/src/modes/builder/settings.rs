@@ -91,7 +91,7 @@ impl Props {
                     if let Some(previous) = previous {
                         <small data-testid="build-previous">
                             { lang.translate_with(Text::PanelPrevious, &[&previous.text(lang)]) }{ " · " }
-                            <button data-testid="build-undo" onclick={self.emit.reform(|_| Command::Undo)}>{ lang.translate(Text::Undo) }</button>
+                            <button data-testid="build-undo" onclick={self.emit.reform(|_| Command::Build(BuildRequest::Revert))}>{ lang.translate(Text::Undo) }</button>
                         </small>
                     }
                 </div>

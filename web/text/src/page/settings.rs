@@ -133,6 +133,7 @@ texts! {
     PanelDefaultsHint: "The following settings apply to every tier that has none of its own.", "以下设置对所有未单独设置的层生效。";
     PanelRun: "Run", "运行";
     PanelRunSummary: "Length, seed, name", "时长、随机种子、名称";
+    PanelNotReplicated: "Not replicated", "没有副本";
     PanelYamlOnly: "Kept without a control; change it in the YAML:", "以下设置没有控件，已原样保留，可在 YAML 中修改：";
 
     // The kinds of new tiers.
