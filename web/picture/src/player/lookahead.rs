@@ -96,7 +96,7 @@ impl Player {
     /// result to show.
     pub fn advance_lookahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         if self.recordings.is_looking_ahead() {
-            return self.recordings.look_ahead(&mut is_out_of_time);
+            return self.recordings.look_ahead(self.playhead(), &mut is_out_of_time);
         }
         self.is_looking_ahead()
             && self

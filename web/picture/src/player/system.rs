@@ -34,10 +34,13 @@ impl Recordings {
         self.looks_ahead && self.iter().any(Recording::can_look_ahead)
     }
 
-    /// Simulates ahead until `is_out_of_time` returns true. Returns whether a run was finished.
-    pub fn look_ahead(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
-        let unfinished = self.iter_mut().find(|recording| recording.can_look_ahead());
-        unfinished.is_some_and(|recording| recording.look_ahead(is_out_of_time))
+    /// Simulates ahead until `is_out_of_time` returns true. Returns whether a run has just reached
+    /// `playhead` or its end.
+    pub fn look_ahead(&mut self, playhead: Time, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+        self.iter_mut().find(|recording| recording.can_look_ahead()).is_some_and(|recording| {
+            let was_behind = recording.is_behind(playhead);
+            recording.look_ahead(is_out_of_time) || was_behind && !recording.is_behind(playhead)
+        })
     }
 
     fn iter(&self) -> impl Iterator<Item = &Recording> {

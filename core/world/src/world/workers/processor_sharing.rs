@@ -139,13 +139,17 @@ impl Server {
     }
 
     fn served(&self, share: &SharingState, now: Time) -> u128 {
-        if self.is_suspended {
+        if self.is_suspended || now == share.at {
             return share.served;
         }
         let (numerator, denominator) = self.speed_ratio();
+        let elapsed = to_fixed_point(now.since(share.at));
+        // The usual case needs no division of 128 bits, which is slow in WebAssembly.
+        if numerator == denominator && self.speed == FULL_SPEED {
+            return share.served + elapsed;
+        }
         let multiplier = numerator * u128::from(self.speed);
         let divisor = denominator * u128::from(FULL_SPEED);
-        let elapsed = to_fixed_point(now.since(share.at));
         share.served + elapsed / divisor * multiplier + elapsed % divisor * multiplier / divisor
     }
 
