@@ -42,13 +42,13 @@ pub struct SystemDiagram {
 
 impl SystemDiagram {
     /// Lays out the frame's system, if it has one, in the most detailed form that fits the width of
-    /// the canvas. Full cards must also fit `max_height`. With `can_scroll`, a long system exceeds
-    /// a wide canvas instead of running from top to bottom.
+    /// the canvas and, if possible, `max_height`. With `can_scroll`, a long system exceeds a wide
+    /// canvas instead of running from top to bottom.
     pub fn new(canvas: &Canvas, max_height: f64, can_scroll: bool) -> Option<Self> {
         let run = &canvas.frame.system()?.run;
         let graph = Graph::new(&run.history, &run.focus);
         let width = canvas.area.width;
-        let layout = [Form::Full, Form::Figure, Form::Rows, Form::List]
+        let layout = [Form::Full, Form::Figure, Form::Low, Form::Rows, Form::List]
             .into_iter()
             .filter(|form| form.is_vertical() || !canvas.is_narrow())
             .map(|form| Layout::new(&graph, form, width))
@@ -59,7 +59,8 @@ impl SystemDiagram {
                         fits && layout.size[1] <= max_height
                             && graph.nodes.iter().all(|node| node.column < FULL_COLUMNS_MAX)
                     }
-                    Form::Figure => fits || can_scroll,
+                    Form::Figure => (fits || can_scroll) && layout.size[1] <= max_height,
+                    Form::Low => fits || can_scroll,
                     Form::Rows => fits,
                     Form::List => true,
                 }

@@ -111,7 +111,7 @@ impl Card<'_> {
         let is_full = self.form == Form::Full;
         let is_detailed = match kind {
             CardKind::Threaded => is_full,
-            CardKind::Computing => !self.form.is_vertical(),
+            CardKind::Computing => !self.node.is_low(self.form),
             _ => false,
         };
         let mut y = inner.y + self.form.pick(26.0, 21.0);
@@ -133,13 +133,19 @@ impl Card<'_> {
         } else if readings.badge().is_none() {
             readings.summary().draw(svg, (rest.right(), y), Anchor::End, 12.0, rest.width - 4.0);
         }
-        let mut shown = if is_full { readings.all() } else { readings.main() };
-        match (self.form, kind) {
-            (Form::Figure, CardKind::Threaded) => shown.insert(0, readings.queue()),
-            (Form::Full, _) | (_, CardKind::Queue) | (Form::Figure, CardKind::Computing) => {}
-            _ => shown.truncate(1),
-        }
+        let shown = self.upright_readings(readings);
         self.draw_readings(svg, Area { y: y + 5.0, height: bottom - y - 5.0, ..inner }, &shown);
+    }
+
+    fn upright_readings(&self, readings: &Readings) -> Vec<Reading> {
+        let is_waiting = readings.badge().is_some_and(|badge| badge.role == Role::Waiting);
+        match (self.node.kind, self.node.is_low(self.form)) {
+            _ if self.form == Form::Full => readings.all(),
+            (CardKind::Cache, _) | (CardKind::Threaded, false) => readings.all(),
+            (CardKind::Queue, _) | (_, false) => readings.main(),
+            (CardKind::Threaded, true) if is_waiting => vec![readings.threads()],
+            _ => vec![readings.cpu()],
+        }
     }
 
     /// Draws as much of the tier's badge as fits at the right of `area`, on the baseline `y`.
@@ -176,8 +182,8 @@ impl Card<'_> {
         let meter_height = self.form.pick(10.0, 8.0);
         let note_lines = match self.form {
             Form::Full => 1,
-            Form::Figure => 2,
-            Form::Rows | Form::List => 0,
+            _ if self.node.is_low(self.form) => 0,
+            _ => 2,
         };
         let height = |reading: &Reading| {
             let meter = if reading.meter.is_some() { meter_height + 3.0 } else { 0.0 };

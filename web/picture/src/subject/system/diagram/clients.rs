@@ -1,7 +1,6 @@
 //! The card of a system's clients, with their rate of requests, error rate and p99 latency.
 
 use super::card::Card;
-use super::graph::Form;
 use super::label::{Label, NO_VALUE, list_facts};
 use crate::drawing::{draw_label, small_style};
 use crate::frame::SystemFrame;
@@ -34,22 +33,16 @@ pub(super) fn draw(svg: &mut SvgBuilder, card: &Card, system: &SystemFrame, lang
     draw_label(svg, (x, top + form.pick(52.0, 43.0)), bold(form.pick(20.0, 14.0)), width, &rate);
     let mut y = top + form.pick(67.5, 54.5);
     svg.line([inner.x + 4.0, y, inner.right() - 4.0, y], Style::line(Colour::Line, 1.0));
-    // A small card has space for one result, which is the latency unless requests fail.
-    let shown = match form {
-        Form::Full => &results[..],
-        _ if system.window.clients.failed > 0 => &results[..1],
-        _ => &results[1..],
-    };
-    for (name, value) in shown {
+    for (name, value) in results {
         svg.text(x, y + form.pick(22.5, 19.5), small_style().centred(), name);
         value.draw(
             svg,
             (x, y + form.pick(42.5, 39.5)),
             Anchor::Middle,
-            form.pick(16.0, 15.0),
+            form.pick(16.0, 14.0),
             width,
         );
-        y += 47.0;
+        y += form.pick(47.0, 43.0);
     }
 }
 

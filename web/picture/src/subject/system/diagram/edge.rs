@@ -175,7 +175,8 @@ fn draw_labels_beside(svg: &mut SvgBuilder, lane: Area, [left, right]: [f64; 2],
     let left = (left - 7.0, Anchor::End, left - lane.x - 8.0);
     let right = (right + 6.0, Anchor::Start, lane.right() - right - 7.0);
     let mut draw = |(x, anchor, width): (f64, Anchor, f64), labels: &[&Label]| {
-        let shown = labels.iter().filter(|label| !label.is_empty()).take(max_lines);
+        let shown =
+            labels.iter().filter(|label| !label.fitted(12.0, width).is_empty()).take(max_lines);
         let mut y = lane.middle().1 - LINE_HEIGHT * shown.clone().count() as f64 / 2.0 + 11.5;
         for label in shown {
             label.draw(svg, (x, y), anchor, 12.0, width);

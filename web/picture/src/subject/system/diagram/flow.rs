@@ -112,10 +112,10 @@ fn pool_label(pool: PoolWindow, lang: Lang) -> Label {
         [pool.in_use, pool.size, pool.waiting].map(|count| count.to_string());
     let part =
         |text: Text, value: &str| Label::bold(Colour::Text, &lang.translate_with(text, &[value]));
-    let label = part(Text::EdgePool, &in_use).and(part(Text::TierOfLimit, &size).optional());
+    let label = part(Text::EdgePool, &in_use).and(part(Text::TierOfLimit, &size));
     if pool.waiting == 0 {
         return label;
     }
     let waiting = lang.translate_with(Text::EdgeAndWaiting, &[&waiting]);
-    label.and(Label::plain(Colour::Text, &waiting).optional().optional())
+    label.and(Label::plain(Colour::Text, &waiting).optional())
 }

@@ -21,6 +21,8 @@ pub(super) enum Form {
     Full,
     /// Small cards from left to right.
     Figure,
+    /// Small cards from left to right, with a single reading on those that share a column.
+    Low,
     /// Rows of cards from top to bottom.
     Rows,
     /// One card in each row, with the edges passing on the right. This form fits any system.
@@ -50,6 +52,7 @@ pub(super) struct Node {
     pub is_folded: bool,
     pub name_width: f64,
     has_many_replicas: bool,
+    shares_column: bool,
 }
 
 /// An edge between two nodes. Invariant: `from` is in an earlier column than `to`.
@@ -117,7 +120,8 @@ impl Node {
         let columns = if self.has_many_replicas { 24.0 } else { 0.0 };
         match self.kind {
             _ if self.is_folded => 44.0,
-            CardKind::Clients => form.pick(176.0, 108.0),
+            CardKind::Clients => form.pick(176.0, 152.0),
+            _ if self.is_low(form) => 68.0,
             CardKind::Threaded => form.pick(244.0, 200.0),
             CardKind::Computing => form.pick(200.0, 164.0) + columns,
             CardKind::Cache | CardKind::Queue => form.pick(84.0, 68.0),
@@ -132,6 +136,11 @@ impl Node {
             _ if self.is_wide(width) => 48.0,
             _ => 66.0,
         }
+    }
+
+    /// Returns whether the card is too low for several meters below each other.
+    pub fn is_low(&self, form: Form) -> bool {
+        form.is_vertical() || form == Form::Low && self.shares_column
     }
 
     /// Returns whether a card of this `width` has space for two readings after its name.
@@ -159,6 +168,7 @@ impl Graph {
             is_folded: false,
             name_width: 0.0,
             has_many_replicas: false,
+            shares_column: false,
         }];
         for &index in tiers.iter().take(TIERS_MAX) {
             let tier = &topology.tiers[index];
@@ -171,6 +181,8 @@ impl Graph {
                 is_folded: tiers.len() >= FOLDING_TIERS_MIN && !is_in_focus,
                 name_width: text_width(name_style(), &tier.name).ceil().min(NAME_WIDTH_MAX),
                 has_many_replicas: history.initial.tiers[index].replicas.len() > CELLS_MAX,
+                shares_column: topology.tiers.iter().filter(|it| it.depth == tier.depth).count()
+                    > 1,
             });
         }
         let node_of = |tier| nodes.iter().position(|node| node.tier == tier);
@@ -187,5 +199,23 @@ impl Graph {
         }
         let omitted = tiers.len().saturating_sub(TIERS_MAX) + topology.edges.len() - links.len();
         Self { nodes, links, omitted }
+    }
+
+    /// Returns the row of each node in a list, where a tier follows its last caller closely.
+    pub fn list_rows(&self) -> Vec<usize> {
+        let mut rows = vec![usize::MAX; self.nodes.len()];
+        let mut pending: Vec<usize> = (0..rows.len()).rev().collect();
+        let mut count = 0;
+        while let Some(node) = pending.pop() {
+            let is_early = self.links.iter().any(|link| link.to == node && rows[link.from] > count);
+            if rows[node] > count && !is_early {
+                rows[node] = count;
+                count += 1;
+                pending.extend(
+                    self.links.iter().rev().filter(|link| link.from == node).map(|link| link.to),
+                );
+            }
+        }
+        rows
     }
 }

@@ -8,6 +8,7 @@ use switchyard_diagram::svg::{Anchor, Colour, Font, SvgBuilder, TextStyle};
 pub(super) const LINE_HEIGHT: f64 = 15.0;
 /// The text in place of a value that the window does not have.
 pub(super) const NO_VALUE: &str = "–";
+const COMMAS: [char; 2] = [',', '，'];
 
 /// A line of text that consists of spans.
 #[derive(Clone, Default)]
@@ -108,7 +109,7 @@ impl Span {
 
     /// Returns the space that separates the span from the one before it.
     fn space(&self) -> &'static str {
-        if self.text.starts_with([',', '，']) { "" } else { " " }
+        if self.text.starts_with(COMMAS) { "" } else { " " }
     }
 
     fn advance(&self, size: f64) -> f64 {
@@ -116,7 +117,8 @@ impl Span {
     }
 }
 
-/// Wraps `text` into lines of `max_width`. Returns no lines if it needs more than `max_lines`.
+/// Wraps `text` into lines of `max_width`, if possible at its commas. Returns no lines if it needs
+/// more than `max_lines`.
 pub(super) fn wrap_whole(
     style: TextStyle,
     text: &str,
@@ -124,7 +126,13 @@ pub(super) fn wrap_whole(
     max_lines: usize,
 ) -> Vec<String> {
     let lines = Font { size: style.size, bold: style.bold }.wrap(text, max_width, max_lines + 1);
-    if lines.len() > max_lines { Vec::new() } else { lines }
+    if lines.len() > max_lines {
+        return Vec::new();
+    }
+    let clauses: Vec<_> =
+        text.split_inclusive(COMMAS).map(|clause| clause.trim().to_owned()).collect();
+    let clauses_fit = clauses.iter().all(|clause| text_width(style, clause) <= max_width);
+    if clauses_fit && clauses.len() == lines.len() { clauses } else { lines }
 }
 
 /// Draws `lines` below each other, the first on the baseline `y`.

@@ -46,7 +46,11 @@ pub(super) struct Route {
 impl Layout {
     /// Lays out `graph` in `form`. The result is `width` wide unless the form needs more.
     pub fn new(graph: &Graph, form: Form, width: f64) -> Self {
-        let planner = Planner { graph, form, width };
+        let ranks = match form {
+            Form::List => graph.list_rows(),
+            _ => graph.nodes.iter().map(|node| node.column).collect(),
+        };
+        let planner = Planner { graph, form, width, ranks };
         let breadths = planner.breadths();
         let (layers, length) = planner.layers(&breadths);
         let card = |node| planner.area(layers[planner.layer(node)], breadths.cards[node]);
@@ -80,11 +84,13 @@ struct Planner<'a> {
     graph: &'a Graph,
     form: Form,
     width: f64,
+    /// The column or the row of each node.
+    ranks: Vec<usize>,
 }
 
 impl Planner<'_> {
     fn layer(&self, node: usize) -> usize {
-        2 * if self.form == Form::List { node } else { self.graph.nodes[node].column }
+        2 * self.ranks[node]
     }
 
     /// Returns the first and the last layer of the lane of `link`.
@@ -163,7 +169,7 @@ impl Planner<'_> {
                 (share_greedily(&slots, &order, self.width), self.width)
             }
             Form::Rows => share_evenly(&slots, &order, self.width),
-            Form::Full | Form::Figure => share_evenly(&slots, &order, 0.0),
+            _ => share_evenly(&slots, &order, 0.0),
         };
         let lanes = cards.split_off(nodes.len());
         let axes: Vec<f64> =
@@ -232,7 +238,7 @@ impl Planner<'_> {
         match self.form {
             Form::Rows | Form::List if holds_pool => 48.0,
             Form::Rows | Form::List => 32.0,
-            _ if holds_pool => 116.0,
+            _ if holds_pool => 124.0,
             _ if link.from == 0 => self.form.pick(112.0, 98.0),
             _ => self.form.pick(72.0, 54.0),
         }
@@ -241,7 +247,7 @@ impl Planner<'_> {
     /// Returns the extent of each layer along the calls, and the total length.
     fn layers(&self, breadths: &Breadths) -> (Vec<Interval>, f64) {
         let is_vertical = self.form.is_vertical();
-        let count = self.layer(self.graph.nodes.len() - 1) + 1;
+        let count = 2 * self.ranks.iter().max().unwrap_or(&0) + 1;
         let mut lengths = vec![8.0_f64; count];
         // The length that each layer may gain, and that of the strip before it.
         let mut growths = vec![0.0; count];

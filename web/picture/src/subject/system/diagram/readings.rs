@@ -75,7 +75,7 @@ impl<'a> Readings<'a> {
             [(self.now.down_count, Text::TierDown), (self.now.slow_count, Text::TierSlow)]
         {
             if count > 0 {
-                let comma = Label::muted(self.lang.pick(",", "，")).optional();
+                let comma = Label::muted(self.lang.pick(",", "·")).optional();
                 label = label.and(comma).and(Label::bold(Colour::Bad, &self.counted(text, count)));
             }
         }
@@ -180,7 +180,7 @@ impl<'a> Readings<'a> {
         reading
     }
 
-    fn threads(&self) -> Reading {
+    pub fn threads(&self) -> Reading {
         let total = &self.now.total;
         let is_busy = share_of(total.in_progress(), total.threads) > FULL;
         let value = self.usage(total.in_progress(), total.threads, is_busy);

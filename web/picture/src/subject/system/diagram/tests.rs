@@ -46,7 +46,8 @@ fn nothing_overlaps_in_random_systems() {
         for width in WIDTHS {
             for (lang, can_scroll) in [(Lang::En, seed % 3 > 0), (Lang::Zh, seed % 3 == 0)] {
                 let canvas = Canvas::new(&frame, lang, [width, 600.0]);
-                let diagram = SystemDiagram::new(&canvas, 600.0, can_scroll).unwrap();
+                let max_height = if can_scroll { 244.0 } else { 600.0 };
+                let diagram = SystemDiagram::new(&canvas, max_height, can_scroll).unwrap();
                 assert!(can_scroll || diagram.size()[0] <= width, "seed {seed}, {width} px");
                 let form = diagram.layout.form;
                 forms.push(form);
@@ -57,7 +58,7 @@ fn nothing_overlaps_in_random_systems() {
         }
     }
     assert!(errors.is_empty(), "{}", errors.join("\n"));
-    for form in [Form::Full, Form::Figure, Form::Rows, Form::List] {
+    for form in [Form::Full, Form::Figure, Form::Low, Form::Rows, Form::List] {
         assert!(forms.contains(&form), "{form:?} was never tested");
     }
 }
