@@ -114,13 +114,7 @@ impl Component for ExerciseMaker {
             Msg::Edit(Edit(edit)) => self.edit(cx, edit),
             Msg::Refuse(refusal) => self.refusal = Some(refusal),
             Msg::FromCheck(message) => return self.on_check_message(message),
-            Msg::CaptureRun => self.edit(cx, |draft| {
-                draft.run = capture_run(scene);
-                // The rules of a brief name the settings and metrics of its system.
-                if draft.brief.is_some() {
-                    draft.start_brief();
-                }
-            }),
+            Msg::CaptureRun => self.edit(cx, |draft| draft.replace_run(capture_run(scene))),
             Msg::Clear => self.edit(cx, |draft| *draft = new_draft(scene)),
             Msg::Try => {
                 scene.send(Command::CloseDialog);

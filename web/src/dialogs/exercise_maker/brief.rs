@@ -34,6 +34,29 @@ impl BriefDraft {
         Self { goals, changes, budget: Some(DesignBrief::cores(system.scenario())) }
     }
 
+    /// Returns the rules that still apply after the system has changed from `old` to `new`. Paths
+    /// name tiers by position, so a system with other tiers starts anew.
+    pub fn carry_over(mut self, old: &TieredSystem, new: &TieredSystem) -> Self {
+        let [old_names, new_names] =
+            [old, new].map(|system| system.tiers.iter().map(|tier| &tier.name));
+        if old_names.ne(new_names) {
+            return Self::new(new);
+        }
+        let offered = offered_goals(new);
+        self.goals.retain(|goal| offered.iter().any(|other| other.metric == goal.metric));
+        self.changes.retain(|change| new.setting(&change.path, Lang::En).is_some());
+        self
+    }
+
+    /// Allows or forbids `change`. The choice of a policy and its parameters exclude each other,
+    /// because another policy has other parameters.
+    pub fn set_allowed(&mut self, change: &AllowedChange, is_allowed: bool) {
+        let overlaps =
+            |path: &str| path.split('.').zip(change.path.split('.')).all(|(a, b)| a == b);
+        self.changes.retain(|other| !overlaps(&other.path));
+        self.changes.extend(is_allowed.then(|| change.clone()));
+    }
+
     /// Adds the rules to `file`, and returns the brief or a localised error.
     pub fn build(&self, mut file: ExerciseFile, lang: Lang) -> Result<Assignment, String> {
         if self.goals.is_empty() || self.changes.is_empty() {
@@ -53,7 +76,7 @@ mod tests {
 
     #[test]
     fn every_offered_goal_and_change_of_every_template_makes_a_brief() {
-        for template in TEMPLATES.iter() {
+        for template in &TEMPLATES {
             let system = TieredSystem::from_config(template.config(""));
             let mut file = ExerciseFile::default();
             file.scenario = serde_json::to_value(&system.config).unwrap();

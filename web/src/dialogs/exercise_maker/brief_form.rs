@@ -100,10 +100,7 @@ impl BriefForm<'_> {
             let to = self.field(&max, label, Text::MakeTo, Number::RangeMax(index));
             Some(html! { <>{ from }{ to }</> })
         });
-        let toggle = edit_brief(move |brief, is_allowed: bool| {
-            brief.changes.retain(|change| change.path != offered.path);
-            brief.changes.extend(is_allowed.then(|| offered.clone()));
-        });
+        let toggle = edit_brief(move |brief, is_allowed| brief.set_allowed(&offered, is_allowed));
         let id = format!("may-{}", setting.path);
         Some(row(named_checkbox(label, id, index.is_some(), edit_callback(self.cx, toggle)), range))
     }

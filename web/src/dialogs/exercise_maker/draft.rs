@@ -157,6 +157,14 @@ impl ExerciseDraft {
         self.brief = self.run.parse_system().map(|system| BriefDraft::new(&system));
     }
 
+    /// Replaces the run. A brief keeps the rules that still apply.
+    pub fn replace_run(&mut self, run: CapturedRun) {
+        let old = std::mem::replace(&mut self.run, run);
+        self.brief = self.brief.take().and_then(|brief| {
+            Some(brief.carry_over(&old.parse_system()?, &self.run.parse_system()?))
+        });
+    }
+
     /// Returns the choices of a prediction, or else the goals of an exercise.
     pub fn goal_rows(&self) -> &[GoalRow] {
         if self.is_prediction { &self.choices } else { &self.goals }
