@@ -25,7 +25,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 use yew::{Component, Context, Html, NodeRef, html};
 
-const STYLESHEET: &str = include_str!("picture/style.css");
+/// The styles of pictures and of their knob.
+pub(super) const STYLESHEET: &str = include_str!("picture/style.css");
 /// The distance from which a drag is a stroke instead of an unsteady click, in pixels.
 const STROKE_LENGTH_MIN: f64 = 24.0;
 /// Maximum number of points in a stroke. Later movements are ignored.

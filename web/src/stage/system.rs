@@ -63,6 +63,7 @@ pub(super) fn picture(scene: &Scene) -> Html {
     };
     html! {
         <div class="system-picture" data-testid="picture" data-subject="system">
+            <Stylesheet text={super::picture::STYLESHEET} />
             if let Some(embed) = own_header {
                 <div class="system-header">
                     { headline_with(scene, None) }

@@ -82,7 +82,11 @@ impl TimeChart {
         let panels = Panel::choose(&self.system, &self.goals, self.lang, count.max(1));
         let bounds = Area { width: whole.area.right() - area.x, ..area };
         let mut labels = Labels::new(bounds, whole);
-        whole.draw_default_axis(svg);
+        let mut ticks = whole.ticks();
+        for (at, label) in &mut ticks {
+            *label = format_seconds(at.as_secs_f64());
+        }
+        whole.draw_axis(svg, &ticks);
         self.draw_faults(svg, &mut labels, whole);
         whole.draw_vertical_line(svg, self.system.now, Style::line(Colour::Accent, 1.5));
         for (index, panel) in panels.iter().enumerate() {
@@ -250,7 +254,7 @@ impl Plot<'_> {
         let style = TextStyle::new(13.0, text_colour(self.panel.quantity)).bold();
         let (x, y) = (self.scale.area.x + 6.0, self.scale.area.y + 15.0);
         labels.draw(svg, (x, y), style, &self.panel.title);
-        if self.axis.is_logarithmic {
+        if self.axis.is_logarithmic && self.scale.area.width > 320.0 {
             let x = x + text_width(style, &self.panel.title) + 6.0;
             labels.draw(svg, (x, y), small_style(), lang.translate(Text::TrendLogScale));
         }

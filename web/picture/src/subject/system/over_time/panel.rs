@@ -69,7 +69,7 @@ impl Quantity {
             GoalKind::BacklogAge => Some(Self::BacklogAge),
             GoalKind::BacklogLength => Some(Self::BacklogLength),
             _ if goal.class().is_some() => None,
-            GoalKind::Latency { quantile: Some(0.99..) } => Some(Self::Latency),
+            GoalKind::Latency { quantile: Some(_) } => Some(Self::Latency),
             GoalKind::ErrorRate => Some(Self::Errors),
             _ => None,
         }
@@ -114,8 +114,8 @@ impl Panel {
                 panels.push(Self::new(system, quantity, goal, lang));
             }
         }
-        // An error rate that stays at 0 is shown only to keep the latency company.
-        let count = panels.iter().filter(|panel| panel.importance() > 0).count().max(2);
+        // Errors or a backlog within their goal never get a third panel.
+        let count = panels.iter().filter(|panel| panel.importance() > 1).count().max(2);
         while panels.len() > count.min(count_max) {
             let dullest = (0..panels.len()).min_by_key(|index| panels[*index].importance());
             panels.remove(dullest.unwrap_or(0));
