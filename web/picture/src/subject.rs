@@ -44,7 +44,7 @@ pub use knob::{Knob, KnobChoice};
 pub use outcome::{FinalMetrics, MetricChange};
 pub use results::WrittenResults;
 pub use ring::ring_items;
-pub use system::{SystemDiagram, TimeChart, Waterfall, run_summary};
+pub use system::{Phase, SystemDiagram, TimeChart, Waterfall, headline_text, run_summary};
 
 use crate::frame::Frame;
 use crate::text::Lang;

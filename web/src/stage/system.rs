@@ -19,7 +19,7 @@ use switchyard::diagnosis::{ChainStep, Role};
 use switchyard::view::Health;
 use switchyard_diagram::svg::{Area, Element, SvgBuilder};
 use switchyard_picture::frame::SystemFrame;
-use switchyard_picture::subject::{Canvas, ClickAction, Interaction, SystemDiagram};
+use switchyard_picture::subject::{Canvas, ClickAction, Interaction, SystemDiagram, headline_text};
 use switchyard_picture::text::Text;
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
@@ -58,8 +58,8 @@ pub(super) fn picture(scene: &Scene) -> Html {
     let previous = scene.knob_comparison.comparison.as_ref().map_or("", |it| it.names[1].as_str());
     let chart = match ui.embed {
         Some(_) if is_whole => charts::figure_chart(scene),
-        None if !ui.shows_details() => charts(scene, previous),
-        _ => Html::default(),
+        None => charts(scene, previous),
+        Some(_) => Html::default(),
     };
     html! {
         <div class="system-picture" data-testid="picture" data-subject="system">
@@ -79,6 +79,7 @@ pub(super) fn picture(scene: &Scene) -> Html {
 fn headline_with(scene: &Scene, on_select: Option<&Callback<ClickAction>>) -> Html {
     let Some(SystemFrame { diagnosis, .. }) = scene.frame.system() else { return Html::default() };
     let lang = scene.ui.lang;
+    let sentence = headline_text(diagnosis, lang);
     let step = |step: &ChainStep| {
         let role = match step.role {
             Role::Cause => "cause",
@@ -93,7 +94,7 @@ fn headline_with(scene: &Scene, on_select: Option<&Callback<ClickAction>>) -> Ht
     };
     html! {
         <div class="system-headline">
-            <p data-testid="lead">{ diagnosis.headline.get(lang).to_owned() }</p>
+            <p data-testid="lead">{ sentence.to_owned() }</p>
             <ol data-testid="chain">
                 { for diagnosis.chain.iter().map(step) }
                 if let Some(symptom) = &diagnosis.symptom { <li class="symptom">{ symptom.get(lang).to_owned() }</li> }

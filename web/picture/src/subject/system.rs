@@ -11,10 +11,10 @@ mod knob;
 #[cfg(test)]
 mod tests;
 
-pub use captions::run_summary;
+pub use captions::{headline_text, run_summary};
 pub use diagram::SystemDiagram;
 pub use over_time::TimeChart;
-pub use waterfall::Waterfall;
+pub use waterfall::{Phase, Waterfall};
 
 use super::{Canvas, Picture};
 use crate::drawing::{GAP, draw_card_background};
@@ -66,7 +66,7 @@ fn draw_headline(svg: &mut SvgBuilder, canvas: &Canvas, diagnosis: &Diagnosis) -
         900.0.. => (18.0, 2),
         _ => (15.0, 3),
     };
-    let headline = Font::bold(size).wrap(diagnosis.headline.get(canvas.lang), width, line_count);
+    let headline = Font::bold(size).wrap(headline_text(diagnosis, canvas.lang), width, line_count);
     let title_style = TextStyle::new(size, Colour::Text).bold();
     let mut lines: Vec<_> = headline.into_iter().map(|line| (line, title_style)).collect();
     if lines.len() < line_count && !canvas.is_narrow() {

@@ -6,10 +6,11 @@ use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::drawing::{drawing, scrolling_drawing};
 use crate::widgets::stylesheet::Stylesheet;
 use std::rc::Rc;
+use switchyard::clock::Duration;
 use switchyard::system::{ClientWindow, RequestSample};
 use switchyard_picture::frame::SystemFrame;
 use switchyard_picture::numbers::{format_duration, format_seconds};
-use switchyard_picture::subject::{TimeChart, Waterfall};
+use switchyard_picture::subject::{Phase, TimeChart, Waterfall};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, KeyboardEvent, MouseEvent, Properties, html};
 
@@ -163,12 +164,18 @@ fn waterfall(scene: &Scene, system: &SystemFrame, sample: Sample) -> Html {
     };
     let waterfall = Waterfall::new(tree, scene.ui.lang);
     let [fate, parts] = waterfall.summary();
+    let entry = |(phase, time): (Phase, Duration)| {
+        let swatch = drawing(None, None, move |svg, area| phase.draw(svg, area));
+        html! { <li>{ swatch }{ scene.translate(phase.name) }{ " " }<b>{ format_duration(time) }</b></li> }
+    };
+    let legend: Html = waterfall.legend().into_iter().map(entry).collect();
     let label = scene.translate(Text::WaterfallTab);
     let onkeydown = |event: KeyboardEvent| roving_focus::on_key_down(&event);
     html! {
         <div class="system-waterfall" data-testid="waterfall" {onkeydown}>
             <p><b>{ fate }</b>{ " " }{ parts }</p>
             { scrolling_drawing(label, move |svg, area| [area.width, waterfall.draw(svg, area.width)]) }
+            <ul>{ legend }</ul>
         </div>
     }
 }

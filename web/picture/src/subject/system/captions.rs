@@ -30,10 +30,18 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let Some(system) = frame.system() else { return Vec::new() };
-    let mut sentences = vec![system.diagnosis.headline.get(lang).to_owned()];
+    let mut sentences = vec![headline_text(&system.diagnosis, lang).to_owned()];
     sentences.extend(SystemDiagram::describe(frame, lang));
     sentences.push(TimeChart::new(system, lang).describe());
     sentences
+}
+
+/// Returns the sentence that names the cause, or a notice until the first window is measured.
+pub fn headline_text(diagnosis: &Diagnosis, lang: Lang) -> &str {
+    match diagnosis.headline.get(lang) {
+        "" => lang.translate(Text::SystemMeasuring),
+        sentence => sentence,
+    }
 }
 
 /// Returns the steps from the cause to the symptom as one line of text.

@@ -13,6 +13,7 @@ use crate::frame::{SystemFrame, SystemRun};
 use crate::numbers::{format_seconds, format_share};
 use crate::subject::canvas::test_group;
 use crate::text::{Lang, Text};
+use crate::timeline::labels::time_label;
 use panel::{Axis, Panel, Quantity};
 use switchyard::clock::Time;
 use switchyard::diagnosis::{Goal, GoalKind};
@@ -69,7 +70,7 @@ impl TimeChart {
         for panel in Panel::choose(&self.system, &self.goals, self.lang, usize::MAX) {
             let higher = |a: (Time, f64), b: &(Time, f64)| if b.1 > a.1 { *b } else { a };
             let (at, peak) = panel.points.iter().fold((Time::ZERO, 0.0), higher);
-            let [peak, at] = [panel.quantity.format(peak), format_seconds(at.as_secs_f64())];
+            let [peak, at] = [panel.quantity.format(peak), time_label(at)];
             sentences.push(self.lang.translate_with(Text::TrendPeak, &[&panel.title, &peak, &at]));
         }
         self.lang.join_sentences(sentences)
@@ -84,7 +85,7 @@ impl TimeChart {
         let mut labels = Labels::new(bounds, whole);
         let mut ticks = whole.ticks();
         for (at, label) in &mut ticks {
-            *label = format_seconds(at.as_secs_f64());
+            *label = time_label(*at);
         }
         whole.draw_axis(svg, &ticks);
         self.draw_faults(svg, &mut labels, whole);
@@ -157,7 +158,7 @@ impl TimeChart {
         let y = scale.area.y - 4.0;
         if good_count < history.windows.len() {
             let at = history.windows[history.windows.len() - good_count].end;
-            let time = format_seconds(at.as_secs_f64());
+            let time = time_label(at);
             let text = self.lang.translate_with(Text::TrendRecovers, &[&time]);
             let style = TextStyle::new(12.0, Colour::Accent).bold();
             labels.draw(svg, (scale.x(at), y), style.centred(), &text);
@@ -250,13 +251,25 @@ impl Plot<'_> {
         Series { fill, ..series(points, Style::line(colour, 2.0)) }.draw(svg, self.scale);
     }
 
+    /// Draws the title at the top of the panel or, if a line passes there, at the bottom or above.
     fn draw_title(&self, svg: &mut SvgBuilder, labels: &mut Labels, lang: Lang) {
         let style = TextStyle::new(13.0, text_colour(self.panel.quantity)).bold();
-        let (x, y) = (self.scale.area.x + 6.0, self.scale.area.y + 15.0);
-        labels.draw(svg, (x, y), style, &self.panel.title);
+        let Panel { title, points, limit, .. } = self.panel;
+        let area = self.scale.area;
+        let x = area.x + 6.0;
+        let right = x + text_width(style, title) + 6.0;
+        let is_clear = |y: &f64| {
+            let below = points.iter().take_while(|(at, _)| self.scale.x(*at) < right);
+            !below
+                .map(|(_, value)| value)
+                .chain(limit)
+                .any(|it| (y - 11.0..y + 3.0).contains(&self.y(*it)))
+        };
+        let rows = [area.y + 14.0, area.bottom() - 5.0, area.y - 3.0];
+        let mut candidates = rows.into_iter().filter(is_clear).chain(rows);
+        let Some(y) = candidates.find(|y| labels.draw(svg, (x, *y), style, title)) else { return };
         if self.axis.is_logarithmic && self.scale.area.width > 320.0 {
-            let x = x + text_width(style, &self.panel.title) + 6.0;
-            labels.draw(svg, (x, y), small_style(), lang.translate(Text::TrendLogScale));
+            labels.draw(svg, (right, y), small_style(), lang.translate(Text::TrendLogScale));
         }
     }
 

@@ -30,7 +30,6 @@ workload:
 const CHART: Area = Area { x: 0.0, y: 0.0, width: 800.0, height: 180.0 };
 
 fn system_at(mut player: Player, seconds: u64) -> SystemFrame {
-    player.set_lookahead_enabled(true);
     player.seek(Time(seconds * 1_000_000));
     player.frame_after_lookahead().system().unwrap().clone()
 }
@@ -83,11 +82,10 @@ fn waterfall_has_a_row_for_each_awaited_try() {
     assert_eq!(drawn.items_with_prefix("row-").len(), 4);
     assert_eq!(drawn.texts_of("row-2")[..3], ["db", "try 1", "200 ms"]);
     assert_eq!(drawn.texts_of("row-3")[..5], ["db", "try 2", "40 ms", "60 ms", "140 ms"]);
-    assert_eq!(
-        drawn.texts_of("").iter().filter(|text| **text == "350 ms").count(),
-        1,
-        "the legend adds up the work"
-    );
+    let legend = waterfall.legend().into_iter();
+    let totals: Vec<_> =
+        legend.map(|(phase, time)| (Lang::En.translate(phase.name), time.0 / 1_000)).collect();
+    assert_eq!(totals, [("Working", 350), ("In a queue", 60), ("Backoff", 40)]);
     let [fate, parts] = waterfall.summary();
     assert!(fate.starts_with("This request failed after 450 ms"), "{fate}");
     assert_eq!(parts, "The most time went to work in db (340 ms).");

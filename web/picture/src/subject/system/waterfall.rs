@@ -4,17 +4,18 @@
 mod phase;
 mod rows;
 
+pub use phase::Phase;
+
 use crate::chart::Scale;
 use crate::drawing::{
-    draw_centred_label, draw_cross, draw_label, draw_pill, draw_with_emphasis, small_style,
-    text_width,
+    draw_centred_label, draw_cross, draw_label, draw_pill, small_style, text_width,
 };
 use crate::numbers::format_duration;
 use crate::subject::canvas::keyed_group;
 use crate::subject::system::marks::RETRY;
 use crate::text::{Lang, Text};
 use crate::wording::incident::failure_label_and_explanation;
-use phase::{Phase, is_wait};
+use phase::is_wait;
 use rows::{Row, Segment};
 use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
@@ -71,7 +72,12 @@ impl Waterfall {
         [fate, parts]
     }
 
-    /// Draws the waterfall at the origin, and returns its height.
+    /// Returns each phase of the critical path with its total time, longest first.
+    pub fn legend(&self) -> Vec<(Phase, Duration)> {
+        self.totals(false).into_iter().map(|(phase, _, time)| (phase, time)).collect()
+    }
+
+    /// Draws the rows at the origin, and returns their height.
     pub fn draw(&self, svg: &mut SvgBuilder, width: f64) -> f64 {
         let rows = &self.rows[..self.rows.len().min(ROWS_MAX)];
         let left = (0.36 * width).min(160.0);
@@ -88,14 +94,13 @@ impl Waterfall {
                 self.draw_notes(svg, row, scale, middle(index));
             });
         }
-        let mut y = area.bottom() + 18.0;
+        let mut height = area.bottom();
         if self.rows.len() > ROWS_MAX {
             let count = (self.rows.len() - ROWS_MAX).to_string();
             let text = self.lang.translate_with(Text::PictureOmittedCount, &[&count]);
-            svg.text(0.0, y, small_style(), &text);
-            y += ROW_HEIGHT;
+            svg.text(0.0, height + 15.0, small_style(), &text);
+            height += ROW_HEIGHT;
         }
-        let height = self.draw_legend(svg, width, y);
         // The tips come last, so that no bar covers them.
         let first_tip = svg.element_count();
         for (index, row) in rows.iter().enumerate() {
@@ -183,25 +188,6 @@ impl Waterfall {
         if let Some((style, text)) = before.filter(|note| fits(note, left - scale.area.x)) {
             svg.text(left - 7.0, y + 4.0, style.right_aligned(), &text);
         }
-    }
-
-    /// Draws the legend from the baseline `y` on, and returns the y of its bottom edge.
-    fn draw_legend(&self, svg: &mut SvgBuilder, width: f64, mut y: f64) -> f64 {
-        let bold = TextStyle::new(12.0, Colour::Text).bold();
-        let mut x = 1.0;
-        for (phase, _, time) in self.totals(false) {
-            let time = format_duration(time);
-            let text = format!("{} {time}", self.lang.translate(phase.name));
-            let entry_width = 18.0 + text_width(bold, &text);
-            if x + entry_width > width {
-                x = 1.0;
-                y += 18.0;
-            }
-            phase.draw(svg, Area::new(x, y - 10.0, 12.0, 12.0));
-            draw_with_emphasis(svg, (x + 18.0, y), small_style(), &text, &time, bold);
-            x += entry_width + 16.0;
-        }
-        y + 5.0
     }
 
     /// Covers a segment's `bar` with `target`, whose tip the page shows on hover and focus.

@@ -2,6 +2,7 @@
 
 texts! {
     OpenInBuild: "Open in Build", "在搭建器中打开";
+    SystemMeasuring: "Measuring the system…", "正在测量系统……";
     SystemKnobReplicas: "Replicas of {0}", "{0} 的副本数";
     SystemRunSummary: "{0} of requests fail, and the p99 of the answers is {1}.", "{0} 的请求失败，已答复请求的 p99 为 {1}。";
 

@@ -8,15 +8,16 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 /// One entry of the waterfall's legend.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Phase {
+    /// The name in the legend.
     pub name: Text,
     /// The phrase for the time that one class spends in the phase.
-    pub phrase: Text,
+    pub(super) phrase: Text,
     colour: Colour,
     is_hatched: bool,
 }
 
 impl Phase {
-    pub fn of(kind: SpanKind) -> Self {
+    pub(super) fn of(kind: SpanKind) -> Self {
         use SpanKind as Kind;
         let (name, phrase, colour) = match kind {
             Kind::Queue => (Text::WaterfallQueue, Text::WaterfallQueuePart, WAITING),
@@ -40,6 +41,7 @@ impl Phase {
         Self { name, phrase, colour, is_hatched }
     }
 
+    /// Fills `area` with the phase's colour and pattern.
     pub fn draw(self, svg: &mut SvgBuilder, area: Area) {
         if self.is_hatched {
             svg.rect(area, 2.0, Style::fill(Colour::Panel).with_outline(self.colour, 1.0));
@@ -50,7 +52,7 @@ impl Phase {
     }
 
     /// Returns the colour of a text on the phase's bar.
-    pub fn text_colour(self) -> Colour {
+    pub(super) fn text_colour(self) -> Colour {
         if self.is_hatched { Colour::Text } else { Colour::TextOnFill }
     }
 }
