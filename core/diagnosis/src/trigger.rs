@@ -131,12 +131,9 @@ fn spike<'a>(now: &Period<'a>, mut before: Period<'a>) -> Option<Trigger> {
     }
 
     let halfway = f64::midpoint(before.client_rate(), now.client_rate());
-    let windows = now.history.windows[before.range.start..now.range.start].iter().rev();
-    let first = windows
-        .take_while(|window| {
-            has_risen(window, &before.window, requests) || window.rate(requests(window)) > halfway
-        })
-        .last();
+    let first = now.history.windows[before.range.end..now.range.start].iter().find(|window| {
+        has_risen(window, &before.window, requests) || window.rate(requests(window)) > halfway
+    });
     let at = first.map_or(now.window.start, |window| window.start);
     has_risen(&now.window, &before.window, requests).then(|| Trigger {
         kind: CauseKind::Spike,

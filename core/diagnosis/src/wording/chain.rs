@@ -78,6 +78,9 @@ fn trigger_clause(
         (CauseKind::SlowReplica, Some(replica)) => return slowness(&trigger.subject, replica),
         (CauseKind::SlowReplica, None) => &["{0} was slow", "{0} 曾经变慢"],
         (CauseKind::Crash, Some(_)) => &["{0} is down", "{0} 已宕机"],
+        (CauseKind::Crash, None) if !is_over && tier != finding.bottleneck.tier => {
+            &["{0} came back empty, and the hit ratio is {1}", "{0} 重启后是空的，命中率为 {1}"]
+        }
         (CauseKind::Crash, None) => &["{0} was down", "{0} 曾经宕机"],
         (CauseKind::Pause, Some(_)) => &["{0} does not answer", "{0} 没有响应"],
         (CauseKind::Pause, None) => &["{0} was paused", "{0} 曾经暂停"],

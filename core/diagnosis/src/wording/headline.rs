@@ -28,9 +28,12 @@ pub fn cause(now: &Period, finding: &Finding) -> Cause {
 
 pub fn headline(now: &Period, finding: &Finding) -> Text {
     let tier = now.tier_name(finding.bottleneck.tier);
-    let Some(trigger) = &finding.trigger else { return fill(flaw(finding), &[tier]) };
+    let is_queue = now.topology.tiers[finding.bottleneck.tier].kind == TierKind::Queue;
+    let Some(trigger) = &finding.trigger else {
+        return fill(flaw(finding.kind(), is_queue), &[tier]);
+    };
     let name = trigger_name(trigger);
-    let sentence = fill(effect(now, finding, trigger), &[tier, &name.en, &name.zh]);
+    let sentence = fill(effect(finding, trigger, is_queue), &[tier, &name.en, &name.zh]);
     Text { en: capitalised(&sentence.en), ..sentence }
 }
 
@@ -89,10 +92,13 @@ fn name(kind: CauseKind) -> Template {
 }
 
 /// Returns the sentence for a flaw of the design at the tier `{0}`.
-fn flaw(finding: &Finding) -> Template {
-    match finding.kind() {
+fn flaw(kind: CauseKind, is_queue: bool) -> Template {
+    match kind {
         CauseKind::Retries => &["A retry storm keeps {0} overloaded.", "重试风暴使 {0} 持续过载。"],
         CauseKind::Pool => &["The connection pool for {0} is too small.", "到 {0} 的连接池太小。"],
+        CauseKind::Threads if is_queue => {
+            &["{0} has too few consumers for this load.", "{0} 的消费者太少，承受不了当前负载。"]
+        }
         CauseKind::Threads => {
             &["{0} has too few threads for this load.", "{0} 的线程太少，承受不了当前负载。"]
         }
@@ -117,16 +123,16 @@ fn flaw(finding: &Finding) -> Template {
 
 /// Returns the sentence for the effect of `trigger` on the tier `{0}`. The trigger's name is `{1}`
 /// in English and `{2}` in Chinese.
-fn effect(now: &Period, finding: &Finding, trigger: &Trigger) -> Template {
+fn effect(finding: &Finding, trigger: &Trigger, is_queue: bool) -> Template {
     const HOLDS_UP: Template = &["{1} holds up requests.", "{2}，拖住了请求。"];
-    let is_queue = now.topology.tiers[finding.bottleneck.tier].kind == TierKind::Queue;
+
     let is_local = trigger.tier == Some(finding.bottleneck.tier);
     match (finding.phase, finding.bottleneck.limit) {
         (Phase::RetryStorm, _) => {
             &["Retries keep {0} overloaded after {1}.", "{2}，此后重试使 {0} 持续过载。"]
         }
         (Phase::Backlog, _) => &["{1} left {0} with a backlog.", "{2}，给 {0} 留下了积压。"],
-        (_, Limit::FaultyReplica(_)) if trigger.kind == CauseKind::Crash => {
+        (_, Limit::FaultyReplica(_)) if trigger.kind == CauseKind::Crash && !is_queue => {
             &["{1} made requests to it fail.", "{2}，发给它的请求因此失败。"]
         }
         (_, Limit::FaultyReplica(_)) => HOLDS_UP,
