@@ -57,7 +57,7 @@ impl App {
         self.set_race_open(false);
         self.player.compare_branch(None);
         if let Some(template) = template.and_then(|index| TEMPLATES.get(index)) {
-            self.begin_scenario(Ok(template.config(self.ui.lang.translate(Text::BuildTitle))), "");
+            self.begin_scenario(Ok(template.config(self.ui.lang.translate(template.title))), "");
             self.player.set_playing(!browser::prefers_reduced_motion());
         }
         let builder = BuilderState::new(&self.player.session().borrow(), self.player.run_id());

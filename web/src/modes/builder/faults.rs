@@ -114,7 +114,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     let length = fault.to.map(|to| seconds(to.since(fault.from).as_secs_f64()));
     html! {
         <>
-            <h4>{ fault.describe(scene.ui.lang) }</h4>
+            <h3>{ fault.describe(scene.ui.lang) }</h3>
             { form.row(Text::BuildFaultTarget, target_select(form, index)) }
             { strength }
             { field(Text::BuildStart, "fault-start", seconds(fault.from.as_secs_f64()), set_start) }

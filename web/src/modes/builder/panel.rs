@@ -42,7 +42,7 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
             <Stylesheet text={include_str!("panel.css")} />
             { setting::styles() }
             <header>
-                <h3>{ title }</h3>
+                <h2>{ title }</h2>
                 { fault_button(form, part, FaultKind::Flush, "build-flush") }
                 <button class="round" data-testid="build-sheet-close" aria-label={scene.translate(Text::Close)}
                     onclick={scene.command_callback(Command::Build(BuildRequest::CloseSheet))}>{ icon("close") }</button>

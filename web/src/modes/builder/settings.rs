@@ -58,7 +58,7 @@ impl Props {
             PanelItem::Setting(setting) => {
                 self.row(setting, changed.filter(|old| old.path == setting.path))
             }
-            PanelItem::Heading(text) => html! { <h4 key={index}>{ text }</h4> },
+            PanelItem::Heading(text) => html! { <h3 key={index}>{ text }</h3> },
             PanelItem::Note(text) => {
                 html! { <small key={index}>{ self.lang.translate(*text) }</small> }
             }
