@@ -68,15 +68,10 @@ impl Card<'_> {
     fn draw_folded(&self, svg: &mut SvgBuilder, inner: Area, readings: &Readings) {
         let cpu = readings.cpu();
         let y = inner.middle().1;
-        let (left, right) = inner.split_left(inner.width - self.form.pick(46.0, 42.0), 0.0);
-        cpu.value.draw(
-            svg,
-            (right.right(), y + 5.0),
-            Anchor::End,
-            self.form.font_size(),
-            right.width,
-        );
-        let rest = self.draw_name(svg, left, y + 5.0, &readings.tier.name).inset(4.0, 0.0);
+        let rest = self.draw_name(svg, inner, y + 5.0, &readings.tier.name);
+        let size = self.form.font_size();
+        cpu.value.draw(svg, (inner.right(), y + 5.0), Anchor::End, size, rest.width);
+        let rest = Area { width: rest.width - self.form.pick(46.0, 42.0), ..rest }.inset(4.0, 0.0);
         let width = rest.width.min(0.38 * inner.width);
         if readings.badge().is_some() {
             self.draw_badge(svg, rest, y + 5.0, readings);

@@ -19,6 +19,8 @@ const CORNER_MARGIN: f64 = 20.0;
 const CARD_GROWTH_MAX: f64 = 100.0;
 /// The width from which a vertical lane has labels on both sides.
 const TWO_SIDED_WIDTH: f64 = 260.0;
+/// The width that the lanes of a list leave to its cards.
+const LIST_CARD_WIDTH_MIN: f64 = 200.0;
 
 #[derive(Debug, PartialEq)]
 pub(super) struct Layout {
@@ -109,7 +111,11 @@ impl Planner<'_> {
 
     fn lane_breadth(&self, link: &Link) -> f64 {
         match self.form {
-            Form::List => (0.45 * self.width / self.graph.links.len() as f64).min(24.0),
+            Form::List => {
+                let passing = self.graph.links.iter().filter(|link| self.skips_cards(link)).count();
+                ((self.width - LIST_CARD_WIDTH_MIN) / passing as f64).min(24.0)
+            }
+            Form::Rows if self.skips_cards(link) => (self.width - 240.0).clamp(80.0, 124.0),
             Form::Rows => 80.0,
             _ if link.is_minor => 52.0,
             _ if self.skips_cards(link) => self.form.pick(76.0, 64.0),

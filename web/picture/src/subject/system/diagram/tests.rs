@@ -41,7 +41,7 @@ expect: {requests.latency.p99: {max: 300ms}}
 fn nothing_overlaps_in_random_systems() {
     let mut errors = Vec::new();
     let mut forms = Vec::new();
-    for seed in 0..40 {
+    for seed in 0..switchyard_support::scope::quick_or_full(24, 200) {
         let frame = frame_at(&random_system(seed, 2 + seed as usize % 8), 4);
         for width in WIDTHS {
             for (lang, can_scroll) in [(Lang::En, seed % 3 > 0), (Lang::Zh, seed % 3 == 0)] {
