@@ -93,6 +93,7 @@ async fn a_single_server_grows_into_the_shop() -> Result<()> {
     with_page("builder_from_server", async |page| {
         open_template(page, "template-server").await?;
         fill_and_submit(page, "nodes.0.count", "3").await?;
+        page.click("section-more").await?;
         fill_and_submit(page, "workload.0.threads", "32").await?;
         fill_and_submit(page, "workload.0.service.exponential.mean", "2").await?;
         for kind in ["cache", "database", "queue"] {
@@ -117,8 +118,10 @@ async fn timed_edits_of_the_shop_show_their_results_within_300_ms() -> Result<()
         open_template(page, "template-shop").await?;
         flush_and_find_the_cause(page).await?;
         let answer = page.client.execute_async(include_str!("time_edits.js"), Vec::new()).await?;
-        let (mut times, longest_task): (Vec<f64>, f64) = serde_json::from_value(answer)?;
-        println!("edits: {times:.0?} ms; longest task: {longest_task} ms");
+        let (diagram_times, mut times, longest_task): (Vec<f64>, Vec<f64>, f64) =
+            serde_json::from_value(answer)?;
+        println!("diagram: {diagram_times:.0?} ms; whole run: {times:.0?} ms");
+        println!("longest task: {longest_task} ms");
         times.sort_by(f64::total_cmp);
         let median = times[times.len() / 2];
         ensure!(median <= 300.0, "the median edit took {median:.0} ms");
