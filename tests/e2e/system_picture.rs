@@ -32,7 +32,7 @@ async fn the_playground_explains_a_system_and_leads_to_the_builder() -> Result<(
         press_on(page, "[data-member=segments]", Key::End).await?;
         let tip = "one('[data-member=segments]:focus text')";
         let is_shown =
-            format!("{tip}?.textContent == 'Working 100 ms' && {tip}.getBBox().width > 0");
+            format!("{tip}?.textContent == 'Working 100 ms' && getComputedStyle({tip}).visibility == 'visible'");
         page.wait_for_js("the length of the query", &is_shown).await?;
         expect_accessible(page, "the waterfall").await?;
 

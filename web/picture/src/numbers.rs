@@ -57,9 +57,23 @@ pub fn format_script_score(score: i64) -> String {
     }
 }
 
+/// Formats a share with three digits. `round` goes towards failure, so that a share that misses its
+/// bound never looks equal to it.
+pub fn format_bounded_share(share: f64, round: fn(f64) -> f64) -> String {
+    let (digits, steps) = if share < 0.1 { (2, 1e4) } else { (u32::from(share < 1.0), 1e3) };
+    format_decimal(round(share * steps) / steps * 100.0, digits) + " %"
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_near_miss_does_not_look_like_its_bound() {
+        assert_eq!(format_bounded_share(0.989_99, f64::floor), "98.9 %");
+        assert_eq!(format_bounded_share(0.001_01, f64::ceil), "0.11 %");
+        assert_eq!(format_bounded_share(1.0, f64::floor), "100 %");
+    }
 
     #[test]
     fn times_read_as_on_a_stopwatch() {

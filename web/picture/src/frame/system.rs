@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 use switchyard::clock::Time;
-use switchyard::diagnosis::Diagnosis;
+use switchyard::diagnosis::{Diagnosis, Goal};
 use switchyard::scenario::RunConfig;
 use switchyard::session::{BranchId, Session};
 use switchyard::spans::SpanTree;
@@ -16,6 +16,8 @@ use switchyard::world::World;
 pub struct SystemRun {
     /// The scenario, with the user's inputs in its script.
     pub config: Rc<RunConfig>,
+    /// The scenario's goals.
+    pub goals: Vec<Goal>,
     /// The history of the whole run once it has been simulated ahead, and otherwise at least up to
     /// the playhead. Just after a change, the history from before the change stands in.
     pub history: SystemHistory,
@@ -31,6 +33,8 @@ pub struct RunEnd {
     pub world: World,
     /// The view of `world`.
     pub view: View,
+    /// For each goal about a percentile of latency, the share of requests within its limit.
+    pub goal_shares: Vec<Option<f64>>,
 }
 
 /// The request whose spans were last found, with those spans.

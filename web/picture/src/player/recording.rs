@@ -25,7 +25,6 @@ pub(super) struct Recording {
     pub inputs: Vec<Step>,
     /// The world, until the run is over.
     world: Option<Box<World>>,
-    goals: Vec<Goal>,
     /// The latest diagnosis, with the index of its window in `run`.
     diagnosis: Option<(usize, Rc<Diagnosis>)>,
     span_cache: Rc<SpanCache>,
@@ -45,8 +44,8 @@ impl Recording {
             history.is_complete = false;
         }
         Some(Self {
-            goals: Goal::all(&config.scenario),
             run: Rc::new(SystemRun {
+                goals: Goal::all(&config.scenario),
                 config: Rc::new(config),
                 history,
                 end: None,
@@ -110,7 +109,7 @@ impl Recording {
         self.diagnosis.take_if(|(diagnosed, _)| *diagnosed != index);
         let (_, diagnosis) = self
             .diagnosis
-            .get_or_insert_with(|| (index, Rc::new(diagnose(history, &self.goals, index))));
+            .get_or_insert_with(|| (index, Rc::new(diagnose(history, &self.run.goals, index))));
         SystemFrame {
             now,
             window: Arc::clone(window.unwrap_or(&history.initial)),
@@ -145,15 +144,21 @@ impl Recording {
             return;
         }
         let finished = self.world.take_if(|_| history.is_complete);
-        let end = finished.map(|world| RunEnd { view: world.view(), world: *world });
+        let goals = self.run.goals.clone();
+        let end = finished.map(|world| RunEnd {
+            goal_shares: goals.iter().map(|it| world.share_within(&it.metric, it.max)).collect(),
+            view: world.view(),
+            world: *world,
+        });
         let mut focus = Vec::new();
-        for goal in self.goals.iter().filter(|_| history.is_complete) {
+        for goal in goals.iter().filter(|_| history.is_complete) {
             if let Some(miss) = explain_miss(&history, goal) {
                 focus.retain(|tier| !miss.path.contains(tier));
                 focus.extend_from_slice(&miss.path);
             }
         }
-        self.run = Rc::new(SystemRun { config: Rc::clone(&self.run.config), history, end, focus });
+        self.run =
+            Rc::new(SystemRun { config: Rc::clone(&self.run.config), goals, history, end, focus });
         self.diagnosis = None;
     }
 }

@@ -186,6 +186,10 @@ pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
             }
         });
         let mut fresh = self::player(key);
+        if kind == PictureKind::System {
+            // The chart of a system keeps all that has been simulated.
+            fresh.frame_after_lookahead();
+        }
         fresh.seek(Time::ZERO);
         let [rewound, fresh] = [player, fresh]
             .map(|mut player| RenderedPicture::render(&player.frame(), Lang::En, DESKTOP_SIZE));

@@ -3,7 +3,7 @@
 use super::allowed::number_field;
 use crate::builder::setting::{Setting, Unit};
 use crate::builder::system::TieredSystem;
-use crate::numbers::{format_decimal, format_seconds, format_trimmed};
+use crate::numbers::{format_bounded_share, format_seconds, format_trimmed};
 use crate::text::Lang;
 use switchyard::diagnosis::{Goal, GoalKind};
 use switchyard::exercise::{DesignBrief, SeedResult, Test};
@@ -92,24 +92,5 @@ pub fn set_goal_limit(test: &mut Test, limit: f64) {
         test.min = Some(1.0 - limit);
     } else {
         test.max = Some(limit);
-    }
-}
-
-/// Formats a share with three digits. `round` goes towards failure, so that a share that misses its
-/// bound never looks equal to it.
-fn format_bounded_share(share: f64, round: fn(f64) -> f64) -> String {
-    let (digits, steps) = if share < 0.1 { (2, 1e4) } else { (u32::from(share < 1.0), 1e3) };
-    format_decimal(round(share * steps) / steps * 100.0, digits) + " %"
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_near_miss_does_not_look_like_its_bound() {
-        assert_eq!(format_bounded_share(0.989_99, f64::floor), "98.9 %");
-        assert_eq!(format_bounded_share(0.001_01, f64::ceil), "0.11 %");
-        assert_eq!(format_bounded_share(1.0, f64::floor), "100 %");
     }
 }

@@ -8,7 +8,7 @@ use crate::numbers::{format_seconds, format_share};
 use crate::subject::requests::captions::result_caption;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
-use switchyard::diagnosis::{Diagnosis, Goal, GoalKind};
+use switchyard::diagnosis::{Diagnosis, GoalKind};
 use switchyard::system::TierKind;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -69,8 +69,8 @@ pub fn run_summary(run: &SystemRun, lang: Lang) -> Option<String> {
 /// Describes the largest backlog of the first queue, unless the clients' figures matter more.
 fn peak_backlog(run: &SystemRun, lang: Lang) -> Option<String> {
     let end = run.end.as_ref()?;
-    let goals = Goal::all(&run.config.scenario);
-    let has_latency_goal = goals.iter().any(|goal| matches!(goal.kind, GoalKind::Latency { .. }));
+    let has_latency_goal =
+        run.goals.iter().any(|goal| matches!(goal.kind, GoalKind::Latency { .. }));
     end.view.metrics.clients().filter(|clients| clients.failed == 0 && !has_latency_goal)?;
     let queue = run.history.topology.tiers.iter().find(|tier| tier.kind == TierKind::Queue)?;
     let class = end.view.classes.iter().find(|class| class.name == queue.name)?;

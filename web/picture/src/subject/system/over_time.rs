@@ -10,13 +10,14 @@ use crate::drawing::{
     Point, aligned_left, draw_centred_label, draw_class_symbol, draw_label, small_style, text_width,
 };
 use crate::frame::{SystemFrame, SystemRun};
-use crate::numbers::{format_seconds, format_share};
+use crate::numbers::{format_bounded_share, format_seconds, format_share};
 use crate::subject::canvas::test_group;
+use crate::subject::cluster::geometry::Obstacles;
 use crate::text::{Lang, Text};
 use crate::timeline::labels::time_label;
 use panel::{Axis, Panel, Quantity};
 use switchyard::clock::Time;
-use switchyard::diagnosis::{Goal, GoalKind};
+use switchyard::diagnosis::GoalKind;
 use switchyard::system::SystemHistory;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
@@ -26,8 +27,8 @@ const AXIS_WIDTH: f64 = 58.0;
 const FAULT_ROW: f64 = 16.0;
 /// The height of the time axis.
 const TIME_ROW: f64 = 20.0;
-const PANEL_HEIGHT_MIN: f64 = 36.0;
-const PANEL_GAP: f64 = 14.0;
+const PANEL_HEIGHT_MIN: f64 = 32.0;
+const PANEL_GAP: f64 = 18.0;
 /// The width of the goal's summary, which gets at most a quarter of the chart.
 const SUMMARY_WIDTH: f64 = 130.0;
 /// The number of inputs that are searched for faults.
@@ -41,15 +42,13 @@ const DIAMOND: u16 = 2;
 pub struct TimeChart {
     system: SystemFrame,
     lang: Lang,
-    goals: Vec<Goal>,
     wants_summary: bool,
 }
 
 impl TimeChart {
     /// Creates the chart of `system`.
     pub fn new(system: &SystemFrame, lang: Lang) -> Self {
-        let goals = Goal::all(&system.run.config.scenario);
-        Self { system: system.clone(), lang, goals, wants_summary: false }
+        Self { system: system.clone(), lang, wants_summary: false }
     }
 
     /// Adds the result of the latency goal, for a chart that has no goal card beside it.
@@ -67,7 +66,7 @@ impl TimeChart {
     /// Describes the peak of each quantity for screen readers.
     pub fn describe(&self) -> String {
         let mut sentences = Vec::new();
-        for panel in Panel::choose(&self.system, &self.goals, self.lang, usize::MAX) {
+        for panel in Panel::choose(&self.system, self.lang, usize::MAX) {
             let higher = |a: (Time, f64), b: &(Time, f64)| if b.1 > a.1 { *b } else { a };
             let (at, peak) = panel.points.iter().fold((Time::ZERO, 0.0), higher);
             let [peak, at] = [panel.quantity.format(peak), time_label(at)];
@@ -80,7 +79,7 @@ impl TimeChart {
     pub fn draw(&self, svg: &mut SvgBuilder, area: Area) {
         let whole = self.scale(area);
         let count = ((whole.area.height + PANEL_GAP) / (PANEL_HEIGHT_MIN + PANEL_GAP)) as usize;
-        let panels = Panel::choose(&self.system, &self.goals, self.lang, count.max(1));
+        let panels = Panel::choose(&self.system, self.lang, count.max(1));
         let bounds = Area { width: whole.area.right() - area.x, ..area };
         let mut labels = Labels::new(bounds, whole);
         let mut ticks = whole.ticks();
@@ -166,19 +165,21 @@ impl TimeChart {
         let previous = self.system.previous.as_ref().map(|run| &run.history);
         if previous.is_some_and(|it| it.is_complete && self.good_windows_at_end(it) == 0) {
             let text = self.lang.translate(Text::TrendPreviousNeverRecovers);
-            labels.draw(svg, (scale.area.right(), y), small_style().right_aligned(), text);
+            labels.draw(svg, (scale.area.right() - 1.0, y), small_style().right_aligned(), text);
         }
     }
 
     fn good_windows_at_end(&self, history: &SystemHistory) -> usize {
-        let is_good =
-            |index: &usize| !self.goals.iter().any(|goal| goal.is_missed(history, *index));
+        let is_good = |index: &usize| {
+            !self.system.run.goals.iter().any(|goal| goal.is_missed(history, *index))
+        };
         (0..history.windows.len()).rev().take_while(is_good).count()
     }
 
     /// Returns the latency goal and its quantile, if `area` has its summary.
     fn summarised_goal(&self, area: Area) -> Option<(&Goal, f64)> {
-        let goal = self.goals.iter().find(|goal| goal.metric.starts_with("requests."))?;
+        let goal =
+            self.system.run.goals.iter().find(|goal| goal.metric.starts_with("requests."))?;
         let GoalKind::Latency { quantile } = goal.kind else { return None };
         (self.wants_summary && area.width >= 4.0 * SUMMARY_WIDTH).then_some((goal, quantile?))
     }
@@ -196,10 +197,10 @@ impl TimeChart {
             draw_label(svg, (area.right() - width, area.y + y), style, width, &text);
         };
         line(18.0, small_style(), note(Text::TrendUnder, format_seconds(goal.max)));
-        line(41.0, TextStyle::new(17.0, colour).bold(), format!("{sign} {}", format_share(share)));
+        line(41.0, TextStyle::new(17.0, colour).bold(), format!("{sign} {}", percent(share)));
         line(60.0, small_style(), note(Text::TrendGoal, format_share(quantile)));
         if let Some(previous) = self.system.previous.as_deref().and_then(share_of) {
-            line(76.0, small_style(), note(Text::TrendPrevious, format_share(previous)));
+            line(76.0, small_style(), note(Text::TrendPrevious, percent(previous)));
         }
     }
 }
@@ -302,23 +303,18 @@ fn text_colour(quantity: Quantity) -> Colour {
 }
 
 /// The space that labels have taken. A label that would touch an earlier one is left out.
-struct Labels {
-    bounds: Area,
-    taken: Vec<Area>,
-}
+struct Labels(Obstacles);
 
 impl Labels {
     fn new(bounds: Area, time_axis: Scale) -> Self {
         let ticks = Area { y: time_axis.area.bottom() + 4.0, height: TIME_ROW, ..time_axis.area };
-        Self { bounds, taken: vec![ticks] }
+        Self(Obstacles { bounds, boxes: vec![ticks], ..Obstacles::default() })
     }
 
     /// Takes `area` if it is free, and returns whether it was.
     fn reserve(&mut self, area: Area) -> bool {
-        let is_free = area.x >= self.bounds.x
-            && area.right() <= self.bounds.right() + 0.1
-            && !self.taken.iter().any(|other| other.overlaps(area));
-        self.taken.extend(is_free.then_some(area));
+        let is_free = self.0.is_free(area);
+        self.0.boxes.extend(is_free.then_some(area));
         is_free
     }
 

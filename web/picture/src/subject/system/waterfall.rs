@@ -207,7 +207,7 @@ impl Waterfall {
             svg.rect(bar.inset(-1.5, -1.5), 3.0, Style::fill(Colour::Panel).fill_opacity(0.0));
             let half = text_width(small_style().bold(), &text) / 2.0 + 8.0;
             let middle = (bar.middle().0.min(width - half).max(half), bar.y - 14.0);
-            svg.with_parent(Element::new("g").with("display", "none"), |svg| {
+            svg.with_parent(Element::new("g").with("visibility", "hidden"), |svg| {
                 draw_pill(svg, middle, Colour::Text, &text);
             });
         });

@@ -99,12 +99,13 @@ impl Quantity {
 
 impl Panel {
     /// Returns the `count_max` panels that say most about the run, from top to bottom.
-    pub fn choose(system: &SystemFrame, goals: &[Goal], lang: Lang, count_max: usize) -> Vec<Self> {
+    pub fn choose(system: &SystemFrame, lang: Lang, count_max: usize) -> Vec<Self> {
         use Quantity::{BacklogAge, BacklogLength, Errors, Latency, Load};
         let sources = &system.run.config.additions.workload;
         let mut panels = Vec::new();
         for quantity in [Latency, Errors, BacklogAge, BacklogLength, Load] {
-            let goal = goals.iter().find(|goal| Quantity::of_goal(goal) == Some(quantity));
+            let goal =
+                system.run.goals.iter().find(|goal| Quantity::of_goal(goal) == Some(quantity));
             let is_wanted = match quantity {
                 Latency | Errors => true,
                 BacklogAge | BacklogLength => goal.is_some(),
