@@ -940,7 +940,10 @@ export interface CacheSpec {
   coalesce?: boolean;
   /** Time to live: an entry expires this long after it was stored. Default: entries never expire. */
   ttl?: Duration | null;
-  /** Whether the initial replicas start full of the most popular of the workload's `keys`. Default false. */
+  /**
+   * Whether the initial replicas start full of the most popular of the workload's `keys`. Default
+   * false.
+   */
   warm?: boolean;
 }
 

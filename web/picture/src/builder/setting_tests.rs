@@ -96,6 +96,7 @@ fn each_control_shows_its_entry_and_changes_the_run() {
         before = after;
     }
     assert_eq!(without_effect, [""; 0]);
+    assert_eq!(system.uneditable_paths, [""; 0]);
 }
 
 #[test]
@@ -128,7 +129,7 @@ fn a_bare_number_takes_the_unit_that_is_shown() {
     for (path, typed, shown) in [
         ("workload.0.service.exponential.mean", "20", "20 ms"),
         ("workload.0.service.exponential.mean", "2 s", "2 s"),
-        ("network.latency.fixed", "200", "200 µs"),
+        ("network.latency.fixed", "0.2", "200 µs"),
         ("until", "30", "30 s"),
         ("workload.0.timeout", "250", "250 ms"),
         ("workload.1.cache.ttl", "30", "30 s"),

@@ -5,6 +5,7 @@ use super::fault::Fault;
 use super::goal::LatencyGoal;
 use crate::text::{Lang, Text};
 use serde_json::Value;
+use switchyard::clock::Duration;
 use switchyard::scenario::{
     Arrivals, CallGraph, Distribution, ResolvedCall, RunConfig, Scenario, ServiceSpec, Source,
     Tiers,
@@ -248,8 +249,10 @@ impl TieredSystem {
     fn find_uneditable_paths(&self) -> Vec<String> {
         let scenario = self.scenario();
         let mut paths = Vec::new();
-        // The shop sets only keys that have a control, so its other values are the defaults.
-        let defaults = to_json_value(&super::TEMPLATES[1].config(""));
+        let mut defaults = super::TEMPLATES[0].config("");
+        // The defaults of the network are written only along with a setting.
+        defaults.scenario.network.latency = Some(Distribution::Fixed(Duration::ZERO));
+        let defaults = to_json_value(&defaults);
         let mut collect_paths = |path: String, defaults: &Value, controlled: &str| {
             let keys = if path.is_empty() {
                 Some(&self.document)

@@ -42,7 +42,9 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
     if let Some(node) = system.tiers.first().and_then(|tier| tier.first_replica.clone()) {
         let fault =
             Fault { kind: FaultKind::Slow(0.375), node, from: Time(1_234), to: Some(Time(2_345)) };
-        let index = system.faults.iter().filter(|other| other.from <= fault.from).count();
+        let mut edited = system.config.clone();
+        Fault::replace(&mut edited, None, Some(&fault));
+        let index = Fault::all(&edited).iter().position(|other| *other == fault).unwrap();
         // `Edit::Fault` holds the index of a fault to remove, and a fault to add.
         pairs.push([Edit::Fault(None, Some(fault)), Edit::Fault(Some(index), None)]);
     }

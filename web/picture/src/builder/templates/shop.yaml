@@ -1,6 +1,5 @@
 version: 1
 until: 60s
-network: {latency: 500us}
 nodes:
   - {name: web, count: 3, cpu: 2}
   - {name: cache}
