@@ -17,9 +17,21 @@ use crate::resilience::expect_accessible;
 use crate::snippet::open_embed_dialog;
 
 const SALE_PAGE: &str = "play/?exercise=design-headroom";
-/// The clicks that give web 4 replicas of 2 cores, which survive the sale, and check that design.
-pub const SALE_SOLUTION: [&str; 5] =
-    ["nodes.0.cpu-less", "nodes.0.cpu-less", "nodes.0.count-more", "nodes.0.count-more", "check"];
+
+/// Gives web 4 replicas of 2 cores, which survive the sale, and returns the completion code.
+async fn solve_sale(page: &Page) -> Result<String> {
+    page.click("nodes.0.cpu-less").await?;
+    expect_value(page, "nodes.0.cpu", "3").await?;
+    page.click("nodes.0.cpu-less").await?;
+    enter(page, "nodes.0.count", "4").await?;
+    page.click("check").await?;
+    completion_code(page).await
+}
+
+async fn expect_value(page: &Page, id: &str, expected: &str) -> Result<()> {
+    let is_shown = async || Ok((value(page, id).await? == expected).then_some(()));
+    page.wait_for(&format!("{id} to be {expected}"), is_shown).await
+}
 
 async fn completion_code(page: &Page) -> Result<String> {
     page.expect_text("code", &["SY1."]).await
@@ -40,15 +52,14 @@ async fn a_failed_goal_names_its_cause_and_the_mended_design_earns_a_code_and_su
         page.expect_text("cause", &["crash", "the worst"]).await?;
         expect_accessible(page, "a failed brief").await?;
 
-        page.click_all(&SALE_SOLUTION).await?;
-        let code = completion_code(page).await?;
+        let code = solve_sale(page).await?;
         exercise::verify(&code)?;
         ensure!(exercise::student_id_in_code(&code).as_deref() == Some("s1"), "{code}");
         page.client.refresh().await?;
         page.expect_text("earlier-code", &[&code]).await?;
-        ensure!(value(page, "nodes.0.count").await? == "4", "the design was lost");
+        expect_value(page, "nodes.0.count", "4").await?;
         page.load(&format!("{SALE_PAGE}&student=s2")).await?;
-        ensure!(value(page, "nodes.0.count").await? == "2", "another student got the design");
+        expect_value(page, "nodes.0.count", "2").await?;
         Ok(())
     })
     .await
@@ -64,7 +75,7 @@ async fn results_open_their_seed_and_grey_after_an_edit_within_the_rules() -> Re
         for seed in ["1", "2"] {
             page.click(&format!("result-0-{seed}")).await?;
             page.expect_text("cause", &[&format!("Seed {seed}")]).await?;
-            ensure!(value(page, "brief-seed").await? == seed);
+            expect_value(page, "brief-seed", seed).await?;
         }
         page.click("goal-0").await?;
         page.expect_text("cause", &["the worst"]).await?;
@@ -120,8 +131,7 @@ async fn an_embedded_brief_gets_its_height_and_tells_its_host_the_code() -> Resu
         let frame = page.client.execute("return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')", vec![]).await?;
         let id = frame.as_object().and_then(|element| element.values().next()?.as_str()).unwrap_or_default();
         Element::from_element_id(page.client.clone(), id.to_owned().into()).enter_frame().await?;
-        page.click_all(&SALE_SOLUTION).await?;
-        let code = completion_code(page).await?;
+        let code = solve_sale(page).await?;
         page.wait_for_js("the frame to fit", "Math.abs(document.querySelector('.page').offsetHeight - innerHeight) < 2").await?;
         page.client.enter_parent_frame().await?;
         page.wait_for_js("the code", &format!("heard.solved?.[0].code === {}", json!(code))).await
@@ -131,7 +141,7 @@ async fn an_embedded_brief_gets_its_height_and_tells_its_host_the_code() -> Resu
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_brief_in_one_file_is_checked_without_workers() -> Result<()> {
+async fn a_brief_in_one_file_is_solved() -> Result<()> {
     with_page("brief_file", async |page| {
         page.load(SALE_PAGE).await?;
         page.find("brief").await?;
@@ -143,8 +153,8 @@ async fn a_brief_in_one_file_is_checked_without_workers() -> Result<()> {
         page.client.goto(&format!("file://{}", file.display())).await?;
         // Files share their storage, which may hold the design of an earlier test.
         page.click("task-again").await?;
-        page.click_all(&SALE_SOLUTION).await?;
-        exercise::verify(&completion_code(page).await?)?;
+        expect_value(page, "nodes.0.cpu", "4").await?;
+        exercise::verify(&solve_sale(page).await?)?;
         Ok(())
     })
     .await

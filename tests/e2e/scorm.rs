@@ -13,7 +13,6 @@ use switchyard::exercise::{self, Assignment};
 use xtask::{scope::report_if_missing, server::Server, tools};
 
 use crate::accessibility::{axe_source, check_accessibility};
-use crate::briefs::SALE_SOLUTION;
 use crate::clip::CAPTURE_DOWNLOAD;
 use crate::harness::{Page, scratch_dir, with_page, workspace_root};
 
@@ -276,9 +275,11 @@ async fn a_packed_brief_reports_its_score_and_has_its_design_on_another_computer
         let course = pack_and_serve(page, &tools, "scorm-brief").await?;
         launch(page, &course, &json!({})).await?;
         wait_for_commit(page, "incomplete", 0).await?;
-        for id in SALE_SOLUTION {
-            in_figure(&format!("one(CSS.escape('{id}')).click()")).await?;
+        for (id, value) in [("nodes.0.cpu", 2), ("nodes.0.count", 4)] {
+            let field = format!("Object.assign(one(CSS.escape('{id}')), {{ value: {value} }})");
+            in_figure(&format!("{field}.dispatchEvent(new Event('change'))")).await?;
         }
+        in_figure("one('check').click()").await?;
         let record = wait_for_commit(page, "completed", 100).await?;
 
         page.evaluate::<()>("localStorage.clear()", vec![]).await?;

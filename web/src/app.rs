@@ -23,7 +23,8 @@ mod picture;
 mod script;
 mod view;
 
-use crate::background::{BackgroundWorker, DesignCheck, SearchPool, WorkerMessage};
+use crate::background::{BackgroundWorker, SearchPool, WorkerMessage};
+use crate::design_check::DesignCheck;
 use crate::modes::cluster::allows_shortcut;
 use crate::shell::announcer::Announcer;
 use crate::shell::keyboard;
@@ -79,8 +80,8 @@ pub enum Msg {
     FromSweepWorker(WorkerMessage),
     /// A message from a web worker that runs the system builder's capacity search.
     FromSearchWorker(WorkerMessage),
-    /// A message for the check of a design brief.
-    FromCheck(WorkerMessage),
+    /// The next slice of the check of a design brief is due.
+    CheckDue,
     /// A command from the host page that embeds this one, preceded by its request ID.
     HostCommand(f64, HostCommand),
 }
@@ -267,8 +268,8 @@ impl Component for App {
                 with_language(Lang::En, || self.execute_host_command(cx, id, command))
             }
             Msg::FromSearchWorker(message) => self.on_search_message(message),
-            Msg::FromCheck(message) => {
-                if !self.on_check_message(message) {
+            Msg::CheckDue => {
+                if !self.advance_check() {
                     return false;
                 }
             }

@@ -5,11 +5,8 @@
 //! [`switchyard_picture::worker`] defines the messages. A worker runs its jobs one after another
 //! and can be terminated at any time, so there is nothing to clean up and cancelling never blocks.
 
-mod pool;
 mod search;
-mod check;
 
-pub use check::DesignCheck;
 pub use search::SearchPool;
 pub use switchyard_picture::worker::{WorkerJob, WorkerMessage, cluster};
 
@@ -207,7 +204,6 @@ pub async fn parse_file(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -
         WorkerMessage::Ready
         | WorkerMessage::Progress(..)
         | WorkerMessage::Tried(..)
-        | WorkerMessage::Checked(_)
         | WorkerMessage::Done(_) => {}
     });
     let worker = BackgroundWorker::new(&callback)?;

@@ -16,6 +16,7 @@
 //! | layer | what it is |
 //! | --- | --- |
 //! | [`browser`], [`page_url`], [`panic_report`], [`background`] | document and storage; the address bar; the report of a panic; the background worker |
+//! | [`design_check`] | the runs of a design with all seeds of its brief |
 //! | [`state`] | the UI state, each mode's state, commands, the availability of actions, links and saved runs |
 //! | [`widgets`] | components that several parts share |
 //! | [`boards`] | dashboards of resilience, autoscaling and batch jobs, for the stage (the animated picture of the run) and the panels |
@@ -34,6 +35,7 @@ pub mod browser;
 pub mod page_url;
 pub mod panic_report;
 pub mod background;
+pub mod design_check;
 pub mod state;
 pub mod widgets;
 pub mod boards;

@@ -39,7 +39,7 @@ impl Worker {
     ) -> Result<Self, String> {
         let url = query_element("meta[name='switchyard-worker']")
             .and_then(|meta| meta.get_attribute("content"));
-        let url = url.ok_or("this page has no background worker")?;
+        let url = url.unwrap_or_default();
         let options = WorkerOptions::new();
         options.set_name(name);
         let worker = web_sys::Worker::new_with_options(&url, &options)

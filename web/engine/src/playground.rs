@@ -5,7 +5,6 @@ mod cluster;
 use crate::worker_scope::{listen, post};
 use js_sys::{Array, Uint8Array};
 use switchyard::clock::Time;
-use switchyard::exercise::SeedResult;
 use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard_picture::library;
@@ -73,11 +72,6 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
         WorkerJob::Trial(scenario, additions, plan, trial, language) => {
             let config = RunConfig::new(*scenario, additions);
             Ok(WorkerMessage::Tried(trial, with_language(language, || plan.run(config, trial))))
-        }
-        WorkerJob::Check(scenario, additions, language) => {
-            let config = RunConfig::new(*scenario, additions);
-            let result = with_language(language, || SeedResult::measure(&config));
-            Ok(WorkerMessage::Checked(result.map_err(|problem| problem.message)))
         }
         WorkerJob::Write(request) => request.render().map(WorkerMessage::Written),
         WorkerJob::Frames { request, times_us: times } => {

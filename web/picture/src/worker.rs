@@ -10,7 +10,6 @@ pub mod file;
 
 use crate::still::ExportRequest;
 use serde::{Deserialize, Serialize};
-use switchyard::exercise::SeedResult;
 use switchyard::import::table::ColumnMap;
 use switchyard::race::{
     Curves, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial, Setting,
@@ -42,8 +41,6 @@ pub enum WorkerJob {
     /// One trial of a search for the smallest count (of nodes, for example) that meets a goal, with
     /// the scenario and its `AddedScenarioKeys`. An error is in the given language.
     Trial(Box<Scenario>, AddedScenarioKeys, MinimumSearchPlan, MinimumSearchTrial, Language),
-    /// One seed of the check of a design brief. An error is in the given language.
-    Check(Box<Scenario>, AddedScenarioKeys, Language),
     /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].
     Write(ExportRequest),
     /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].
@@ -78,8 +75,6 @@ pub enum WorkerMessage {
     Done(Curves),
     /// A trial and its outcome.
     Tried(MinimumSearchTrial, MinimumSearchOutcome),
-    /// The result of a [`WorkerJob::Check`], or the reason why the design cannot be run.
-    Checked(Result<SeedResult, String>),
     /// The content of an export, or the answer to a [`WorkerRequest`].
     Written(String),
     /// The error message of a failed job.

@@ -2,8 +2,8 @@
 //! goal to its cause.
 
 use super::{App, Msg};
-use crate::background::{DesignCheck, WorkerMessage};
 use crate::browser;
+use crate::design_check::DesignCheck;
 use crate::state::Banner;
 use crate::state::brief::{BriefRequest, BriefState, CheckReport, ShownFailure};
 use serde_json::Value;
@@ -40,9 +40,9 @@ impl App {
     }
 
     /// Continues the check, and returns whether the page has something new to show.
-    pub(super) fn on_check_message(&mut self, message: WorkerMessage) -> bool {
+    pub(super) fn advance_check(&mut self) -> bool {
         let Some(check) = &mut self.design_check else { return false };
-        match check.on_message(message) {
+        match check.advance() {
             Ok(false) => return false,
             Ok(true) => {
                 let results = check.results().to_vec();
@@ -58,7 +58,7 @@ impl App {
             }
             Err(error) => {
                 self.with_brief(|state| state.report = None);
-                self.show_brief_error(error);
+                self.show_brief_error(error.message);
             }
         }
         true
@@ -148,7 +148,7 @@ impl App {
             return;
         }
         let config = self.player.session().borrow().config().clone();
-        let callback = cx.link().callback(Msg::FromCheck);
+        let callback = cx.link().callback(|()| Msg::CheckDue);
         self.design_check = Some(DesignCheck::start(config, state.rules().seeds(), callback));
         self.with_brief(|state| {
             let design = state.design.clone();

@@ -254,9 +254,7 @@ impl App {
             options.student = Some(id.to_owned());
         }
         self.ui_mut().exercise =
-            self.ui.exercise.as_ref().map(|exercise| {
-                Rc::new(ActiveExercise::for_student((*exercise.assignment).clone()))
-            });
+            self.ui.exercise.as_ref().map(|exercise| Rc::new(exercise.for_next_student()));
         self.reset_embed_or_exercise();
     }
 

@@ -1,8 +1,7 @@
 //! A search for the smallest value of a parameter that meets a goal, with its trials spread over
 //! several web workers.
 
-use super::pool::WorkerPool;
-use super::{WorkerJob, WorkerMessage};
+use super::{BackgroundWorker, WorkerJob, WorkerMessage};
 use switchyard::race::{
     MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial,
 };
@@ -10,13 +9,17 @@ use switchyard::scenario::RunConfig;
 use switchyard_text::selected_language;
 use yew::Callback;
 
+/// Maximum number of web workers, which is limited because each holds a copy of the engine.
+const WORKERS_MAX: usize = 4;
+
 /// A running search and its workers. Dropping the pool cancels the search.
 pub struct SearchPool {
     /// The search state: the results so far and the pending trials.
     pub search: MinimumSearch,
     config: RunConfig,
     plan: MinimumSearchPlan,
-    workers: WorkerPool<MinimumSearchTrial>,
+    /// The workers, each with the trial that it is running.
+    workers: Vec<(BackgroundWorker, Option<MinimumSearchTrial>)>,
 }
 
 impl SearchPool {
@@ -29,8 +32,11 @@ impl SearchPool {
         plan: MinimumSearchPlan,
         callback: &Callback<WorkerMessage>,
     ) -> Result<Self, String> {
-        let workers = WorkerPool::start(callback)?;
-        let mut pool = Self { search: MinimumSearch::new(&plan), config, plan, workers };
+        let mut pool =
+            Self { search: MinimumSearch::new(&plan), config, plan, workers: Vec::new() };
+        for _ in 0..switchyard_browser::core_count().min(WORKERS_MAX) {
+            pool.workers.push((BackgroundWorker::new(callback)?, None));
+        }
         pool.dispatch_trials().map(|_| pool)
     }
 
@@ -44,7 +50,11 @@ impl SearchPool {
         trial: MinimumSearchTrial,
         outcome: MinimumSearchOutcome,
     ) -> Result<Option<f64>, String> {
-        if self.workers.finish(trial) {
+        if self
+            .workers
+            .iter_mut()
+            .any(|(_, running)| running.take_if(|current| *current == trial).is_some())
+        {
             self.search.record(trial, outcome)?;
         }
         let done = f64::from(self.search.finished_trial_count());
@@ -55,18 +65,23 @@ impl SearchPool {
     /// Sends pending trials to idle workers. Returns the number of pending trials, including the
     /// running ones.
     fn dispatch_trials(&mut self) -> Result<usize, String> {
-        let pending = self.search.pending_trials();
+        let mut pending = self.search.pending_trials();
         let count = pending.len();
-        self.workers.dispatch(pending, |trial| {
-            let RunConfig { scenario, additions, .. } = self.config.clone();
-            WorkerJob::Trial(
-                Box::new(scenario),
-                additions,
+        pending.retain(|trial| self.workers.iter().all(|(_, running)| *running != Some(*trial)));
+        for ((worker, running), trial) in
+            self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(pending)
+        {
+            let config = self.config.clone();
+            // The `additions` are the scenario keys added after the first release.
+            worker.send_job(&WorkerJob::Trial(
+                Box::new(config.scenario),
+                config.additions,
                 self.plan.clone(),
                 trial,
                 selected_language(),
-            )
-        })?;
+            ))?;
+            *running = Some(trial);
+        }
         Ok(count)
     }
 }

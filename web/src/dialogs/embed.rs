@@ -472,7 +472,6 @@ impl EmbedDialog {
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)
             | WorkerMessage::Tried(..)
-            | WorkerMessage::Checked(_)
             | WorkerMessage::Done(_) => {}
         }
     }

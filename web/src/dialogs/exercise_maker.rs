@@ -14,8 +14,8 @@ mod code_form;
 mod brief_form;
 mod suggestions;
 
-use crate::background::{DesignCheck, WorkerMessage};
 use crate::browser::{self, save};
+use crate::design_check::DesignCheck;
 use crate::page_url;
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
@@ -52,8 +52,8 @@ pub enum Msg {
     Edit(Edit),
     /// A field could not read its entry.
     Refuse(Refusal),
-    /// A message for the check of a brief's starting design.
-    FromCheck(WorkerMessage),
+    /// The next slice of the check of a brief's starting design is due.
+    CheckDue,
     /// Replaces the form's run with the current run.
     CaptureRun,
     /// Resets the form.
@@ -113,7 +113,7 @@ impl Component for ExerciseMaker {
         match msg {
             Msg::Edit(Edit(edit)) => self.edit(cx, edit),
             Msg::Refuse(refusal) => self.refusal = Some(refusal),
-            Msg::FromCheck(message) => return self.on_check_message(message),
+            Msg::CheckDue => return self.advance_check(),
             Msg::CaptureRun => self.edit(cx, |draft| draft.replace_run(capture_run(scene))),
             Msg::Clear => self.edit(cx, |draft| *draft = new_draft(scene)),
             Msg::Try => {
@@ -232,25 +232,25 @@ impl ExerciseMaker {
         if let Ok((assignment, _)) = &self.build_result
             && let Some(brief) = assignment.brief()
         {
-            let callback = cx.link().callback(Msg::FromCheck);
+            let callback = cx.link().callback(|()| Msg::CheckDue);
             self.check = Some(DesignCheck::start(assignment.config(), brief.seeds(), callback));
         }
     }
 
     /// Continues the check, and returns whether it has ended.
-    fn on_check_message(&mut self, message: WorkerMessage) -> bool {
+    fn advance_check(&mut self) -> bool {
         let (Some(check), Ok((assignment, solvability))) =
             (&mut self.check, &mut self.build_result)
         else {
             return false;
         };
-        match check.on_message(message) {
+        match check.advance() {
             Ok(_) if !check.is_complete() => return false,
             Ok(_) if assignment.design_code(&Design::default(), check.results()).is_ok() => {
                 *solvability = Solvability::SolvedWithoutInput
             }
             Ok(_) => *solvability = Solvability::NoKnownSolution,
-            Err(error) => self.build_result = Err(error),
+            Err(problem) => self.build_result = Err(problem.message),
         }
         self.check = None;
         true

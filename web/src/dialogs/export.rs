@@ -251,7 +251,6 @@ impl ExportDialog {
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)
             | WorkerMessage::Tried(..)
-            | WorkerMessage::Checked(_)
             | WorkerMessage::Done(_) => {}
         }
     }

@@ -97,6 +97,19 @@ impl ActiveExercise {
         attempt
     }
 
+    /// Returns the attempt of the student who has just typed an ID. A student without a design
+    /// keeps the one that was made without any ID.
+    #[must_use]
+    pub fn for_next_student(&self) -> Self {
+        let mut attempt = Self::for_student((*self.assignment).clone());
+        if let Some(design) = self.design().filter(|_| self.assignment.student().is_none())
+            && attempt.design == Some(Design::default())
+        {
+            attempt.set_design(design.clone());
+        }
+        attempt
+    }
+
     /// Returns the run with which the attempt opens.
     pub fn config(&self) -> RunConfig {
         self.design()

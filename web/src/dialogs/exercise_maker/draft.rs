@@ -181,8 +181,9 @@ impl ExerciseDraft {
             return self.build_code_exercise(code, lang);
         }
         if let Some(brief) = &self.brief {
-            let assignment = brief.build(self.base_file(Text::MakeDefaultBriefTask), lang)?;
-            return Ok((assignment, Solvability::Checking));
+            let mut file = self.base_file(Text::MakeDefaultBriefTask);
+            file.at = self.run.now.min(self.run.until);
+            return Ok((brief.build(file, lang)?, Solvability::Checking));
         }
         let file = self.file();
         if self.is_prediction && file.choices.len() < 2 {

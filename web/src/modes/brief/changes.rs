@@ -43,7 +43,7 @@ fn table_row(scene: &Scene, state: &BriefState, row: &ChangeRow) -> Html {
             Cell::Empty => (None, Html::default()),
             Cell::Fixed(value) => (None, scene.translate_with(Text::BriefFixed, &[value]).into()),
             Cell::Editable(setting) => {
-                let name = &format!("{}: {}", row.name, setting.label);
+                let name = &format!("{}, {}", row.name, setting.label);
                 let refusal = state.refusal.as_ref();
                 (
                     Some(setting.label.clone()),

@@ -34,7 +34,7 @@ fn goal_item(scene: &Scene, state: &BriefState, goal: usize) -> Html {
     let (mark, status) = mark(is_met);
     let count = is_met.map(|_| with_numbers(scene, Text::BriefCount, passes, seeds.len()));
     let onclick = state.worst_failed_seed(goal).map(|seed| open_failure(scene, goal, seed));
-    let cells = seeds.iter().map(|seed| match results.iter().find(|result| result.seed == *seed) {
+    let cells = (0..seeds.len()).map(|index| match results.get(index) {
         Some(result) => result_button(scene, state, goal, result),
         None => html! { <span /> },
     });

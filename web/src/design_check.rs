@@ -1,0 +1,71 @@
+//! The check of a design brief, which runs one design with several seeds.
+//!
+//! The page runs the seeds itself, in short slices. A web worker would first have to download the
+//! engine, and a figure that is saved as a single file has none.
+
+use crate::browser;
+use gloo_timers::callback::Timeout;
+use switchyard::exercise::{SeedResult, SeedRun};
+use switchyard::scenario::{Problem, RunConfig};
+use yew::Callback;
+
+/// Time for which the page simulates before it yields to the browser, in milliseconds.
+const SLICE_MS: f64 = 30.0;
+/// Number of simulation steps between two looks at the clock.
+const STEPS_PER_BATCH: u64 = 200;
+
+/// A check in progress. Dropping it cancels the check.
+pub struct DesignCheck {
+    config: RunConfig,
+    seeds: Vec<u64>,
+    results: Vec<SeedResult>,
+    /// The run of the first seed that has no result.
+    run: Option<SeedRun>,
+    on_due: Callback<()>,
+    timer: Option<Timeout>,
+}
+
+impl DesignCheck {
+    /// Starts running `config` with each of `seeds`. The owner answers every call of `on_due` with
+    /// [`Self::advance`].
+    pub fn start(config: RunConfig, seeds: Vec<u64>, on_due: Callback<()>) -> Self {
+        let mut check = Self { config, seeds, results: Vec::new(), run: None, on_due, timer: None };
+        check.schedule();
+        check
+    }
+
+    /// Runs one slice, and returns whether a seed has ended.
+    ///
+    /// # Errors
+    /// Returns the reason why the design cannot be run.
+    pub fn advance(&mut self) -> Result<bool, Problem> {
+        let Some(&seed) = self.seeds.get(self.results.len()) else { return Ok(false) };
+        let deadline = browser::now_ms() + SLICE_MS;
+        self.schedule();
+        self.config.scenario.seed = seed;
+        let mut run = self.run.take().map_or_else(|| SeedRun::new(&self.config), Ok)?;
+        while browser::now_ms() < deadline {
+            if let Some(result) = run.advance(STEPS_PER_BATCH)? {
+                self.results.push(result);
+                return Ok(true);
+            }
+        }
+        self.run = Some(run);
+        Ok(false)
+    }
+
+    /// Returns the results so far, in the order of the seeds.
+    pub fn results(&self) -> &[SeedResult] {
+        &self.results
+    }
+
+    /// Returns whether every seed has its result.
+    pub fn is_complete(&self) -> bool {
+        self.results.len() == self.seeds.len()
+    }
+
+    fn schedule(&mut self) {
+        let on_due = self.on_due.clone();
+        self.timer = Some(Timeout::new(0, move || on_due.emit(())));
+    }
+}
