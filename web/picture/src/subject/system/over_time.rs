@@ -176,18 +176,21 @@ impl TimeChart {
         (0..history.windows.len()).rev().take_while(is_good).count()
     }
 
-    /// Returns the latency goal and its quantile, if `area` has its summary.
-    fn summarised_goal(&self, area: Area) -> Option<(&Goal, f64)> {
-        let goal =
-            self.system.run.goals.iter().find(|goal| goal.metric.starts_with("requests."))?;
-        let GoalKind::Latency { quantile } = goal.kind else { return None };
-        (self.wants_summary && area.width >= 4.0 * SUMMARY_WIDTH).then_some((goal, quantile?))
+    /// Returns the index and the quantile of the latency goal, if `area` has its summary.
+    fn summarised_goal(&self, area: Area) -> Option<(usize, f64)> {
+        let goals = &self.system.run.goals;
+        let index = goals.iter().position(|goal| goal.metric.starts_with("requests."))?;
+        let GoalKind::Latency { quantile } = goals[index].kind else { return None };
+        (self.wants_summary && area.width >= 4.0 * SUMMARY_WIDTH).then_some((index, quantile?))
     }
 
     fn draw_summary(&self, svg: &mut SvgBuilder, area: Area) {
-        let Some((goal, quantile)) = self.summarised_goal(area) else { return };
-        let share_of =
-            |run: &SystemRun| run.end.as_ref()?.world.share_within(&goal.metric, goal.max);
+        let Some((index, quantile)) = self.summarised_goal(area) else { return };
+        let goal = &self.system.run.goals[index];
+        let share_of = |run: &SystemRun| {
+            run.end.as_ref().filter(|_| run.goals.get(index) == Some(goal))?.goal_shares[index]
+        };
+        let percent = |share| format_bounded_share(share, f64::floor);
         let Some(share) = share_of(&self.system.run) else { return };
         let (sign, colour) =
             if share >= quantile { ("✓", Colour::Good) } else { ("×", Colour::Bad) };
