@@ -17,7 +17,7 @@ pub use over_time::TimeChart;
 pub use waterfall::{Phase, Waterfall};
 
 use super::{Canvas, Picture};
-use crate::drawing::{GAP, draw_card_background};
+use crate::drawing::{GAP, draw_card_background, draw_label, text_width};
 use switchyard::diagnosis::Diagnosis;
 use switchyard_diagram::svg::{Area, Colour, Font, SvgBuilder, TextStyle};
 
@@ -34,6 +34,8 @@ pub const PICTURE: Picture = Picture {
 
 /// The smallest height of the chart's card. A lower chart is left out.
 const CHART_HEIGHT_MIN: f64 = 96.0;
+/// The height of a line of the headline or its chain.
+const LINE_HEIGHT: f64 = 21.0;
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let area = canvas.area;
@@ -63,20 +65,54 @@ fn draw_diagram(svg: &mut SvgBuilder, canvas: &Canvas, top: f64, max_height: f64
 fn draw_headline(svg: &mut SvgBuilder, canvas: &Canvas, diagnosis: &Diagnosis) -> f64 {
     let width = canvas.area.width;
     let (size, line_count) = match width {
-        900.0.. => (18.0, 2),
-        _ => (15.0, 3),
+        1100.0.. => (18.0, 2),
+        _ => (16.0, 3),
     };
     let headline = Font::bold(size).wrap(headline_text(diagnosis, canvas.lang), width, line_count);
-    let title_style = TextStyle::new(size, Colour::Text).bold();
-    let mut lines: Vec<_> = headline.into_iter().map(|line| (line, title_style)).collect();
-    if lines.len() < line_count && !canvas.is_narrow() {
-        let chain = captions::chain(diagnosis, canvas.lang);
-        let wrapped = Font::plain(13.0).wrap(&chain, width, line_count - lines.len());
-        lines.extend(wrapped.into_iter().map(|line| (line, TextStyle::new(13.0, Colour::Text))));
+    for (index, line) in headline.iter().enumerate() {
+        svg.text(
+            0.0,
+            size + LINE_HEIGHT * index as f64,
+            TextStyle::new(size, Colour::Text).bold(),
+            line,
+        );
     }
-    let line_height = size + 4.0;
-    for (index, (line, style)) in lines.iter().enumerate() {
-        svg.text(0.0, size + line_height * index as f64, *style, line);
+    let area = Area::new(0.0, 0.0, width, LINE_HEIGHT * line_count as f64);
+    if !canvas.is_narrow() {
+        draw_chain(
+            svg,
+            canvas,
+            diagnosis,
+            area.split_top(LINE_HEIGHT * headline.len() as f64, 0.0).1,
+        );
     }
-    line_height * line_count as f64 + 8.0
+    area.height + 8.0
+}
+
+/// Draws as many of the steps from the cause to the symptom as fit in `area`.
+fn draw_chain(svg: &mut SvgBuilder, canvas: &Canvas, diagnosis: &Diagnosis, area: Area) {
+    let plain = TextStyle::new(13.0, Colour::Text);
+    let steps = diagnosis.chain.iter().map(|step| {
+        (step.number.zip(Some(step.role)), plain, format!("{} →", step.text.get(canvas.lang)))
+    });
+    let red = TextStyle::new(13.0, Colour::Bad).bold();
+    let symptom = diagnosis.symptom.as_ref().map(|it| (None, red, it.get(canvas.lang).to_owned()));
+    let mut x = 0.0;
+    let mut y = area.y + 18.0;
+    for (number, style, text) in steps.chain(symptom) {
+        let indent = if number.is_some() { 23.0 } else { 0.0 };
+        let width = indent + text_width(style, &text);
+        if x > 0.0 && x + width > area.width {
+            x = 0.0;
+            y += LINE_HEIGHT;
+        }
+        if y > area.bottom() {
+            return;
+        }
+        if let Some((number, role)) = number {
+            marks::draw_step_number(svg, (x + 9.0, y - 4.5), marks::role_colour(role), number);
+        }
+        draw_label(svg, (x + indent, y), style, area.width - indent, &text);
+        x += width + 6.0;
+    }
 }

@@ -44,17 +44,6 @@ pub fn headline_text(diagnosis: &Diagnosis, lang: Lang) -> &str {
     }
 }
 
-/// Returns the steps from the cause to the symptom as one line of text.
-pub fn chain(diagnosis: &Diagnosis, lang: Lang) -> String {
-    let mut steps = Vec::new();
-    for step in &diagnosis.chain {
-        let number = step.number.map(|number| format!("({number}) ")).unwrap_or_default();
-        steps.push(number + step.text.get(lang));
-    }
-    steps.extend(diagnosis.symptom.as_ref().map(|symptom| symptom.get(lang).to_owned()));
-    steps.join(" → ")
-}
-
 /// Returns a sentence by which two designs can be compared, once `run` has been simulated.
 pub fn run_summary(run: &SystemRun, lang: Lang) -> Option<String> {
     let clients = run.end.as_ref()?.view.metrics.clients()?;

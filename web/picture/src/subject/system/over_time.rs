@@ -100,7 +100,7 @@ impl TimeChart {
             plot.draw_axis(svg, &mut labels);
             plot.draw_lines(svg);
             plot.draw_title(svg, &mut labels, self.lang);
-            if let Some(point) = self.system.index.and_then(|index| panel.points.get(index)) {
+            if let Some(point) = panel.points.iter().find(|(at, _)| *at == self.system.window.end) {
                 plot.draw_reading(svg, &mut labels, *point);
             }
         }
@@ -280,7 +280,7 @@ impl Plot<'_> {
     /// Marks the point of the window at the playhead, and shows its value beside it.
     fn draw_reading(&self, svg: &mut SvgBuilder, labels: &mut Labels, (at, value): (Time, f64)) {
         let quantity = self.panel.quantity;
-        if value.is_nan() || value == 0.0 {
+        if value == 0.0 {
             return;
         }
         let (x, y) = (self.scale.x(at), self.y(value));

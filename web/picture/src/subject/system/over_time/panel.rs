@@ -27,7 +27,7 @@ pub enum Quantity {
 pub struct Panel {
     pub quantity: Quantity,
     pub title: String,
-    /// The value at the end of each window, or NaN if the window has none.
+    /// The value at the end of each window that has one.
     pub points: Vec<(Time, f64)>,
     /// The points of the previous design.
     pub ghost: Vec<(Time, f64)>,
@@ -88,8 +88,11 @@ impl Quantity {
     /// Reads the quantity from `window`. A backlog is that of `tier`.
     fn read(self, window: &Window, tier: Option<usize>) -> Option<f64> {
         Some(match self {
-            Self::Latency => window.clients.p99?.latency.as_secs_f64(),
-            Self::Errors => window.clients.error_rate().unwrap_or(0.0),
+            // Requests that were refused at once say nothing about latency.
+            Self::Latency => {
+                window.clients.p99.filter(|it| !it.latency.is_zero())?.latency.as_secs_f64()
+            }
+            Self::Errors => window.clients.error_rate()?,
             Self::BacklogAge => window.tiers[tier?].backlog_age.as_secs_f64(),
             Self::BacklogLength => window.tiers[tier?].backlog as f64,
             Self::Load => window.rate(window.clients.requests),
@@ -104,8 +107,11 @@ impl Panel {
         let sources = &system.run.config.additions.workload;
         let mut panels = Vec::new();
         for quantity in [Latency, Errors, BacklogAge, BacklogLength, Load] {
-            let goal =
-                system.run.goals.iter().find(|goal| Quantity::of_goal(goal) == Some(quantity));
+            // A scenario loses its goals when its knob is turned, but its backlog still matters.
+            let is_backlog = matches!(quantity, BacklogAge | BacklogLength);
+            let earlier = system.previous.iter().filter(|_| is_backlog).flat_map(|run| &run.goals);
+            let mut goals = system.run.goals.iter().chain(earlier);
+            let goal = goals.find(|goal| Quantity::of_goal(goal) == Some(quantity));
             let is_wanted = match quantity {
                 Latency | Errors => true,
                 BacklogAge | BacklogLength => goal.is_some(),
@@ -129,7 +135,7 @@ impl Panel {
         let points = |history: &SystemHistory| -> Vec<(Time, f64)> {
             let tier = history.topology.tier_of_class(class);
             let windows = history.windows.iter();
-            windows.map(|it| (it.end, quantity.read(it, tier).unwrap_or(f64::NAN))).collect()
+            windows.filter_map(|it| Some((it.end, quantity.read(it, tier)?))).collect()
         };
         let previous = system.previous.as_ref().filter(|_| quantity != Quantity::Load);
         Self {
