@@ -253,7 +253,8 @@ mod tests {
             assert_eq!(edited.scenario.script.len(), fault.step_count());
             assert_eq!(Fault::all(&edited), [fault]);
             Fault::replace(&mut edited, Some(0), None);
-            assert_eq!(RunConfig::new(edited.scenario, edited.additions), original);
+            assert_eq!(edited.scenario, original.scenario);
+            assert_eq!(edited.additions.source(0).arrivals, None);
         }
     }
 

@@ -103,12 +103,13 @@ fn rate_rows(config: &RunConfig, source: usize) -> Vec<RateRow> {
     }
 }
 
-fn set_rate_rows(config: &mut RunConfig, source: usize, rows: Vec<RateRow>) {
-    config.additions.source_mut(source).arrivals = match rows[..] {
-        [RateRow { at: Time::ZERO, rate, .. }] => {
-            config.scenario.workload[source].arrivals = Some(Arrivals::Poisson { rate });
-            None
+fn set_rate_rows(config: &mut RunConfig, index: usize, rows: Vec<RateRow>) {
+    config.edit_source(index, |source, added| {
+        if let [RateRow { at: Time::ZERO, rate, .. }] = rows[..] {
+            source.arrivals = Some(Arrivals::Poisson { rate });
+            added.arrivals = None;
+        } else {
+            added.arrivals = Some(RateTable::new(rows));
         }
-        _ => Some(RateTable::new(rows)),
-    };
+    });
 }

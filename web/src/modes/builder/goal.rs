@@ -7,7 +7,7 @@ use crate::widgets::icons::icon;
 use switchyard_picture::builder::{
     Edit, GoalResult, LatencyGoal, STATISTICS, format_latency, with_unit,
 };
-use switchyard_picture::numbers::{format_seconds, format_share, format_trimmed};
+use switchyard_picture::numbers::{format_bounded_share, format_seconds, format_trimmed};
 use switchyard_picture::text::{Lang, Text};
 use yew::{Html, html};
 
@@ -95,5 +95,8 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
 }
 
 fn format_result(lang: Lang, result: GoalResult) -> String {
-    result.share_within.map_or_else(|| format_latency(lang, result.latency), format_share)
+    match result.share_within {
+        Some(share) => format_bounded_share(share, f64::floor),
+        None => format_latency(lang, result.latency),
+    }
 }
