@@ -8,7 +8,7 @@ use crate::state::Banner;
 use crate::state::brief::{BriefRequest, BriefState, CheckReport, ShownFailure};
 use serde_json::Value;
 use std::rc::Rc;
-use switchyard::diagnosis::{Diagnosis, explain_miss};
+use switchyard::diagnosis::Diagnosis;
 use switchyard::exercise::Design;
 use switchyard::scenario::from_text;
 use switchyard_picture::builder::brief::{diagnosed_goal, range_ends};
@@ -84,12 +84,12 @@ impl App {
     fn diagnose_opened_failure(&self) -> Option<(usize, Diagnosis)> {
         let state = self.ui.mode.brief()?;
         let index = state.failure.as_ref().filter(|failure| failure.diagnosis.is_none())?.goal;
-        let history = self.frame.system().filter(|system| system.run.end.is_some())?.history();
+        let run = &self.frame.system().filter(|system| system.run.end.is_some())?.run;
         let diagnosis = diagnosed_goal(&state.rules().goals()[index])
-            .and_then(|goal| explain_miss(history, &goal))
+            .and_then(|goal| run.miss(&goal.metric).cloned())
             .unwrap_or_else(|| {
                 let mut unexplained = Diagnosis::default();
-                unexplained.at = history.end();
+                unexplained.at = run.history.end();
                 unexplained
             });
         Some((index, diagnosis))

@@ -4,7 +4,6 @@ use super::goal::LatencyGoal;
 use super::system::TieredSystem;
 use crate::frame::{RunEnd, SystemFrame};
 use switchyard::clock::Time;
-use switchyard::diagnosis::{Goal, explain_miss};
 use switchyard::expect;
 use switchyard::system::SystemHistory;
 
@@ -35,10 +34,8 @@ impl RunOutcome {
     pub fn measure(system: &TieredSystem, frame: &SystemFrame) -> Option<Self> {
         let end = frame.run.end.as_ref()?;
         let history = frame.history();
-        let goal = system.goal.as_ref().and_then(|goal| Goal::new(&goal.metric, goal.bounds()));
-        let miss = goal.and_then(|goal| explain_miss(history, &goal));
-        let short_tier =
-            miss.as_ref().and_then(|miss| miss.tiers.iter().position(|tier| tier.is_short));
+        let miss = system.goal.as_ref().and_then(|goal| frame.run.miss(&goal.metric));
+        let short_tier = miss.and_then(|miss| miss.tiers.iter().position(|tier| tier.is_short));
         let limiting_source = short_tier
             .or_else(|| busiest_tier(history))
             .and_then(|tier| history.topology.tiers[tier].endpoints.first());

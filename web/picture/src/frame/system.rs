@@ -23,8 +23,22 @@ pub struct SystemRun {
     pub history: SystemHistory,
     /// The end of the run, once it has been reached.
     pub end: Option<RunEnd>,
-    /// The tiers that explain the missed goals of the finished run.
-    pub focus: Vec<usize>,
+    /// The metric and the explanation of each goal that the finished run misses at some time.
+    pub(crate) misses: Vec<(String, Diagnosis)>,
+}
+
+impl SystemRun {
+    /// Returns the diagnosis that best shows why the finished run misses its goal for `metric`.
+    pub fn miss(&self, metric: &str) -> Option<&Diagnosis> {
+        self.misses.iter().find(|(missed, _)| missed == metric).map(|(_, diagnosis)| diagnosis)
+    }
+
+    /// Returns the tiers that explain the missed goals.
+    pub fn focus(&self) -> Vec<usize> {
+        let is_on_path =
+            |tier: &usize| self.misses.iter().any(|(_, miss)| miss.path.contains(tier));
+        (0..self.history.topology.tiers.len()).filter(is_on_path).collect()
+    }
 }
 
 /// The final state of a run.

@@ -49,7 +49,7 @@ impl Recording {
                 config: Rc::new(config),
                 history,
                 end: None,
-                focus: Vec::new(),
+                misses: Vec::new(),
             }),
             inputs: Vec::new(),
             world: Some(world),
@@ -158,7 +158,7 @@ impl Recording {
             }
         }
         self.run =
-            Rc::new(SystemRun { config: Rc::clone(&self.run.config), goals, history, end, focus });
+            Rc::new(SystemRun { config: Rc::clone(&self.run.config), goals, history, end, misses });
         self.diagnosis = None;
     }
 }

@@ -189,7 +189,7 @@ equivalences:
   a cache that never evicts:
     - {workload.1.calls: db, workload.1.cache: {capacity: 4, ttl: 1h, coalesce: true}}
     - {workload.1.calls: db, workload.1.cache: {capacity: 99, coalesce: true}}
-  a flush of an empty cache: [{workload.1.cache.capacity: 2, script: [{at: 0.1s, flush: cache}]}, {workload.1.cache.capacity: 2}]
+  a flush of an empty cache: [{workload.1.cache.capacity: 2, script: [{at: 0.1s, flush: cache}]}, {workload.1.cache.capacity: 2, workload.1.cache.warm: false}]
   a call after a certain miss:
     - {workload.1.cache: {capacity: 1, ttl: 1us}, workload.0.calls: [{class: cache, optional: true}, {class: db, on_miss: cache}]}
     - {workload.0.calls: [{class: cache, optional: true}, db]}

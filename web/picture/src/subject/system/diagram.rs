@@ -46,7 +46,7 @@ impl SystemDiagram {
     /// canvas instead of running from top to bottom.
     pub fn new(canvas: &Canvas, max_height: f64, can_scroll: bool) -> Option<Self> {
         let run = &canvas.frame.system()?.run;
-        let graph = Graph::new(&run.history, &run.focus);
+        let graph = Graph::new(&run.history, &run.focus());
         let width = canvas.area.width;
         let layout = [Form::Full, Form::Figure, Form::Low, Form::Rows, Form::List]
             .into_iter()
