@@ -164,7 +164,7 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
 fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String {
     if request.kind == FigureKind::TopicPicture && player.picture_kind() == PictureKind::System {
         // The chart shows the whole run, so that its axes stand still in an animation.
-        player.frame_after_lookahead();
+        player.record_ahead();
     }
     player.seek(at);
     let frame = player.frame_after_catch_up();

@@ -24,13 +24,17 @@ impl App {
     /// Handles one animation frame. Returns whether the panels must be rendered again.
     pub(super) fn tick(&mut self, cx: &Context<Self>, ms: f64) -> bool {
         let start_ms = browser::now_ms();
-        let budget_ms = self.simulation_budget_ms();
+        let only_seeks = self.player.is_behind_playhead() && !self.player.is_looking_ahead();
+        let budget_ms = if only_seeks { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
         let is_out_of_time = || browser::now_ms() - start_ms > budget_ms;
-        if !self.player.is_playing() {
+        let awaits_result = self.player.awaits_result();
+        if awaits_result || !self.player.is_playing() {
             self.last_frame_us = None;
             // Lanes (the side-by-side runs of a comparison) that lag are only shown once they have
             // caught up.
-            let caught_up = self.player.is_catching_up() && self.player.catch_up(is_out_of_time);
+            let caught_up = !awaits_result
+                && self.player.is_catching_up()
+                && self.player.catch_up(is_out_of_time);
             let end_computed = self.compute_ahead();
             if caught_up || end_computed {
                 self.refresh_frame();
@@ -72,18 +76,6 @@ impl App {
         panels_due
     }
 
-    /// Returns the time for playing or seeking in this frame. A system is drawn from its
-    /// precomputed history, so its seek gives way to that work, and then takes over its budget.
-    fn simulation_budget_ms(&self) -> f64 {
-        if !self.player.is_behind_playhead() {
-            SIMULATION_BUDGET_MS
-        } else if self.player.is_looking_ahead() {
-            0.0
-        } else {
-            COMPUTE_AHEAD_MS
-        }
-    }
-
     /// Precomputes the run for part of a frame. Returns whether the computation has just reached
     /// the end.
     fn compute_ahead(&mut self) -> bool {
@@ -92,7 +84,8 @@ impl App {
         // picture of a system needs the result.
         let is_awaited = !self.player.is_playing()
             || self.knob_comparison.turned_knob().is_some()
-            || self.frame.system().is_some();
+            || self.player.awaits_result()
+            || self.ui.mode.is_designing();
         let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
         self.player.advance_lookahead(|| browser::now_ms() - start_ms > budget_ms)
     }

@@ -12,17 +12,15 @@ impl Player {
     /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
     /// and has no other baseline.
     pub fn set_default_baseline(&mut self, vary: impl FnOnce(&RunConfig) -> Option<RunConfig>) {
-        let session = self.session.borrow();
-        let recordings = &self.recordings;
-        if self.lookahead.is_some() && self.baseline.is_none() {
-            self.baseline = vary(session.config()).and_then(start_baseline);
-        } else if self.shows_system()
-            && recordings.looks_ahead
-            && !recordings.is_designing
-            && recordings.previous.is_none()
+        if self.lookahead.is_none() || self.baseline.is_some() || self.recordings.previous.is_some()
         {
-            self.recordings.previous =
-                vary(session.config()).and_then(|config| Recording::new(config, None));
+            return;
+        }
+        let Some(config) = vary(self.session.borrow().config()) else { return };
+        if self.shows_system() {
+            self.recordings.previous = Recording::new(config, None);
+        } else {
+            self.baseline = start_baseline(config);
         }
     }
 

@@ -75,7 +75,7 @@ impl Player {
     pub fn set_lookahead_enabled(&mut self, enabled: bool) {
         self.recordings.looks_ahead = enabled;
         self.sync_recordings();
-        let enabled = enabled && !self.shows_system();
+        let enabled = enabled && !self.recordings.is_designing;
         let session = self.session.borrow();
         let is_current =
             |ahead: &Lookahead| ahead.run_id == self.run_id && ahead.inputs == session.inputs();

@@ -6,7 +6,7 @@ use crate::frame::{RunEnd, SpanCache, SystemFrame, SystemRun};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
-use switchyard::clock::Time;
+use switchyard::clock::{MICROS_PER_SECOND, Time};
 use switchyard::diagnosis::{Diagnosis, Goal, diagnose, explain_miss};
 use switchyard::scenario::{RunConfig, Step};
 use switchyard::session::{BranchId, Session};
@@ -16,6 +16,12 @@ use switchyard::world::World;
 /// The number of steps after which a recording only follows the playhead. They take some seconds,
 /// and cover one or two million requests.
 const STEPS_MAX: u64 = 20_000_000;
+
+/// The number of steps for which playback waits for the result of a run. They take about a second.
+const AWAITED_STEPS_MAX: u64 = 1_000_000;
+
+/// The time up to which a run is recorded at least, because the first window is shown from time 0.
+const FIRST_WINDOW_END: Time = Time(MICROS_PER_SECOND);
 
 /// A run that is being recorded, or has been.
 pub(super) struct Recording {
@@ -59,7 +65,11 @@ impl Recording {
     }
 
     pub fn is_behind(&self, playhead: Time) -> bool {
-        self.world.as_ref().is_some_and(|world| world.now() < playhead)
+        self.world.as_ref().is_some_and(|world| world.now() < playhead.max(FIRST_WINDOW_END))
+    }
+
+    pub fn is_awaited(&self) -> bool {
+        self.world.as_ref().is_some_and(|world| world.steps() < AWAITED_STEPS_MAX)
     }
 
     pub fn can_look_ahead(&self) -> bool {
@@ -72,7 +82,7 @@ impl Recording {
         if !self.is_behind(playhead) {
             return true;
         }
-        while !self.run_batch(playhead) {
+        while !self.run_batch(playhead.max(FIRST_WINDOW_END)) {
             if is_out_of_time() {
                 return false;
             }
@@ -150,13 +160,8 @@ impl Recording {
             view: world.view(),
             world: *world,
         });
-        let mut focus = Vec::new();
-        for goal in goals.iter().filter(|_| history.is_complete) {
-            if let Some(miss) = explain_miss(&history, goal) {
-                focus.retain(|tier| !miss.path.contains(tier));
-                focus.extend_from_slice(&miss.path);
-            }
-        }
+        let explain = |goal: &Goal| Some((goal.metric.clone(), explain_miss(&history, goal)?));
+        let misses = goals.iter().filter(|_| history.is_complete).filter_map(explain).collect();
         self.run =
             Rc::new(SystemRun { config: Rc::clone(&self.run.config), goals, history, end, misses });
         self.diagnosis = None;

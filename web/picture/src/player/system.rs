@@ -1,5 +1,6 @@
 //! The playback of a system of tiers. Its pictures read a recorded history, so they never wait for
-//! the session to seek. The recordings take the place of the lookahead and the baseline.
+//! the session to seek. The recordings take the place of the baseline and, while the user designs
+//! the system, of the lookahead, which otherwise adds the marks of the timeline.
 
 use super::Player;
 use super::recording::Recording;
@@ -81,6 +82,19 @@ impl Player {
             Time::NEVER => current.run.history.end().max(session.now()),
             target => target,
         }
+    }
+
+    /// Returns whether playback and seeking should wait, so that the result of a system's run
+    /// appears as early as possible.
+    pub fn awaits_result(&self) -> bool {
+        self.recordings.looks_ahead
+            && self.recordings.current.as_ref().is_some_and(Recording::is_awaited)
+    }
+
+    /// Records a system's run ahead of the playhead, however long that takes.
+    pub(crate) fn record_ahead(&mut self) {
+        self.sync_recordings();
+        while self.recordings.look_ahead(Time::ZERO, &mut || false) {}
     }
 
     pub(super) fn shows_system(&self) -> bool {
