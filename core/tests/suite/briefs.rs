@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use switchyard::class::{CodeVerdict, GradedClass};
 use switchyard::clock::Time;
 use switchyard::exercise::{
-    self, Assignment, BRIEFS, CodeError, Design, DesignBrief, ReplayMatch, SeedResult, SeedRun,
+    self, Assignment, BRIEFS, CodeError, Design, DesignBrief, ReplayMatch, SeedRun,
 };
 use switchyard::markup::Lang;
 use switchyard::scenario::{Input, from_text};
@@ -174,15 +174,14 @@ fn a_fault_follows_its_replica_when_names_change() {
 }
 
 #[test]
-fn a_result_is_the_same_in_portions_and_after_json() {
+fn a_result_is_the_same_in_portions() {
     let assignment = Assignment::parse(OWN).unwrap();
     let brief = assignment.brief().unwrap();
     let mut run = SeedRun::new(&brief.config(&Design::default(), 1).unwrap()).unwrap();
     let result = std::iter::repeat_with(|| run.advance(100).unwrap()).flatten().next().unwrap();
     assert_eq!(result, brief.check_seed(&Design::default(), 1).unwrap());
-    let copy: SeedResult = serde_json::from_str(&serde_json::to_string(&result).unwrap()).unwrap();
-    assert_eq!(brief.verdict(0, &copy).value, Some(f64::INFINITY));
-    assert!(copy.share_within("requests.latency.p90").unwrap() < 0.9);
+    assert_eq!(brief.verdict(0, &result).value, Some(f64::INFINITY));
+    assert!(result.share_within("requests.latency.p90").unwrap() < 0.9);
 }
 
 #[test]

@@ -1,14 +1,13 @@
 //! Design briefs, in which a student changes the design of a system until it meets its goals.
 //!
 //! A brief has a starting design, the allowed changes, a budget of cores, and goals that bound
-//! metrics. A design passes if it meets every goal with every seed. Each seed is a run of its own
-//! with a small serialisable result, so several threads can share one check.
+//! metrics. A design passes if it meets every goal with every seed.
 
 use super::design::{AllowedChange, Design};
 use super::entry;
 use super::file::{ExerciseFile, Test};
 use super::judge::TestVerdict;
-use super::seed_run::SeedResult;
+use super::seed_run::{SeedResult, SeedRun};
 use switchyard_scenario::{Bounds, Problem, RunConfig, Scenario};
 use switchyard_text::localise;
 
@@ -156,11 +155,11 @@ impl DesignBrief {
     /// Runs `design` with one seed.
     ///
     /// # Errors
-    /// Returns the errors of [`Self::config`], [`Self::check_budget`] and [`SeedResult::measure`].
+    /// Returns the errors of [`Self::config`], [`Self::check_budget`] and [`SeedRun::advance`].
     pub fn check_seed(&self, design: &Design, seed: u64) -> Result<SeedResult, Problem> {
         let config = self.config(design, seed)?;
         self.check_budget(&config.scenario)?;
-        SeedResult::measure(&config)
+        SeedRun::new(&config)?.finish()
     }
 
     /// Runs `design` with each of the brief's seeds.

@@ -1,6 +1,5 @@
 //! The run of a design with one seed, and its result.
 
-use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Time;
 use switchyard_scenario::{Problem, RunConfig, Scenario};
 use switchyard_text::localise;
@@ -11,26 +10,24 @@ use xxhash_rust::xxh64::xxh64;
 /// The maximum number of simulation steps in the run of one seed.
 const STEPS_MAX: u64 = 3_000_000;
 
-/// A run that advances in portions, so that a page without workers stays responsive.
+/// A run that advances in portions, so that a page stays responsive.
 pub struct SeedRun {
     scenario: Scenario,
     world: World,
 }
 
 /// The metrics of one run of a design. [`super::DesignBrief::verdict`] compares them with the goals.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct SeedResult {
     /// The seed of the run.
     pub seed: u64,
     measurements: Vec<Measurement>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 struct Measurement {
     metric: String,
-    /// The value, or an empty text if the run has none. A JSON number cannot be infinite, and may
-    /// be rounded when it is read.
-    value: String,
+    value: Option<f64>,
     share_within: Option<f64>,
 }
 
@@ -61,12 +58,20 @@ impl SeedRun {
         Ok(has_ended.then(|| self.result()))
     }
 
+    pub(super) fn finish(mut self) -> Result<SeedResult, Problem> {
+        loop {
+            if let Some(result) = self.advance(STEPS_MAX)? {
+                return Ok(result);
+            }
+        }
+    }
+
     fn result(&self) -> SeedResult {
         let Self { scenario, world } = self;
         let measure = |ExpectationResult { name, bounds, value }| Measurement {
             share_within: bounds.max.and_then(|max| world.share_within(&name, max)),
             metric: name,
-            value: value.map(|value| value.to_string()).unwrap_or_default(),
+            value,
         };
         let results = expect::check_expectations(scenario, &world.view(), world);
         SeedResult { seed: scenario.seed, measurements: results.into_iter().map(measure).collect() }
@@ -74,19 +79,6 @@ impl SeedRun {
 }
 
 impl SeedResult {
-    /// Takes a [`SeedRun`] of `config` to its end.
-    ///
-    /// # Errors
-    /// Returns the errors of [`SeedRun::new`] and [`SeedRun::advance`].
-    pub fn measure(config: &RunConfig) -> Result<Self, Problem> {
-        let mut run = SeedRun::new(config)?;
-        loop {
-            if let Some(result) = run.advance(STEPS_MAX)? {
-                return Ok(result);
-            }
-        }
-    }
-
     /// Returns the share of the requests that met the bound of the goal `metric`, if that is a
     /// percentile such as `requests.latency.p99`.
     pub fn share_within(&self, metric: &str) -> Option<f64> {
@@ -94,13 +86,14 @@ impl SeedResult {
     }
 
     pub(super) fn value(&self, metric: &str) -> Option<f64> {
-        self.find(metric)?.value.parse().ok()
+        self.find(metric)?.value
     }
 
     /// Returns a hash of the metrics of all `results`.
     pub(super) fn fingerprint(results: &[Self]) -> u64 {
         let measurements = results.iter().flat_map(|result| &result.measurements);
-        measurements.fold(0, |hash, measurement| xxh64(measurement.value.as_bytes(), hash))
+        let values = measurements.filter_map(|measurement| measurement.value);
+        values.fold(0, |hash, value| xxh64(&value.to_le_bytes(), hash))
     }
 
     fn find(&self, metric: &str) -> Option<&Measurement> {
