@@ -14,14 +14,18 @@ use switchyard_world::system::TierKind;
 /// Returns the chain for `finding`. `before` is the period before its trigger.
 pub fn chain(now: &Period, before: Option<&Period>, finding: &Finding) -> Vec<ChainStep> {
     let bottleneck = &finding.bottleneck;
-    let tier = Some(bottleneck.tier);
+    let edge = &now.topology.edges[bottleneck.edge];
     let mut steps = Vec::new();
     if let Some(trigger) = finding.blamed_trigger() {
         push(&mut steps, trigger.tier, Role::Cause, trigger_clause(now, before, finding, trigger));
     }
     let role = if steps.is_empty() { Role::Cause } else { Role::Saturated };
+    // The tier behind a full pool may be idle, so the caller is the one that is saturated.
+    let is_pool = bottleneck.limit == Limit::Pool;
+    let tier = if is_pool && role == Role::Saturated { edge.from } else { Some(bottleneck.tier) };
     let clause = match finding.phase {
         Phase::RetryStorm => Some(storm_clause(now, bottleneck)),
+        Phase::Backlog if is_pool => None,
         Phase::Backlog => Some(fill(
             &["{0} is still catching up", "{0} 仍在消化积压"],
             &[now.tier_name(bottleneck.tier)],
@@ -31,7 +35,6 @@ pub fn chain(now: &Period, before: Option<&Period>, finding: &Finding) -> Vec<Ch
     if let Some(clause) = clause {
         push(&mut steps, tier, role, clause);
     }
-    let edge = &now.topology.edges[bottleneck.edge];
     if let Some(caller) = edge.from.filter(|_| !edge.is_async && now.is_delayed(bottleneck.edge)) {
         let template = match (bottleneck.limit, now.window.tiers[caller].total.threads) {
             (Limit::Pool, _) => &["{0} waits for connections", "{0} 在等待连接"],

@@ -131,7 +131,9 @@ fn effect(finding: &Finding, trigger: &Trigger, is_queue: bool) -> Template {
         (Phase::RetryStorm, _) => {
             &["Retries keep {0} overloaded after {1}.", "{2}，此后重试使 {0} 持续过载。"]
         }
-        (Phase::Backlog, _) => &["{1} left {0} with a backlog.", "{2}，给 {0} 留下了积压。"],
+        (Phase::Backlog, limit) if limit != Limit::Pool => {
+            &["{1} left {0} with a backlog.", "{2}，给 {0} 留下了积压。"]
+        }
         (_, Limit::FaultyReplica(_)) if trigger.kind == CauseKind::Crash && !is_queue => {
             &["{1} made requests to it fail.", "{2}，发给它的请求因此失败。"]
         }
