@@ -19,8 +19,8 @@
 //! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
 //! | [`drawing`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
 //! | [`layout`] | positions and labels for the space-time diagram, dependency graphs, the grid of workers and the table of protocols |
-//! | [`subject`] | a picture for the whole cluster and for each scenario topic, with its caption and its main adjustable setting |
 //! | [`builder`] | a scenario as tiers, with its edits, its load and the plot of a capacity search |
+//! | [`subject`] | a picture for the whole cluster and for each scenario topic, with its caption and its main adjustable setting |
 //! | [`still`] | figures as SVG |
 //! | [`panel`], [`embed_layout`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
 //! | [`worker`] | the messages between the page and its background worker |
@@ -52,8 +52,8 @@ pub mod script;
 pub mod drawing;
 pub mod chart;
 pub mod layout;
-pub mod subject;
 pub mod builder;
+pub mod subject;
 pub mod still;
 pub mod panel;
 pub mod embed_layout;

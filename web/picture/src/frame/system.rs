@@ -47,7 +47,7 @@ pub struct RunEnd {
     pub world: World,
     /// The view of `world`.
     pub view: View,
-    /// For each goal about a percentile of latency, the share of requests within its limit.
+    /// The share of requests within the limit of each goal, if that bounds a percentile.
     pub goal_shares: Vec<Option<f64>>,
 }
 
