@@ -115,7 +115,8 @@ impl Player {
     }
 
     /// Returns the frame after the lookahead has finished, however long that takes.
-    pub fn frame_after_lookahead(&mut self) -> Frame {
+    #[cfg(test)]
+    pub(crate) fn frame_after_lookahead(&mut self) -> Frame {
         self.set_lookahead_enabled(true);
         while self.is_looking_ahead() {
             self.advance_lookahead(|| false);

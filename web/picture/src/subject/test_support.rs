@@ -188,7 +188,7 @@ pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
         let mut fresh = self::player(key);
         if kind == PictureKind::System {
             // The chart of a system keeps all that has been simulated.
-            fresh.frame_after_lookahead();
+            fresh.record_ahead();
         }
         fresh.seek(Time::ZERO);
         let [rewound, fresh] = [player, fresh]
