@@ -18,7 +18,7 @@ pub struct Bottleneck {
     pub limit: Limit,
 }
 
-/// The thing that holds requests up at a bottleneck.
+/// The resource, fault or setting that holds requests up at a bottleneck.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Limit {
     Cores,

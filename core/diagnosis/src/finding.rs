@@ -24,7 +24,7 @@ pub struct Finding {
     pub phase: Phase,
 }
 
-/// The thing that keeps the trouble going.
+/// The reason why the trouble continues.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Phase {
     /// The trigger or the flaw is still at work.

@@ -86,12 +86,12 @@ impl Design {
 }
 
 impl TryFrom<Value> for Design {
-    type Error = &'static str;
+    type Error = String;
 
     fn try_from(value: Value) -> Result<Self, Self::Error> {
         match value {
             Value::Object(changes) => Ok(Self(changes)),
-            _ => Err("expected a map from paths to values"),
+            _ => Err(localise!("expected a map from paths to values", "应为从路径到值的映射")),
         }
     }
 }
