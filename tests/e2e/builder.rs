@@ -117,9 +117,8 @@ async fn timed_edits_of_the_shop_show_their_results_within_300_ms() -> Result<()
     with_page("builder_speed", async |page| {
         open_template(page, "template-shop").await?;
         flush_and_find_the_cause(page).await?;
-        let answer = page.client.execute_async(include_str!("time_edits.js"), Vec::new()).await?;
         let (diagram_times, mut times, longest_task): (Vec<f64>, Vec<f64>, f64) =
-            serde_json::from_value(answer)?;
+            page.evaluate(include_str!("time_edits.js"), Vec::new()).await?;
         println!("diagram: {diagram_times:.0?} ms; whole run: {times:.0?} ms");
         println!("longest task: {longest_task} ms");
         times.sort_by(f64::total_cmp);

@@ -1,5 +1,5 @@
 // Times edits of the web shop's database, which must be selected. WebDriver runs this file as the
-// body of a function, whose argument receives the result.
+// body of a function, and waits for its promise.
 
 const EDIT_COUNT = 7;
 /** The pause between edits, in which the page finishes its background work. */
@@ -33,4 +33,4 @@ async function timeEdits() {
   return [diagramTimes, verdictTimes, longestTask];
 }
 
-timeEdits().then(arguments[0]);
+return timeEdits();
