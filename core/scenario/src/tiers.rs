@@ -44,6 +44,13 @@ impl CacheSpec {
     pub fn new(capacity: u32) -> Self {
         Self { capacity, ttl: None, coalesce: false, warm: false }
     }
+
+    /// Returns the number of keys that an initial replica holds at the start of `scenario`.
+    pub fn initial_key_count(&self, scenario: &Scenario) -> u32 {
+        let counts =
+            scenario.workload.iter().filter_map(|source| Some(source.keys.as_ref()?.count));
+        if self.warm { counts.max().unwrap_or(0).min(self.capacity) } else { 0 }
+    }
 }
 
 /// Outcome of a request whose replica crashes.

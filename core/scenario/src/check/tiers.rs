@@ -9,6 +9,9 @@ use switchyard_text::{message, phrase};
 
 /// Maximum total capacity of the caches on all replicas, in keys.
 const CACHED_KEYS_MAX: f64 = 20_000_000.0;
+/// Maximum number of keys in all warm caches. They are stored before the first step, which a page
+/// cannot interrupt.
+const WARM_KEYS_MAX: f64 = 1_000_000.0;
 
 pub(super) fn check(scenario: &Scenario, tiers: &Tiers) -> CheckResult {
     check_queues(scenario, tiers)?;
@@ -62,6 +65,7 @@ fn check_scaling_to_zero(scenario: &Scenario, tiers: &Tiers) -> CheckResult {
 fn check_caches(scenario: &Scenario, tiers: &Tiers, nodes: &NodeIndex) -> CheckResult {
     let first_sources = scenario.first_sources();
     let mut total = 0.0;
+    let mut warm_total = 0.0;
     for (index, source) in scenario.workload.iter().enumerate() {
         let Some(cache @ CacheSpec { capacity, ttl, .. }) = tiers.keys[index].cache else {
             continue;
@@ -79,8 +83,16 @@ fn check_caches(scenario: &Scenario, tiers: &Tiers, nodes: &NodeIndex) -> CheckR
             .and(ttl.map_or(Ok(()), |ttl| check_positive("ttl", ttl)))
             .map_err(|problem| problem.within(&path))?;
         if index == first || tiers.tier_of[index] != tiers.tier_of[first] {
-            total +=
-                f64::from(capacity) * tiers.of_source(index).replicas_max(scenario, nodes) as f64;
+            let replicas = tiers.of_source(index).replicas_max(scenario, nodes) as f64;
+            total += f64::from(capacity) * replicas;
+            warm_total += f64::from(cache.initial_key_count(scenario)) * replicas;
+        }
+        if warm_total > WARM_KEYS_MAX {
+            let message = message!(
+                "the warm caches start with {warm_total} keys: expected at most {WARM_KEYS_MAX}",
+                "预热的缓存一开始共有 {warm_total} 个键，上限是 {WARM_KEYS_MAX} 个"
+            );
+            return Err(Problem::new("warm", message).within(&path));
         }
         if total > CACHED_KEYS_MAX {
             let message = message!(

@@ -106,14 +106,11 @@ impl ClientPool {
 impl World {
     /// Fills the caches that have `warm` with the most popular keys.
     pub(super) fn warm_caches(&mut self, scenario: &Scenario) {
-        let counts =
-            scenario.workload.iter().filter_map(|source| Some(source.keys.as_ref()?.count));
-        let key_count = counts.max().unwrap_or(0);
         let setup = std::sync::Arc::clone(&self.setup);
         for (index, source) in setup.sources.iter().enumerate() {
             let is_on_nodes = setup.tiers[source.tier].service.is_none();
             let Some(spec) = source.cache.filter(|spec| spec.warm && is_on_nodes) else { continue };
-            let count = key_count.min(spec.capacity);
+            let count = spec.initial_key_count(scenario);
             for (node, _) in self.tier_replicas(source.tier) {
                 let server = self.node_server_of(node, Some(source.tier));
                 let address =
