@@ -29,7 +29,7 @@ mod topology;
 mod traffic;
 
 pub use load::{Load, REPLICAS_MAX, ReplicaWindow, TierWindow};
-pub use topology::{Edge, Endpoint, Tier, TierKind, Topology};
+pub use topology::{Edge, Endpoint, Tier, TierKind, TierTraits, Topology};
 pub use traffic::{
     ClientWindow, EdgeWindow, EndpointWindow, FailureCounts, PoolWindow, RequestSample,
 };

@@ -28,7 +28,7 @@ pub use curve::draw_capacity_curve;
 pub use edit::Edit;
 pub use fault::{Fault, FaultKind};
 pub use goal::{LatencyGoal, STATISTICS, format_latency};
-pub use new_tier::NewTier;
+pub use new_tier::NEW_TIERS;
 pub use outcome::{GoalResult, RunOutcome};
 pub use outline::{Outline, PanelItem, PanelSection};
 pub use setting::{Change, Choice, Control, Refusal, Setting, with_unit};

@@ -20,7 +20,7 @@ use crate::state::builder::{BuildRequest, BuilderState, SystemPart};
 use crate::state::{Command, Scene};
 use crate::widgets::stylesheet::Stylesheet;
 use controls::Form;
-use switchyard_picture::builder::{Edit, NewTier};
+use switchyard_picture::builder::{Edit, NEW_TIERS};
 use switchyard_picture::text::Text;
 use yew::{Html, component, html, use_memo};
 
@@ -102,12 +102,12 @@ fn tier_menu(scene: &Scene, state: &BuilderState) -> Option<Html> {
     let system = &*state.system;
     let tier = system.tiers.get(state.current_tier())?;
     let source = *tier.sources.first()?;
-    let names = NewTier::ALL.map(|kind| {
-        scene.translate_with(Text::BuildAddDownstream, &[scene.translate(kind.label()), &tier.name])
+    let names = NEW_TIERS.map(|(.., label)| {
+        scene.translate_with(Text::BuildAddDownstream, &[scene.translate(label), &tier.name])
     });
     let mut choices = Vec::new();
-    for (kind, name) in NewTier::ALL.into_iter().zip(&names) {
-        choices.push((kind.key(), name.as_str(), Some(Edit::AddDownstream(source, kind))));
+    for ((kind, key, _), name) in NEW_TIERS.into_iter().zip(&names) {
+        choices.push((key, name.as_str(), Some(Edit::AddDownstream(source, kind))));
     }
     let in_front = scene.translate_with(Text::BuildAddUpstream, &[&tier.name]);
     let upstream = system.arrival_rate(source).map(|_| Edit::AddUpstream(source));

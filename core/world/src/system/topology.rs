@@ -33,6 +33,33 @@ pub enum TierKind {
     Database,
 }
 
+/// The facts about a tier from which its kind follows.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct TierTraits {
+    pub has_cache: bool,
+    pub has_threads: bool,
+    pub has_clients: bool,
+    pub makes_calls: bool,
+    /// Whether all calls from other tiers are asynchronous.
+    pub is_called_async: bool,
+}
+
+impl TierTraits {
+    /// Returns the kind of a tier with these traits.
+    pub fn kind(self) -> TierKind {
+        if self.has_cache {
+            TierKind::Cache
+        } else if self.is_called_async && !self.has_clients {
+            TierKind::Queue
+        } else if self.has_clients || self.has_threads || self.makes_calls {
+            TierKind::Service
+        } else {
+            TierKind::Database
+        }
+    }
+}
+
 /// A set of replicas that serve the same endpoints.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]

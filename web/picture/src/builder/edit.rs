@@ -3,7 +3,7 @@
 
 use super::fault::Fault;
 use super::goal::LatencyGoal;
-use super::new_tier::{self, NewTier};
+use super::new_tier;
 use super::setting::{Change, Refusal, to_yaml_scalar};
 use super::setting_table::split_indexes;
 use super::system::TieredSystem;
@@ -13,6 +13,7 @@ use crate::text::{Lang, Text};
 use serde_json::Value;
 use switchyard::clock::{Duration, Time};
 use switchyard::scenario::{RateRow, RateTable, RunConfig};
+use switchyard::system::TierKind;
 use switchyard_text::localise;
 
 /// The time between the last row of a load table and an added one.
@@ -37,7 +38,7 @@ pub enum Edit {
     /// Adds an endpoint to the source's tier.
     AddEndpoint(usize),
     /// Adds a tier that the source calls.
-    AddDownstream(usize, NewTier),
+    AddDownstream(usize, TierKind),
     /// Adds a tier that takes over the source's clients and calls the source.
     AddUpstream(usize),
     Remove(usize),

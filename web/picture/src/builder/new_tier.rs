@@ -8,6 +8,7 @@ use switchyard::scenario::{
     Arrivals, Binding, CacheSpec, Call, Distribution, Keys, NodeSpec, RunConfig, Scenario, Source,
     SourceAdditions,
 };
+use switchyard::system::{TierKind, TierTraits};
 
 /// The highest CPU utilisation that a new tier is sized for.
 const UTILISATION_MAX: f64 = 0.6;
@@ -21,91 +22,28 @@ const MISS_RATIO: f64 = 0.06;
 /// The load of a new endpoint, as a share of that of its tier's first endpoint.
 const ENDPOINT_SHARE: f64 = 0.1;
 
-/// A kind of tier that can be added to a system.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NewTier {
-    Service,
-    Cache,
-    Database,
-    Queue,
-}
-
-impl NewTier {
-    pub const ALL: [Self; 4] = [Self::Service, Self::Cache, Self::Database, Self::Queue];
-
-    /// Returns the kind's key, which is also the name of the first such tier.
-    pub fn key(self) -> &'static str {
-        match self {
-            Self::Service => "service",
-            Self::Cache => "cache",
-            Self::Database => "database",
-            Self::Queue => "queue",
-        }
-    }
-
-    pub fn label(self) -> Text {
-        match self {
-            Self::Service => Text::NewService,
-            Self::Cache => Text::NewCache,
-            Self::Database => Text::Database,
-            Self::Queue => Text::NewQueue,
-        }
-    }
-
-    /// Adds nodes for `rate` requests a second, and returns the source that runs on them.
-    fn add_nodes(self, scenario: &mut Scenario, rate: f64) -> (Source, SourceAdditions) {
-        let (replicas_min, cpu, milliseconds, threads) = match self {
-            Self::Service => (2.0, 2.0, 5, Some(SERVICE_THREADS)),
-            Self::Cache => (1.0, 1.0, 1, None),
-            Self::Database => (2.0, 2.0, 20, None),
-            Self::Queue => (2.0, 1.0, 5, Some(1)),
-        };
-        let mean = Duration::from_millis(milliseconds);
-        let replicas = (rate * mean.as_secs_f64() / cpu / UTILISATION_MAX).ceil();
-        let name = free_name(scenario, self.key());
-        scenario.nodes.push(NodeSpec {
-            name: Some(name.clone()),
-            count: replicas.clamp(replicas_min, REPLICAS_MAX) as u16,
-            cpu,
-            ..NodeSpec::default()
-        });
-        let mut additions = SourceAdditions::default();
-        additions.threads = threads;
-        additions.binding = (self == Self::Queue).then_some(Binding::Late);
-        let service = Some(Distribution::Exponential { mean });
-        (Source { class: name.clone(), nodes: vec![name], service, ..Source::default() }, additions)
-    }
-
-    /// Returns the kind that the existing `source` resembles.
-    fn of_source(system: &TieredSystem, source: usize) -> Self {
-        let callers = system.callers(source);
-        let has_threads = system.config.additions.source(source).threads.is_some();
-        if system.is_cache(source) {
-            Self::Cache
-        } else if !callers.is_empty() && callers.iter().all(|(_, call)| call.is_async) {
-            Self::Queue
-        } else if has_threads || system.calls(source).next().is_some() {
-            Self::Service
-        } else {
-            Self::Database
-        }
-    }
-}
+/// The kinds of tier that can be added, each with the name of the first such tier and its label.
+pub const NEW_TIERS: [(TierKind, &str, Text); 4] = [
+    (TierKind::Service, "service", Text::NewService),
+    (TierKind::Cache, "cache", Text::NewCache),
+    (TierKind::Database, "database", Text::Database),
+    (TierKind::Queue, "queue", Text::NewQueue),
+];
 
 /// Adds a tier that `caller` calls. The tier becomes the last workload source.
 pub(super) fn add_downstream(
     config: &mut RunConfig,
     system: &TieredSystem,
     caller: usize,
-    kind: NewTier,
+    kind: TierKind,
 ) {
     pin_to_present_nodes(&mut config.scenario, system);
     let is_behind_cache = system.is_cache(caller)
-        || kind == NewTier::Database && look_aside_cache(system, caller).is_some();
+        || kind == TierKind::Database && look_aside_cache(system, caller).is_some();
     let share = if is_behind_cache { MISS_RATIO } else { 1.0 };
     let rate = system.rates[caller].unwrap_or_default() * share;
-    let (source, mut additions) = kind.add_nodes(&mut config.scenario, rate);
-    if kind == NewTier::Cache {
+    let (source, mut additions) = add_nodes(&mut config.scenario, kind, rate);
+    if kind == TierKind::Cache {
         let key_count = f64::from(ensure_keys(config, system));
         let mut cache = CacheSpec::new((key_count * (1.0 - MISS_RATIO)).round() as u32);
         cache.warm = true;
@@ -121,7 +59,7 @@ pub(super) fn add_downstream(
 pub(super) fn add_upstream(config: &mut RunConfig, system: &TieredSystem, callee: usize) {
     pin_to_present_nodes(&mut config.scenario, system);
     let rate = system.arrival_rate(callee).unwrap_or_default();
-    let (mut source, mut additions) = NewTier::Service.add_nodes(&mut config.scenario, rate);
+    let (mut source, mut additions) = add_nodes(&mut config.scenario, TierKind::Service, rate);
     source.calls = Some(system.class(callee).to_owned());
     swap_clients(config, callee, &mut source, &mut additions);
     config.push_source(source, additions);
@@ -141,7 +79,7 @@ pub(super) fn add_endpoint(config: &mut RunConfig, system: &TieredSystem, host: 
         let mut call = Call::to(&source.class);
         call.probability = first_call.probability * ENDPOINT_SHARE;
         call.is_async = first_call.is_async;
-        add_call(config, system, *caller, call, NewTier::Service);
+        add_call(config, system, *caller, call, TierKind::Service);
     } else {
         let rate = system.arrival_rate(host).unwrap_or(1.0) * ENDPOINT_SHARE;
         source.arrivals = Some(Arrivals::Poisson { rate });
@@ -152,7 +90,7 @@ pub(super) fn add_endpoint(config: &mut RunConfig, system: &TieredSystem, host: 
 
 /// Makes `caller` call the existing source `callee`.
 pub(super) fn connect(config: &mut RunConfig, system: &TieredSystem, caller: usize, callee: usize) {
-    let kind = NewTier::of_source(system, callee);
+    let kind = kind_of(system, callee);
     add_call(config, system, caller, Call::to(system.class(callee)), kind);
 }
 
@@ -163,21 +101,21 @@ fn add_call(
     system: &TieredSystem,
     caller: usize,
     mut call: Call,
-    kind: NewTier,
+    kind: TierKind,
 ) {
     let mut calls = system.config.additions.calls(system.scenario(), caller);
     let mut position = calls.len();
     match kind {
-        NewTier::Service => {}
-        NewTier::Queue => call.is_async = true,
-        NewTier::Database => {
+        TierKind::Service => {}
+        TierKind::Queue => call.is_async = true,
+        TierKind::Database => {
             call.connections = Some(DATABASE_CONNECTIONS);
             call.on_miss = look_aside_cache(system, caller).map(str::to_owned);
         }
-        NewTier::Cache => {
+        TierKind::Cache => {
             position = 0;
             for existing in system.calls(caller) {
-                if NewTier::of_source(system, existing.callee) == NewTier::Database {
+                if kind_of(system, existing.callee) == TierKind::Database {
                     calls[existing.position].on_miss.get_or_insert_with(|| call.class.clone());
                 }
             }
@@ -185,6 +123,44 @@ fn add_call(
     }
     calls.insert(position, call);
     set_calls(config, caller, calls);
+}
+
+/// Adds nodes for `rate` requests a second, and returns the source that runs on them.
+fn add_nodes(scenario: &mut Scenario, kind: TierKind, rate: f64) -> (Source, SourceAdditions) {
+    let (replicas_min, cpu, milliseconds, threads) = match kind {
+        TierKind::Service => (2.0, 2.0, 5, Some(SERVICE_THREADS)),
+        TierKind::Cache => (1.0, 1.0, 1, None),
+        TierKind::Database => (2.0, 2.0, 20, None),
+        TierKind::Queue => (2.0, 1.0, 5, Some(1)),
+    };
+    let mean = Duration::from_millis(milliseconds);
+    let replicas = (rate * mean.as_secs_f64() / cpu / UTILISATION_MAX).ceil();
+    let (_, stem, _) = NEW_TIERS.iter().find(|row| row.0 == kind).expect("every kind is listed");
+    let name = free_name(scenario, stem);
+    scenario.nodes.push(NodeSpec {
+        name: Some(name.clone()),
+        count: replicas.clamp(replicas_min, REPLICAS_MAX) as u16,
+        cpu,
+        ..NodeSpec::default()
+    });
+    let mut additions = SourceAdditions::default();
+    additions.threads = threads;
+    additions.binding = (kind == TierKind::Queue).then_some(Binding::Late);
+    let service = Some(Distribution::Exponential { mean });
+    (Source { class: name.clone(), nodes: vec![name], service, ..Source::default() }, additions)
+}
+
+fn kind_of(system: &TieredSystem, source: usize) -> TierKind {
+    let callers = system.callers(source);
+    let host = system.tiers[system.tier_of(source)].host.unwrap_or(source);
+    let traits = TierTraits {
+        has_cache: system.is_cache(source),
+        has_threads: system.config.additions.source(host).threads.is_some(),
+        has_clients: system.arrival_rate(source).is_some(),
+        makes_calls: system.calls(source).next().is_some(),
+        is_called_async: !callers.is_empty() && callers.iter().all(|(_, call)| call.is_async),
+    };
+    traits.kind()
 }
 
 /// Returns the first cache that answers `caller` with its misses.

@@ -245,10 +245,7 @@ fn random_edit(system: &TieredSystem, rng: &mut Rng) -> Result<Edit, Refusal> {
     let tier = rng.below(system.tiers.len() as u64) as usize;
     let outline = match rng.below(8) {
         0 => {
-            return Ok(Edit::AddDownstream(
-                system.tiers[tier].sources[0],
-                *pick(rng, &NewTier::ALL),
-            ));
+            return Ok(Edit::AddDownstream(system.tiers[tier].sources[0], pick(rng, &NEW_TIERS).0));
         }
         1 | 2 => system.clients_outline(Lang::En),
         _ => system.tier_outline(tier, Lang::En),

@@ -7,6 +7,7 @@ use switchyard::clock::Time;
 use switchyard::expect;
 use switchyard::scenario::Call;
 use switchyard::session::Session;
+use switchyard::system::TierKind;
 use switchyard::world::World;
 
 pub(super) fn apply_edit(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
@@ -51,7 +52,7 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
     if let Some(source) = scenario.workload.first() {
         let new = scenario.workload.len();
         pairs.extend(
-            [Edit::AddDownstream(0, NewTier::Service), Edit::AddUpstream(0)]
+            [Edit::AddDownstream(0, TierKind::Service), Edit::AddUpstream(0)]
                 .map(|add| [add, Edit::Remove(new)]),
         );
         pairs.push([Edit::Rename(0, "renamed".to_owned()), Edit::Rename(0, source.class.clone())]);
@@ -210,7 +211,7 @@ fn a_flush_overloads_the_shop_and_more_database_replicas_cure_it() {
 
 #[test]
 fn a_database_beside_a_cache_is_called_on_a_miss_whichever_is_added_first() {
-    for kinds in [[NewTier::Cache, NewTier::Database], [NewTier::Database, NewTier::Cache]] {
+    for kinds in [[TierKind::Cache, TierKind::Database], [TierKind::Database, TierKind::Cache]] {
         let config = edited_template(0, &kinds.map(|kind| Edit::AddDownstream(0, kind)));
         assert_eq!(config.notes(), Vec::new(), "{kinds:?}");
         let world = run_to_end(&config);
@@ -222,7 +223,7 @@ fn a_database_beside_a_cache_is_called_on_a_miss_whichever_is_added_first() {
 
 #[test]
 fn a_new_queue_is_shared_and_no_caller_waits_for_it() {
-    let edits = [Edit::AddDownstream(0, NewTier::Queue), Edit::Connect(3, 4)];
+    let edits = [Edit::AddDownstream(0, TierKind::Queue), Edit::Connect(3, 4)];
     let system = TieredSystem::from_config(edited_template(1, &edits));
     assert!(system.tiers[4].has_shared_queue);
     let callers = system.callers(4).into_iter().map(|(caller, call)| (caller, call.is_async));

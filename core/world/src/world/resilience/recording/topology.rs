@@ -1,6 +1,6 @@
 //! Derives the [`Topology`] of a run from its sources and their calls.
 
-use crate::system::{Edge, Endpoint, Tier, TierKind, Topology};
+use crate::system::{Edge, Endpoint, Tier, TierTraits, Topology};
 use crate::world::World;
 use crate::world::resilience::client_groups::ClientSpec;
 use crate::world::setup::TierSetup;
@@ -101,21 +101,16 @@ impl World {
         let endpoints: Vec<usize> =
             tier.sources.iter().map(|source| usize::from(*source)).collect();
         let cache = endpoints.iter().find_map(|source| self.setup.sources[*source].cache);
-        let kind = if cache.is_some() {
-            TierKind::Cache
-        } else if topology.edges_to(index).all(|(_, edge)| edge.is_async) {
-            TierKind::Queue
-        } else if tier.threads.is_none()
-            && topology.edges_from(Some(index)).next().is_none()
-            && topology.edges_to(index).all(|(_, edge)| edge.from.is_some())
-        {
-            TierKind::Database
-        } else {
-            TierKind::Service
+        let traits = TierTraits {
+            has_cache: cache.is_some(),
+            has_threads: tier.threads.is_some(),
+            has_clients: topology.edges_to(index).any(|(_, edge)| edge.from.is_none()),
+            makes_calls: topology.edges_from(Some(index)).next().is_some(),
+            is_called_async: topology.edges_to(index).all(|(_, edge)| edge.is_async),
         };
         topology.tiers.push(Tier {
             name: topology.endpoints[endpoints[0]].class.clone(),
-            kind,
+            kind: traits.kind(),
             depth: endpoints.iter().map(|source| self.call_depth(*source)).fold(0, usize::max),
             endpoints,
             service: tier.service,
