@@ -23,14 +23,15 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
     let part = state.selected;
     let title = title(form, part);
+    // A new key starts the panel at its top. All faults share one, so that the fields are not
+    // recreated when an edit changes a fault's index.
+    let key = if let SystemPart::Fault(_) = part { String::new() } else { format!("{part:?}") };
     let body = match part {
-        // All faults share one key, so that the fields are not recreated when an edit changes a
-        // fault's index.
         SystemPart::Fault(index) => {
-            html! { <div class="builder-form" key="fault">{ faults::controls(form, index) }</div> }
+            html! { <div class="builder-form">{ faults::controls(form, index) }</div> }
         }
         _ => html! {
-            <PartSettings key={format!("{part:?}")} {part} system={Rc::clone(&state.system)} previous={state.previous.clone()}
+            <PartSettings {part} system={Rc::clone(&state.system)} previous={state.previous.clone()}
                 refusal={state.refusal.clone()} lang={scene.ui.lang} emit={scene.emit.clone()} />
         },
     };
@@ -38,7 +39,7 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
         (part == SystemPart::Control).then(|| faults::leader_crash_edit(form)).flatten();
     let preserved_paths = &state.system.uneditable_paths;
     html! {
-        <section class="builder-side" id="builder-side" tabindex="-1" data-testid="build-panel" aria-label={title.clone()}>
+        <section {key} class="builder-side" id="builder-side" tabindex="-1" data-testid="build-panel" aria-label={title.clone()}>
             <Stylesheet text={include_str!("panel.css")} />
             { setting::styles() }
             <header>
@@ -47,7 +48,7 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
                 <button class="round" data-testid="build-sheet-close" aria-label={scene.translate(Text::Close)}
                     onclick={scene.command_callback(Command::Build(BuildRequest::CloseSheet))}>{ icon("close") }</button>
             </header>
-            <>{ body }</>
+            { body }
             { arithmetic(form, part) }
             if !preserved_paths.is_empty() {
                 <p class="builder-note builder-kept" data-testid="build-kept">{ scene.translate(Text::PanelYamlOnly) }{ " " }<code>{ preserved_paths[..preserved_paths.len().min(PRESERVED_PATHS_MAX)].join(", ") }{ (preserved_paths.len() > PRESERVED_PATHS_MAX).then_some(", …") }</code></p>
