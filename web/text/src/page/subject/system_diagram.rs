@@ -20,7 +20,7 @@ texts! {
     TierOldest: "Oldest", "最久";
     TierAndOldest: ", oldest {0}", "，最久 {0}";
     TierOfLimit: "of {0}", "/ {0}";
-    TierWas: "was {0} ", "原为 {0} ";
+    TierWas: "was {0}", "原为 {0}";
     TierSpread: "Busiest {0}, least busy {1}", "最忙 {0}，最闲 {1}";
     TierSpreadShort: "From {1} to {0}", "{1} 至 {0}";
     TierOneWaitsFor: "{0} waits for {1}", "{0} 个在等 {1}";

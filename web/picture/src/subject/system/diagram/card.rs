@@ -111,13 +111,14 @@ impl Card<'_> {
         };
         let mut y = inner.y + self.form.pick(26.0, 21.0);
         let rest = self.draw_name(svg, inner, y, &readings.tier.name);
-        if is_full || !is_detailed {
+        if self.has_numbered_badge() || !is_detailed {
             self.draw_badge(svg, rest, y, readings);
         }
         let mut bottom = inner.bottom() - 4.0;
         if is_detailed {
             y += self.form.pick(20.0, 18.0);
-            let subtitle = if is_full { readings.summary() } else { status(readings) };
+            let subtitle =
+                if self.has_numbered_badge() { readings.summary() } else { status(readings) };
             subtitle.draw(svg, (inner.x, y), Anchor::Start, 12.0, inner.width + 6.0);
             let area = inner.inset(-5.0, self.form.pick(8.0, 6.0));
             if let Some(footer) = self.footer(readings, area.width) {
@@ -143,13 +144,18 @@ impl Card<'_> {
         }
     }
 
+    /// Returns whether the badge has the number of its step, instead of being a single word.
+    fn has_numbered_badge(&self) -> bool {
+        !self.form.is_vertical() && self.area.width >= 156.0
+    }
+
     /// Draws as much of the tier's badge as fits at the right of `area`, on the baseline `y`.
     fn draw_badge(&self, svg: &mut SvgBuilder, area: Area, y: f64, readings: &Readings) {
         let Some(badge) = readings.badge() else { return };
         let colour = role_colour(badge.role);
         let right = area.right() + 4.0;
         let mut left = right - NUMBER_WIDTH;
-        if self.form == Form::Full {
+        if self.has_numbered_badge() {
             let style = TextStyle::new(12.0, Colour::Text).bold().right_aligned();
             let padding = 12.0 + if badge.number.is_some() { NUMBER_WIDTH } else { 4.0 };
             for text in [badge.label.get(readings.lang), badge.role.label().get(readings.lang)] {

@@ -132,7 +132,7 @@ fn draw_pool(svg: &mut SvgBuilder, form: Form, route: &Route, flow: &Flow) -> f6
     }
     let height = form.pick(22.0, 18.0);
     let area =
-        Area::new(lane.x + 8.0, lane.middle().1 - height / 2.0, label.width(12.0) + 16.0, height);
+        Area::new(lane.x + 8.0, route.points[1].1 - height / 2.0, label.width(12.0) + 16.0, height);
     svg.rect(area, height / 2.0, Style::fill(Colour::Panel).with_outline(flow.pool_colour, 1.0));
     let (x, y) = area.middle();
     label.draw(svg, (x, y + 4.3), Anchor::Middle, 12.0, area.width);
@@ -158,7 +158,7 @@ fn draw_labels_around(
     };
     let mut draw = |label: &Label, y: f64| label.draw(svg, (x, y), anchor, size, width);
     let y = top - form.pick(6.0, 4.0);
-    let has_second_line = y - LINE_HEIGHT - 0.6 * size >= lane.y;
+    let has_second_line = y - LINE_HEIGHT - 0.72 * size >= lane.y;
     if has_second_line && !is_long && !flow.retries.label.is_empty() {
         draw(&flow.requests.label, y - LINE_HEIGHT);
         draw(&flow.retries.label, y);

@@ -104,6 +104,8 @@ impl Label {
 
 impl Span {
     fn style(&self, size: f64) -> TextStyle {
+        // Remarks are set in the size of notes, also beside a larger value.
+        let size = if self.detail > 0 && !self.bold { 12.0 } else { size };
         TextStyle { bold: self.bold, ..TextStyle::new(size, self.colour) }
     }
 

@@ -124,6 +124,12 @@ impl Planner<'_> {
         }
     }
 
+    /// Returns the distance of a horizontal edge above the middle of its lane. A long edge has only
+    /// one line of labels above it, and needs more space for the failures below.
+    fn lift(&self, link: &Link) -> f64 {
+        if self.skips_cards(link) && !link.is_minor { 4.0 } else { 0.0 }
+    }
+
     /// Returns the slots of the nodes, followed by those of the links.
     fn slots(&self) -> Vec<Slot> {
         let Graph { nodes, links, .. } = self.graph;
@@ -193,7 +199,7 @@ impl Planner<'_> {
         let common = cells[link.from].intersection(cells[link.to]);
         let breadth = self.lane_breadth(link);
         if !self.form.is_vertical() {
-            return lane.nearest(common.middle(), breadth / 2.0);
+            return lane.nearest(common.middle(), breadth / 2.0) - self.lift(link);
         }
         let straight = common.intersection(lane);
         if straight.length() >= TWO_SIDED_WIDTH {
@@ -312,7 +318,8 @@ impl Planner<'_> {
                 let start = earlier.map(|(_, cell)| cell.end).fold(0.0, f64::max);
                 self.area(layers[last], Interval { start, ..lane })
             }
-            _ => self.area(unbroken, Interval::around(axis, self.lane_breadth(link))),
+            _ => self
+                .area(unbroken, Interval::around(axis + self.lift(link), self.lane_breadth(link))),
         };
         Route { points, labels, has_pool: link.has_pool }
     }

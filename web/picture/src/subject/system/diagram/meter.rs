@@ -10,6 +10,9 @@ pub(super) const CELLS_MAX: usize = 8;
 const TICK_PITCH: f64 = 8.0;
 /// The distance between the dots of consumers.
 const DOT_PITCH: f64 = 14.0;
+/// The colour of the empty part of a meter. It is translucent, to stay pale at a high contrast.
+const TRACK: Colour = Colour::StrongLine;
+const TRACK_OPACITY: f64 = 0.24;
 
 /// The use of one resource, normally on one replica.
 #[derive(Clone, Copy)]
@@ -42,7 +45,7 @@ impl Cell {
         if self.is_down {
             return draw_down(svg, area, radius);
         }
-        svg.rect(area, radius, Style::fill(Colour::Line));
+        svg.rect(area, radius, Style::fill(TRACK).opacity(TRACK_OPACITY));
         let mut rest = area;
         let mut fill = |share: f64, style: Style| {
             let part;
@@ -97,10 +100,10 @@ fn draw_columns(svg: &mut SvgBuilder, area: Area, mut cells: Vec<Cell>) {
     cells.retain(|cell| !cell.is_down);
     cells.order_by(|a, b| b.share.total_cmp(&a.share));
     // One path for each colour keeps the number of elements independent of the replicas.
-    for colour in [Colour::Line, WORKING, WAITING, Colour::Bad] {
+    for colour in [TRACK, WORKING, WAITING, Colour::Bad] {
+        let is_track = colour == TRACK;
         let mut data = String::new();
         for (index, cell) in cells.iter().enumerate() {
-            let is_track = colour == Colour::Line;
             if is_track || colour == cell.colour {
                 let height = if is_track { area.height } else { area.height * cell.share };
                 let x = area.x + pitch * (index as f64 + 0.375);
@@ -108,7 +111,10 @@ fn draw_columns(svg: &mut SvgBuilder, area: Area, mut cells: Vec<Cell>) {
                 data += &format!("M{x} {y}v{rise}");
             }
         }
-        svg.path(&data, Style::line(colour, 0.75 * pitch));
+        svg.path(
+            &data,
+            Style::line(colour, 0.75 * pitch).opacity(if is_track { TRACK_OPACITY } else { 1.0 }),
+        );
     }
     if cells.len() < count {
         draw_down(svg, area.split_left(pitch * cells.len() as f64, 0.0).1, 0.0);
@@ -120,9 +126,9 @@ fn draw_backlog(svg: &mut SvgBuilder, area: Area, length: u64, consumers: &[Cell
     let count = (ticks.width / TICK_PITCH) as u32;
     let filled = u64::BITS - length.leading_zeros();
     for index in 0..count {
-        let colour = if count - index <= filled { WAITING } else { Colour::Line };
+        let share = if count - index <= filled { 1.0 } else { 0.0 };
         let x = ticks.x + TICK_PITCH * f64::from(index);
-        svg.rect(Area { x, width: 6.0, ..area }, 1.5, Style::fill(colour));
+        Cell::new(share, WAITING).draw(svg, Area { x, width: 6.0, ..area }, 1.5);
     }
     for (index, consumer) in consumers.iter().enumerate() {
         let x = dots.x + DOT_PITCH * index as f64;
