@@ -22,6 +22,8 @@ pub fn brief(scene: &Scene, state: &BriefState) -> Html {
         .previous
         .as_ref()
         .and_then(|previous| state.system.describe_difference(previous, scene.ui.lang));
+    // A phone draws the tiers from top to bottom, so the diagram's height follows their depth.
+    let depth = state.system.tiers.iter().map(|tier| tier.depth).max().unwrap_or_default();
     html! {
         <div class="brief" data-testid="brief">
             <Stylesheet text={include_str!("brief/style.css")} />
@@ -32,7 +34,7 @@ pub fn brief(scene: &Scene, state: &BriefState) -> Html {
                 { footer(scene, state) }
             </div>
             <div class="brief-main">
-                <div class="brief-system" id="stage" tabindex="-1">
+                <div class="brief-system" id="stage" tabindex="-1" ~style={format!("--depth: {depth}")}>
                     <header>{ system::headline(scene, &on_select) }{ seed_chooser(scene, state) }</header>
                     { system::diagram(scene, state.selected, &on_select) }
                 </div>
