@@ -69,7 +69,11 @@ async fn an_embedded_system_fits_a_small_figure_and_opens_in_the_builder() -> Re
         page.wait_for_js("no scrolling", fits).await?;
         expect_accessible(page, "the embedded system").await?;
         press_on(page, "[data-testid=knob]", Key::End).await?;
-        page.wait_for_js("a cure", "one('[data-testid=ghost]') && !one('.symptom')").await?;
+        page.wait_for_js(
+            "a cure",
+            "one('.system-trend').textContent.includes('Connections = 4') && !one('.symptom')",
+        )
+        .await?;
 
         page.expect_text("outside", &["Open in Build"]).await?;
         let stay = "addEventListener('click', event => event.preventDefault()); return true";

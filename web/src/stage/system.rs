@@ -57,7 +57,7 @@ pub(super) fn picture(scene: &Scene) -> Html {
     let own_header = ui.embed.filter(|embed| is_whole && is_plain_run && !embed.headline);
     let previous = scene.knob_comparison.comparison.as_ref().map_or("", |it| it.names[1].as_str());
     let chart = match ui.embed {
-        Some(_) if is_whole => charts::figure_chart(scene),
+        Some(_) if is_whole => charts::figure_chart(scene, previous),
         None => charts(scene, previous),
         Some(_) => Html::default(),
     };

@@ -22,8 +22,10 @@ pub fn charts(scene: &Scene, previous: &str) -> Html {
 }
 
 /// Renders the chart over time alone, with the goal's result, for an embedded figure.
-pub(super) fn figure_chart(scene: &Scene) -> Html {
-    let chart = |system| TimeChart::new(system, scene.ui.lang).with_goal_summary();
+pub(super) fn figure_chart(scene: &Scene, previous: &str) -> Html {
+    let chart = |system| {
+        TimeChart::new(system, scene.ui.lang).with_goal_summary().with_ghost_name(previous)
+    };
     scene.frame.system().map(|system| time_chart(scene, chart(system))).unwrap_or_default()
 }
 
@@ -163,7 +165,7 @@ fn waterfall(scene: &Scene, system: &SystemFrame, sample: Sample) -> Html {
         return html! { <p class="system-waterfall">{ scene.translate(Text::WaterfallEmpty) }</p> };
     };
     let waterfall = Waterfall::new(tree, scene.ui.lang);
-    let [fate, parts] = waterfall.summary();
+    let [fate, parts] = waterfall.summary().with_ghost_name(previous);
     let entry = |(phase, time): (Phase, Duration)| {
         let swatch = drawing(None, None, move |svg, area| phase.draw(svg, area));
         html! { <li>{ swatch }{ scene.translate(phase.name) }{ " " }<b>{ format_duration(time) }</b></li> }

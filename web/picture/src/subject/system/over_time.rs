@@ -43,18 +43,25 @@ pub struct TimeChart {
     system: SystemFrame,
     lang: Lang,
     wants_summary: bool,
+    ghost_name: String,
 }
 
 impl TimeChart {
     /// Creates the chart of `system`.
     pub fn new(system: &SystemFrame, lang: Lang) -> Self {
-        Self { system: system.clone(), lang, wants_summary: false }
+        Self { system: system.clone(), lang, wants_summary: false, ghost_name: String::new() }
     }
 
     /// Adds the result of the latency goal, for a chart that has no goal card beside it.
     #[must_use]
     pub fn with_goal_summary(self) -> Self {
         Self { wants_summary: true, ..self }
+    }
+
+    /// Names the ghost, for a chart that has no legend above it.
+    #[must_use]
+    pub fn with_ghost_name(self, name: &str) -> Self {
+        Self { ghost_name: name.to_owned(), ..self }
     }
 
     /// Returns the time that is plotted at `x` when the chart fills `area`.
@@ -103,6 +110,11 @@ impl TimeChart {
             if let Some(point) = panel.points.iter().find(|(at, _)| *at == self.system.window.end) {
                 plot.draw_reading(svg, &mut labels, *point);
             }
+        }
+        if !self.ghost_name.is_empty() {
+            let text = self.lang.translate_with(Text::TrendDashed, &[&self.ghost_name]);
+            let corner = (whole.area.right() - 1.0, whole.area.y - 4.0);
+            labels.draw(svg, corner, small_style().right_aligned(), &text);
         }
         self.draw_recovery(svg, &mut labels, whole);
         self.draw_summary(svg, area);

@@ -15,6 +15,7 @@ texts! {
     TrendBacklogAge: "Oldest in {0}", "{0} 的最长等待";
     TrendThisDesign: "This design", "当前设计";
     TrendPreviousDesign: "Previous design", "上一个设计";
+    TrendDashed: "dashed: {0}", "虚线：{0}";
     TrendRecovers: "recovers at {0}", "{0} 时恢复";
     TrendPreviousNeverRecovers: "the previous design never recovers", "上一个设计始终未恢复";
     TrendPeak: "{0} peaks at {1} after {2}.", "{0}在 {2} 时达到峰值 {1}。";
