@@ -33,6 +33,12 @@ async fn click_card(page: &Page, card: &str) -> Result<()> {
     .await
 }
 
+/// Opens the last section of a tier, which WebDriver does not scroll from behind the fault buttons.
+async fn open_more_settings(page: &Page) -> Result<()> {
+    page.find("section-more").await?;
+    page.dispatch_click("[data-testid=section-more]").await
+}
+
 /// Opens a template on a laptop, and pauses its run.
 async fn open_template(page: &Page, id: &str) -> Result<()> {
     page.set_viewport(1366, 650).await?;
@@ -93,7 +99,7 @@ async fn a_single_server_grows_into_the_shop() -> Result<()> {
     with_page("builder_from_server", async |page| {
         open_template(page, "template-server").await?;
         fill_and_submit(page, "nodes.0.count", "3").await?;
-        page.click("section-more").await?;
+        open_more_settings(page).await?;
         fill_and_submit(page, "workload.0.threads", "32").await?;
         fill_and_submit(page, "workload.0.service.exponential.mean", "2").await?;
         for kind in ["cache", "database", "queue"] {
@@ -177,7 +183,7 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
         open_template(page, "template-server").await?;
         page.click("build-crash").await?;
         page.select_option("add-tier", "service").await?;
-        page.click("section-more").await?;
+        open_more_settings(page).await?;
         fill_and_submit(page, "workload.1.class", "store").await?;
         page.expect_text("system-diagram", &["store"]).await?;
 
