@@ -2,9 +2,10 @@
 
 use crate::bottleneck::{BUSY, Bottleneck, FULL, Limit};
 use crate::demand::Period;
-use crate::fault::Trigger;
+use crate::fault::{Trigger, relative_speed};
 use crate::goal::Goal;
 use crate::report::CauseKind;
+use crate::search::CRAWLING;
 use crate::trigger::{GROWTH_MIN, SIGNIFICANCE, has_risen, overload_trigger};
 use std::sync::Arc;
 use switchyard_world::system::{SystemHistory, Window};
@@ -52,7 +53,12 @@ impl Finding {
         }
         let is_plain = matches!(finding.bottleneck.limit, Limit::FaultyReplica(_))
             && now.is_about_failures(goal);
-        let is_explained = finding.phase != Phase::Backlog || finding.trigger.is_some();
+        let is_explained = if finding.bottleneck.limit == Limit::Work {
+            // The last slow requests of an episode with another cause do not wait either.
+            !Period::new(history, onset..window + 1).is_delayed(finding.bottleneck.path[0])
+        } else {
+            finding.phase != Phase::Backlog || finding.trigger.is_some()
+        };
         (is_explained && (is_plain || is_significant(history, goal, window))).then_some(finding)
     }
 
@@ -91,8 +97,8 @@ impl Finding {
         Some(Self { bottleneck, trigger, phase: Phase::Direct })
     }
 
-    /// Blames the fault of the replica at `index`, unless the replica is only slow and coped until
-    /// its load grew.
+    /// Blames the fault of the replica at `index`, unless the replica is only slow and its load has
+    /// grown. That growth is to blame if the slowdown is mild, or was borne until then.
     fn at_replica(
         now: &Period,
         goal: &Goal,
@@ -100,15 +106,18 @@ impl Finding {
         index: usize,
     ) -> Option<Self> {
         let tier = bottleneck.tier;
-        let mut trigger = now.replica_fault(tier, &now.window.tiers[tier].replicas[index])?;
+        let replica = &now.window.tiers[tier].replicas[index];
+        let mut trigger = now.replica_fault(tier, replica)?;
+        let was_borne = |window: usize| {
+            now.history.windows[window].start > trigger.at && !goal.is_missed(now.history, window)
+        };
         if trigger.kind == CauseKind::SlowReplica
-            && let Some(later) = overload_trigger(now, goal, &bottleneck)
-            && let Some(between) = now.history.index_at(later.at)
-            && now.history.windows[between].start > trigger.at
-            && !goal.is_missed(now.history, between)
+            && let Some(growth) = overload_trigger(now, goal, &bottleneck)
+            && (relative_speed(replica) > CRAWLING
+                || now.history.index_at(growth.at).is_some_and(was_borne))
         {
             bottleneck.limit = Limit::HotReplica(index);
-            trigger = later;
+            trigger = growth;
         }
         Some(Self { bottleneck, trigger: Some(trigger), phase: Phase::Direct })
     }
@@ -120,7 +129,7 @@ impl Finding {
         let is_storm =
             amplification >= GROWTH_MIN && pressure < 1.0 && pressure * amplification >= 1.0;
         let is_loaded = pressure >= if is_storm { FULL } else { BUSY };
-        let trigger = if is_loaded { overload_trigger(now, goal, &bottleneck) } else { None };
+        let trigger = if is_loaded { first_trigger(now, goal, &bottleneck) } else { None };
         let phase = if is_storm && trigger.is_none() {
             Phase::RetryStorm
         } else if is_loaded {
@@ -133,8 +142,8 @@ impl Finding {
 
     /// Looks for a trigger at the start of the trouble, if the bottleneck may be its after-effect.
     fn trace_back(&mut self, now: &Period, goal: &Goal, onset: usize) {
-        let is_draining = self.bottleneck.is_queue() && self.bottleneck.pressure(now) < 1.0;
-        if !is_draining && self.bottleneck.limit != Limit::Breaker {
+        let is_queue = self.bottleneck.is_queue();
+        if !is_queue && self.bottleneck.limit != Limit::Breaker {
             return;
         }
         // A backlog begins to grow some time before it breaks a goal.
@@ -152,17 +161,40 @@ impl Finding {
             })
             .peekable();
         let began_overloaded = overloaded.peek().is_some();
-        let overload =
-            overloaded.find_map(|period| overload_trigger(&period, goal, &self.bottleneck));
-        self.trigger =
-            overload.or_else(|| periods.find_map(|period| Self::in_period(&period, goal)?.trigger));
+        let overload = overloaded.find_map(|period| first_trigger(&period, goal, &self.bottleneck));
+        self.trigger = if is_queue && self.bottleneck.pressure(now) >= 1.0 {
+            // An overload that lasts is an after-effect only if the bottleneck has ever coped.
+            overload.filter(|_| start > 0)
+        } else {
+            overload.or_else(|| periods.find_map(|period| Self::in_period(&period, goal)?.trigger))
+        };
         if self.trigger.is_none() && began_overloaded {
             // The first tries alone were too many, although nothing had happened.
             self.phase = Phase::Direct;
-        } else if is_draining && self.phase == Phase::Direct && self.trigger.is_some() {
+        } else if is_queue && self.phase == Phase::Direct && self.trigger.is_some() {
             self.phase = Phase::Backlog;
         }
     }
+}
+
+/// Returns the trigger of an overload, passing over faults that came when the same bottleneck was
+/// already breaking the goal.
+fn first_trigger(now: &Period, goal: &Goal, bottleneck: &Bottleneck) -> Option<Trigger> {
+    let history = now.history;
+    let trigger = overload_trigger(now, goal, bottleneck)?;
+    // The times of spikes and stampedes are only estimates.
+    if !matches!(trigger.kind, CauseKind::Spike | CauseKind::Stampede)
+        && let Some(last) = history.index_at(trigger.at.min(now.window.start))
+        && is_significant(history, goal, last)
+    {
+        let before = sample(history, goal.onset(history, last), last);
+        let is_same =
+            |old: Bottleneck| old.edge == bottleneck.edge && old.limit == bottleneck.limit;
+        if bottleneck.pressure(&before) >= BUSY && before.bottleneck(goal).is_some_and(is_same) {
+            return first_trigger(&before, goal, bottleneck);
+        }
+    }
+    Some(trigger)
 }
 
 /// Returns a period that ends with the window `last`. It reaches back no further than `onset`, an

@@ -16,7 +16,7 @@ const DELAYED: f64 = 1.5;
 /// The smallest share of a caller's time or failures that a call must explain to be followed.
 const RELEVANT_SHARE: f64 = 0.2;
 /// The share of its normal speed at which a replica does harm even without a queue.
-const CRAWLING: f64 = 0.5;
+pub const CRAWLING: f64 = 0.5;
 
 impl Period<'_> {
     /// Returns the bottleneck of the requests that `goal` is about, if there is one.

@@ -7,8 +7,9 @@ mod tiers;
 mod headline;
 mod chain;
 
+use crate::bottleneck::Limit;
 use crate::demand::{Period, index_of_max};
-use crate::finding::{Finding, is_significant};
+use crate::finding::{Finding, Phase, is_significant};
 use crate::goal::Goal;
 use crate::report::{Badge, Diagnosis, Role};
 use crate::trigger::period_before;
@@ -57,6 +58,13 @@ pub fn explained(now: &Period, goal: &Goal, finding: &Finding) -> Diagnosis {
     let before = baseline.map(|window| period_before(now, window + 1));
     let cause = headline::cause(now, finding);
     let mut diagnosis = with_headline(now, headline::headline(now, finding), before.as_ref());
+    let report = &mut diagnosis.tiers[finding.bottleneck.tier];
+    if finding.phase == Phase::Backlog
+        && finding.bottleneck.limit != Limit::Pool
+        && !report.is_short
+    {
+        report.footer = fill(&["Working off a backlog", "正在消化积压"], &[]);
+    }
     diagnosis.chain = chain::chain(now, before.as_ref(), finding);
     diagnosis.path =
         finding.bottleneck.path.iter().map(|&edge| now.topology.edges[edge].to).collect();

@@ -38,8 +38,10 @@ pub fn chain(now: &Period, before: Option<&Period>, finding: &Finding) -> Vec<Ch
     if let Some(caller) = edge.from.filter(|_| !edge.is_async && now.is_delayed(bottleneck.edge)) {
         let template = match (bottleneck.limit, now.window.tiers[caller].total.threads) {
             (Limit::Pool, _) => &["{0} waits for connections", "{0} 在等待连接"],
-            (_, Some(_)) => &["{0}’s threads wait for it", "{0} 的线程都在等它"],
-            (_, None) => &["{0} waits for it", "{0} 在等它"],
+            (_, Some(_)) if !now.tier_name(caller).ends_with('s') => {
+                &["{0}’s threads wait for it", "{0} 的线程都在等它"]
+            }
+            _ => &["{0} waits for it", "{0} 在等它"],
         };
         push(&mut steps, Some(caller), Role::Waiting, fill(template, &[now.tier_name(caller)]));
     } else if let Some(clause) = growth_clause(now, bottleneck) {

@@ -109,6 +109,12 @@ fn threads_and_pools_are_blamed_if_the_tier_below_has_idle_cores() {
 }
 
 #[test]
+fn a_fault_is_not_blamed_for_trouble_that_began_before_it() {
+    let too_small = ("workload.2.service", "{fixed: 120ms}");
+    assert_eq!(headline(&[too_small, FLUSH]), "db is too small for this load.");
+}
+
+#[test]
 fn a_spike_is_still_named_while_its_backlog_drains() {
     let run = Run::new(SHOP, &[SPIKE]);
     let headline = |window| diagnose(&run.history, &run.goals, window).headline.en;

@@ -12,7 +12,7 @@ fn one_problem_of_each_kind_is_named() {
 #[test]
 #[ignore = "with --all"]
 fn problems_in_200_random_systems_are_named() {
-    check(10_000..10_200);
+    check(20_000..20_200);
 }
 
 #[derive(Debug, Default)]
