@@ -36,7 +36,10 @@ async fn click_card(page: &Page, card: &str) -> Result<()> {
 /// Opens the last section of a tier, which WebDriver does not scroll from behind the fault buttons.
 async fn open_more_settings(page: &Page) -> Result<()> {
     page.find("section-more").await?;
-    page.dispatch_click("[data-testid=section-more]").await
+    let open = "const summary = document.querySelector('[data-testid=section-more]');
+        summary.click();
+        summary.scrollIntoView()";
+    page.evaluate(open, Vec::new()).await
 }
 
 /// Opens a template on a laptop, and pauses its run.
