@@ -195,8 +195,10 @@ impl Page {
 
     /// Opens a built-in scenario, paused at time `at`.
     pub async fn open_at(&self, key: &str, at: Time) -> Result<()> {
-        let scenario = builtin::scenario(key).with_context(|| format!("{key} is not built in"))?;
-        self.open(&format!("#{}", link::encode(&scenario, &[], at, None))).await
+        let config = builtin::config(key).with_context(|| format!("{key} is not built in"))?;
+        let mut shared = link::RunLink::from_config(config);
+        shared.link.at = at;
+        self.open(&format!("#{}", shared.encode())).await
     }
 
     /// Opens the default scenario after its first election and without its scripted faults, which
