@@ -99,6 +99,8 @@ pub struct App {
     /// Earliest time at which the picture may be redrawn, in milliseconds.
     next_picture_ms: f64,
     animation_frame: AnimationFrame,
+    /// Whether the pictures have yet to be painted for `frame`.
+    is_paint_due: bool,
     _listeners: Vec<EventListener>,
     /// Time of the last animation frame in microseconds, or `None` while playback is stopped.
     last_frame_us: Option<u64>,
@@ -175,6 +177,7 @@ impl Component for App {
             picture_painter: PicturePainter::new(cx.link().callback(|()| Msg::Resized)),
             next_picture_ms: 0.0,
             animation_frame: AnimationFrame::new(cx.link().callback(Msg::Tick)),
+            is_paint_due: false,
             _listeners: listeners(cx, embedded),
             last_frame_us: None,
             last_panel_render_ms: 0.0,
@@ -205,6 +208,13 @@ impl Component for App {
             return false;
         }
         match msg {
+            // Yew yields after a long update, and then runs new messages before `rendered`, which
+            // paints. A series of long ticks would therefore keep the old pictures on screen.
+            Msg::Tick(_) if self.is_paint_due => {
+                self.is_paint_due = false;
+                self.request_animation_frame();
+                return false;
+            }
             Msg::Tick(ms) => return self.tick(cx, ms),
             Msg::Resized => {
                 self.picture_painter.measure();
@@ -303,6 +313,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _cx: &Context<Self>, is_first_render: bool) {
+        self.is_paint_due = false;
         if is_first_render {
             self.offer_autosave_recovery();
             self.post_events_to_host(true);
@@ -331,6 +342,7 @@ impl App {
     /// Takes a new frame from the player, and updates what depends on it: the knob comparison, the
     /// builder, the exercise grade and the events for the host page.
     fn refresh_frame(&mut self) {
+        self.is_paint_due = true;
         self.frame = self.player.frame();
         if self.ui.mode.shows_run() {
             self.knob_comparison.update(
