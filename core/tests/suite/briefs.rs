@@ -38,6 +38,7 @@ const PASSING: &str = "{nodes.0.count: 5}";
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Designs {
+    code: String,
     right: [Design; 2],
     over_budget: Design,
     rejecting: Design,
@@ -94,6 +95,13 @@ fn right_designs_pass_the_seeds_of_the_brief_and_others() {
                 assert!(passes(brief, design, seed), "{key}, seed {seed}: {design:?}");
             }
         }
+    });
+}
+
+#[test]
+fn kept_codes_stay_valid() {
+    for_each_builtin(|key, _, designs| {
+        assert_eq!(exercise::verify(&designs.code).map(|solved| solved.exercise.key), Ok(key));
     });
 }
 
