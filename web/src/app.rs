@@ -312,11 +312,12 @@ impl Component for App {
         view::page(&scene, &self.announcer.message)
     }
 
-    fn rendered(&mut self, _cx: &Context<Self>, is_first_render: bool) {
+    fn rendered(&mut self, cx: &Context<Self>, is_first_render: bool) {
         self.is_paint_due = false;
         if is_first_render {
             self.offer_autosave_recovery();
             self.post_events_to_host(true);
+            self.watch_embedded_brief(cx);
             self.sync_builder_with_run();
             self.request_animation_frame();
         }
@@ -329,10 +330,6 @@ impl Component for App {
         }
         if std::mem::take(&mut self.should_restore_focus) && browser::focused_element().is_none() {
             browser::focus("subject");
-        }
-        if self.ui.mode.brief().is_some() {
-            // The height of a brief depends on what has just been rendered.
-            self.post_events_to_host(false);
         }
         self.update_panel_interval();
     }

@@ -26,6 +26,9 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent};
 use yew::{Context, Html, MouseEvent, TargetCast, html};
 
+/// The part of a frame's height that its two borders take, in CSS pixels.
+const FRAME_BORDERS: u32 = 2;
+
 /// The state of an embedded player.
 #[derive(Default)]
 pub struct Embedding {
@@ -36,6 +39,7 @@ pub struct Embedding {
     next_to_post: (u64, Seq),
     /// The height last requested from the host page, in CSS pixels.
     height: u32,
+    _brief_watcher: Option<browser::ResizeWatcher>,
 }
 
 /// Returns the initial player and embedding state, or `None` if the page is not embedded.
@@ -267,6 +271,14 @@ impl App {
         }
     }
 
+    /// Follows the size of an embedded brief, whose content decides the height of its frame.
+    pub(super) fn watch_embedded_brief(&mut self, cx: &Context<Self>) {
+        if self.ui.embed.is_some() {
+            self.embedding._brief_watcher =
+                browser::watch_size("brief", cx.link().callback(|()| Msg::Resized));
+        }
+    }
+
     /// Posts the new events and the preferred height to the host page, if this page is embedded.
     pub(super) fn post_events_to_host(&mut self, is_first_post: bool) {
         if self.ui.embed.is_some() {
@@ -278,7 +290,7 @@ impl App {
         let (Some(_), Some(options)) = (self.ui.embed, &self.embedding.options) else { return };
         let height = match self.ui.mode {
             Mode::Script(_) => editor_height(browser::window_width()),
-            Mode::Brief(_) => browser::height_of(".page").unwrap_or_default(),
+            Mode::Brief(_) => browser::height_of(".page").unwrap_or_default() + FRAME_BORDERS,
             _ => options.height(
                 browser::window_width(),
                 browser::height_of(".task"),

@@ -24,7 +24,7 @@ use brief_form::BriefForm;
 use draft::{CapturedRun, ExerciseDraft, GoalRow, Solvability};
 use gloo_events::EventListener;
 use std::rc::Rc;
-use switchyard::exercise::{Assignment, Design};
+use switchyard::exercise::{Assignment, SeedResult};
 use switchyard::scenario::{Scenario, from_text, to_yaml};
 use switchyard::script::Role;
 use switchyard_picture::builder::{Refusal, TieredSystem};
@@ -168,6 +168,14 @@ fn new_draft(scene: &Scene) -> ExerciseDraft {
     draft
 }
 
+/// Returns whether the starting design of a brief keeps the budget and meets the goals in `results`.
+fn starting_design_passes(assignment: &Assignment, results: &[SeedResult]) -> bool {
+    let scenario = &assignment.exercise().scenario;
+    assignment
+        .brief()
+        .is_some_and(|brief| brief.check_budget(scenario).is_ok() && brief.is_passed(results))
+}
+
 fn capture_run(scene: &Scene) -> CapturedRun {
     // The run gets the same title as a still picture of it.
     let title = still::title(&scene.frame, scene.ui.lang);
@@ -246,7 +254,7 @@ impl ExerciseMaker {
         };
         match check.advance() {
             Ok(_) if !check.is_complete() => return false,
-            Ok(_) if assignment.design_code(&Design::default(), check.results()).is_ok() => {
+            Ok(_) if starting_design_passes(assignment, check.results()) => {
                 *solvability = Solvability::SolvedWithoutInput
             }
             Ok(_) => *solvability = Solvability::NoKnownSolution,

@@ -25,7 +25,7 @@ pub fn brief(scene: &Scene, state: &BriefState) -> Html {
     // A phone draws the tiers from top to bottom, so the diagram's height follows their depth.
     let depth = state.system.tiers.iter().map(|tier| tier.depth).max().unwrap_or_default();
     html! {
-        <div class="brief" data-testid="brief">
+        <div class="brief" id="brief" data-testid="brief">
             <Stylesheet text={include_str!("brief/style.css")} />
             <div class="brief-side">
                 { task(scene, state) }
@@ -64,7 +64,8 @@ fn task(scene: &Scene, state: &BriefState) -> Html {
     let lang = scene.ui.lang;
     let kind = match series_index(scene, state) {
         Some(index) => {
-            let href = format!("../learn/{}/index.html#briefs", lang.code());
+            let href =
+                lang.pick("../learn/en/index.html#design-briefs", "../learn/zh/index.html#设计题");
             html! { <a {href}>{ with_numbers(scene, Text::BriefNumber, index + 1, BRIEFS.len()) }</a> }
         }
         None => scene.translate(Text::BriefKind).into(),
