@@ -165,7 +165,7 @@ fn waterfall(scene: &Scene, system: &SystemFrame, sample: Sample) -> Html {
         return html! { <p class="system-waterfall">{ scene.translate(Text::WaterfallEmpty) }</p> };
     };
     let waterfall = Waterfall::new(tree, scene.ui.lang);
-    let [fate, parts] = waterfall.summary().with_ghost_name(previous);
+    let [fate, parts] = waterfall.summary();
     let entry = |(phase, time): (Phase, Duration)| {
         let swatch = drawing(None, None, move |svg, area| phase.draw(svg, area));
         html! { <li>{ swatch }{ scene.translate(phase.name) }{ " " }<b>{ format_duration(time) }</b></li> }
