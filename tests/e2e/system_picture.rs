@@ -42,7 +42,7 @@ async fn the_playground_explains_a_system_and_leads_to_the_builder() -> Result<(
         page.expect_text("time", &["0:1"]).await?;
 
         press_on(page, "[data-touch=tier-1]", Key::Enter).await?;
-        page.expect_text("subject", &["db"]).await?;
+        page.wait_for_js("the inspector", "one('#subject')?.textContent == 'db'").await?;
         page.click("lead-do").await?;
         page.click("build-close").await?;
         page.expect_text("lead-do", &["Open in Build"]).await.map(drop)
