@@ -22,7 +22,6 @@ async fn the_playground_explains_a_system_and_leads_to_the_builder() -> Result<(
     with_page("system_in_playground", async |page| {
         page.simulate_first_visit().await?;
         page.open_at("connection-pool", Time(7_000_000)).await?;
-        page.expect_text("chain", &["connection"]).await?;
         page.find("ghost").await?;
         expect_accessible(page, "the chart over time").await?;
 
@@ -40,6 +39,7 @@ async fn the_playground_explains_a_system_and_leads_to_the_builder() -> Result<(
         page.click("over-time").await?;
         page.click("time-chart").await?;
         page.expect_text("time", &["0:1"]).await?;
+        page.expect_text("chain", &["connection"]).await?;
 
         press_on(page, "[data-touch=tier-1]", Key::Enter).await?;
         page.wait_for_js("the inspector", "one('#subject')?.textContent == 'db'").await?;
