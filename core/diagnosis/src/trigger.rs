@@ -16,6 +16,8 @@ use switchyard_world::system::Window;
 pub const GROWTH_MIN: f64 = 1.2;
 /// The number of standard deviations from which a count is not put down to chance.
 pub const SIGNIFICANCE: f64 = 3.0;
+/// The stricter limit for naming a spike, as a nearly full tier tips at its largest random burst.
+const SPIKE_SIGNIFICANCE: f64 = 4.0;
 /// The number of windows in a period that serves for comparison.
 const REFERENCE_WINDOWS: usize = 4;
 /// The number of periods that are tried for comparison. A slower change counts as none.
@@ -135,7 +137,7 @@ fn spike<'a>(now: &Period<'a>, mut before: Period<'a>) -> Option<Trigger> {
         has_risen(window, &before.window, requests) || window.rate(requests(window)) > halfway
     });
     let at = first.map_or(now.window.start, |window| window.start);
-    has_risen(&now.window, &before.window, requests).then(|| Trigger {
+    (rise(&now.window, &before.window, requests) > SPIKE_SIGNIFICANCE).then(|| Trigger {
         kind: CauseKind::Spike,
         tier: None,
         subject: String::new(),
@@ -145,8 +147,13 @@ fn spike<'a>(now: &Period<'a>, mut before: Period<'a>) -> Option<Trigger> {
 
 /// Returns whether the rate of a Poisson `count` is significantly higher `now` than `before`.
 pub fn has_risen(now: &Window, before: &Window, count: &dyn Fn(&Window) -> u64) -> bool {
+    rise(now, before, count) > SIGNIFICANCE
+}
+
+/// Returns the rise in the rate of a Poisson `count`, in standard deviations.
+fn rise(now: &Window, before: &Window, count: &dyn Fn(&Window) -> u64) -> f64 {
     let rate = |window: &Window| window.rate(count(window));
     // This is the variance of the difference if both windows have the same true rate.
     let variance = (count(now) + count(before)) as f64 / (now.seconds() * before.seconds());
-    rate(now) - rate(before) > SIGNIFICANCE * variance.sqrt()
+    ratio(rate(now) - rate(before), variance.sqrt())
 }
