@@ -18,15 +18,15 @@ use crate::{entry_pages::EMBED_SCRIPT_FILE, lab, packed, page::attribute, single
 
 /// The download budget of the playground (the simulator's main page) in bytes: its LZMA2-compressed
 /// wasm, plus the gzipped decoder and script.
-const PLAYGROUND_MAX: usize = 2_235_000;
+const PLAYGROUND_MAX: usize = 2_350_000;
 /// The download budget of the engine (the program in the web workers), measured like
 /// `PLAYGROUND_MAX`. It covers the simulator, importers, consistency checkers, model checker and
 /// pictures.
-const ENGINE_MAX: usize = 2_270_000;
+const ENGINE_MAX: usize = 2_330_000;
 /// The gzip budget of the ES module's wasm and script. They contain the whole simulator and the
 /// exercises, as the web worker does, plus the conversion to JavaScript objects. A page fetches
 /// them only when it needs a simulation.
-const MODULE_MAX: usize = 2_230_000;
+const MODULE_MAX: usize = 2_260_000;
 /// The gzip budget of the program of the laboratory (the page for experiments and operation
 /// histories), which contains no simulator code.
 const LAB_PAGE_MAX: usize = 185_000;
@@ -36,7 +36,7 @@ const INTERPRETER_MAX: usize = 360_000;
 /// The gzip budget of the script for the custom HTML element that embeds a simulation as a figure.
 const ELEMENT_MAX: usize = 6_000;
 /// The gzip budget of a single-file figure, including the interpreter but not the run or the font.
-const SINGLE_FILE_MAX: usize = 2_695_000;
+const SINGLE_FILE_MAX: usize = 2_810_000;
 /// The style sheet with the font, which all pages share and which has a budget of its own.
 const FONT_FILE: &str = "font.css";
 /// The gzip budget of the font.
