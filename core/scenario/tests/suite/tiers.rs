@@ -119,7 +119,11 @@ fn a_bad_setting_is_refused_at_its_path_in_both_languages() {
         ("0.calls.1.connections=0", "0.calls.1.connections", "1 to 100000"),
         ("1.cache.capacity=0", "1.cache.capacity", "out of range"),
         ("1.cache.capacity=7000000", "1.cache.capacity", "21000000 keys"),
-        ("0.keys.count=400000; 1.cache={capacity: 500000, warm: true}", "1.cache.warm", "1200000"),
+        (
+            "nodes.1.count=12; 0.keys.count=100000; 1.cache={capacity: 500000, warm: true}",
+            "1.cache.warm",
+            "1200000",
+        ),
         ("1.cache.ttl=0s", "1.cache.ttl", "above 0"),
         ("1.cache=null", "0.calls.1.on_miss", "has no cache"),
         ("0.calls.1.on_miss=redis", "0.calls.1.on_miss", "no class"),
