@@ -41,7 +41,11 @@ fn each_command_prints_a_note_once() {
         );
     }
     assert!(folder.stderr("hunt s.yaml --seeds 1").contains(REASON));
-    assert!(folder.stdout("run s.yaml").contains("nodes chosen by backfilling, seed"));
+    assert!(
+        folder
+            .stdout("run s.yaml")
+            .contains("queue easy, shared queue (late binding), nodes chosen by backfilling, seed")
+    );
 }
 
 #[test]

@@ -186,7 +186,7 @@ fn every_link_inside_the_site_leads_somewhere() {
             let target_file = fs::canonicalize(&target_file)
                 .unwrap_or_else(|_| panic!("{}: {target}", file.display()));
             // A fragment such as `practice=7` is a parameter for the page's script.
-            if !fragment.is_empty() && !fragment.contains('=') {
+            if !fragment.is_empty() && !fragment.starts_with("practice=") {
                 let page = fs::read_to_string(target_file)
                     .unwrap_or_else(|_| panic!("{}: {target}", file.display()));
                 assert!(
