@@ -7,7 +7,7 @@ use crate::book::{Book, language_folder, read_chapters, read_static};
 use crate::learn::element::escape_xml;
 use crate::learn::{self, exercise::ExerciseSpec};
 use crate::static_folder;
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, anyhow};
 use mdbook_driver::book::Book as Chapters;
 use std::fs;
 use std::path::Path;
@@ -75,43 +75,23 @@ fn chapters(lang: Lang, _: &learn::run_cache::RunCache) -> Result<Chapters> {
     outcome.map(|()| book)
 }
 
-/// Returns `text` with each marker line, such as `{{keys}}`, expanded.
+/// Returns `text` with generated content in place of each line that ends in a marker, such as
+/// `<!-- site: keys -->`. The rest of that line is for those who read the Markdown in a clone.
 fn expand_markers(text: &str, lang: Lang) -> Result<String> {
-    let line = |line: &str| match line.strip_prefix("{{").and_then(|line| line.strip_suffix("}}")) {
-        Some(marker) => expand_marker(marker, lang).with_context(|| line.to_owned()),
+    let expand = |line: &str| match marker_name(line) {
         None => Ok(line.to_owned()),
+        Some("keys") => Ok(shortcut_table(lang)),
+        Some("exercises") => exercise_table(lang),
+        Some("scorm") => scorm::form(lang),
+        Some(name) => Err(anyhow!("unknown marker {name:?}: expected keys, exercises or scorm")),
     };
-    Ok(text.lines().map(line).collect::<Result<Vec<_>>>()?.join("\n"))
+    Ok(text.lines().map(expand).collect::<Result<Vec<_>>>()?.join("\n"))
 }
 
-fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
-    if let Some(name) = marker.strip_prefix("scenario ") {
-        let file = static_folder().join("guide/scenarios").join(format!("{name}.yaml"));
-        return Ok(format!("```yaml\n{}```", fs::read_to_string(file)?));
-    }
-    match marker {
-        "keys" => Ok(shortcut_table(lang)),
-        "exercises" => exercise_table(lang),
-        "scorm" => scorm::form(lang),
-        "policy of the books" => Ok(format!("```text\n{}\n```", page_csp("book/index.hbs")?)),
-        "policy of the playground" => Ok(format!(
-            "```text\n{}\n```",
-            page_csp("index.html")?.replace(" 'nonce-{{NONCE}}'", "")
-        )),
-        // Leave other markers (measured values and comparisons) to the expansion that all books
-        // share.
-        _ => Ok(format!("{{{{{marker}}}}}")),
-    }
-}
-
-/// Returns the content security policy declared in a static page.
-fn page_csp(file: &str) -> Result<String> {
-    let page = fs::read_to_string(static_folder().join(file))?;
-    let (_, rest) = page
-        .split_once("http-equiv=\"Content-Security-Policy\"")
-        .context("the page has a policy")?;
-    let (_, rest) = rest.split_once("content=\"").context("a policy has content")?;
-    Ok(rest.split('"').next().unwrap_or_default().to_owned())
+/// Returns the name in the marker at the end of `line`, if there is one.
+fn marker_name(line: &str) -> Option<&str> {
+    let (_, name) = line.trim_end().strip_suffix(" -->")?.rsplit_once("<!-- site: ")?;
+    Some(name)
 }
 
 /// Returns a Markdown table of the playground's keyboard shortcuts, by group.
@@ -186,4 +166,20 @@ fn exercise_table(lang: Lang) -> Result<String> {
     Ok(format!(
         "<div class=\"table-wrapper\" role=\"region\" aria-label=\"{title}\" tabindex=\"0\"><table><thead><tr>{head}</tr></thead><tbody>{rows}</tbody></table></div>"
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_marker_replaces_its_whole_line() {
+        let text = expand_markers("a\nSee the site. <!-- site: keys -->\nb", Lang::En).unwrap();
+        assert_eq!(text, format!("a\n{}\nb", shortcut_table(Lang::En)));
+    }
+
+    #[test]
+    fn an_unknown_marker_is_an_error() {
+        assert!(expand_markers("<!-- site: key -->", Lang::En).is_err());
+    }
 }

@@ -6,6 +6,7 @@ use std::fs;
 use switchyard::exercise::EXERCISES;
 use switchyard_picture::embed::host_messages::parse_command;
 use switchyard_picture::panel::Tab;
+use switchyard_picture::text::Lang;
 use switchyard_site::learn::chapter::{FIGURE_TAG, expand_chapter};
 use switchyard_site::learn::element::replace_elements;
 use switchyard_site::learn::lint::unmarked_number;
@@ -164,6 +165,9 @@ fn documented_views_and_limits_match_the_code() {
     let host_messages = read_source("../web/picture/src/embed/host_messages.rs");
     assert!(script.contains("120), 4000)"));
     assert!(host_messages.contains("const EVENTS_MAX: u64 = 200;"));
+    let layout = read_source("../web/picture/src/subject/cluster/layout.rs");
+    assert!(layout.contains("const CLIENTS_FROM_WIDTH: f64 = 1_050.0;"));
+    assert!(layout.contains("const COLUMNS_WIDTH_MIN: f64 = 850.0;"));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let row =
@@ -175,10 +179,50 @@ fn documented_views_and_limits_match_the_code() {
             .chain(["subject", "main", "stage", "headline", "views", "operations", "messages"])
             .collect();
         assert_eq!(documented, supported, "{folder}");
-        for number in ["`120`", "`4000`", "`200`"] {
+        for number in ["`120`", "`4000`", "`200`", "`1050`", "`850`"] {
             assert!(text.contains(number), "{folder}: {number}");
         }
     }
+}
+
+/// Returns the content security policy that a static page declares, without its nonce.
+fn content_security_policy(path: &str) -> String {
+    let page = read_source(path);
+    let (_, rest) =
+        page.split_once("http-equiv=\"Content-Security-Policy\"").expect("the page has a policy");
+    let (_, rest) = rest.split_once("content=\"").expect("a policy has content");
+    let (policy, _) = rest.split_once('"').expect("the attribute has a closing quote");
+    policy.replace(" 'nonce-{{NONCE}}'", "")
+}
+
+#[test]
+fn quoted_security_policies_match_the_pages() {
+    let quotes =
+        [("hosting", "index.html"), ("privacy", "index.html"), ("privacy", "book/index.hbs")];
+    for (key, page) in quotes {
+        let block = format!("```text\n{}\n```", content_security_policy(page));
+        for (_, folder) in LANGUAGES {
+            assert!(chapter(folder, key).contains(&block), "{folder}/{key}.md lacks\n{block}");
+        }
+    }
+}
+
+#[test]
+fn quoted_scenario_matches_its_file() {
+    let block = format!("```yaml\n{}```", read_source("guide/scenarios/two-cooks.yaml"));
+    for (_, folder) in LANGUAGES {
+        assert!(
+            chapter(folder, "scenario").contains(&block),
+            "{folder}/scenario.md lacks\n{block}"
+        );
+    }
+}
+
+#[test]
+fn a_random_choice_of_cook_lengthens_the_wait_as_the_caption_says() {
+    let claim =
+        "{{check two-cooks: all.wait.mean < two-cooks(policies.balance=random): all.wait.mean}}";
+    marker::expand_all(claim, &guide::BOOK.new_run_cache(), Lang::En).unwrap();
 }
 
 /// Returns the path and text of each chapter in a book's language folder.

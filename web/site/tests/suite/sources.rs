@@ -99,12 +99,13 @@ fn has_template_marker(file: &Path) -> bool {
 }
 
 #[test]
-fn the_manual_and_the_pages_that_the_readme_links_to_have_no_template_markers() {
+fn the_documentation_and_the_pages_that_the_readme_links_to_have_no_template_markers() {
     let readme = static_folder().with_file_name("README.md");
     let (targets, _) = targets_and_anchors(&readme);
     let paths = targets.iter().filter_map(|target| target.split('#').next());
     let linked = paths.filter(|path| path.ends_with(".md")).map(|path| readme.with_file_name(path));
-    let books = ["manual", "development"].map(|book| markdown_files(&static_folder().join(book)));
+    let books =
+        ["manual", "guide", "development"].map(|book| markdown_files(&static_folder().join(book)));
     let marked: Vec<_> =
         linked.chain(books.concat()).filter(|file| has_template_marker(file)).collect();
     assert!(marked.is_empty(), "GitHub would show raw markers in {marked:?}");
