@@ -199,14 +199,15 @@ impl Page<'_> {
         };
         let rows: String = policy_claims.iter().map(row).collect();
         let [title, text] = [
-            self.translate("What the run comes to", "运行的结果"),
+            self.translate("Results of the run", "运行的结果"),
             self.translate(
-                "Measured when this page was built: each policy runs the same tasks, with its default parameters. Values that miss the scenario's expectations are marked.",
-                "制作本页时实测：任务相同，只换策略，换上的策略取默认参数。不符合场景预期的数值带有标记。",
+                "These values were measured when this page was built. Each policy runs the same tasks, with its default parameters. Values that miss the scenario's expectations are marked.",
+                "这些数值是生成本页时实测的。各策略运行相同的任务，参数取默认值。不符合场景预期的数值带有标记。",
             ),
         ];
+        let anchor = self.old_anchor("what-the-run-comes-to");
         Ok(format!(
-            "## {title}\n\n{text}\n\n<div class=\"table-wrapper\" role=\"region\" aria-label=\"{title}\" tabindex=\"0\"><table class=\"compared\"><thead><tr>{head}</tr></thead><tbody>{rows}</tbody></table></div>\n"
+            "{anchor}## {title}\n\n{text}\n\n<div class=\"table-wrapper\" role=\"region\" aria-label=\"{title}\" tabindex=\"0\"><table class=\"compared\"><thead><tr>{head}</tr></thead><tbody>{rows}</tbody></table></div>\n"
         ))
     }
 
@@ -316,7 +317,17 @@ impl Page<'_> {
         let lines: String =
             self.policy.neighbours.iter().filter_map(|key| self.find(key)).map(line).collect();
         let family_link = format!("- [{}]({}.md)\n", self.family_info.family, self.policy.family);
-        format!("## {}\n\n{lines}{family_link}", self.translate("Beside it", "相邻的策略"))
+        let title = self.translate("Related policies", "相邻的策略");
+        let anchor = self.old_anchor("beside-it");
+        format!("{anchor}## {title}\n\n{lines}{family_link}")
+    }
+
+    /// Returns a block that keeps links to the former `id` of an English heading working.
+    fn old_anchor(&self, id: &str) -> String {
+        match self.lang {
+            Lang::En => format!("<div id=\"{id}\"></div>\n\n"),
+            Lang::Zh => String::new(),
+        }
     }
 }
 
