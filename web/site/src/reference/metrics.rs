@@ -124,7 +124,7 @@ const NAMES: &[(&str, &str, &str, bool)] = &[
     ("data.under_replicated", "shards with too few copies", "副本不足的分片", false),
     ("data.lost", "shards lost", "丢失的分片", false),
     ("data.failed_reads", "reads failed", "失败的读取", false),
-    ("tally.interrupted", "preemptions and ends of slices", "抢占与时间片用完的次数", false),
+    ("tally.interrupted", "preemptions and expired time slices", "抢占与时间片用完的次数", false),
     ("tally.preempted", "tasks preempted", "被抢占的任务", false),
     ("batch.done", "jobs done", "完成的作业", false),
     ("batch.preempted", "tasks preempted for a share", "为收回份额而抢占的任务", false),
