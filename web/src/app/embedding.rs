@@ -407,7 +407,7 @@ pub fn footer(scene: &Scene) -> Html {
     };
     let lang: Lang = scene.ui.lang;
     let label = if scene.ui.is_system_figure(scene.frame.picture_kind) {
-        Text::OpenInBuild
+        Text::BuildAction
     } else {
         Text::OpenInSwitchyard
     };

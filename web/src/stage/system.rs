@@ -44,7 +44,7 @@ pub fn diagram(
 /// Renders the playground's row above the stage: the headline, a way to the builder, and the knob.
 pub fn headline_bar(scene: &Scene) -> Html {
     let open = Command::Build(BuildRequest::Open(None));
-    let action = (scene.translate(Text::OpenInBuild).to_owned(), Some(open));
+    let action = (scene.translate(Text::BuildAction).to_owned(), Some(open));
     let action = if scene.ui.embed.is_none() { button(scene, action) } else { Html::default() };
     headline_row(scene, headline_with(scene, inspect(scene).as_ref()), action)
 }

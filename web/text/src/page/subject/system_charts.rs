@@ -1,7 +1,6 @@
 //! Strings for the charts, the caption and the knob of the picture of a system of tiers.
 
 texts! {
-    OpenInBuild: "Open in Build", "在搭建器中打开";
     SystemMeasuring: "Measuring the system…", "正在测量系统……";
     SystemKnobReplicas: "Replicas of {0}", "{0} 的副本数";
     SystemRunSummary: "{0} of requests fail, and the rest have a p99 latency of {1}.", "{0} 的请求失败，其余请求的 p99 延迟为 {1}。";
