@@ -201,8 +201,8 @@ impl Page<'_> {
         let [title, text] = [
             self.translate("Results of the run", "运行的结果"),
             self.translate(
-                "These values were measured when this page was built. Each policy runs the same tasks, with its default parameters. Values that miss the scenario's expectations are marked.",
-                "这些数值是生成本页时实测的。各策略运行相同的任务，参数取默认值。不符合场景预期的数值带有标记。",
+                "These values were measured when this page was built. Each policy runs the same tasks, and the related policies use their default parameters. Values that miss the scenario's expectations are marked.",
+                "这些数值是生成本页时实测的。各策略运行相同的任务，用于对比的策略取默认参数。不符合场景预期的数值带有标记。",
             ),
         ];
         let anchor = self.old_anchor("what-the-run-comes-to");
