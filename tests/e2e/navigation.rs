@@ -65,7 +65,9 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
         wait_for_result(page, shown, "(#sessions-ketama)").await?;
         for (query, first) in [
             ("raft", "reference/en/consensus-raft.html"),
-            ("paxos", "reference/en/consensus-paxos.html"),
+            // A lesson comes before a reference page with the same title.
+            ("paxos", "learn/en/paxos.html"),
+            ("multi-paxos", "reference/en/consensus-multi_paxos.html"),
             ("zab", "reference/en/consensus-zab.html"),
             ("autoscale", "play/#autoscaler-"),
             ("retry", "play/#retry-storm"),
@@ -84,10 +86,11 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
 
         page.press_with_control('k').await?;
         page.expect_focus("palette-words").await?;
-        page.type_text("zab").await?;
-        page.expect_text("entry", &["Reference", "Zab"]).await?;
+        // The palette lists scenarios before pages, so this word must be in no scenario's title.
+        page.type_text("viewstamped").await?;
+        page.expect_text("entry", &["Reference", "Viewstamped Replication"]).await?;
         page.press(&[Key::Enter]).await?;
-        wait_for_result(page, "return location.href", "consensus-zab.html").await
+        wait_for_result(page, "return location.href", "consensus-vr.html").await
     })
     .await
 }
