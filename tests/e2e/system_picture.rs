@@ -45,7 +45,7 @@ async fn the_playground_explains_a_system_and_leads_to_the_builder() -> Result<(
         page.wait_for_js("the inspector", "one('#subject')?.textContent == 'db'").await?;
         page.click("lead-do").await?;
         page.click("build-close").await?;
-        page.expect_text("lead-do", &["Open in Build"]).await.map(drop)
+        page.expect_text("lead-do", &["Open in the builder"]).await.map(drop)
     })
     .await
 }
@@ -75,7 +75,7 @@ async fn an_embedded_system_fits_a_small_figure_and_opens_in_the_builder() -> Re
         )
         .await?;
 
-        page.expect_text("outside", &["Open in Build"]).await?;
+        page.expect_text("outside", &["Open in the builder"]).await?;
         let stay = "addEventListener('click', event => event.preventDefault()); return true";
         page.evaluate::<bool>(stay, Vec::new()).await?;
         page.click("outside").await?;
