@@ -2,7 +2,8 @@
 //! the way to get the expected behaviour.
 
 use super::{Context, Note};
-use crate::{Binding, ServiceTime, TierSetup};
+use crate::{Binding, Input, OnCrash, ServiceTime, TierSetup};
+use std::collections::BTreeSet;
 use switchyard_text::message;
 
 /// The ratio of an extrapolated service time to the highest measured one that gets a note.
@@ -11,6 +12,7 @@ const SURPRISING_TAIL_RATIO: f64 = 10.0;
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     note_global_limits(cx, notes);
     notes.extend(cx.tiers.tiers.iter().find_map(|tier| skipped_queues(cx, tier)));
+    notes.extend(undetected_crash(cx));
     let first_sources = cx.scenario.first_sources();
     for index in cx.sources() {
         let first = first_sources[cx.scenario.workload[index].class.as_str()];
@@ -64,6 +66,46 @@ fn skipped_queues(cx: &Context, tier: &TierSetup) -> Option<Note> {
              如果要让各服务器独立拒绝，请用 nodes 给每台服务器单独设置任务来源"
         );
         Note::surprise(&format!("workload.{}", tier.sources[0]), reason)
+    })
+}
+
+/// Returns a note if the scenario crashes a replica, and requests keep failing there because no
+/// failure detector tells the balancer. A crash that a user causes during the run gets no note.
+fn undetected_crash(cx: &Context) -> Option<Note> {
+    if cx.has_detector || cx.tiers.binding != Binding::Early {
+        return None;
+    }
+    let mut crashed = BTreeSet::new();
+    for step in &cx.scenario.script {
+        if let Input::Crash(target) = &step.input {
+            crashed.extend(cx.node_index().select(target).iter().copied().map(usize::from));
+        }
+    }
+    if crashed.is_empty() {
+        return None;
+    }
+    let calls = cx.graph.stages.iter().flatten().flatten();
+    let callees: BTreeSet<usize> = calls.map(|call| call.callee).collect();
+    let keeps_failing = |source: usize| {
+        let tier = cx.tiers.of_source(source);
+        let fails_on_crash =
+            callees.contains(&source) || cx.tiers.keys[source].on_crash == Some(OnCrash::Fail);
+        if !fails_on_crash || tier.has_shared_queue || tier.service.is_some() {
+            return false;
+        }
+        // A detector helps only if the balancer has another replica to choose.
+        let workers = tier.workers(cx.node_index());
+        workers.len() > 1 && workers.iter().any(|worker| crashed.contains(worker))
+    };
+    cx.sources().any(keeps_failing).then(|| {
+        let line = "detect: {heartbeat: 100ms, timeout: 300ms}";
+        let reason = message!(
+            "there is no failure detector, so the balancer keeps sending requests to a crashed \
+             replica, where they fail; to model health checks, add this under policies: {line}",
+            "没有故障检测器，负载均衡器会继续把请求发给已宕机的副本，这些请求都会失败；\
+             如果要模拟健康检查，请在 policies 下添加 {line}"
+        );
+        Note::surprise("policies.detect", reason)
     })
 }
 

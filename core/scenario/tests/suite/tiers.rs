@@ -177,6 +177,8 @@ fn an_idle_or_surprising_setting_gets_one_note() {
         ("4.tier=null; 4.class=web; 4.calls=null", "4", "nodes and calls"),
         ("3.binding=early; autoscale.services.0.min=1", "3", "binding: late"),
         ("3.service=300ms; 0.admit=null", "3", "150 %"),
+        ("script=[{at: 9s, crash: web1}]", "policies.detect", "detect: {heartbeat: 100ms"),
+        ("script=[{at: 9s, crash: cache2}]", "policies.detect", "no failure detector"),
     ] {
         let notes = shop_with(overrides).unwrap().notes();
         let [note] = &notes[..] else { panic!("{overrides}: {notes:?}") };
@@ -195,9 +197,15 @@ fn the_remedies_that_notes_name_get_no_note() {
         "2.service={percentiles: {p50: 9ms, p99: 1s, max: 2s}}",
         "4.tier=null; 4.class=web; 4.nodes=[web]",
         "3.service=300ms; 0.admit=null; 3.queue_limit=100",
+        "script=[{at: 9s, crash: web1}]; policies.detect={heartbeat: 100ms, timeout: 300ms}",
     ] {
         assert_eq!(shop_with(overrides).unwrap().notes(), [], "{overrides}");
     }
+}
+
+#[test]
+fn a_crash_of_the_only_replica_gets_no_note_about_a_detector() {
+    assert_eq!(shop_with("script=[{at: 9s, crash: db}]").unwrap().notes(), []);
 }
 
 #[test]
