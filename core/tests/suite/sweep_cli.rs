@@ -390,3 +390,24 @@ fn a_setting_with_an_infinite_value_loses() {
     assert!(report.contains("queue_limit=1000 is best"), "{report}");
     assert!(report.contains(&format!("no value with {infinite} of 12 seeds")), "{report}");
 }
+
+#[test]
+fn a_sweep_of_one_number_begins_with_the_limit_of_its_expectations() {
+    let folder = TestFolder::new("sizing");
+    folder.write(
+        "queue.yaml",
+        "{version: 1, nodes: [{count: 1}], expect: {all.turnaround.max: {max: 2500ms}},
+          workload: [{arrivals: {deterministic: {every: 1ms}}, service: {fixed: 1s}, limit: 4}]}",
+    );
+    for (vary, beginning) in [
+        ("nodes.0.count: [10, 2, 1]", "count=2 is the smallest setting"),
+        ("workload.0.limit: 1..3", "limit=2 is the largest setting"),
+        ("workload.0.limit: 3..4", "turnaround_mean"),
+        ("nodes.0.count: 1..2, workload.0.limit: 3..4", "turnaround_mean"),
+    ] {
+        write_plan(&folder, &format!("vary: {{{vary}}}, seeds: 2"));
+        let (code, report, _) = folder.run("sweep plan.yaml");
+        assert_eq!(code, 1, "{vary}");
+        assert!(report.lines().nth(3).unwrap().starts_with(beginning), "{report}");
+    }
+}

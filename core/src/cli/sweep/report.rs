@@ -11,6 +11,9 @@ use switchyard::race::{BetterDirection, ComparedMetric, Estimate, Percentiles, U
 
 pub fn text(result: &SweepResult) -> String {
     let mut text = format!("{}\n{}\n", result.design.title, provenance_line(result));
+    if let Some(sentence) = sizing_sentence(result) {
+        text += &format!("\n{sentence}\n");
+    }
     for comparison in &result.comparisons {
         let line = |row: &Row| {
             let note = row_note(row, result.seeds);
@@ -43,6 +46,31 @@ pub fn text(result: &SweepResult) -> String {
         );
     }
     text + &expectation_lines(result)
+}
+
+/// Returns a sentence that names the value at which the expectations begin or cease to be met, if
+/// the sweep varies one number. That is the smallest value for a capacity, and the largest for a
+/// load.
+fn sizing_sentence(result: &SweepResult) -> Option<String> {
+    let mut passing = Vec::new();
+    let mut failing = Vec::new();
+    for (setting, count) in result.design.settings.iter().zip(&result.passing_seed_counts) {
+        let [(_, value)] = setting.sets.as_slice() else { return None };
+        let value: f64 = value.parse().ok()?;
+        if *count == result.seeds {
+            passing.push((value, setting.name.as_str()));
+        } else {
+            failing.push(value);
+        }
+    }
+    let smallest = passing.iter().min_by(|a, b| a.0.total_cmp(&b.0))?;
+    let largest = passing.iter().max_by(|a, b| a.0.total_cmp(&b.0))?;
+    let (name, extreme) = if failing.iter().all(|value| *value > largest.0) {
+        (largest.1, "largest")
+    } else {
+        (smallest.1, "smallest")
+    };
+    Some(format!("{name} is the {extreme} setting that meets all expectations with every seed."))
 }
 
 /// Returns a note that explains why `row` cannot win, or that its difference is not significant.
