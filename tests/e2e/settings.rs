@@ -16,7 +16,7 @@ async fn a_setting_keeps_its_unit_shows_its_error_and_is_undone() -> Result<()> 
         page.open("#build").await?;
         page.click("template-server").await?;
         fill_and_submit(page, time, "soon").await?;
-        page.expect_text("setting-error", &["CPU time: enter a time"]).await?;
+        page.expect_text("setting-error", &["Mean CPU time: enter a time"]).await?;
 
         fill_and_submit(page, time, "20").await?;
         expect_value(page, time, "20 ms").await?;

@@ -29,7 +29,7 @@ const ARRIVAL_SHAPES: &[Shape] = &[
     ("diurnal", Text::SettingDiurnal, "{rate: (1), swing: 0.5, period: 30s}"),
 ];
 const PARAM_LABELS: &[(&str, Text)] = &[
-    ("mean", Text::SettingCpuTime),
+    ("mean", Text::SettingMeanCpuTime),
     ("fixed", Text::SettingCpuTime),
     ("low", Text::SettingMinTime),
     ("scale", Text::SettingMinTime),

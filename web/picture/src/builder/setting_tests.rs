@@ -77,6 +77,13 @@ const ENTRIES: &[(&str, &str)] = &[
 ];
 
 #[test]
+fn a_cpu_time_is_called_a_mean_unless_it_is_fixed() {
+    let system = shop();
+    assert_eq!(offered(&system, "workload.0.service.exponential.mean").label, "Mean CPU time");
+    assert_eq!(offered(&system, "workload.1.service.fixed").label, "CPU time");
+}
+
+#[test]
 fn each_control_shows_its_entry_and_changes_the_run() {
     let fingerprint = |system: &TieredSystem| {
         let mut session = Session::from_config(system.config.clone()).unwrap();

@@ -7,7 +7,7 @@ texts! {
     BuildAction: "Open in the builder", "在搭建器中打开";
     BuildUnavailable: "A figure, an exercise or a presentation cannot be rebuilt.", "嵌入图、练习和演示中不能改建系统。";
     BuildServer: "A server", "一台服务器";
-    BuildServerHint: "1 queue and 5 requests a second. Add replicas, and slow one down.", "1 个队列，每秒 5 个请求。可以加副本，再让其中一个变慢。";
+    BuildServerHint: "1 queue and 5 requests a second. Add replicas, which are balanced by round robin, and slow one down.", "1 个队列，每秒 5 个请求。可以加副本（按轮询分配请求），再让其中一个变慢。";
     BuildShop: "A web shop", "网上商店";
     BuildShopHint: "3 web servers with a cache, a database on a miss, and a mail queue. Flush the cache.", "3 台 Web 服务器先查缓存，未命中再查数据库，另有邮件队列。试试清空缓存。";
     BuildScheduler: "A replicated scheduler", "带副本的调度器";

@@ -82,6 +82,7 @@ texts! {
     SettingBursty: "In bursts", "突发";
     SettingDiurnal: "In waves", "周期起伏";
     SettingCpuTime: "CPU time", "CPU 时间";
+    SettingMeanCpuTime: "Mean CPU time", "平均 CPU 时间";
     SettingMinTime: "Shortest time", "最短时间";
     SettingMaxTime: "Longest time", "最长时间";
     SettingDeviation: "Deviation", "标准差";
