@@ -38,10 +38,9 @@ impl Announcer {
         let run_key = (frame.run_id, Some(frame.branch));
         let view = &frame.view;
         let from = std::mem::replace(&mut self.next, view.next);
-        let is_same_run = std::mem::replace(&mut self.run_key, run_key) == run_key;
+        let is_same_run = self.follow_run(run_key);
         let was_playing = std::mem::replace(&mut self.playing, frame.playing);
         if !is_same_run {
-            self.best = None;
             return;
         }
         let session = frame.session();
@@ -66,6 +65,18 @@ impl Announcer {
         } else if was_playing && !frame.playing && view.over {
             self.message = wording::narrate(frame, lang).text;
         }
+    }
+
+    /// Switches to the run with `run_key`, and returns whether it was already the current one. The
+    /// announcements of another run are dropped.
+    fn follow_run(&mut self, run_key: (u32, Option<BranchId>)) -> bool {
+        let is_same_run = std::mem::replace(&mut self.run_key, run_key) == run_key;
+        if !is_same_run {
+            self.best = None;
+            self.caption.clear();
+            self.message.clear();
+        }
+        is_same_run
     }
 
     /// Announces the caption of a control plane if it has changed and an announcement is due.
@@ -173,6 +184,15 @@ mod tests {
 
     fn dropped_message(reason: DropReason) -> EventKind {
         EventKind::MessageDropped { message: Seq(0), what: MessageKind::Order, reason }
+    }
+
+    #[test]
+    fn an_announcement_is_cleared_when_the_run_changes() {
+        let mut announcer = Announcer { message: "w1 crashes.".to_owned(), ..Announcer::default() };
+        announcer.follow_run((0, None));
+        assert_eq!(announcer.message, "w1 crashes.");
+        announcer.follow_run((1, None));
+        assert_eq!(announcer.message, "");
     }
 
     #[test]
