@@ -25,8 +25,8 @@ pub fn healthy(now: &Period, has_goals: bool) -> Diagnosis {
     };
     let template = if has_goals {
         &[
-            "The goal holds right now; {0} is busiest, at {1} CPU.",
-            "此刻达标；最忙的是 {0}，CPU 占用 {1}。",
+            "This part of the run is fine; {0} is busiest, at {1} CPU.",
+            "当前这一段运行正常；最忙的是 {0}，CPU 占用 {1}。",
         ]
     } else if now.cpu_pressure(busiest) > 1.0 {
         &[

@@ -44,6 +44,13 @@ fn a_healthy_system_has_no_symptom_with_or_without_a_goal() {
 }
 
 #[test]
+fn a_healthy_window_gives_no_verdict_on_the_whole_run() {
+    let run = Run::new(SHOP, &[FLUSH]);
+    let headline = diagnose(&run.history, &run.goals, 4).headline.en;
+    assert!(headline.starts_with("This part of the run is fine;"), "{headline}");
+}
+
+#[test]
 fn an_overloaded_tier_is_not_said_to_keep_up_while_its_queue_is_still_short() {
     let scenario = "
 version: 1
