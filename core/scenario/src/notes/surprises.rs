@@ -4,6 +4,7 @@
 use super::{Context, Note};
 use crate::{Binding, Input, OnCrash, ServiceTime, TierSetup};
 use std::collections::BTreeSet;
+use switchyard_base::order::CollectOrdered;
 use switchyard_text::message;
 
 /// The ratio of an extrapolated service time to the highest measured one that gets a note.
@@ -85,7 +86,7 @@ fn undetected_crash(cx: &Context) -> Option<Note> {
         return None;
     }
     let calls = cx.graph.stages.iter().flatten().flatten();
-    let callees: BTreeSet<usize> = calls.map(|call| call.callee).collect();
+    let callees: BTreeSet<usize> = calls.map(|call| call.callee).collect_ordered();
     let keeps_failing = |source: usize| {
         let tier = cx.tiers.of_source(source);
         let fails_on_crash =
