@@ -846,3 +846,10 @@ fn invalid_codes_and_links_are_rejected_with_a_reason() {
         assert!(printed.contains(reason), "{printed}");
     }
 }
+
+#[test]
+fn race_with_several_seeds_explains_shared_stars() {
+    let text = run_ok(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--seeds", "2"], "");
+    assert!(text.contains("tied with the best because their intervals overlap\n±"), "{text}");
+    assert!(text.contains("can separate lanes that tie in the table"), "{text}");
+}

@@ -25,6 +25,13 @@ const RESERVED_LABEL: &str = "CPU requested";
 /// The footnote that explains `RESERVED_LABEL`.
 const RESERVED_NOTE: &str = "the utilisation includes the CPU requests of containers, used or not";
 
+/// The legend of a table with confidence intervals, in which unequal means can share the star.
+const INTERVAL_LEGEND: &str = "* best, or tied with the best because their intervals overlap\n\
+                               ± is the 95 % confidence interval of the mean";
+/// The footnote that explains why a lane can have a star and a significant paired difference.
+const PAIRED_NOTE: &str =
+    "pairing compares the same tasks, so it can separate lanes that tie in the table";
+
 /// Returns the results as a text table with a column for each lane. `*` marks the best value, and
 /// `!` marks a metric that a lane cannot win because it leaves work undone.
 pub fn text(scenario: &Scenario, table: &Table) -> String {
@@ -83,11 +90,7 @@ fn write_text(
         };
         write_row(out, table, row, label, width)?;
     }
-    writeln!(
-        out,
-        "\n\n* best{}",
-        if table.seeds > 1 { "; ± is the 95 % confidence interval of the mean" } else { "" }
-    )?;
+    writeln!(out, "\n\n{}", if table.seeds > 1 { INTERVAL_LEGEND } else { "* best" })?;
     write_shortfalls(out, table, &headings)?;
     // `probe` is the interval of the test writes that measure outages.
     if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.probe.is_zero()) {
@@ -121,6 +124,9 @@ fn write_text(
                 |paired| describe_paired(&paired),
             );
             writeln!(out, "  {heading}: {text}")?;
+        }
+        if table.seeds > 1 {
+            writeln!(out, "{PAIRED_NOTE}")?;
         }
     }
     writeln!(out, "\nfirst difference from {}", headings[0])?;
