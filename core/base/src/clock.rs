@@ -8,7 +8,7 @@
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
 use std::iter::Sum;
-use std::ops::{Add, AddAssign, Sub, SubAssign};
+use std::ops::{Add, AddAssign, Mul, Sub, SubAssign};
 use std::str::FromStr;
 use switchyard_text::{localise, phrase};
 
@@ -122,6 +122,14 @@ impl Sub for Duration {
 impl SubAssign for Duration {
     fn sub_assign(&mut self, rhs: Self) {
         *self = *self - rhs;
+    }
+}
+
+/// Multiplication saturates instead of overflowing, as addition does.
+impl Mul<u64> for Duration {
+    type Output = Self;
+    fn mul(self, rhs: u64) -> Self {
+        Self(self.0.saturating_mul(rhs))
     }
 }
 
@@ -358,6 +366,12 @@ mod tests {
             assert_eq!(parsed.to_string().as_str(), formatted, "{text}");
             assert_eq!(formatted.parse(), Ok(parsed), "{text}");
         }
+    }
+
+    #[test]
+    fn multiplication_saturates() {
+        assert_eq!(Duration::from_millis(400) * 5, Duration::from_secs(2));
+        assert_eq!(Duration::LONGEST * 1_000_000, Duration(u64::MAX));
     }
 
     #[test]
