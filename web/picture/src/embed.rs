@@ -14,6 +14,7 @@ use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT, PHONE_WIDTH_MAX};
 use crate::panel::Tab;
 use crate::player::Player;
 use crate::share::{self, ViewRequest};
+use crate::speed::Speed;
 use crate::text::Lang;
 use crate::theme::Theme;
 use switchyard::clock::{Duration, Time};
@@ -49,6 +50,8 @@ pub struct EmbedOptions {
     pub at: Option<Time>,
     /// Whether playback starts automatically.
     pub autoplay: bool,
+    /// A playback speed that overrides the automatic one, or that of a link.
+    pub speed: Option<Speed>,
     /// A theme that overrides the reader's preference.
     pub theme: Option<Theme>,
     /// A language that overrides the reader's preference.
@@ -118,6 +121,7 @@ impl EmbedOptions {
             student: value("student")?,
             at,
             autoplay: flag("autoplay", false)?,
+            speed: value("speed")?.as_deref().map(parse_speed).transpose()?,
             theme,
             lang,
         })
@@ -144,6 +148,7 @@ impl EmbedOptions {
             ("views", (views != "stage").then_some(views)),
             ("at", self.at.map(|at| at.to_string())),
             ("autoplay", self.autoplay.then(|| "true".to_owned())),
+            ("speed", self.speed.map(Speed::ratio)),
             (
                 "controls",
                 (!self.layout.controls)
@@ -200,8 +205,16 @@ impl EmbedOptions {
         if self.exercise.is_some() {
             player.speed_up_for_exercise();
         }
-        player.set_playing(self.autoplay);
+        self.apply_playback(&mut player);
         Ok((player, ViewRequest { embed: Some(self.layout), ..view_request }))
+    }
+
+    /// Applies `speed` and `autoplay` to `player`.
+    pub fn apply_playback(&self, player: &mut Player) {
+        if let Some(speed) = self.speed {
+            player.set_speed(speed);
+        }
+        player.set_playing(self.autoplay);
     }
 
     /// Returns whether the figure needs the script interpreter, for a coding exercise or a scripted
@@ -251,6 +264,21 @@ impl EmbedOptions {
         }
         with_bilingual_error(|| RunConfig::parse(text))
     }
+}
+
+/// Parses the `speed` parameter: a ratio such as `1/20`, which may end in `x` or `×`.
+fn parse_speed(text: &str) -> Result<Speed, Message> {
+    let ratio = text.trim_end_matches(['x', '×']);
+    Speed::from_label(&format!("{ratio}×")).ok_or_else(|| {
+        let ratios: Vec<_> =
+            (0..=Speed::FASTEST_INDEX).map(|index| Speed::from_index(index).ratio()).collect();
+        message!(
+            "speed is {:?}: expected one of {}",
+            "speed 为“{}”：可用的有 {}",
+            hint::truncate_for_message(text),
+            ratios.join(", ")
+        )
+    })
 }
 
 /// Parses the `views` parameter. The stage shows the whole cluster, the scenario's topic-specific
@@ -344,6 +372,16 @@ mod tests {
     }
 
     #[test]
+    fn the_speed_option_sets_the_playback_speed() {
+        for text in ["1/20", "1/20x", "1/20×"] {
+            let options = read(&[("speed", text)]).unwrap();
+            let (player, _) = options.open().unwrap();
+            assert_eq!(player.speed_override().unwrap().label(), "1/20×");
+            assert_eq!(options.query(), "speed=1%2F20");
+        }
+    }
+
+    #[test]
     fn the_headline_implies_the_picture_and_yields_to_an_exercise() {
         let options = read(&[("views", "headline")]).unwrap();
         let picture = EmbedLayout { starts_with_picture: true, ..EmbedLayout::WHOLE_CLUSTER };
@@ -382,6 +420,7 @@ mod tests {
     fn errors_are_in_both_languages() {
         for (pair, english, chinese) in [
             (("views", ""), "is empty", "是空的"),
+            (("speed", "slow"), "one of 1/1000, 1/500", "可用的有"),
             (("at", "soon"), "is not a time", "不是时间"),
             (("scenario", "leader-crush"), "did you mean", "是否应为"),
             (("scenario", "version: 1\nnodes: 3\n"), "line 2", "第 2 行"),

@@ -92,9 +92,14 @@ impl Speed {
 
     /// Formats the speed, such as `1/10×` or `5×`.
     pub fn label(self) -> String {
+        format!("{}×", self.ratio())
+    }
+
+    /// Formats the speed as a bare ratio, such as `1/10` or `5`.
+    pub fn ratio(self) -> String {
         match SPEEDS[self.0] {
-            (num, 1) => format!("{num}×"),
-            (num, den) => format!("{num}/{den}×"),
+            (num, 1) => num.to_string(),
+            (num, den) => format!("{num}/{den}"),
         }
     }
 

@@ -164,6 +164,7 @@ fn standalone_page(
         student: None,
         at: builtin_key.map(|_| session.now()),
         autoplay: false,
+        speed: None,
         theme: (request.colour_scheme == ColourScheme::Dark).then_some(Theme::Dark),
         lang: Some(request.lang),
     };

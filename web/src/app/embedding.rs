@@ -100,7 +100,7 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &mut Player, options: &Emb
     {
         *player = resumed;
         player.open_exercise_at(options.at.unwrap_or(exercise.assignment.file().at));
-        player.set_playing(options.autoplay);
+        options.apply_playback(player);
     }
     // An embedded player shows only the run of a policy script. The code editor opens only for an
     // exercise.

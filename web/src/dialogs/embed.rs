@@ -344,6 +344,7 @@ impl EmbedDialog {
             student: None,
             at,
             autoplay,
+            speed: None,
             theme,
             lang,
         }

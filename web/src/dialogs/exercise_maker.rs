@@ -362,6 +362,7 @@ impl ExerciseMaker {
             student: None,
             at: None,
             autoplay: false,
+            speed: None,
             theme: None,
             lang: None,
         };
