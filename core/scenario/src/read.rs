@@ -293,7 +293,7 @@ fn read_with<'a>(
     let added = ADDED_KEYS.split(root);
     let scenario = Scenario::deserialize(NodeDeserializer(root)).map_err(|error| {
         let added_keys = ADDED_KEYS.keys_at(&error.path());
-        error.with_extra_valid_fields(&added_keys)
+        explain_missing_nodes(error).with_extra_valid_fields(&added_keys)
     })?;
     let Some(added) = added else { return Ok(scenario.into()) };
     if keys == AcceptedKeys::ScenarioOnly {
@@ -310,6 +310,22 @@ fn read_with<'a>(
     // Restore the full tree, so that validation errors can be mapped to their lines.
     ADDED_KEYS.merge(root, added);
     Ok(RunConfig::new(scenario, additions))
+}
+
+/// Rewords the error for a missing top-level `nodes`, which is easily mistaken for the key of the
+/// same name under `control`. Returns any other error unchanged.
+fn explain_missing_nodes(error: ReadError) -> ReadError {
+    let missing = <ReadError as serde::de::Error>::missing_field("nodes");
+    if !error.path().is_empty() || error.to_string() != missing.to_string() {
+        return error;
+    }
+    let example = "nodes: [{count: 3}]";
+    let message = message!(
+        "\"nodes\" is missing at the top level, where it lists the workers: add {example}, or \
+         nodes: [] to run only the control nodes",
+        "顶层缺少“nodes”，它用来列出工作节点：请加上 {example}；如果只运行控制节点，请写 nodes: []"
+    );
+    ReadError::at(error.position(), message)
 }
 
 /// Deserialises YAML or JSON data that contains scenarios or parts of them, without validating it.

@@ -34,6 +34,19 @@ fn small_scenario_parses_from_yaml_and_json() {
 }
 
 #[test]
+fn error_for_missing_nodes_says_what_to_write() {
+    let raft = "version: 1\nuntil: 2s\ncontrol: {raft: {nodes: 7}}\n";
+    assert_error(
+        raft,
+        "line 1, column 1: \"nodes\" is missing at the top level, where it lists the workers: add \
+         nodes: [{count: 3}], or nodes: [] to run only the control nodes",
+    );
+    for advice in ["nodes: [{count: 3}]", "nodes: []"] {
+        assert!(Scenario::parse(&format!("{raft}{advice}")).is_ok(), "{advice}");
+    }
+}
+
+#[test]
 fn malformed_documents_are_rejected() {
     assert_error("", "line 1, column 1: there is nothing here");
     assert_error(
@@ -48,7 +61,6 @@ fn malformed_documents_are_rejected() {
         "version: 2",
         "line 1, column 10, version: this program reads format version 1 only",
     );
-    assert_error("version: 1", "line 1, column 1: \"nodes\" is missing");
     assert_error(
         "a: {b: ]",
         "line 1, column 4, a: this is not YAML: mismatched bracket '{' closed by ']'",
