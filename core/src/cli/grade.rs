@@ -159,6 +159,7 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         withhold_uncertain_scores(&mut graded, roster.duplicate_groups());
         Report {
             exercise: exercise.to_owned(),
+            title: None,
             seed,
             test_names: grader.test_names(),
             submissions: graded,
@@ -182,7 +183,7 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         ));
     }
     let assignment = verify::read_assignment(&options.exercise)?;
-    Ok(match assignment.coding() {
+    let untitled = match assignment.coding() {
         Some(code_exercise) => {
             let tests = &assignment.file().tests;
             report(
@@ -192,7 +193,10 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
             )
         }
         None => report(assignment.name(), None, &codes::CodeGrader::new(&assignment, &page_url)?),
-    })
+    };
+    let title = assignment.file().title.translate("en");
+    let shows_title = assignment.is_custom() && !title.is_empty();
+    Ok(Report { title: shows_title.then(|| title.to_owned()), ..untitled })
 }
 
 /// Returns a random 9-digit seed, far from the seeds that exercises show to students.

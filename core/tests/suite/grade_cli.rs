@@ -131,6 +131,47 @@ fn a_failed_test_links_to_its_run_and_the_link_can_be_handed_in() {
 }
 
 #[test]
+fn the_text_report_explains_its_failures() {
+    let exercise = "
+title: Short waits
+task: Shorten the wait.
+scenario:
+  version: 1
+  until: 1m
+  nodes: [{name: cpu}]
+  workload: [{tasks: [{work: 10s}, {work: 3s}, {work: 3s}]}]
+write: queue
+start: 'fn key(task, now) { 0 }'
+tests:
+  - {metric: all.wait.mean, max: 4}
+  - {metric: all.wait.mean, max: 7.6666}
+  - {metric: tasks.completed, min: 3, guard: true}
+";
+    let files =
+        [("waits.yaml", exercise), ("fcfs.rhai", FCFS), ("typo.rhai", "fn key(task, now) {")];
+    let folder = folder_with_files("explained", &files);
+    let printed = |flags: &[&str]| {
+        grade(&folder, &[&["waits.yaml", "fcfs.rhai", "typo.rhai"], flags].concat()).1
+    };
+    let text = printed(&[]);
+    for expected in [
+        "FAIL    FAIL    no point",
+        "7.667 s, expected at most 4 s",
+        "7.666667 s, expected at most 7.6666 s",
+        "\n    replay: #",
+        "--site URL",
+        "typo.rhai\n  all tests: ",
+        "\nShort waits: 0 of 2 passed",
+    ] {
+        assert!(text.contains(expected), "{expected}: {text}");
+    }
+    assert!(!printed(&["--site", "https://example.org"]).contains("--site"));
+    let json: Value = serde_json::from_str(&printed(&["--format", "json"])).unwrap();
+    assert!(json["exercise"].as_str().unwrap().starts_with("own-"), "{json}");
+    assert_eq!(json["submissions"][0]["tests"][2]["passed"], false);
+}
+
+#[test]
 fn seeds_are_new_each_time_and_the_printed_one_repeats_the_result() {
     let folder = folder_with_files("seeds", &[("fcfs.rhai", FCFS)]);
     let [first, second] = [(); 2].map(|()| grade(&folder, &["write-graphs", "fcfs.rhai"]).1);
@@ -176,7 +217,7 @@ fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
         ("queues", "code.txt", 0, "1 of 1 passed"),
         ("queues", &run(&inputs), 0, "1 of 1 passed"),
         ("clocks", &clocks_puzzle_code, 0, "1 of 1 passed"),
-        ("queues", &run(&[]), 3, "does not reach every goal\n    #"),
+        ("queues", &run(&[]), 3, "does not reach every goal\n    replay: #"),
         ("queues", &code[..code.len() - 2], 3, "were changed"),
         ("turns", &code, 3, "the code is for queues, not for turns"),
         ("turns", &clocks_puzzle_code, 3, "the code is for clocks, not for turns"),

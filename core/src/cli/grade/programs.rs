@@ -47,6 +47,7 @@ impl Grader for ProgramGrader {
             test::grade(&program, self.challenge, self.seed.into())?;
         Ok(GradedWork::from_results(vec![TestResult {
             passed: is_passed,
+            is_point_withheld: false,
             message: sentence,
             run_link: None,
         }]))

@@ -8,10 +8,15 @@ use serde_json::json;
 use switchyard::class::{Student, identical_groups};
 use switchyard::export::text_cell;
 
+/// The advice for links that lack the address of a site.
+const REPLAY_HINT: &str = "To replay a run, use switchyard run 'LINK'. For links that open in a browser, grade with --site URL.";
+
 /// The result of one test for one submission.
 #[derive(Clone)]
 pub struct TestResult {
     pub passed: bool,
+    /// Whether this is a guard test that holds but earns no point. Invariant: it implies `!passed`.
+    pub is_point_withheld: bool,
     /// The measured value, or the reason for the failure.
     pub message: String,
     /// The link to a failed run.
@@ -20,7 +25,7 @@ pub struct TestResult {
 
 impl TestResult {
     pub fn failed(message: String) -> Self {
-        Self { passed: false, message, run_link: None }
+        Self { passed: false, is_point_withheld: false, message, run_link: None }
     }
 
     /// Returns the message, followed by the link to the run, if any, on a separate line.
@@ -28,6 +33,16 @@ impl TestResult {
         self.run_link
             .as_ref()
             .map_or_else(|| self.message.clone(), |run| format!("{}\n{run}", self.message))
+    }
+
+    fn table_cell(&self) -> &'static str {
+        if self.passed {
+            "pass"
+        } else if self.is_point_withheld {
+            "no point"
+        } else {
+            "FAIL"
+        }
     }
 }
 
@@ -82,6 +97,8 @@ impl GradedSubmission {
 
 pub struct Report {
     pub exercise: String,
+    /// The title of a teacher's exercise, which the table shows instead of its generated name.
+    pub title: Option<String>,
     /// The first random seed, if submitted scripts or programs were run.
     pub seed: Option<u32>,
     /// The names of the tests.
@@ -119,10 +136,7 @@ impl Report {
             .chain(identical)
             .collect();
         let row = |(graded, group): (&GradedSubmission, &Option<usize>)| {
-            let result_cells = graded
-                .results()
-                .iter()
-                .map(|result| if result.passed { "pass" } else { "FAIL" }.to_owned());
+            let result_cells = graded.results().iter().map(|result| result.table_cell().to_owned());
             let score = graded.graded_work.as_ref().map_or("not read".to_owned(), |work| {
                 format!("{}/{}", work.score(), work.results.len())
             });
@@ -151,16 +165,16 @@ impl Report {
                     .err()
                     .map(|reason| format!("  not read: {}\n", one_line(reason))),
             );
-            for (number, result) in (1..).zip(graded.results()).filter(|(_, result)| !result.passed)
-            {
-                text += &format!("  test {number}: {}\n", one_line(&result.message));
-                text.extend(result.run_link.iter().map(|run| format!("    {run}\n")));
-            }
+            text += &describe_failures(graded.results());
+        }
+        let results = self.submissions.iter().flat_map(GradedSubmission::results);
+        if results.filter_map(|result| result.run_link.as_ref()).any(|run| run.starts_with('#')) {
+            text += &format!("\n{REPLAY_HINT}\n");
         }
         let passed = self.submissions.iter().filter(|graded| graded.has_passed()).count();
         format!(
             "{text}\n{}: {passed} of {} passed every test.{}\n",
-            self.exercise,
+            one_line(self.title.as_ref().unwrap_or(&self.exercise)),
             self.submissions.len(),
             self.seed_hint()
         )
@@ -278,6 +292,25 @@ impl Report {
     fn seed_hint(&self) -> String {
         self.seed.map(|seed| format!(" Repeat with --seed {seed}.")).unwrap_or_default()
     }
+}
+
+/// Returns the reason for each failed test and the link to its run. A reason that all tests share,
+/// such as a syntax error, is given once.
+fn describe_failures(results: &[TestResult]) -> String {
+    let describe = |label: &str, result: &TestResult| {
+        let replay = result.run_link.as_ref().map(|run| format!("    replay: {run}\n"));
+        format!("  {label}: {}\n{}", one_line(&result.message), replay.unwrap_or_default())
+    };
+    if let [first, _, ..] = results
+        && results.iter().all(|result| !result.passed && result.details() == first.details())
+    {
+        return describe("all tests", first);
+    }
+    (1..)
+        .zip(results)
+        .filter(|(_, result)| !result.passed)
+        .map(|(number, result)| describe(&format!("test {number}"), result))
+        .collect()
 }
 
 /// Escapes line breaks, so that `text` cannot fake further table rows.

@@ -71,7 +71,7 @@ impl<'a> ScriptGrader<'a> {
         let message = verdict
             .fault
             .as_ref()
-            .map_or_else(|| verdict.claim(&test.metric).to_string(), ToString::to_string);
+            .map_or_else(|| rounded_claim(verdict, &test.metric), ToString::to_string);
         let run_url = || {
             format!(
                 "{}#{}",
@@ -81,6 +81,7 @@ impl<'a> ScriptGrader<'a> {
         };
         TestResult {
             passed: verdict.passed,
+            is_point_withheld: false,
             message: format!("{message} (seed {})", verdict.seed),
             run_link: (!verdict.passed).then(run_url),
         }
@@ -157,6 +158,7 @@ impl Grader for ScriptGrader<'_> {
                     numbers.join(" or "),
                     result.message
                 ));
+                result.is_point_withheld = true;
             }
         }
         // The notes point out likely mistakes, such as a misspelt function.
@@ -170,6 +172,21 @@ impl Grader for ScriptGrader<'_> {
             ..GradedWork::from_results(results)
         })
     }
+}
+
+/// Formats the measured value and its bounds with 3 decimals, or with 4 significant digits below 1.
+/// They are not rounded if a miss would then look like a hit.
+fn rounded_claim(verdict: &TestVerdict, metric: &str) -> String {
+    let round = |value: f64| {
+        let text = if value.abs() < 1.0 { format!("{value:.3e}") } else { format!("{value:.3}") };
+        text.parse::<f64>().unwrap_or(value)
+    };
+    let exact = verdict.claim(metric);
+    let mut rounded = exact.clone();
+    rounded.value = exact.value.map(round);
+    rounded.bounds.min = exact.bounds.min.map(round);
+    rounded.bounds.max = exact.bounds.max.map(round);
+    if rounded.is_met() == exact.is_met() { rounded.to_string() } else { exact.to_string() }
 }
 
 fn has_function(text: &str) -> bool {
