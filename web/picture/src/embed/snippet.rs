@@ -145,6 +145,18 @@ impl Snippet<'_> {
     }
 }
 
+/// Returns whether `url`, as a browser normalises it, leads to the computer on which it is opened.
+pub fn is_local_url(url: &str) -> bool {
+    let Some((scheme, rest)) = url.split_once("://") else { return false };
+    let host = rest.split(['/', ':']).next().unwrap_or_default();
+    let is_numeric = host.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    scheme == "file"
+        || rest.starts_with("[::1]")
+        || host.rsplit('.').next() == Some("localhost")
+        || host == "0.0.0.0"
+        || (is_numeric && host.starts_with("127."))
+}
+
 /// Encodes `svg` as a `data:` URL.
 pub fn data_url(svg: &str) -> String {
     format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg))
@@ -228,6 +240,16 @@ mod tests {
 
     fn options_for(scenario: &str) -> EmbedOptions {
         EmbedOptions::read(|key| (key == "scenario").then(|| scenario.to_owned())).unwrap()
+    }
+
+    #[test]
+    fn local_addresses_are_recognised() {
+        for url in ["http://127.0.0.1:8080/", "http://localhost/s/", "http://[::1]:8080/"] {
+            assert!(is_local_url(url), "{url}");
+        }
+        for url in ["https://example.org/localhost/", "https://127.example.org/"] {
+            assert!(!is_local_url(url), "{url}");
+        }
     }
 
     #[test]

@@ -7,7 +7,7 @@ use crate::state::{Scene, filter_callback};
 use crate::widgets::draft_input::DraftInput;
 use crate::widgets::form::{checkbox, labelled_select};
 use crate::{page_url, panels};
-use switchyard_picture::embed::snippet::{SnippetForm, data_url};
+use switchyard_picture::embed::snippet::{SnippetForm, data_url, is_local_url};
 use switchyard_picture::numbers::{format_bytes, format_time};
 use switchyard_picture::panel::Tab;
 use switchyard_picture::share;
@@ -296,6 +296,9 @@ impl EmbedDialog {
                     <span class="soft" role="status" data-testid="embed-copied">{ copy_status }</span>
                     <button class="plain main" data-testid="embed-copy" onclick={link.callback(|_| Msg::Copy)}>{ scene.translate(Text::EmbedDialogCopy) }</button>
                 </header>
+                if is_local_url(&page_url::site_root_url()) {
+                    <p class="bad" data-testid="embed-local">{ scene.translate(Text::EmbedDialogLocalAddress) }</p>
+                }
                 <textarea readonly=true rows="6" spellcheck="false" data-testid="embed-snippet" aria-label={scene.translate(Text::EmbedDialogSnippet)} value={markup} {onfocus} />
                 <dl class="quote-facts">
                     { definition(Text::EmbedDialogSnippet, "embed-length", characters(char_count)) }

@@ -60,7 +60,7 @@ texts! {
     EmbedDialogAutoplay: "Autoplay", "自动播放";
     EmbedDialogControls: "Controls", "控件";
     EmbedDialogPictureSource: "Still image", "静态图片";
-    EmbedDialogSite: "from this site, of the scenario as a whole", "来自本站，展示整个场景";
+    EmbedDialogSite: "from this site (whole scenario)", "来自本站，展示整个场景";
     EmbedDialogInline: "inside the snippet, {0}", "在代码中，{0}";
     EmbedDialogFile: "a file beside the page", "网页旁的文件";
     SaveNamedFile: "Save {0}", "保存 {0}";
@@ -75,6 +75,7 @@ texts! {
     EmbedDialogWithoutScript: "The figure's script does not run on this page. Start it in a frame", "此图的脚本未在本页运行。在框架中启动";
     EmbedDialogStop: "Stop", "停止";
     EmbedDialogSnippet: "Snippet", "代码";
+    EmbedDialogLocalAddress: "This snippet points to your own computer, which other people cannot reach. Copy it from a published copy of the site, or save the figure as one HTML file.", "这段代码指向你自己的电脑，别人无法访问。请到已发布的网站上复制代码，或把图存为单个 HTML 文件。";
     EmbedDialogAddress: "Address of the frame", "框架的地址";
     EmbedDialogCharacters: "{0} characters", "{0} 个字符";
     EmbedDialogLoadedBeforeStart: "Loaded before it is started", "启动前加载";
