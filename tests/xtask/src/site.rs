@@ -124,17 +124,40 @@ impl Site {
 }
 
 /// Builds the whole site into `dist/`. It is assembled elsewhere first, so that a server of `dist/`
-/// always has a complete site.
+/// always has a complete site. A development build of the same sources is not assembled again.
 ///
 /// # Errors
 /// Returns an error if a part of the site cannot be built.
 pub fn build(root: &Path, profile: Profile) -> Result<()> {
     let source_hash = sources::source_hash(root, sources::SITE_SOURCES)?;
-    let site = Site::begin(root, &root.join("target/build"), profile)?;
-    site.write_all()?;
-    copy_changed_files(&site.folder, &dist_dir(root))?;
-    remove_stale_files(&site.folder, &dist_dir(root))?;
+    let folder = root.join("target/build");
+    // A published build is never reused, because it also depends on the installed `wasm-opt`.
+    let key = (profile == Profile::Dev).then_some(source_hash.as_str());
+    write_unless_current(&folder, key, || Site::begin(root, &folder, profile)?.write_all())?;
+    copy_changed_files(&folder, &dist_dir(root))?;
+    remove_stale_files(&folder, &dist_dir(root))?;
     Ok(fs::write(sources::built_source_hash_path(root), source_hash)?)
+}
+
+/// Calls `write` to fill `folder`, unless the last call succeeded and had the same `key`. Without a
+/// key, `write` is always called.
+fn write_unless_current(
+    folder: &Path,
+    key: Option<&str>,
+    write: impl FnOnce() -> Result<()>,
+) -> Result<()> {
+    let key_file = folder.with_extension("key");
+    if let Ok(last_key) = fs::read_to_string(&key_file) {
+        if key == Some(&last_key) && folder.is_dir() {
+            return Ok(());
+        }
+        fs::remove_file(&key_file)?;
+    }
+    write()?;
+    if let Some(key) = key {
+        fs::write(key_file, key)?;
+    }
+    Ok(())
 }
 
 /// Copies new and changed files, each atomically, so that a browser never gets a partial file.
@@ -221,6 +244,29 @@ pub fn report_sizes(root: &Path) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_finished_build_with_the_same_key_is_reused() -> Result<()> {
+        let root = std::env::temp_dir().join(format!("switchyard-reuse-{}", std::process::id()));
+        let folder = root.join("build");
+        let is_written = |key| {
+            let mut was_called = false;
+            let write = || {
+                was_called = true;
+                Ok(fs::create_dir_all(&folder)?)
+            };
+            write_unless_current(&folder, key, write).unwrap();
+            was_called
+        };
+        let keys = [Some("a"), Some("a"), Some("b"), None, None, Some("b")];
+        assert_eq!(keys.map(is_written), [true, false, true, true, true, true]);
+
+        write_unless_current(&folder, Some("c"), || anyhow::bail!("interrupted")).unwrap_err();
+        assert!(is_written(Some("b")), "the interrupted build may have changed the folder");
+        fs::remove_dir_all(&folder)?;
+        assert!(is_written(Some("b")), "the folder is gone");
+        Ok(fs::remove_dir_all(root)?)
+    }
 
     #[test]
     fn a_new_site_replaces_the_old_one_file_by_file() -> Result<()> {
