@@ -64,7 +64,9 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
     with_page("a_snippet_out_of_the_dialog_runs", async |page| {
         let (run, [start_fingerprint, later_fingerprint]) = link_and_fingerprints()?;
         page.open(&format!("#{run}")).await?;
+        page.set_speed("-", "1/500×").await?;
         open_embed_dialog(page).await?;
+        page.expect_text("embed-local", &["your own computer"]).await?;
         page.select_option("embed-panel", "lanes").await?;
         page.select_option("embed-theme", "dark").await?;
         wait_for_preview(page).await?;
@@ -90,6 +92,7 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
         let read = "const done = arguments[0]; navigator.clipboard.readText().then(done, (error) => done(String(error)))";
         let copied = page.client.execute_async(read, Vec::new()).await?;
         ensure!(copied == json!(text), "{copied}");
+        ensure!(text.contains("data-speed=\"1/500\""), "the chosen speed is missing: {text}");
 
         let host = ThirdPartySite::serve("snippet", "", &text)?;
         page.client.goto(&host.server.address()).await?;

@@ -24,6 +24,7 @@ use switchyard_picture::embed_layout::EmbedLayout;
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::share;
+use switchyard_picture::speed::Speed;
 use switchyard_picture::still::{self, ColourScheme, ExportRequest};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::theme::Theme;
@@ -140,6 +141,8 @@ pub struct EmbedDialog {
     form: SnippetForm,
     layout: EmbedLayout,
     autoplay: bool,
+    /// The playground's playback speed, unless it is automatic.
+    speed: Option<Speed>,
     theme: Option<Theme>,
     lang: Option<Lang>,
     height: Option<u32>,
@@ -190,6 +193,7 @@ impl Component for EmbedDialog {
                 ..EmbedLayout::WHOLE_CLUSTER
             },
             autoplay: false,
+            speed: (!scene.frame.is_speed_auto).then_some(scene.frame.chosen_speed),
             theme: None,
             lang: None,
             height: None,
@@ -336,7 +340,7 @@ impl EmbedDialog {
             None if self.needs_separate_run_file() => (format!("./{RUN_FILE}"), None),
             None => (self.run_link().to_owned(), None),
         };
-        let Self { layout: embed, autoplay, theme, lang, .. } = *self;
+        let Self { layout: embed, autoplay, speed, theme, lang, .. } = *self;
         EmbedOptions {
             layout: embed,
             scenario,
@@ -344,7 +348,7 @@ impl EmbedDialog {
             student: None,
             at,
             autoplay,
-            speed: None,
+            speed,
             theme,
             lang,
         }

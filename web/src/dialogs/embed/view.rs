@@ -118,8 +118,8 @@ impl EmbedDialog {
         }
     }
 
-    /// Renders the selector for the picture's location, and buttons for any files that must be
-    /// downloaded.
+    /// Renders the selector for the picture's location, and a button that saves the run if it needs
+    /// a file of its own.
     fn file_controls(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
@@ -145,16 +145,10 @@ impl EmbedDialog {
         let on_location = link.callback(move |index: usize| {
             Msg::Location(locations.get(index).copied().unwrap_or(PictureLocation::File))
         });
-        let lacks_picture = self.svg.is_none();
         html! {
             <>
                 if self.form != SnippetForm::Iframe {
                     { labelled_select(scene, Text::EmbedDialogPictureSource, "embed-picture", &location_options, location.key(), on_location) }
-                    if location == PictureLocation::File {
-                        <button class="plain boxed" data-testid="save-picture" disabled={lacks_picture} onclick={link.callback(|_| Msg::SavePicture)}>
-                            { scene.translate_with(Text::SaveNamedFile, &[PICTURE_FILE]) }
-                        </button>
-                    }
                 }
                 if self.needs_separate_run_file() {
                     <p class="bad" role="status">{ scene.translate_with(Text::EmbedDialogLinkTooLong, &[&self.run_link().len().to_string(), &share::FRAGMENT_LENGTH_MAX.to_string()]) }</p>
@@ -294,6 +288,11 @@ impl EmbedDialog {
                 <header>
                     <h3>{ scene.translate(Text::EmbedDialogSnippet) }</h3>
                     <span class="soft" role="status" data-testid="embed-copied">{ copy_status }</span>
+                    if self.form != SnippetForm::Iframe && self.location() == PictureLocation::File {
+                        <button class="plain boxed" data-testid="save-picture" disabled={self.svg.is_none()} onclick={link.callback(|_| Msg::SavePicture)}>
+                            { scene.translate_with(Text::SaveNamedFile, &[PICTURE_FILE]) }
+                        </button>
+                    }
                     <button class="plain main" data-testid="embed-copy" onclick={link.callback(|_| Msg::Copy)}>{ scene.translate(Text::EmbedDialogCopy) }</button>
                 </header>
                 if is_local_url(&page_url::site_root_url()) {
