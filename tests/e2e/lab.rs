@@ -285,10 +285,14 @@ async fn the_snippet_and_the_lesson_show_the_laboratorys_figure() -> Result<()> 
         ensure!(state["value"] == json!({ "holds": false, "headline": headline }), "{state}");
 
         page.client.goto(&format!("{}learn/en/linearizable.html", page.address)).await?;
+        // The figure is hidden until its question is answered.
+        let show_answer = "document.querySelector('details[data-right]').open = true";
+        page.evaluate::<()>(show_answer, Vec::new()).await?;
         let state = call_figure(page, "state()").await?;
         ensure!(state["value"]["holds"] == json!(false), "{state}");
         let fits = "const frame = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe');
-            return Math.abs(frame.contentDocument.querySelector('#lab').offsetHeight - frame.clientHeight) <= 2";
+            const height = frame.contentDocument.querySelector('#lab').offsetHeight;
+            return height > 0 && Math.abs(height - frame.clientHeight) <= 2";
         page.wait_for("the frame to fit", async || Ok(page.evaluate::<bool>(fits, Vec::new()).await?.then_some(())))
             .await?;
         Ok(())
