@@ -40,6 +40,6 @@ impl Backoff {
         if std::mem::take(&mut self.has_late_answer) {
             self.doublings = (self.doublings + 1).min(DOUBLINGS_MAX);
         }
-        configured.map(|timeout| Duration(timeout.0.saturating_mul(1 << self.doublings)))
+        configured.map(|timeout| timeout * (1 << self.doublings))
     }
 }

@@ -82,8 +82,7 @@ impl Ejections {
         }
         let host = &mut self.hosts[node.index()];
         host.multiplier += 1;
-        let length = Duration(self.base_ejection_time.0.saturating_mul(host.multiplier))
-            .min(self.max_ejection_time);
+        let length = (self.base_ejection_time * host.multiplier).min(self.max_ejection_time);
         host.ejected_until = Some(cx.now + length);
         cx.remedies.push(Remedy::Eject { node, length });
     }

@@ -44,7 +44,7 @@ impl MetricsHistory {
         if (self.sample_times.len() >= SAMPLES_MAX || points >= POINTS_MAX)
             && self.sample_times.len().is_multiple_of(2)
         {
-            self.interval = Duration(self.interval.0.saturating_mul(2));
+            self.interval = self.interval * 2;
             let is_retained = |at: Time| at.0.is_multiple_of(self.interval.0);
             self.sample_times.retain(|at| is_retained(*at));
             self.series

@@ -372,7 +372,7 @@ impl Setup {
 
     /// Returns the mean round-trip time between the regions that are furthest apart.
     pub fn longest_round_trip(&self) -> Duration {
-        Duration(self.longest_latency().0.saturating_mul(2))
+        self.longest_latency() * 2
     }
 
     pub fn service_demand(&self, service: ServiceId) -> Resources {

@@ -266,7 +266,7 @@ impl World {
         let Some(detection) = self.extensions.detection_mut() else { return };
         detection.timer = timer;
         detection.half_periods += 1;
-        detection.total_node_time += Duration(half_period.0.saturating_mul(nodes));
+        detection.total_node_time += half_period * nodes;
         let period_begins = detection.half_periods.is_multiple_of(2);
         if self.active_policies.uses_membership_protocol() {
             self.step_members(period_begins, sink);

@@ -270,7 +270,7 @@ impl Extensions {
         let detector = self.detection().map(|detection| &detection.detector);
         match detector.map(|detector| (&detector.method, detector.period)) {
             Some((DetectionMethod::Peers(protocol), period)) => {
-                Duration(period.0.saturating_mul(protocol.periods_to_rejoin()))
+                period * protocol.periods_to_rejoin()
             }
             _ => Duration(0),
         }

@@ -103,7 +103,7 @@ impl<'a> DetectorModel<'a> {
     }
 
     pub fn periods(&self, count: u64) -> Duration {
-        Duration(self.period.0.saturating_mul(count))
+        self.period * count
     }
 
     /// Returns the time `count` detector periods before `at`, but not before the start of the run.
