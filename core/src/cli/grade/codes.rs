@@ -176,10 +176,5 @@ fn grade_completion_codes(
 }
 
 fn solved_result() -> TestResult {
-    TestResult {
-        passed: true,
-        is_point_withheld: false,
-        message: "solved".to_owned(),
-        run_link: None,
-    }
+    TestResult::passed("solved".to_owned())
 }

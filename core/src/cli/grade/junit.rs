@@ -17,7 +17,7 @@ pub fn xml(report: &Report) -> String {
 }
 
 fn failures(graded: &GradedSubmission) -> usize {
-    graded.results().iter().filter(|test_result| !test_result.passed).count()
+    graded.results().iter().filter(|test_result| !test_result.has_passed()).count()
 }
 
 fn suite(report: &Report, graded: &GradedSubmission) -> String {
@@ -34,7 +34,7 @@ fn suite(report: &Report, graded: &GradedSubmission) -> String {
     }
     for (index, test) in report.test_names.iter().enumerate() {
         let result = match graded.graded_work.as_ref().map(|work| &work.results[index]) {
-            Ok(test_result) if test_result.passed => {
+            Ok(test_result) if test_result.has_passed() => {
                 format!("<system-out>{}</system-out>", escape_xml(&test_result.message))
             }
             Ok(test_result) => {

@@ -43,14 +43,11 @@ impl Grader for ProgramGrader {
         let program = unpacked
             .as_ref()
             .map_or_else(|| path.to_owned(), |folder| folder.path().join(file.name()));
-        let test::Grade { is_passed, message: sentence } =
+        let test::Grade { is_passed, message } =
             test::grade(&program, self.challenge, self.seed.into())?;
-        Ok(GradedWork::from_results(vec![TestResult {
-            passed: is_passed,
-            is_point_withheld: false,
-            message: sentence,
-            run_link: None,
-        }]))
+        let result =
+            if is_passed { TestResult::passed(message) } else { TestResult::failed(message) };
+        Ok(GradedWork::from_results(vec![result]))
     }
 }
 

@@ -11,12 +11,19 @@ use switchyard::export::text_cell;
 /// The advice for links that lack the address of a site.
 const REPLAY_HINT: &str = "To replay a run, use switchyard run 'LINK'. For links that open in a browser, grade with --site URL.";
 
+/// Whether a test earns its point.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum TestStatus {
+    Passed,
+    Failed,
+    /// A guard test holds, but earns no point because no main test has passed.
+    PointWithheld,
+}
+
 /// The result of one test for one submission.
 #[derive(Clone)]
 pub struct TestResult {
-    pub passed: bool,
-    /// Whether this is a guard test that holds but earns no point. Invariant: it implies `!passed`.
-    pub is_point_withheld: bool,
+    pub status: TestStatus,
     /// The measured value, or the reason for the failure.
     pub message: String,
     /// The link to a failed run.
@@ -24,8 +31,16 @@ pub struct TestResult {
 }
 
 impl TestResult {
+    pub fn passed(message: String) -> Self {
+        Self { status: TestStatus::Passed, message, run_link: None }
+    }
+
     pub fn failed(message: String) -> Self {
-        Self { passed: false, is_point_withheld: false, message, run_link: None }
+        Self { status: TestStatus::Failed, message, run_link: None }
+    }
+
+    pub fn has_passed(&self) -> bool {
+        self.status == TestStatus::Passed
     }
 
     /// Returns the message, followed by the link to the run, if any, on a separate line.
@@ -36,12 +51,10 @@ impl TestResult {
     }
 
     fn table_cell(&self) -> &'static str {
-        if self.passed {
-            "pass"
-        } else if self.is_point_withheld {
-            "no point"
-        } else {
-            "FAIL"
+        match self.status {
+            TestStatus::Passed => "pass",
+            TestStatus::PointWithheld => "no point",
+            TestStatus::Failed => "FAIL",
         }
     }
 }
@@ -68,7 +81,7 @@ impl GradedWork {
     }
 
     pub fn score(&self) -> usize {
-        self.results.iter().filter(|result| result.passed).count()
+        self.results.iter().filter(|result| result.has_passed()).count()
     }
 
     pub fn has_passed(&self) -> bool {
@@ -204,10 +217,12 @@ impl Report {
         writer.write_record(header.map(|cell| text_cell(cell).into_owned()))?;
         for (graded, group) in self.submissions.iter().zip(self.duplicate_groups()) {
             let work = graded.graded_work.as_ref();
-            let failed = graded.results().iter().find(|result| !result.passed);
+            let failed = graded.results().iter().find(|result| !result.has_passed());
             let score = work.map(|work| work.score().to_string()).unwrap_or_default();
             let mut row = vec![graded.name.clone(), score, self.test_names.len().to_string()];
-            row.extend(graded.results().iter().map(|result| u8::from(result.passed).to_string()));
+            row.extend(
+                graded.results().iter().map(|result| u8::from(result.has_passed()).to_string()),
+            );
             // The three columns before the tests are `submission`, `score` and `max_score`.
             row.resize(3 + self.test_names.len(), String::new());
             let Student { name, id, mail, moodle_participant, .. } = graded.student.clone();
@@ -231,7 +246,7 @@ impl Report {
 
     /// Returns the report as one JSON document. An unreadable submission has no score and no tests.
     pub fn json(&self) -> Result<String> {
-        let test = |(name, result): (&String, &TestResult)| json!({"name": name, "passed": result.passed, "message": result.message, "link": result.run_link});
+        let test = |(name, result): (&String, &TestResult)| json!({"name": name, "passed": result.has_passed(), "message": result.message, "link": result.run_link});
         let submission = |(graded, group): (&GradedSubmission, Option<usize>)| {
             let work = graded.graded_work.as_ref();
             let Student { name, id, mail, .. } = &graded.student;
@@ -262,9 +277,9 @@ impl Report {
             json!({
                 "name": name,
                 "name_format": "text",
-                "score": u8::from(result.passed),
+                "score": u8::from(result.has_passed()),
                 "max_score": 1,
-                "status": if result.passed { "passed" } else { "failed" },
+                "status": if result.has_passed() { "passed" } else { "failed" },
                 "output": result.details(),
                 "output_format": "text",
                 "visibility": "visible",
@@ -302,13 +317,13 @@ fn describe_failures(results: &[TestResult]) -> String {
         format!("  {label}: {}\n{}", one_line(&result.message), replay.unwrap_or_default())
     };
     if let [first, _, ..] = results
-        && results.iter().all(|result| !result.passed && result.details() == first.details())
+        && results.iter().all(|result| !result.has_passed() && result.details() == first.details())
     {
         return describe("all tests", first);
     }
     (1..)
         .zip(results)
-        .filter(|(_, result)| !result.passed)
+        .filter(|(_, result)| !result.has_passed())
         .map(|(number, result)| describe(&format!("test {number}"), result))
         .collect()
 }

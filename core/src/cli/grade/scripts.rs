@@ -1,6 +1,7 @@
 //! The grader of a coding exercise. A submission is a script, or a link to a run, from which only
 //! the script is used.
 
+use super::report::TestStatus;
 use super::submissions::{find_run_link, is_table_cell, submission_text};
 use super::{Attempt, GradedWork, Grader, TestResult};
 use anyhow::{Context as _, Result, bail, ensure};
@@ -80,8 +81,7 @@ impl<'a> ScriptGrader<'a> {
             )
         };
         TestResult {
-            passed: verdict.passed,
-            is_point_withheld: false,
+            status: if verdict.passed { TestStatus::Passed } else { TestStatus::Failed },
             message: format!("{message} (seed {})", verdict.seed),
             run_link: (!verdict.passed).then(run_url),
         }
@@ -149,20 +149,21 @@ impl Grader for ScriptGrader<'_> {
             .map(|(test, verdict)| self.test_result(&script, test, verdict))
             .collect();
         // A guard test only catches solutions that overshoot, so it earns no point by itself.
-        if self.tests.iter().zip(&results).all(|(test, result)| test.guard || !result.passed) {
+        if self.tests.iter().zip(&results).all(|(test, result)| test.guard || !result.has_passed())
+        {
             let main_tests = (1..).zip(self.tests.iter()).filter(|(_, test)| !test.guard);
             let numbers: Vec<_> = main_tests.map(|(number, _)| format!("test {number}")).collect();
-            for result in results.iter_mut().filter(|result| result.passed) {
-                *result = TestResult::failed(format!(
+            for result in results.iter_mut().filter(|result| result.has_passed()) {
+                result.message = format!(
                     "this test holds, but counts only when {} passes; {}",
                     numbers.join(" or "),
                     result.message
-                ));
-                result.is_point_withheld = true;
+                );
+                result.status = TestStatus::PointWithheld;
             }
         }
         // The notes point out likely mistakes, such as a misspelt function.
-        if let Some(failed) = results.iter_mut().find(|result| !result.passed) {
+        if let Some(failed) = results.iter_mut().find(|result| !result.has_passed()) {
             failed.message.extend(
                 self.rules.notes(&script).iter().map(|note| format!("; note: {}", note.reason)),
             );
