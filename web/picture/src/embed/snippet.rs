@@ -145,16 +145,12 @@ impl Snippet<'_> {
     }
 }
 
-/// Returns whether `url`, as a browser normalises it, leads to the computer on which it is opened.
-pub fn is_local_url(url: &str) -> bool {
-    let Some((scheme, rest)) = url.split_once("://") else { return false };
-    let host = rest.split(['/', ':']).next().unwrap_or_default();
-    let is_numeric = host.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-    scheme == "file"
-        || rest.starts_with("[::1]")
-        || host.rsplit('.').next() == Some("localhost")
-        || host == "0.0.0.0"
-        || (is_numeric && host.starts_with("127."))
+/// Returns whether the host name of a URL means the computer on which the URL is opened. The host
+/// name of a local file is empty.
+pub fn is_local_host(host: &str) -> bool {
+    matches!(host, "" | "localhost" | "[::1]" | "0.0.0.0")
+        || host.ends_with(".localhost")
+        || host.parse::<std::net::Ipv4Addr>().is_ok_and(|address| address.is_loopback())
 }
 
 /// Encodes `svg` as a `data:` URL.
@@ -244,11 +240,11 @@ mod tests {
 
     #[test]
     fn local_addresses_are_recognised() {
-        for url in ["http://127.0.0.1:8080/", "http://localhost/s/", "http://[::1]:8080/"] {
-            assert!(is_local_url(url), "{url}");
+        for host in ["127.0.0.1", "localhost", "site.localhost", "[::1]", ""] {
+            assert!(is_local_host(host), "{host}");
         }
-        for url in ["https://example.org/localhost/", "https://127.example.org/"] {
-            assert!(!is_local_url(url), "{url}");
+        for host in ["localhost.example.org", "127.example.org", "192.0.2.1"] {
+            assert!(!is_local_host(host), "{host}");
         }
     }
 

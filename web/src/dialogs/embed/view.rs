@@ -7,13 +7,13 @@ use crate::state::{Scene, filter_callback};
 use crate::widgets::draft_input::DraftInput;
 use crate::widgets::form::{checkbox, labelled_select};
 use crate::{page_url, panels};
-use switchyard_picture::embed::snippet::{SnippetForm, data_url, is_local_url};
+use switchyard_picture::embed::snippet::{SnippetForm, data_url, is_local_host};
 use switchyard_picture::numbers::{format_bytes, format_time};
 use switchyard_picture::panel::Tab;
 use switchyard_picture::share;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::theme::Theme;
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement, Url};
 use yew::{Context, Event, FocusEvent, Html, TargetCast, classes, html};
 
 impl EmbedDialog {
@@ -123,7 +123,10 @@ impl EmbedDialog {
     fn file_controls(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
-        let inline_picture_bytes = self.svg.as_ref().map_or(0, |svg| data_url(svg).len());
+        let inline_size = self
+            .svg
+            .as_ref()
+            .map_or_else(|| "…".to_owned(), |svg| format_bytes(data_url(svg).len()));
         let locations = self.locations();
         let location_options: Vec<_> = locations
             .iter()
@@ -132,10 +135,9 @@ impl EmbedDialog {
                     location.key().to_owned(),
                     match location {
                         PictureLocation::Site => scene.translate(Text::EmbedDialogSite).to_owned(),
-                        PictureLocation::Inline => scene.translate_with(
-                            Text::EmbedDialogInline,
-                            &[&format_bytes(inline_picture_bytes)],
-                        ),
+                        PictureLocation::Inline => {
+                            scene.translate_with(Text::EmbedDialogInline, &[&inline_size])
+                        }
                         PictureLocation::File => scene.translate(Text::EmbedDialogFile).to_owned(),
                     },
                 )
@@ -288,14 +290,16 @@ impl EmbedDialog {
                 <header>
                     <h3>{ scene.translate(Text::EmbedDialogSnippet) }</h3>
                     <span class="soft" role="status" data-testid="embed-copied">{ copy_status }</span>
-                    if self.form != SnippetForm::Iframe && self.location() == PictureLocation::File {
-                        <button class="plain boxed" data-testid="save-picture" disabled={self.svg.is_none()} onclick={link.callback(|_| Msg::SavePicture)}>
-                            { scene.translate_with(Text::SaveNamedFile, &[PICTURE_FILE]) }
-                        </button>
-                    }
-                    <button class="plain main" data-testid="embed-copy" onclick={link.callback(|_| Msg::Copy)}>{ scene.translate(Text::EmbedDialogCopy) }</button>
+                    <div class="quote-actions">
+                        if self.form != SnippetForm::Iframe && self.location() == PictureLocation::File {
+                            <button class="plain boxed" data-testid="save-picture" disabled={self.svg.is_none()} onclick={link.callback(|_| Msg::SavePicture)}>
+                                { scene.translate_with(Text::SaveNamedFile, &[PICTURE_FILE]) }
+                            </button>
+                        }
+                        <button class="plain main" data-testid="embed-copy" onclick={link.callback(|_| Msg::Copy)}>{ scene.translate(Text::EmbedDialogCopy) }</button>
+                    </div>
                 </header>
-                if is_local_url(&page_url::site_root_url()) {
+                if Url::new(&page_url::site_root_url()).is_ok_and(|site| is_local_host(&site.hostname())) {
                     <p class="bad" data-testid="embed-local">{ scene.translate(Text::EmbedDialogLocalAddress) }</p>
                 }
                 <textarea readonly=true rows="6" spellcheck="false" data-testid="embed-snippet" aria-label={scene.translate(Text::EmbedDialogSnippet)} value={markup} {onfocus} />
