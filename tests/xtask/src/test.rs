@@ -211,7 +211,7 @@ fn wasm_test_command(root: &Path) -> Result<Command> {
 }
 
 fn end_to_end_command(checks: &Checks, browser: &Browser) -> Command {
-    let mut tests = checks.cargo(&[&["test", "--workspace", "--test", "e2e"]]);
+    let mut tests = checks.cargo(&[&["test", "--no-fail-fast", "--workspace", "--test", "e2e"]]);
     tests.env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
     tests
 }

@@ -5,7 +5,6 @@ mod guide;
 mod lessons;
 mod manual;
 mod offline;
-mod pages;
 mod file_routing;
 mod reference;
 mod sources;

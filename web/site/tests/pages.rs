@@ -1,5 +1,5 @@
-//! Checks the links, scripts, tags, size and search data of every page of the site's books, such as
-//! the lessons and the manual.
+//! Checks the scripts, tags, size and search data of every page of the site's books, such as
+//! the lessons and the manual. `tests/e2e/links.rs` checks their links.
 
 use miniz_oxide::deflate::compress_to_vec;
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,21 +7,18 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
-use switchyard::builtin::ALL_SCENARIOS;
 use switchyard::clock::Duration;
-use switchyard::lab::LabInput;
-use switchyard::link;
 use switchyard_picture::share::open_link;
 use switchyard_site::LANGUAGES;
-use switchyard_site::book::{self, BOOKS};
+use switchyard_site::book::BOOKS;
 
 /// HTML elements that have no closing tag.
 const VOID_ELEMENTS: [&str; 8] = ["meta", "link", "input", "br", "hr", "img", "!doctype", "wbr"];
 
-/// The site with the books in it, built once for all tests.
+/// The folder of the built site.
 static SITE: LazyLock<PathBuf> = LazyLock::new(|| {
-    let site = Path::new(env!("CARGO_TARGET_TMPDIR")).join("site");
-    book::build(&site).expect("the books are built");
+    let site = xtask::site::dist_dir(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
+    assert!(site.join("learn").is_dir(), "there is no site to test: `cargo xtask build` makes it");
     site
 });
 
@@ -77,7 +74,7 @@ fn each_language_has_pages_of_the_same_names() {
 
 #[test]
 fn every_released_anchor_of_a_lesson_leads_to_a_section() {
-    for line in include_str!("../../../../tests/released/3/anchors.txt").lines() {
+    for line in include_str!("../../../tests/released/3/anchors.txt").lines() {
         let (lesson, anchors) = line.split_once(' ').unwrap();
         let page = fs::read_to_string(SITE.join(format!("learn/{lesson}.html"))).unwrap();
         let lost: Vec<_> = anchors
@@ -128,75 +125,6 @@ fn every_question_plays_to_its_answer_within_8_seconds() {
         played += 1;
     }
     assert!(played >= 15, "only {played} questions have a figure");
-}
-
-/// Link targets that are not built with the books: the landing page, playground, laboratory, figure
-/// element, font and gallery.
-const NON_BOOK_PATHS: [&str; 11] = [
-    "",
-    "zh/",
-    "play/",
-    "play/index.html",
-    "lab/",
-    "lab/index.html",
-    "embed/",
-    "figure.js",
-    "font.css",
-    "scenarios/en/index.html",
-    "scenarios/zh/index.html",
-];
-
-/// Returns whether the playground recognises `fragment` as the name of a scenario or mode.
-fn names_scenario_or_mode(fragment: &str) -> bool {
-    let is_method = |key| switchyard::jobs::SchedulingMethod::from_key(key).is_some();
-    ["build", "jobs", "practice", "cluster", "write"].contains(&fragment)
-        || fragment.strip_prefix("practice=").is_some_and(is_method)
-        || ALL_SCENARIOS.iter().any(|(key, _)| *key == fragment)
-}
-
-/// Returns the relative path from a page to the site root.
-fn root_of(file: &Path) -> String {
-    "../".repeat(
-        file.strip_prefix(SITE.as_path()).expect("a page of the site").components().count() - 1,
-    )
-}
-
-#[test]
-fn every_link_inside_the_site_leads_somewhere() {
-    let pages = pages();
-    for (file, page) in &pages {
-        for (name, attributes, _) in tags(page) {
-            let target = attribute(attributes, if name == "script" { "src" } else { "href" });
-            let Some(target) = target.filter(|target| !target.contains(':')) else { continue };
-            let (path, fragment) = target.split_once('#').unwrap_or((target, ""));
-            let path = path.split('?').next().unwrap_or(path);
-            let root = root_of(file);
-            if NON_BOOK_PATHS.iter().any(|other| path == format!("{root}{other}")) {
-                // Links into the playground or the laboratory must have a fragment that opens.
-                let opens = if path.ends_with("lab/") {
-                    LabInput::open(fragment).is_ok()
-                } else {
-                    names_scenario_or_mode(fragment) || link::RunLink::decode(fragment).is_ok()
-                };
-                assert!(fragment.is_empty() || opens, "{}: {target}", file.display());
-                continue;
-            }
-            let target_file =
-                if path.is_empty() { file.clone() } else { file.parent().unwrap().join(path) };
-            let target_file = fs::canonicalize(&target_file)
-                .unwrap_or_else(|_| panic!("{}: {target}", file.display()));
-            // A fragment such as `practice=7` is a parameter for the page's script.
-            if !fragment.is_empty() && !fragment.starts_with("practice=") {
-                let page = fs::read_to_string(target_file)
-                    .unwrap_or_else(|_| panic!("{}: {target}", file.display()));
-                assert!(
-                    page.contains(&format!("id=\"{fragment}\"")),
-                    "{}: {target}",
-                    file.display()
-                );
-            }
-        }
-    }
 }
 
 #[test]
@@ -260,11 +188,10 @@ fn every_tag_that_is_opened_is_closed() {
             }
         }
         assert!(open.is_empty(), "{}: {open:?}", file.display());
-        let ids: Vec<_> =
-            tags(&page).filter_map(|(_, attributes, _)| attribute(attributes, "id")).collect();
-        let unique: BTreeSet<_> = ids.iter().collect();
-        let duplicate = ids.iter().find(|id| ids.iter().filter(|other| other == id).count() > 1);
-        assert_eq!(ids.len(), unique.len(), "{}: an id twice: {duplicate:?}", file.display());
+        let mut ids = BTreeSet::new();
+        for id in tags(&page).filter_map(|(_, attributes, _)| attribute(attributes, "id")) {
+            assert!(ids.insert(id), "{}: the id {id} occurs twice", file.display());
+        }
     }
 }
 
