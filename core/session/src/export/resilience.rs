@@ -76,12 +76,12 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics, degrade
         )?;
     }
     let ClientMetrics { goodput, latency, outage, wasted, .. } = metrics;
-    let [p50, p99] = [latency.p50, latency.p99].map(format_seconds);
-    writeln!(
-        out,
-        "\ngoodput {goodput:.2} per second, latency p50 {p50}, p99 {p99}; {:.1} % of the work wasted",
-        wasted * 100.0
-    )?;
+    write!(out, "\ngoodput {goodput:.2} per second")?;
+    if metrics.answered > 0 {
+        let [p50, p99] = [latency.p50, latency.p99].map(format_seconds);
+        write!(out, ", latency p50 {p50}, p99 {p99}")?;
+    }
+    writeln!(out, "; {:.1} % of the work wasted", wasted * 100.0)?;
     let failures = &metrics.failures;
     if !failures.is_empty() {
         writeln!(out, "failed: {}", describe_failures(failures))?;

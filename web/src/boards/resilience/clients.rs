@@ -6,7 +6,9 @@ use crate::widgets::plot::plot;
 use switchyard::clock::MICROS_PER_SECOND;
 use switchyard::view::{ClientMetrics, ClientView, FailureCount, TierMetrics, Trend};
 use switchyard_picture::chart::metrics::requests_chart;
-use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
+use switchyard_picture::numbers::{
+    format_client_p99, format_decimal, format_percent, format_trimmed,
+};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::incident::{circuit_text, failure_label_and_explanation};
 use yew::{Html, html};
@@ -47,7 +49,7 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientMetrics) -> Html {
         ("goodput", Text::GoodputNow, format_rate(rates.answered)),
         ("amplification", Text::Amplification, format_decimal(metrics.amplification, 2)),
         ("wasted", Text::Wasted, format!("{} %", format_percent(metrics.wasted))),
-        ("client-p99", Text::ClientP99, format_seconds(metrics.latency.p99)),
+        ("client-p99", Text::ClientP99, format_client_p99(metrics)),
     ];
     html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ plot(scene, requests_chart(&metrics.trend, time_axis_end(scene)), None) }</div> }
 }

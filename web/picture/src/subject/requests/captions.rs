@@ -11,7 +11,7 @@ use super::model::{
 };
 use super::pipeline_boxes::fault_label;
 use crate::frame::Frame;
-use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
+use crate::numbers::{format_client_p99, format_duration, format_percent, format_trimmed};
 use crate::subject::recent_events;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
@@ -71,7 +71,7 @@ pub fn result_caption(frame: &Frame, lang: Lang, metrics: &ClientMetrics) -> Sta
     let costs: [&dyn ToString; 3] = [
         &format_trimmed(metrics.amplification, 2),
         &format_percent(metrics.wasted),
-        &format_seconds(metrics.latency.p99),
+        &format_client_p99(metrics),
     ];
     let mut explanation = fill(lang, Text::RequestsCosts, &costs);
     if let Some(most_frequent) = metrics.failures.iter().max_by_key(|count| count.requests) {

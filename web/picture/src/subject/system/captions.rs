@@ -48,7 +48,10 @@ pub fn headline_text(diagnosis: &Diagnosis, lang: Lang) -> &str {
 pub fn run_summary(run: &SystemRun, lang: Lang) -> Option<String> {
     let clients = run.end.as_ref()?.view.metrics.clients()?;
     peak_backlog(run, lang).or_else(|| {
-        let ended = (clients.answered + clients.failed).max(1);
+        if clients.answered == 0 {
+            return Some(lang.translate(Text::SystemNoAnswers).to_owned());
+        }
+        let ended = clients.answered + clients.failed;
         let share = format_share(clients.failed as f64 / ended as f64);
         let p99 = format_seconds(clients.latency.p99);
         Some(lang.translate_with(Text::SystemRunSummary, &[&share, &p99]))

@@ -92,6 +92,14 @@ fn waterfall_has_a_row_for_each_awaited_try() {
 }
 
 #[test]
+fn a_run_without_answers_has_no_latency() {
+    let run = system_at(player(RETRIED), 0).run;
+    assert_eq!(run_summary(&run, Lang::En).unwrap(), "No request is answered.");
+    let clients = run.end.as_ref().unwrap().view.metrics.clients().unwrap();
+    assert_eq!(crate::numbers::format_client_p99(clients), "–");
+}
+
+#[test]
 fn each_knob_changes_the_summary() {
     for (key, _) in builtin::ALL_SCENARIOS.iter() {
         let config = builtin::config(key).unwrap();

@@ -1,10 +1,10 @@
 //! The card of a system's clients, with their rate of requests, error rate and p99 latency.
 
 use super::card::Card;
-use super::label::{Label, NO_VALUE, list_facts};
+use super::label::{Label, list_facts};
 use crate::drawing::{draw_label, small_style};
 use crate::frame::SystemFrame;
-use crate::numbers::{format_duration, format_flow, format_share};
+use crate::numbers::{NO_VALUE, format_duration, format_flow, format_share};
 use crate::text::{Lang, Text};
 use switchyard::diagnosis::{Goal, GoalKind};
 use switchyard_diagram::svg::{Anchor, Colour, Style, SvgBuilder, TextStyle};

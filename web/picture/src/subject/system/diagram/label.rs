@@ -6,8 +6,6 @@ use switchyard_diagram::svg::{Anchor, Colour, Font, SvgBuilder, TextStyle};
 
 /// The distance between the baselines of consecutive lines.
 pub(super) const LINE_HEIGHT: f64 = 15.0;
-/// The text in place of a value that the window does not have.
-pub(super) const NO_VALUE: &str = "–";
 const COMMAS: [char; 2] = [',', '，'];
 
 /// A line of text that consists of spans.

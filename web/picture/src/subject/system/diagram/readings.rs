@@ -1,10 +1,10 @@
 //! The measurements of a tier at the playhead, as the words and meters of its card.
 
 use super::graph::CardKind;
-use super::label::{Label, NO_VALUE, list_facts};
+use super::label::{Label, list_facts};
 use super::meter::{CELLS_MAX, Cell, Meter};
 use crate::frame::SystemFrame;
-use crate::numbers::{format_duration, format_share, format_trimmed};
+use crate::numbers::{NO_VALUE, format_duration, format_share, format_trimmed};
 use crate::subject::system::marks::{WAITING, WORKING};
 use crate::text::{Lang, Text};
 use switchyard::diagnosis::{Badge, CauseKind, FULL, TierReport};
