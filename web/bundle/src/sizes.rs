@@ -61,7 +61,6 @@ struct Row {
     name: String,
     raw: usize,
     gzip: usize,
-    brotli: usize,
 }
 
 impl Sizes {
@@ -85,7 +84,6 @@ impl Sizes {
                 name: file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/"),
                 raw: content.len(),
                 gzip: if packed { content.len() } else { gzip_size(&content)? },
-                brotli: if packed { content.len() } else { brotli_size(&content)? },
             });
         }
         let paints = pages.into_iter().map(|(page, blocking)| {
@@ -108,11 +106,10 @@ impl Sizes {
     pub fn table(&self) -> String {
         let names = self.rows.iter().chain(&self.first_paints).map(|row| row.name.len());
         let width = names.max().unwrap_or(0).max(24);
-        let mut table =
-            format!("{:width$}  {:>9}  {:>9}  {:>9}", "size in kB", "raw", "gzip", "brotli");
+        let mut table = format!("{:width$}  {:>9}  {:>9}", "size in kB", "raw", "gzip");
         let mut line = |row: &Row| {
-            let [raw, gzip, brotli] = [row.raw, row.gzip, row.brotli].map(kilobytes);
-            table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}  {brotli:>9}", row.name);
+            let [raw, gzip] = [row.raw, row.gzip].map(kilobytes);
+            table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}", row.name);
         };
         self.rows
             .iter()
@@ -140,10 +137,8 @@ impl Sizes {
                 .is_none_or(|folder| row.gzip == largest_first_paint(folder))
         });
         for (row, budget) in budgets {
-            let [raw, gzip, brotli, budget] =
-                [row.raw, row.gzip, row.brotli, budget].map(kilobytes);
-            table +=
-                &format!("\n{:width$}  {raw:>9}  {gzip:>9}  {brotli:>9}  of {budget}", row.name);
+            let [raw, gzip, budget] = [row.raw, row.gzip, budget].map(kilobytes);
+            table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}  of {budget}", row.name);
         }
         table
     }
@@ -234,11 +229,10 @@ fn page_of(row: &Row) -> &str {
 }
 
 fn sum(rows: &[Row], name: String, includes: impl Fn(&Row) -> bool) -> Row {
-    let zero = Row { name, raw: 0, gzip: 0, brotli: 0 };
+    let zero = Row { name, raw: 0, gzip: 0 };
     rows.iter().filter(|row| includes(row)).fold(zero, |sum, row| Row {
         raw: sum.raw + row.raw,
         gzip: sum.gzip + row.gzip,
-        brotli: sum.brotli + row.brotli,
         ..sum
     })
 }
@@ -282,13 +276,6 @@ pub fn gzipped(content: &[u8], level: Compression) -> Result<Vec<u8>> {
     Ok(encoder.finish()?)
 }
 
-fn brotli_size(content: &[u8]) -> Result<usize> {
-    let parameters = brotli::enc::BrotliEncoderParams { quality: 9, ..Default::default() };
-    let mut packed = Vec::new();
-    brotli::BrotliCompress(&mut &*content, &mut packed, &parameters)?;
-    Ok(packed.len())
-}
-
 fn kilobytes(bytes: usize) -> String {
     format!("{:.1}", bytes as f64 / 1000.0)
 }
@@ -297,19 +284,19 @@ fn kilobytes(bytes: usize) -> String {
 mod tests {
     use super::*;
 
-    fn row(name: &str, raw: usize, gzip: usize, brotli: usize) -> Row {
-        Row { name: name.to_owned(), raw, gzip, brotli }
+    fn row(name: &str, raw: usize, gzip: usize) -> Row {
+        Row { name: name.to_owned(), raw, gzip }
     }
 
     #[test]
     fn the_table_sums_what_has_a_budget() {
         let rows = vec![
-            row("index.html", 2_000, 900, 800),
-            row("switchyard-engine-0a1b.wasm", 900_000, 300_000, 250_000),
-            row("switchyard-web-0a1b.js", 40_000, 10_000, 9_000),
-            row("switchyard-web-0a1b_bg.wasm", 900_000, 330_000, 280_000),
-            row("switchyard-web-0a1b_bg.wasm.lzma2", 240_000, 240_000, 240_000),
-            row("unpack-2c3d.wasm", 20_000, 10_000, 9_000),
+            row("index.html", 2_000, 900),
+            row("switchyard-engine-0a1b.wasm", 900_000, 300_000),
+            row("switchyard-web-0a1b.js", 40_000, 10_000),
+            row("switchyard-web-0a1b_bg.wasm", 900_000, 330_000),
+            row("switchyard-web-0a1b_bg.wasm.lzma2", 240_000, 240_000),
+            row("unpack-2c3d.wasm", 20_000, 10_000),
         ];
         let paint =
             sum(&rows, "first paint of index.html".to_owned(), |row| row.name == "index.html");
@@ -320,18 +307,18 @@ mod tests {
             .map(|line| line.split_whitespace().collect::<Vec<_>>().join(" "))
             .collect();
         let expected = [
-            "size in kB raw gzip brotli".to_owned(),
-            "switchyard-web-0a1b.js 40.0 10.0 9.0".to_owned(),
-            "all files 2102.0 890.9 788.8".to_owned(),
-            format!("playground 300.0 260.0 258.0 of {}", kilobytes(PLAYGROUND_MAX)),
-            format!("engine 900.0 300.0 250.0 of {}", kilobytes(ENGINE_MAX)),
-            format!("laboratory 0.0 0.0 0.0 of {}", kilobytes(LAB_PAGE_MAX)),
-            "first paint of index.html 2.0 0.9 0.8 of 60.0".to_owned(),
+            "size in kB raw gzip".to_owned(),
+            "switchyard-web-0a1b.js 40.0 10.0".to_owned(),
+            "all files 2102.0 890.9".to_owned(),
+            format!("playground 300.0 260.0 of {}", kilobytes(PLAYGROUND_MAX)),
+            format!("engine 900.0 300.0 of {}", kilobytes(ENGINE_MAX)),
+            format!("laboratory 0.0 0.0 of {}", kilobytes(LAB_PAGE_MAX)),
+            "first paint of index.html 2.0 0.9 of 60.0".to_owned(),
         ];
         assert!(expected.iter().all(|line| lines.contains(line)), "{table}");
         assert!(lines.len() == 17, "{table}");
         assert!(sizes.budget_violations().is_empty());
-        sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND_MAX - 259_999, 1));
+        sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND_MAX - 259_999));
         sizes.first_paints[0].gzip = 60_001;
         assert_eq!(sizes.budget_violations().len(), 2, "{:?}", sizes.budget_violations());
         assert!(
@@ -345,10 +332,10 @@ mod tests {
     #[test]
     fn large_folder_is_collapsed_to_its_sum_and_largest_page() {
         let mut rows: Vec<_> = (0..20)
-            .map(|page| row(&format!("book/en/p{page}.html"), 2_000, 1_000 + page, 900))
+            .map(|page| row(&format!("book/en/p{page}.html"), 2_000, 1_000 + page))
             .collect();
-        rows.push(row("book/en/search.json", 500, 400, 300));
-        rows.push(row("book/index.html", 300, 200, 100));
+        rows.push(row("book/en/search.json", 500, 400));
+        rows.push(row("book/index.html", 300, 200));
         let paints = rows.iter().filter(|row| row.name.ends_with("html"));
         let paints = paints
             .map(|page| Row { name: format!("{FIRST_PAINT_PREFIX}{}", page.name), ..page.clone() })
@@ -381,7 +368,6 @@ mod tests {
     fn compressed_text_is_smaller() -> Result<()> {
         let text = "switchyard ".repeat(100);
         assert!(gzip_size(text.as_bytes())? < 60);
-        assert!(brotli_size(text.as_bytes())? < 60);
         Ok(())
     }
 }
