@@ -10,7 +10,7 @@ const words = {
 }[language];
 /** More is not kept. */
 const PRESSED_MAX = 16;
-/** How long a button may take to become enabled, in milliseconds. */
+/** How long a control may take to appear and become enabled, in milliseconds. */
 const ENABLING_MS = 5_000;
 
 /** The selectors of the kept clicks. */
@@ -92,16 +92,16 @@ function onKey({ key, code, shiftKey, ctrlKey, metaKey, altKey, repeat, target }
   const isShortcut = (key.length === 1 || key.startsWith("Arrow")) && !(ctrlKey || metaKey || altKey || repeat);
   if (!isShortcut || (key === " " && target instanceof HTMLButtonElement) || !part(".waiting")) return;
   keep(async () => {
-    // A key may stand for the main button.
-    await enabled("[data-testid=lead-do]");
+    // A key may stand for the main button, and "Crash the leader" is disabled until there is one.
+    await waitUntil(() => !part("[data-testid=lead-do][aria-disabled=true]"));
     document.body.dispatchEvent(new KeyboardEvent("keydown", { key, code, shiftKey, bubbles: true, cancelable: true }));
   });
 }
 
-/** Waits while a control is disabled, as "Crash the leader" is until there is one. @param {string} selector */
-async function enabled(selector) {
+/** Waits until the condition holds, or for `ENABLING_MS`. @param {() => unknown} condition */
+async function waitUntil(condition) {
   const deadline = performance.now() + ENABLING_MS;
-  while (part(`${selector}[aria-disabled=true]`) && performance.now() < deadline) await nextFrame();
+  while (!condition() && performance.now() < deadline) await nextFrame();
 }
 
 /** @param {string} selector of a button or of a part of the picture */
@@ -110,7 +110,8 @@ function keepClick(selector) {
   if (clicked.has(selector) && !selector.includes("send-task")) return;
   clicked.add(selector);
   keep(async () => {
-    await enabled(selector);
+    // On a slow computer, the picture is painted some frames after the rest of the page.
+    await waitUntil(() => part(`${selector}:not([aria-disabled=true])`));
     part(selector)?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
   });
 }
