@@ -140,6 +140,11 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         page.client.switch_to_window(spare_window.clone()).await?;
         // Each tab has its own viewport, whose size decides how many queued tasks are drawn.
         page.set_viewport(1440, 900).await?;
+        // A student who follows the link to an exercise is not offered an unrelated run. If it were
+        // offered, opening the list would decline it, and the offer below would be missing.
+        page.open("?exercise=packing").await?;
+        open_saved_runs(page).await?;
+        page.expect_text("left-list", &[&shown.time]).await?;
         page.open("").await?;
         page.expect_text("offer", &["Continue where you left", &shown.time]).await?;
         page.click("take-offer").await?;

@@ -78,6 +78,12 @@ pub fn scenario_key() -> Option<String> {
     }
 }
 
+/// Returns whether the query string names an exercise or a scenario.
+pub fn query_names_run() -> bool {
+    let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
+    ["exercise", "scenario"].iter().any(|name| parameter_in(&query, name).is_some())
+}
+
 /// Returns the parameter `name` from the query string or, failing that, from the fragment.
 fn parameter(name: &str) -> Option<String> {
     parameter_in(&location()?.search().ok()?, name).or_else(|| parameter_in(&fragment(), name))

@@ -2,7 +2,6 @@
 //! rules are in [`crate::state::saved`].
 
 use super::{App, Msg};
-use crate::browser;
 use crate::browser::save;
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::picture::PictureRequest;
@@ -12,6 +11,7 @@ use crate::state::saved::{
     tab_locks,
 };
 use crate::state::{Banner, Command, Dialog, share};
+use crate::{browser, page_url};
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -206,6 +206,13 @@ impl App {
         });
     }
 
+    /// Returns whether the query string has opened an exercise or scenario other than that of
+    /// `entry`. An address with a fragment is compared in [`find_closed_tabs`].
+    fn address_names_other_run(&self, entry: &SavedRun) -> bool {
+        page_url::query_names_run()
+            && !entry.has_title(&self.player.session().borrow().scenario().title)
+    }
+
     /// Dismisses the current offer. A closed tab's autosave is marked as declined so that it is not
     /// offered again.
     fn decline_offer(&mut self) {
@@ -240,6 +247,7 @@ impl App {
             SaveCommand::SaveAsFile => self.save_file(cx),
             // Do not interrupt a user who has already started working.
             SaveCommand::Offer(Offer::Continue(_)) if self.autosave.has_acted => {}
+            SaveCommand::Offer(Offer::Continue(entry)) if self.address_names_other_run(&entry) => {}
             SaveCommand::Offer(offer) => self.ui_mut().offer = Some(offer),
             SaveCommand::Decline => self.decline_offer(),
             SaveCommand::Fetch(entry) => self.load_saved_run(entry),

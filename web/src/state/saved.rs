@@ -132,6 +132,11 @@ impl SavedRun {
         serde_json::to_string(self).expect("an entry has text keys and whole numbers")
     }
 
+    /// Returns whether the run's scenario has `title`, as far as titles are stored.
+    pub fn has_title(&self, title: &str) -> bool {
+        self.title == truncate(title, TITLE_MAX)
+    }
+
     /// Returns the scenario's title in `lang`.
     pub fn localised_title(&self, lang: Lang) -> String {
         let builtin_title = self.builtin.as_deref().and_then(|key| scenario_title(lang, key));
