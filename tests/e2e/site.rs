@@ -117,7 +117,10 @@ async fn check_pages(name: &str, theme: &str) -> Result<()> {
             .collect();
         page.devtools_command("Emulation.setEmulatedMedia", json!({ "features": features }))
             .await?;
-        let pages = pages()?;
+        let mut pages = pages()?;
+        // The lessons have a test of their own. Their print page repeats them all, and is too large
+        // for axe.
+        pages.retain(|path| !path.starts_with("learn/") || path == "learn/index.html");
         for path in sample_evenly(5, one_of_each_kind(&pages)) {
             open(page, path).await?;
             check_accessibility(page, &axe, &format!("{path} in {theme}")).await?;
