@@ -11,7 +11,7 @@ jobs:
   all:
     # Its image has Chrome, Firefox, their drivers, Node and Python.
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v7
       - run: sudo apt-get update && sudo apt-get install --yes pandoc prometheus valgrind

@@ -33,7 +33,7 @@ impl<'a> Checks<'a> {
         is_full_run: bool,
         checks: impl FnOnce(&mut Self) -> Result<()>,
     ) -> bool {
-        let mut this = Self { root, is_full_run, report: Report::begin() };
+        let mut this = Self { root, is_full_run, report: Report::begin(is_full_run) };
         if let Err(error) = checks(&mut this) {
             this.report.fail("the run", &error);
         }
@@ -120,7 +120,7 @@ mod tests {
     /// `lines` lines of the report.
     fn report_tail(script: &str, lines: usize) -> (bool, Vec<String>) {
         let mut checks =
-            Checks { root: Path::new("."), is_full_run: false, report: Report::begin() };
+            Checks { root: Path::new("."), is_full_run: false, report: Report::begin(false) };
         let mut command = Command::new("sh");
         command.args(["-c", script]);
         checks.run_tests("tests", command, 1);

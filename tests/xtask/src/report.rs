@@ -27,6 +27,8 @@ pub struct Report {
     /// Number of tests that run only with `--all`. Invariant: the runner counts them as skipped, so
     /// `deferred <= counts.skipped` after its closing line.
     deferred: usize,
+    /// Whether this run has `--all`, so that one of its steps runs the deferred tests.
+    is_full_run: bool,
     /// The duration and name of each timed test.
     times: Vec<(Duration, String)>,
     /// The skipped checks, each as `NAME: PROGRAM is missing`.
@@ -37,12 +39,13 @@ pub struct Report {
 
 impl Report {
     /// Creates an empty report for a run that begins now.
-    pub fn begin() -> Self {
+    pub fn begin(is_full_run: bool) -> Self {
         let (times, skipped, failures) = Default::default();
         Self {
             start: Instant::now(),
             counts: Summary::default(),
             deferred: 0,
+            is_full_run,
             times,
             skipped,
             failures,
@@ -122,8 +125,8 @@ impl fmt::Display for Report {
             writeln!(f, "{:>12}  {name}", format_duration(*time))?;
         }
         writeln!(f)?;
-        if self.deferred > 0 {
-            writeln!(f, "left to `cargo xtask test --all`: {} end-to-end tests", self.deferred)?;
+        if self.deferred > 0 && !self.is_full_run {
+            writeln!(f, "left to `cargo xtask test --all`: {} tests", self.deferred)?;
         }
         self.skipped.iter().try_for_each(|line| writeln!(f, "skipped: {line}"))?;
         self.failures.iter().try_for_each(|title| writeln!(f, "failed: {title}"))?;
@@ -140,14 +143,16 @@ mod tests {
 
     #[test]
     fn tests_deferred_to_the_all_flag_are_not_counted_as_skipped() {
-        let mut report = Report::begin();
+        let mut report = Report::begin(false);
         let mut stopwatch = Stopwatch::new(2);
         let lines = ["running 2 tests", "test a ... ignored, with --all", "test b ... ok"];
         for line in lines.into_iter().chain(["test result: ok. 1 passed; 0 failed; 1 ignored"]) {
             report.process_line(line, &mut stopwatch);
         }
         let text = report.to_string();
-        assert!(text.ends_with("--all`: 1 end-to-end tests\n1 passed, 0 failed"), "{text}");
+        assert!(text.ends_with("--all`: 1 tests\n1 passed, 0 failed"), "{text}");
         assert!(text.contains(" s  b\n"), "{text}");
+        report.is_full_run = true;
+        assert!(!report.to_string().contains("left to"));
     }
 }

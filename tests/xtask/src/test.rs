@@ -19,6 +19,8 @@ use crate::{
 /// The tests that count instructions under Valgrind. They take a minute, and run only with the
 /// workspace.
 const INSTRUCTION_COUNT_TESTS: &str = "growth::no_cost_bends_upwards";
+/// The test of 20,000 systems with tiers, which runs only when it is named.
+const MANUAL_SOAK_TEST: &str = "soak::many_combinations_of_tiers_satisfy_the_laws";
 /// The long soak tests as `(number of seeds, name)`. `None` runs each consensus protocol; a named
 /// soak picks its protocols at random.
 const SOAKS: [(&str, Option<&str>); 4] = [
@@ -113,6 +115,7 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
         }
         for part in parts {
             match part {
+                Part::Native if all => test_deferred_natively(checks),
                 Part::Native | Part::Wasm | Part::Site => {}
                 Part::Firefox => test_in_firefox(checks),
                 Part::Peers => test_peers(checks)?,
@@ -155,6 +158,14 @@ pub fn soak_command(root: &Path, options: &[&str]) -> Command {
 fn compile_native(checks: &mut Checks) -> bool {
     let tests = checks.cargo(&[&["test", "--no-run", "--workspace"]]);
     checks.check("compiling the native tests: 5 to 15 minutes the first time", tests)
+}
+
+/// Runs the native tests that are marked `#[ignore = "with --all"]`. Some run in real time, so they
+/// do not share the machine with the site's build.
+fn test_deferred_natively(checks: &mut Checks) {
+    let mut tests = checks.cargo(&[&["test", "--no-fail-fast", "--workspace"]]);
+    tests.args(["--", "--ignored", "--skip", MANUAL_SOAK_TEST]);
+    checks.run_tests("long native tests", tests, stopwatch::test_threads());
 }
 
 fn test_in_chrome(checks: &mut Checks, browser: &Browser) {
