@@ -180,11 +180,18 @@ impl App {
     fn find_closed_tab_autosaves(&self) {
         let emit = self.emit.clone();
         let address = self.last_fragment.clone();
+        let requested_title = page_url::query_names_run()
+            .then(|| self.player.session().borrow().scenario().title.clone());
         spawn_local(async move {
             let Ok(listing) = store::list_runs().await else { return };
             let open_tab_ids = tab_locks::open_tab_ids().await;
-            let (recovery, expired_ids) =
-                find_closed_tabs(&listing.entries, &open_tab_ids, &address, store::now_ms());
+            let (recovery, expired_ids) = find_closed_tabs(
+                &listing.entries,
+                &open_tab_ids,
+                &address,
+                requested_title.as_deref(),
+                store::now_ms(),
+            );
             // If the deletion fails, it is retried on the next visit.
             let _ = store::delete(&expired_ids).await;
             let has_autosaves = listing
@@ -204,13 +211,6 @@ impl App {
                 Recovery::Nothing => {}
             }
         });
-    }
-
-    /// Returns whether the query string has opened an exercise or scenario other than that of
-    /// `entry`. An address with a fragment is compared in [`find_closed_tabs`].
-    fn address_names_other_run(&self, entry: &SavedRun) -> bool {
-        page_url::query_names_run()
-            && !entry.has_title(&self.player.session().borrow().scenario().title)
     }
 
     /// Dismisses the current offer. A closed tab's autosave is marked as declined so that it is not
@@ -247,7 +247,6 @@ impl App {
             SaveCommand::SaveAsFile => self.save_file(cx),
             // Do not interrupt a user who has already started working.
             SaveCommand::Offer(Offer::Continue(_)) if self.autosave.has_acted => {}
-            SaveCommand::Offer(Offer::Continue(entry)) if self.address_names_other_run(&entry) => {}
             SaveCommand::Offer(offer) => self.ui_mut().offer = Some(offer),
             SaveCommand::Decline => self.decline_offer(),
             SaveCommand::Fetch(entry) => self.load_saved_run(entry),

@@ -133,7 +133,7 @@ impl SavedRun {
     }
 
     /// Returns whether the run's scenario has `title`, as far as titles are stored.
-    pub fn has_title(&self, title: &str) -> bool {
+    fn has_title(&self, title: &str) -> bool {
         self.title == truncate(title, TITLE_MAX)
     }
 
@@ -225,10 +225,14 @@ pub enum Recovery {
 
 /// Returns the recovery for a page opened at `address`, and the IDs of autosaves that exceed the
 /// age or count limit. `open_tabs` holds the IDs of tabs that are still open.
+///
+/// If the page's query string names an exercise or a scenario, `requested_title` is its title, and
+/// no other run is offered.
 pub fn find_closed_tabs(
     entries: &[SavedRun],
     open_tabs: &BTreeSet<String>,
     address: &str,
+    requested_title: Option<&str>,
     now_ms: u64,
 ) -> (Recovery, Vec<String>) {
     let mut closed: Vec<(&SavedRun, &ClosedTab)> = entries
@@ -250,6 +254,7 @@ pub fn find_closed_tabs(
         !tab.declined
             && age(entry) <= OFFER_TTL_MS
             && (address.is_empty() || tab.address == address)
+            && requested_title.is_none_or(|title| entry.has_title(title))
     });
     let found = match (restored, offered) {
         (Some((entry, _)), _) => Recovery::AlreadyRestored(entry.id.clone()),
@@ -346,7 +351,7 @@ mod tests {
         ];
         let open_tabs = BTreeSet::from(["alive".to_owned()]);
         let offered = |entries: &[SavedRun], address: &str| match find_closed_tabs(
-            entries, &open_tabs, address, now,
+            entries, &open_tabs, address, None, now,
         )
         .0
         {
@@ -363,11 +368,22 @@ mod tests {
     }
 
     #[test]
+    fn a_requested_run_is_offered_its_own_autosave_even_if_another_is_newer() {
+        let entries = [("Queues", 1), ("Raft", 2)].map(|(title, saved_at_ms)| SavedRun {
+            title: title.to_owned(),
+            ..autosave(title, saved_at_ms, ClosedTab::default())
+        });
+        let found = |title| find_closed_tabs(&entries, &BTreeSet::new(), "", Some(title), 3).0;
+        assert_eq!(found("Queues"), Recovery::Offer(entries[0].clone()));
+        assert_eq!(found("Paxos"), Recovery::Nothing);
+    }
+
+    #[test]
     fn reload_offers_the_autosave_if_the_address_is_outdated() {
         let outdated = ClosedTab { address: "v2.1.a".to_owned(), ..ClosedTab::default() };
         let complete = ClosedTab { is_address_complete: true, ..outdated.clone() };
         let found = |tab: ClosedTab| {
-            find_closed_tabs(&[autosave("1", 5, tab)], &BTreeSet::new(), "v2.1.a", 6).0
+            find_closed_tabs(&[autosave("1", 5, tab)], &BTreeSet::new(), "v2.1.a", None, 6).0
         };
         assert!(matches!(found(outdated), Recovery::Offer(_)));
         assert_eq!(found(complete), Recovery::AlreadyRestored("1".to_owned()));
@@ -380,12 +396,13 @@ mod tests {
             .map(|n| autosave(&n.to_string(), now - 1_000 * n, ClosedTab::default()))
             .collect();
         entries.push(entry("saved", "Mine", 0));
-        let (_, expired) = find_closed_tabs(&entries, &BTreeSet::new(), "", now);
+        let (_, expired) = find_closed_tabs(&entries, &BTreeSet::new(), "", None, now);
         assert_eq!(expired, ["5", "6"]);
         let (_, expired) = find_closed_tabs(
             &[autosave("1", now - CLOSED_TAB_TTL_MS - 1, ClosedTab::default())],
             &BTreeSet::new(),
             "",
+            None,
             now,
         );
         assert_eq!(expired, ["1"]);
