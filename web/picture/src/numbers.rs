@@ -11,9 +11,9 @@ use switchyard::view::ClientMetrics;
 /// The dash that stands for a value that has not been measured.
 pub const NO_VALUE: &str = "–";
 
-/// Formats the p99 latency of the answered requests, or returns [`NO_VALUE`] if there are none.
+/// Formats the clients' p99 latency, or returns [`NO_VALUE`] if it was not measured.
 pub fn format_client_p99(clients: &ClientMetrics) -> String {
-    if clients.answered == 0 { NO_VALUE.to_owned() } else { format_seconds(clients.latency.p99) }
+    clients.measured_latency().map_or(NO_VALUE.to_owned(), |latency| format_seconds(latency.p99))
 }
 
 /// Formats a time like a stopwatch: `0:12.413`, `1:02:03.400`.

@@ -36,8 +36,8 @@ fn write_main_result(out: &mut String, view: &View, progress: &Progress) -> Resu
     if let Some(clients) = metrics.clients() {
         let requests = count_with_noun(clients.requests, "request");
         write!(out, "The system answered {} of {requests}", clients.answered)?;
-        if clients.latency.max > 0.0 {
-            write!(out, ", with a p99 latency of {}", format_seconds(clients.latency.p99))?;
+        if let Some(latency) = clients.measured_latency() {
+            write!(out, ", with a p99 latency of {}", format_seconds(latency.p99))?;
             // An expectation may count failed requests as infinitely slow, and show another p99.
             if clients.failed > 0 {
                 write!(out, " among the answered requests")?;

@@ -75,9 +75,9 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics, degrade
             view.classes[class.index()].name
         )?;
     }
-    let ClientMetrics { goodput, latency, outage, wasted, .. } = metrics;
+    let ClientMetrics { goodput, outage, wasted, .. } = metrics;
     write!(out, "\ngoodput {goodput:.2} per second")?;
-    if metrics.answered > 0 {
+    if let Some(latency) = metrics.measured_latency() {
         let [p50, p99] = [latency.p50, latency.p99].map(format_seconds);
         write!(out, ", latency p50 {p50}, p99 {p99}")?;
     }

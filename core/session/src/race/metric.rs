@@ -392,7 +392,7 @@ pub const RACE_METRICS: &[RaceMetric] = &[
         Some(m.clients()?.wasted)
     }),
     metric("clients_p99", "latency p99", Unit::Seconds, BetterDirection::Less, |m, _| {
-        m.clients().filter(|clients| clients.goodput > 0.0).map(|clients| clients.latency.p99)
+        Some(m.clients()?.measured_latency()?.p99)
     }),
     metric("detector_time", "time to detect", Unit::Seconds, BetterDirection::Less, |m, _| {
         m.detector()

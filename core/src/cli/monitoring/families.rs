@@ -166,9 +166,10 @@ pub const METRIC_FAMILIES: &[MetricFamily] = &[
         "request_duration_seconds",
         "From a request to its answer; quantiles are over the whole run.",
         |view| {
-            view.metrics
-                .clients()
-                .map_or_else(Vec::new, |clients| quantiles(&clients.latency, clients.answered))
+            view.metrics.clients().map_or_else(Vec::new, |clients| {
+                let count = clients.measured_latency().map_or(0, |_| clients.answered);
+                quantiles(&clients.latency, count)
+            })
         },
     ),
     by_class("class_requests", "counter", "Requests of the class that ended.", |layer| {

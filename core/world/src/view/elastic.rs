@@ -22,13 +22,10 @@ pub struct ElasticView {
 }
 
 impl super::Metrics {
-    /// Returns the 99th percentile to show next to the bill: that of the clients' latency if any
-    /// request was answered, and otherwise that of the turnaround time.
+    /// Returns the 99th percentile to show next to the bill: that of the clients' latency if it was
+    /// measured, and otherwise that of the turnaround time.
     pub fn p99(&self) -> Option<f64> {
-        let client_p99 = self
-            .clients()
-            .filter(|clients| clients.answered > 0)
-            .map(|clients| clients.latency.p99);
+        let client_p99 = self.clients().and_then(|clients| Some(clients.measured_latency()?.p99));
         let all_tasks_summary = &self.all;
         client_p99.or((all_tasks_summary.tasks > 0).then_some(all_tasks_summary.turnaround.p99))
     }

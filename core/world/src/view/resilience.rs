@@ -110,6 +110,12 @@ pub struct ClientMetrics {
 pub use self::ClientMetrics as ClientFigures;
 
 impl ClientMetrics {
+    /// Returns the latency, or `None` if no request that began after the warm-up has been answered.
+    pub fn measured_latency(&self) -> Option<Stat> {
+        // The goodput counts the same answers as the latency. `answered` includes the warm-up.
+        (self.goodput > 0.0).then_some(self.latency)
+    }
+
     /// Returns whether there was no outage in the last five seconds.
     pub fn has_recovered(&self) -> bool {
         const RECOVERY_SECONDS: f64 = 5.0;

@@ -48,12 +48,16 @@ pub fn headline_text(diagnosis: &Diagnosis, lang: Lang) -> &str {
 pub fn run_summary(run: &SystemRun, lang: Lang) -> Option<String> {
     let clients = run.end.as_ref()?.view.metrics.clients()?;
     peak_backlog(run, lang).or_else(|| {
-        if clients.answered == 0 {
-            return Some(lang.translate(Text::SystemNoAnswers).to_owned());
-        }
+        let Some(latency) = clients.measured_latency() else {
+            let text = match clients.answered {
+                0 => Text::SystemNoAnswers,
+                _ => Text::SystemNoAnswersAfterWarmUp,
+            };
+            return Some(lang.translate(text).to_owned());
+        };
         let ended = clients.answered + clients.failed;
         let share = format_share(clients.failed as f64 / ended as f64);
-        let p99 = format_seconds(clients.latency.p99);
+        let p99 = format_seconds(latency.p99);
         Some(lang.translate_with(Text::SystemRunSummary, &[&share, &p99]))
     })
 }

@@ -92,11 +92,17 @@ fn waterfall_has_a_row_for_each_awaited_try() {
 }
 
 #[test]
-fn a_run_without_answers_has_no_latency() {
-    let run = system_at(player(RETRIED), 0).run;
-    assert_eq!(run_summary(&run, Lang::En).unwrap(), "No request is answered.");
-    let clients = run.end.as_ref().unwrap().view.metrics.clients().unwrap();
-    assert_eq!(crate::numbers::format_client_p99(clients), "–");
+fn a_run_without_measured_answers_has_no_latency() {
+    let answered_early = format!("{}\nwarm_up: 5s", RETRIED.replace("300ms", "100ms"));
+    for (scenario, summary) in [
+        (RETRIED, "No request is answered."),
+        (&answered_early, "No request made after the warm-up is answered."),
+    ] {
+        let run = system_at(player(scenario), 0).run;
+        assert_eq!(run_summary(&run, Lang::En).unwrap(), summary);
+        let clients = run.end.as_ref().unwrap().view.metrics.clients().unwrap();
+        assert_eq!(crate::numbers::format_client_p99(clients), "–");
+    }
 }
 
 #[test]

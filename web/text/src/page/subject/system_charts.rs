@@ -4,6 +4,7 @@ texts! {
     SystemMeasuring: "Measuring the system…", "正在测量系统……";
     SystemKnobReplicas: "Replicas of {0}", "{0} 的副本数";
     SystemNoAnswers: "No request is answered.", "没有任何请求得到答复。";
+    SystemNoAnswersAfterWarmUp: "No request made after the warm-up is answered.", "预热结束后发出的请求都没有得到答复。";
     SystemRunSummary: "{0} of requests fail, and the rest have a p99 latency of {1}.", "{0} 的请求失败，其余请求的 p99 延迟为 {1}。";
 
     TrendTab: "Over time", "随时间变化";
