@@ -5,7 +5,7 @@ use super::resilience;
 use crate::state::Scene;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
-use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds};
+use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
 use switchyard_picture::text::{self, Text};
 use yew::{Html, html};
 
@@ -63,8 +63,9 @@ fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, Stri
         ));
     }
     if spec.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some()) {
-        let local =
-            view.locality.map_or("–".to_owned(), |share| format!("{} %", format_percent(share)));
+        let local = view
+            .locality
+            .map_or(NO_VALUE.to_owned(), |share| format!("{} %", format_percent(share)));
         metrics.push(("batch-local", Text::BatchDataLocality, local));
     }
     metrics.push(("batch-wasted", Text::BatchWasted, format_seconds(view.wasted)));

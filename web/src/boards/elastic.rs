@@ -8,7 +8,7 @@ use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
 use switchyard::view::{ElasticView, Health};
 use switchyard_picture::chart::metrics::{MetricChart, MetricLine};
-use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds};
+use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
@@ -58,7 +58,7 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
         if others.is_empty() {
             metrics.push((
                 Text::ScalingRecommendedCpu,
-                first.cpu.map_or("–".to_owned(), |cpu| format_decimal(cpu.target, 2)),
+                first.cpu.map_or(NO_VALUE.to_owned(), |cpu| format_decimal(cpu.target, 2)),
             ));
         }
     }
@@ -71,7 +71,7 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
     if has_task_classes {
         metrics.push((
             Text::ScalingP99,
-            run_view.metrics.p99().map_or("–".to_owned(), format_seconds),
+            run_view.metrics.p99().map_or(NO_VALUE.to_owned(), format_seconds),
         ));
     }
     if let Some(shard_metrics) = view.data {

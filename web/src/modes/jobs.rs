@@ -22,6 +22,7 @@ use switchyard::jobs::table::{self, CellError, format_micros};
 use switchyard::jobs::{
     Discipline, FeedbackLevel, JobSet, SchedulingMethod, SchedulingRules, Settings, Solution,
 };
+use switchyard_picture::numbers::NO_VALUE;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_places::SiteSection;
 use yew::{Html, classes, html};
@@ -218,7 +219,7 @@ fn comparison_table(
         let current = *method == jobs.method;
         let schedule = solution.as_ref().map(|solution| &solution.schedule);
         let mean = |metric: Metric| {
-            schedule.map_or("–".to_owned(), |schedule| metric.format_mean(set, schedule))
+            schedule.map_or(NO_VALUE.to_owned(), |schedule| metric.format_mean(set, schedule))
         };
         let best =
             solution.as_ref().is_some_and(|solution| mean_waiting(solution) <= min_waiting + 1e-9);

@@ -5,7 +5,7 @@ use super::comparison::{
     ComparedPolicy, ComparisonMetric, Outcome, PolicyComparison, Row, comparison_metrics,
 };
 use super::describe_script_error;
-use crate::numbers::format_trimmed;
+use crate::numbers::{NO_VALUE, format_trimmed};
 use crate::text::{Lang, Text};
 use switchyard::exercise::TestVerdict;
 use switchyard::race::{WorkCounts, shortfalls};
@@ -39,9 +39,12 @@ pub fn describe_test_result(lang: Lang, verdict: &TestVerdict) -> String {
         (Some(min), Some(max)) if min == max => min,
         (Some(min), Some(max)) => lang.translate_with(Text::CodeBetween, &[&min, &max]),
         (Some(min), None) => lang.translate_with(Text::CodeAtLeast, &[&min]),
-        (None, max) => lang.translate_with(Text::CodeAtMost, &[max.as_deref().unwrap_or("–")]),
+        (None, max) => lang.translate_with(Text::CodeAtMost, &[max.as_deref().unwrap_or(NO_VALUE)]),
     };
-    lang.translate_with(Text::CodeMeasuredAndRequired, &[value.as_deref().unwrap_or("–"), &bound])
+    lang.translate_with(
+        Text::CodeMeasuredAndRequired,
+        &[value.as_deref().unwrap_or(NO_VALUE), &bound],
+    )
 }
 
 impl Row {
@@ -126,7 +129,7 @@ impl PolicyComparison {
         let change = |(index, metric): (usize, &ComparisonMetric)| {
             let values = [from.value(index), to.value(index)];
             let [old, new] = values.map(|value| {
-                value.map_or_else(|| "–".to_owned(), |value| format_value(metric, value))
+                value.map_or_else(|| NO_VALUE.to_owned(), |value| format_value(metric, value))
             });
             let text =
                 if values[1] < values[0] { Text::BenchmarkFalls } else { Text::BenchmarkRises };

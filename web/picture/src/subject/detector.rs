@@ -21,7 +21,7 @@ use crate::drawing::{
     GAP, draw_card_background, draw_headline_metric, draw_label, heading_style, small_style,
     text_width,
 };
-use crate::numbers::{format_decimal, format_seconds, format_trimmed};
+use crate::numbers::{NO_VALUE, format_decimal, format_seconds, format_trimmed};
 use crate::text::{Lang, Text, policy_name};
 use model::{DetectionMethod, DetectorModel};
 use switchyard::scenario::Scenario;
@@ -74,8 +74,11 @@ fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn draw_detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
-    let time =
-        if counts.detected > 0 { format_seconds(counts.time_to_detect) } else { "–".to_owned() };
+    let time = if counts.detected > 0 {
+        format_seconds(counts.time_to_detect)
+    } else {
+        NO_VALUE.to_owned()
+    };
     let colour = if counts.false_alarms > 0 { Colour::Bad } else { Colour::Text };
     let metrics = [
         (Text::TimeToDetect, time, Colour::Text),

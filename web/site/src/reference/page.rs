@@ -20,6 +20,7 @@ use switchyard::policy::{Param, ParamKind};
 use switchyard::race::{self, Setting};
 use switchyard::scenario::Scenario;
 use switchyard::session::Session;
+use switchyard_picture::numbers::NO_VALUE;
 use switchyard_picture::text::{Lang, param_help, param_name, scenario_summary, scenario_title};
 
 /// The family that a policy belongs to.
@@ -215,7 +216,7 @@ impl Page<'_> {
     fn cell(&self, claim: &ExpectationResult) -> String {
         let text = claim
             .value
-            .map_or_else(|| "–".to_owned(), |value| value_text(&claim.name, value, self.lang));
+            .map_or_else(|| NO_VALUE.to_owned(), |value| value_text(&claim.name, value, self.lang));
         if claim.is_met() {
             format!("<td>{text}</td>")
         } else {

@@ -7,7 +7,7 @@ use switchyard::clock::MICROS_PER_SECOND;
 use switchyard::view::{ClientMetrics, ClientView, FailureCount, TierMetrics, Trend};
 use switchyard_picture::chart::metrics::requests_chart;
 use switchyard_picture::numbers::{
-    format_client_p99, format_decimal, format_percent, format_trimmed,
+    NO_VALUE, format_client_p99, format_decimal, format_percent, format_trimmed,
 };
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::incident::{circuit_text, failure_label_and_explanation};
@@ -91,8 +91,8 @@ pub(crate) fn tier_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> 
         [&[name(tier.class)], &counts[..], &[format_decimal(tier.amplification, 2)]].concat()
     };
     let render_client = |client: &ClientView| {
-        let circuit = client.circuit.map_or("–", |state| scene.translate(circuit_text(state)));
-        let in_flight_limit = client.limit.map_or("–".to_owned(), |limit| limit.to_string());
+        let circuit = client.circuit.map_or(NO_VALUE, |state| scene.translate(circuit_text(state)));
+        let in_flight_limit = client.limit.map_or(NO_VALUE.to_owned(), |limit| limit.to_string());
         vec![
             format!("{} {}", name(client.class), client.number + 1),
             scene.translate(state_label(client)).to_owned(),

@@ -13,7 +13,7 @@ use switchyard_diagram::svg::{Area, Style};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::line::Series;
 use switchyard_picture::chart::metrics::bucket_points;
-use switchyard_picture::numbers::{format_decimal, format_seconds, format_trimmed};
+use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_seconds, format_trimmed};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
@@ -25,7 +25,7 @@ pub(super) fn detection_section(scene: &Scene, metrics: &DetectorMetrics) -> Htm
             if metrics.detected > 0 {
                 format_seconds(metrics.time_to_detect)
             } else {
-                "–".to_owned()
+                NO_VALUE.to_owned()
             },
         ),
         ("false-alarms", Text::FalseAlarms, metrics.false_alarms.to_string()),
@@ -92,7 +92,7 @@ pub(super) fn alarms(scene: &Scene, alarms: &[AlarmView]) -> Html {
         // An alarm is pending while its condition holds but it does not fire yet.
         let state = [Text::AlarmQuiet, Text::AlarmPending, Text::AlarmFiring]
             [usize::from(alarm.holds) + usize::from(alarm.firing)];
-        let value = alarm.value.map_or("–".to_owned(), |value| format_trimmed(value, 2));
+        let value = alarm.value.map_or(NO_VALUE.to_owned(), |value| format_trimmed(value, 2));
         html! { <span class={classes!("alarm", alarm.firing.then_some("firing"))} data-testid="alarm">{ format!("{} · {} · {value}", alarm.name, scene.translate(state)) }</span> }
     };
     html! { if !alarms.is_empty() { <p class="row"><b>{ scene.translate(Text::Alarms) }</b>{ for alarms.iter().map(render_alarm) }</p> } }
@@ -109,7 +109,7 @@ pub(super) fn availability_section(scene: &Scene, metrics: &AvailabilityMetrics)
         (
             "nines",
             Text::Nines,
-            metrics.nines.map_or("–".to_owned(), |nines| format_decimal(nines, 1)),
+            metrics.nines.map_or(NO_VALUE.to_owned(), |nines| format_decimal(nines, 1)),
         ),
         ("downtime", Text::Downtime, format_decimal(metrics.downtime, 0)),
         ("mttr", Text::Mttr, format_seconds(metrics.mttr)),

@@ -10,7 +10,7 @@ use crate::state::Scene;
 use switchyard::export::database::interval::{Axis, format_estimate, mean_and_bounds};
 use switchyard::race::{BetterDirection, RACE_METRICS, Unit};
 use switchyard_database::{Comparison, EstimateRow, Sweep};
-use switchyard_picture::numbers::{format_decimal, format_trimmed};
+use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_trimmed};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::metrics::metric_label;
 use yew::{Html, classes, html};
@@ -99,7 +99,8 @@ fn table_row(scene: &Scene, row: &EstimateRow, axis: &Axis, shortfall: Option<f6
         html! { <line x1={x.clone()} x2={x} y2="100%" /> }
     };
     let format_estimate = |estimate: Option<_>| {
-        estimate.map_or_else(|| "–".to_owned(), |_| format_estimate(estimate).replace('-', "−"))
+        estimate
+            .map_or_else(|| NO_VALUE.to_owned(), |_| format_estimate(estimate).replace('-', "−"))
     };
     html! {
         <tr class={classes!(row.is_winner.then_some("db-winner"))}>

@@ -9,7 +9,7 @@ use switchyard::race::{Crossing, Curves, LoadPoint, TURNAROUND_STATISTICS, Turna
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::line::{LineChart, Series};
-use switchyard_picture::numbers::{format_percent, format_seconds, format_trimmed};
+use switchyard_picture::numbers::{NO_VALUE, format_percent, format_seconds, format_trimmed};
 use switchyard_picture::race::lane_letter;
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
@@ -196,7 +196,7 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
         let best = winners[statistic as usize][point_index] == Some(lane);
         let is_disqualified = point.shortfalls().get(lane).is_some_and(Option::is_some);
         html! {
-            <td class={classes!(best.then_some("best"), is_disqualified.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| format_seconds(estimate.mean)) }
+            <td class={classes!(best.then_some("best"), is_disqualified.then_some("barred"))}>{ estimate.map_or(NO_VALUE.to_owned(), |estimate| format_seconds(estimate.mean)) }
                 if best { <span class="unseen">{ scene.translate(Text::BestOfCompared) }</span> }
                 if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }</td>
         }

@@ -5,7 +5,7 @@ use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::glossary::glossary_term;
 use switchyard::race::{self, BetterDirection, Estimate, RACE_METRICS, Unit, WorkCounts};
-use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds};
+use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
 use switchyard_picture::race::{LaneSnapshot, lane_letter};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::metrics::{
@@ -143,7 +143,7 @@ pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> 
                     <div key={row.key} class={classes!(best.then_some("best"), is_disqualified.then_some("barred"), all_equal.then_some("alike"))} data-testid={format!("lane-{index}-{}", row.key)}>
                         <dt>{ glossary_term(scene, row.label) }</dt>
                         <dd>
-                            { row.values.get(index).copied().flatten().map_or("–".to_owned(), |value| format_value(row.unit, value)) }
+                            { row.values.get(index).copied().flatten().map_or(NO_VALUE.to_owned(), |value| format_value(row.unit, value)) }
                             if best { <span class="unseen">{ scene.translate(Text::BestOfCompared) }</span> }
                             if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }
                             if let Some(change) = relative_change(row, index) { <small>{ change }</small> }

@@ -7,7 +7,7 @@ use crate::widgets::icons::icon;
 use gloo_timers::callback::Timeout;
 use switchyard::clock::Time;
 use switchyard::script::Role;
-use switchyard_picture::numbers::{format_decimal, format_trimmed};
+use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_trimmed};
 use switchyard_picture::script::comparison::{
     Bar, ComparedPolicy, ComparisonMetric, Outcome, PolicyComparison, Row, comparison_metrics,
 };
@@ -116,7 +116,7 @@ fn table(scene: &Scene, rivals: &PolicyComparison) -> Html {
         };
         let cell = |(column, metric): (usize, &ComparisonMetric)| {
             let is_best = rivals.is_best(row, column);
-            let placeholder = if row.outcome.is_some() { "–" } else { "…" };
+            let placeholder = if row.outcome.is_some() { NO_VALUE } else { "…" };
             html! {
                 <td class={classes!("rival-value", is_best.then_some("good"))} data-testid={format!("rival-{index}-{column}")}>
                     { row.value(column).map_or_else(|| placeholder.to_owned(), |value| format_value(metric, value)) }

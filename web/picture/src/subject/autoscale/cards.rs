@@ -6,7 +6,7 @@ use crate::drawing::{
     GAP, draw_card_background, draw_centred_label, draw_label, draw_straight_arrow, heading_style,
     small_style, text_width,
 };
-use crate::numbers::{format_decimal, format_trimmed};
+use crate::numbers::{NO_VALUE, format_decimal, format_trimmed};
 use crate::subject::canvas::keyed_group;
 use crate::text::{Lang, Text};
 use switchyard::scenario::ScaleMetric;
@@ -18,7 +18,6 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 /// The height of the arrow that closes the loop.
 pub const RETURN_ARROW_HEIGHT: f64 = 26.0;
 const ARROW_WIDTH: f64 = 28.0;
-const UNKNOWN: &str = "–";
 
 struct Card {
     title: String,
@@ -202,7 +201,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &AutoscaleModel, scaler: Scaler, area:
     let load = model.world.scaling_loads(0).last();
     let load = Card::new(
         &title(0, Text::AutoscaleLoad),
-        load.map_or(UNKNOWN.to_owned(), |(_, load)| format_decimal(*load, 1)),
+        load.map_or(NO_VALUE.to_owned(), |(_, load)| format_decimal(*load, 1)),
         Colour::Orange,
     );
     let note = lang.translate_with(
@@ -320,7 +319,7 @@ fn metric_label(lang: Lang, scaler: Scaler) -> (String, Colour) {
             scaler.format_metric(lang, value),
             if value > scaler.spec.target { Colour::Bad } else { Colour::Text },
         ),
-        _ => (UNKNOWN.to_owned(), Colour::MutedText),
+        _ => (NO_VALUE.to_owned(), Colour::MutedText),
     }
 }
 
@@ -365,7 +364,7 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
 fn formula_result(lang: Lang, scaler: Scaler) -> (String, String) {
     let Some(decision) = scaler.decision else {
         return (
-            UNKNOWN.to_owned(),
+            NO_VALUE.to_owned(),
             lang.translate_with(
                 Text::AutoscaleFirstMeasurement,
                 &[&format_delay(scaler.spec.every)],
@@ -432,7 +431,7 @@ fn draw_formula(
             .filter(|(_, basis)| *basis == ScaleBasis::Metric);
         let text = format!(
             "replicas(metrics) → {}",
-            recommended.map_or(UNKNOWN.to_owned(), |(replicas, _)| replicas.to_string())
+            recommended.map_or(NO_VALUE.to_owned(), |(replicas, _)| replicas.to_string())
         );
         let style = TextStyle::new(18.0, Colour::Text).bold().centred();
         let at = (inner.middle().0, inner.y + 0.65 * inner.height);
@@ -446,7 +445,7 @@ fn draw_formula(
     let count = scaler
         .decision
         .map(|decision| decision.measured())
-        .map_or(UNKNOWN.to_owned(), |(count, _)| count.to_string());
+        .map_or(NO_VALUE.to_owned(), |(count, _)| count.to_string());
     let terms = [
         (count, lang.translate(Text::AutoscaleContainersCounted), Colour::Text, "×"),
         (value, lang.translate(metric_name(scaler)), colour, "÷"),

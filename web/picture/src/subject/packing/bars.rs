@@ -5,7 +5,7 @@ use super::model::{CPU, EPSILON, MEMORY, Model, Topic, job_colour, tenant_colour
 use crate::drawing::{
     draw_card_background, draw_headline_metric, draw_label, heading_style, small_style, text_width,
 };
-use crate::numbers::{format_percent, format_seconds, format_trimmed};
+use crate::numbers::{NO_VALUE, format_percent, format_seconds, format_trimmed};
 use crate::subject::canvas::keyed_group;
 use crate::text::{Lang, Text};
 use switchyard::view::{BatchJobView, BatchQueueView, BatchStatus, ClassView};
@@ -72,7 +72,7 @@ fn class_rows(model: &Model) -> Vec<Row> {
             None => lang.translate_with(Text::PackingDone, &[&done.to_string()]),
         };
         let name = model.translate_name(&class.name);
-        let value = wait.map_or_else(|| "–".to_owned(), format_seconds);
+        let value = wait.map_or_else(|| NO_VALUE.to_owned(), format_seconds);
         Row {
             name,
             value,
@@ -104,7 +104,7 @@ fn job_rows(model: &Model) -> Vec<Row> {
     let row = |(index, job): (usize, &BatchJobView)| Row {
         name: model.job_name(index),
         value: if job.status == BatchStatus::Expected {
-            "–".to_owned()
+            NO_VALUE.to_owned()
         } else {
             format_seconds(job.wait)
         },

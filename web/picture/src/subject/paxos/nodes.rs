@@ -7,7 +7,7 @@ use crate::drawing::{
     draw_centred_label, draw_label, heading_style, name_style, pending_style, small_style,
     text_width,
 };
-use crate::numbers::format_duration;
+use crate::numbers::{NO_VALUE, format_duration};
 use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -87,7 +87,7 @@ pub fn draw_acceptor(
                     svg,
                     field,
                     small_style(),
-                    &[canvas.translate(Text::PaxosNothing), "–"],
+                    &[canvas.translate(Text::PaxosNothing), NO_VALUE],
                 );
                 continue;
             };

@@ -2,7 +2,7 @@
 //! or task class.
 
 use super::model::Model;
-use crate::numbers::format_percent;
+use crate::numbers::{NO_VALUE, format_percent};
 use crate::subject::gantt_helpers::{duration_label, seconds_label};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
@@ -68,7 +68,7 @@ pub fn run_metric(model: &Model) -> Metric {
     let metrics = &view.metrics;
     let overall = &view.metrics.all;
     let format_mean =
-        |mean: f64| if overall.tasks == 0 { "–".to_owned() } else { seconds_label(mean) };
+        |mean: f64| if overall.tasks == 0 { NO_VALUE.to_owned() } else { seconds_label(mean) };
     let mut note = lang.translate_with(Text::QueueDoneCount, &[&overall.tasks.to_string()]);
     let (name, value) = match focus(model) {
         Focus::Deadlines => {
@@ -184,7 +184,7 @@ fn class_row<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
         }
         // `due` counts the completed tasks that had a deadline.
         (Focus::Deadlines, _) => (format!("{} / {}", done.late, done.due), done.late as f64),
-        _ if done.tasks == 0 || focus == Focus::Estimates => ("–".to_owned(), 0.0),
+        _ if done.tasks == 0 || focus == Focus::Estimates => (NO_VALUE.to_owned(), 0.0),
         _ => (seconds_label(done.wait.mean), done.wait.mean),
     };
     Row { name, class, task: None, text, value, reference: None }
