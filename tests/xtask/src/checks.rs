@@ -21,8 +21,6 @@ use crate::{
 pub struct Checks<'a> {
     /// The workspace's root folder.
     pub root: &'a Path,
-    /// Whether `--all` was given, so that tests try more cases and a missing program is a failure.
-    pub is_full_run: bool,
     report: Report,
 }
 
@@ -33,12 +31,18 @@ impl<'a> Checks<'a> {
         is_full_run: bool,
         checks: impl FnOnce(&mut Self) -> Result<()>,
     ) -> bool {
-        let mut this = Self { root, is_full_run, report: Report::begin(is_full_run) };
+        let mut this = Self { root, report: Report::begin(is_full_run) };
         if let Err(error) = checks(&mut this) {
             this.report.fail("the run", &error);
         }
         println!("\n{}", this.report);
         this.report.all_passed()
+    }
+
+    /// Returns whether `--all` was given, so that tests try more cases and a missing program is a
+    /// failure.
+    pub fn is_full_run(&self) -> bool {
+        self.report.is_full_run
     }
 
     /// Returns the manifests of the packages that compare this project with other implementations.
@@ -59,7 +63,7 @@ impl<'a> Checks<'a> {
     pub fn cargo(&self, arguments: &[&[&str]]) -> Command {
         let mut command = Command::new("cargo");
         command.current_dir(self.root).args(arguments.concat());
-        command.envs(self.is_full_run.then_some((scope::FULL_RUN_ENV, "1")));
+        command.envs(self.is_full_run().then_some((scope::FULL_RUN_ENV, "1")));
         command
     }
 
@@ -98,7 +102,7 @@ impl<'a> Checks<'a> {
     /// Reports that a check needs a missing `program`: as a failure with `--all`, and otherwise as
     /// skipped.
     pub fn report_missing_program(&mut self, description: &str, program: &str) {
-        if self.is_full_run {
+        if self.is_full_run() {
             self.step::<()>(description, || bail!("{program} is missing"));
         } else {
             self.report.skip(format!("{description}: {program} is missing"));
@@ -119,8 +123,7 @@ mod tests {
     /// Runs a shell `script` that imitates a test runner. Returns whether it passed and the last
     /// `lines` lines of the report.
     fn report_tail(script: &str, lines: usize) -> (bool, Vec<String>) {
-        let mut checks =
-            Checks { root: Path::new("."), is_full_run: false, report: Report::begin(false) };
+        let mut checks = Checks { root: Path::new("."), report: Report::begin(false) };
         let mut command = Command::new("sh");
         command.args(["-c", script]);
         checks.run_tests("tests", command, 1);

@@ -88,14 +88,14 @@ fn lint_wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
     // By default: the script interpreter, the zip and GIF encoders, and the decompressor of the
     // wasm programs.
-    let programs = if checks.is_full_run {
+    let programs = if checks.is_full_run() {
         &Program::ALL[..]
     } else {
         &[Program::Interpreter, Program::Codecs, Program::Unpacker]
     };
     let mut selection: Vec<_> =
         programs.iter().flat_map(|program| ["-p", program.package()]).collect();
-    if checks.is_full_run {
+    if checks.is_full_run() {
         selection.extend([
             "-p",
             "switchyard-tests",

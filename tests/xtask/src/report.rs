@@ -28,7 +28,7 @@ pub struct Report {
     /// `deferred <= counts.skipped` after its closing line.
     deferred: usize,
     /// Whether this run has `--all`, so that one of its steps runs the deferred tests.
-    is_full_run: bool,
+    pub is_full_run: bool,
     /// The duration and name of each timed test.
     times: Vec<(Duration, String)>,
     /// The skipped checks, each as `NAME: PROGRAM is missing`.

@@ -170,7 +170,7 @@ fn test_deferred_natively(checks: &mut Checks) {
 
 fn test_in_chrome(checks: &mut Checks, browser: &Browser) {
     let root = checks.root;
-    let all = checks.is_full_run;
+    let all = checks.is_full_run();
     let tests = checks.step("the runner of tests in wasm", || {
         let mut tests = if all { all_wasm_tests_command(root)? } else { hosts_test_command(root)? };
         browser.configure_wasm_tests(root, &mut tests).map(|()| tests)
@@ -230,7 +230,7 @@ fn end_to_end_command(checks: &Checks, browser: &Browser) -> Command {
 fn end_to_end(checks: &mut Checks, browser: &Browser) {
     let root = checks.root;
     let mut tests = end_to_end_command(checks, browser);
-    if checks.is_full_run {
+    if checks.is_full_run() {
         checks.step("the site's budgets", || site::report_sizes(root));
         // Tests that measure time cannot share the machine with others.
         tests.args(["--", "--include-ignored", "--skip", "::timed_edit"]);
