@@ -118,9 +118,8 @@ async fn check_pages(name: &str, theme: &str) -> Result<()> {
         page.devtools_command("Emulation.setEmulatedMedia", json!({ "features": features }))
             .await?;
         let mut pages = pages()?;
-        // The lessons have a test of their own. Their print page repeats them all, and is too large
-        // for axe.
-        pages.retain(|path| !path.starts_with("learn/") || path == "learn/index.html");
+        // The lessons' print page repeats every lesson, and is too large for axe.
+        pages.retain(|path| !(path.starts_with("learn/") && path.ends_with("/print.html")));
         for path in sample_evenly(5, one_of_each_kind(&pages)) {
             open(page, path).await?;
             check_accessibility(page, &axe, &format!("{path} in {theme}")).await?;
