@@ -3,7 +3,7 @@
 use super::{EXAMPLES_DIR, Folder, assert_output};
 use std::fs;
 use std::process::Command;
-use switchyard_support::scope::{has_program, is_full_run, quick_or_full};
+use switchyard_support::scope::{has_program, quick_or_full};
 
 fn python_example(name: &str) -> String {
     format!("{EXAMPLES_DIR}/python/{name}.py")
@@ -139,19 +139,23 @@ fn grade_takes_programs_and_a_challenge() {
         3,
         &["1 of 2 passed", "Crashed: n0 answered topology"],
     );
-    if is_full_run() {
-        for (challenge, node) in [
-            ("2", "unique_ids"),
-            ("3d", "broadcast"),
-            ("4", "counter"),
-            ("5b", "kafka"),
-            ("6c", "txn_available"),
-        ] {
-            assert_output(
-                folder.command("grade --seed 0").args([challenge, &python_example(node)]),
-                0,
-                &["1 of 1 passed"],
-            );
-        }
+}
+
+#[test]
+#[ignore = "with --all"]
+fn right_nodes_pass_their_challenges_at_full_length() {
+    if !has_program("python3") {
+        return;
+    }
+    let folder = Folder::new();
+    for (challenge, node) in [
+        ("2", "unique_ids"),
+        ("3d", "broadcast"),
+        ("4", "counter"),
+        ("5b", "kafka"),
+        ("6c", "txn_available"),
+    ] {
+        let flags = format!("--challenge {challenge} --seed 0 --strict");
+        assert_output(&mut folder.test_command(&python_example(node), &flags), 0, &["Valid: "]);
     }
 }

@@ -43,30 +43,28 @@ fn a_wrong_node_fails_each_challenge() {
         3,
         &["FAIL", "n0 never learned"],
     );
-    // Each Gossip Glomers challenge, with an example program that must fail it.
+    // Each Gossip Glomers challenge, with a program that fails it, the exit code and the reason.
     let faulty_nodes = [
-        ("1", "echo_wrong"),
-        ("2", "unique_ids_wrong"),
-        ("3a", "echo"),
-        ("3c", "broadcast_flood"),
-        ("3d", "broadcast_retry"),
-        ("3e", "broadcast_flood"),
-        ("4", "g_counter_wrong"),
-        ("5a", "echo"),
-        ("5b", "kafka_wrong"),
-        ("5c", "kafka_wrong"),
-        ("6a", "echo"),
-        ("6b", "echo"),
-        ("6c", "txn_rw_register_wrong"),
+        ("1", "echo_wrong", 1, "to the echo of"),
+        ("2", "unique_ids_wrong", 1, "was given out twice"),
+        ("3a", "echo", 255, "answered topology"),
+        ("3c", "broadcast_flood", 1, "never learned"),
+        ("3d", "broadcast_retry", 1, "is not below 400 ms"),
+        ("3e", "broadcast_flood", 1, "messages per operation are not below 20"),
+        ("4", "g_counter_wrong", 1, "but the adds sum to"),
+        ("5a", "echo", 1, "no poll succeeded"),
+        ("5b", "kafka_wrong", 1, "has 2 messages"),
+        ("5c", "kafka_wrong", 1, "has 2 messages"),
+        ("6a", "echo", 1, "no txn succeeded"),
+        ("6b", "echo", 1, "no txn succeeded"),
+        ("6c", "txn_rw_register_wrong", 1, "intermediate read"),
     ];
-    for (challenge, node) in faulty_nodes.into_iter().take(quick_or_full(1, usize::MAX)) {
-        assert_output(
-            folder
-                .command("grade --seed 0")
-                .args([challenge, &format!("{EXAMPLES_DIR}/python/{node}.py")]),
-            3,
-            &["FAIL"],
-        );
+    for (challenge, node, code, reason) in
+        faulty_nodes.into_iter().take(quick_or_full(1, usize::MAX))
+    {
+        let flags = format!("--challenge {challenge} --seed 0 --strict --time-limit 2");
+        let program = format!("{EXAMPLES_DIR}/python/{node}.py");
+        assert_output(&mut folder.test_command(&program, &flags), code, &[reason]);
     }
 }
 
