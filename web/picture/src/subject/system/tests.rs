@@ -93,10 +93,16 @@ fn waterfall_has_a_row_for_each_awaited_try() {
 
 #[test]
 fn a_run_without_measured_answers_has_no_latency() {
-    let answered_early = format!("{}\nwarm_up: 5s", RETRIED.replace("300ms", "100ms"));
+    let answered_early = "version: 1
+until: 10s
+warm_up: 5s
+nodes: [{name: web}, {name: db}]
+workload:
+  - {class: web, nodes: [web], tasks: [{work: 10ms}], calls: [db]}
+  - {class: db, nodes: [db], service: 100ms}";
     for (scenario, summary) in [
         (RETRIED, "No request is answered."),
-        (&answered_early, "No request made after the warm-up is answered."),
+        (answered_early, "No request made after the warm-up is answered."),
     ] {
         let run = system_at(player(scenario), 0).run;
         assert_eq!(run_summary(&run, Lang::En).unwrap(), summary);
