@@ -21,6 +21,8 @@ use crate::{
 const INSTRUCTION_COUNT_TESTS: &str = "growth::no_cost_bends_upwards";
 /// The test of 20,000 systems with tiers, which runs only when it is named.
 const MANUAL_SOAK_TEST: &str = "soak::many_combinations_of_tiers_satisfy_the_laws";
+/// The long test whose nodes run in real time. It reaches no verdict if they wait for a processor.
+const REAL_TIME_TEST: &str = "linearizable::the_majority_protocols_are_valid_in_real_time";
 /// The long soak tests as `(number of seeds, name)`. `None` runs each consensus protocol; a named
 /// soak picks its protocols at random.
 const SOAKS: [(&str, Option<&str>); 4] = [
@@ -160,12 +162,13 @@ fn compile_native(checks: &mut Checks) -> bool {
     checks.check("compiling the native tests: 5 to 15 minutes the first time", tests)
 }
 
-/// Runs the native tests that are marked `#[ignore = "with --all"]`. Some run in real time, so they
-/// do not share the machine with the site's build.
+/// Runs the native tests that are marked `#[ignore = "with --all"]`. [`REAL_TIME_TEST`] runs alone.
 fn test_deferred_natively(checks: &mut Checks) {
-    let mut tests = checks.cargo(&[&["test", "--no-fail-fast", "--workspace"]]);
-    tests.args(["--", "--ignored", "--skip", MANUAL_SOAK_TEST]);
-    checks.run_tests("long native tests", tests, stopwatch::test_threads());
+    let deferred = ["test", "--no-fail-fast", "--workspace", "--tests", "--", "--ignored"];
+    checks.run_tests("the test in real time", checks.cargo(&[&deferred, &[REAL_TIME_TEST]]), 1);
+    let others =
+        checks.cargo(&[&deferred, &["--skip", REAL_TIME_TEST, "--skip", MANUAL_SOAK_TEST]]);
+    checks.run_tests("long native tests", others, stopwatch::test_threads());
 }
 
 fn test_in_chrome(checks: &mut Checks, browser: &Browser) {
