@@ -1,7 +1,7 @@
 //! Checks that the Rust API of the latest release, which includes that of all earlier ones, still
 //! exists. The test passes if it compiles.
 
-#[path = "../released/4/api.rs"]
+#[path = "../released/5/api.rs"]
 mod api;
 
 use switchyard::consensus::{Capabilities, ControlPolicy, Numbering};

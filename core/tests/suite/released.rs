@@ -7,7 +7,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::Write as _;
@@ -19,7 +19,7 @@ use switchyard::consensus::raft::Why;
 use switchyard::exercise;
 use switchyard::export::{Report, ndjson::Line};
 use switchyard::link::RunLink;
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::{RunConfig, from_text};
 use switchyard::trace::{DecisionCandidate, Event, EventKind, Fingerprint, Sink, Site};
 use switchyard::world::World;
 use switchyard::{builtin, race};
@@ -89,6 +89,56 @@ fn links_open_where_they_did() {
     }
 }
 
+/// If this test fails, see `messages.json` in the README of `tests/released`.
+#[test]
+fn links_act_on_the_messages_that_they_did() {
+    let files = releases().into_iter().map(|release| release.join("messages.json"));
+    let links: Vec<_> =
+        files.filter(|file| file.exists()).flat_map(|file| read_json_array(&file)).collect();
+    assert!(!links.is_empty());
+
+    for link in links {
+        let mut run = RunLink::decode(&string_field(&link, "link")).unwrap();
+        assert_eq!(targeted_messages(&run), link["messages"], "{}", link["name"]);
+
+        // The comparison must notice an earlier event, which shifts the numbers of the messages.
+        run.link.scenario.script.push(from_text("{at: 0s, pause: w3}").unwrap());
+        assert_ne!(targeted_messages(&run), link["messages"], "{}", link["name"]);
+    }
+}
+
+/// Replays a link, and describes the sending and the end of each message that an input names. The
+/// descriptions leave out the numbers of the events.
+fn targeted_messages(run: &RunLink) -> Value {
+    let targets = run.link.inputs().iter().filter_map(|step| step.input.target_message());
+    let mut sink = MessageSink { targets: targets.collect(), events: Vec::new() };
+    let mut world = World::from_config(&run.to_config()).expect("the link was decoded");
+    world.run(Time::NEVER, &mut sink);
+    sink.events.into()
+}
+
+/// A sink that describes the events of the messages whose numbers are in `targets`.
+struct MessageSink {
+    targets: BTreeSet<u64>,
+    events: Vec<Value>,
+}
+
+impl Sink for MessageSink {
+    fn emit(&mut self, event: Event, _: &[DecisionCandidate]) {
+        let (message, what, outcome) = match event.kind {
+            EventKind::MessageSent { what, to, .. } => (event.seq, what, json!({"sent_to": to})),
+            EventKind::MessageDelivered { message, what } => (message, what, json!("delivered")),
+            EventKind::MessageDropped { message, what, reason } => {
+                (message, what, json!({"dropped": reason}))
+            }
+            _ => return,
+        };
+        if self.targets.contains(&message.0) {
+            self.events.push(json!([event.at, event.site, what, outcome]));
+        }
+    }
+}
+
 #[test]
 fn released_completion_codes_still_verify() {
     let codes: Vec<_> = releases().iter().map(|release| read(&release.join("codes.txt"))).collect();
@@ -117,7 +167,7 @@ fn released_commands_keep_their_exit_codes_and_output_names() {
         let mut names = BTreeSet::new();
         let scratch = scratch_for(release);
         for call in read_json_array(&release.join("calls.json")) {
-            collect_command_names(release, &scratch, &call, &mut names);
+            collect_command_names(&scratch, &call, &mut names);
         }
         collect_scenario_names(release, &mut names);
         let file = release.join("names.txt");
@@ -134,48 +184,53 @@ fn released_commands_keep_their_exit_codes_and_output_names() {
     }
 }
 
-/// Creates a scratch folder for the output of a release's commands. Its databases are copied there,
-/// because opening one may modify it.
+/// Copies a release into a scratch folder, because a sweep writes a database beside its plan, and
+/// opening a database may modify it.
 fn scratch_for(release: &Path) -> PathBuf {
     let scratch = Path::new(env!("CARGO_TARGET_TMPDIR")).join("releases");
     if scratch.exists() {
         fs::remove_dir_all(&scratch).expect("what earlier calls left can be removed");
     }
-    fs::create_dir_all(&scratch).expect("a folder can be made");
-    for database in fs::read_dir(release.join("databases")).into_iter().flatten() {
-        let database = database.expect("it can be read");
-        fs::copy(database.path(), scratch.join(database.file_name())).expect("it can be copied");
-    }
+
+    copy_folder(release, &scratch);
+    // The calls name a stored database without its folder.
+    copy_folder(&release.join("databases"), &scratch);
     scratch
+}
+
+/// Copies the contents of the folder `from`, if it exists, into `to`.
+fn copy_folder(from: &Path, to: &Path) {
+    fs::create_dir_all(to).expect("a folder can be made");
+    for entry in fs::read_dir(from).into_iter().flatten() {
+        let entry = entry.expect("it can be read");
+        let copy = to.join(entry.file_name());
+        if entry.path().is_dir() {
+            copy_folder(&entry.path(), &copy);
+        } else {
+            fs::copy(entry.path(), copy).expect("it can be copied");
+        }
+    }
 }
 
 /// Replays a recorded command line and adds the names in its output to `names`. An argument `<FILE`
 /// is standard input, `OUT` is an output file, and `NAME.db` is a database shared with later
 /// commands.
-fn collect_command_names(
-    release: &Path,
-    scratch: &Path,
-    call: &Value,
-    names: &mut BTreeSet<String>,
-) {
+fn collect_command_names(scratch: &Path, call: &Value, names: &mut BTreeSet<String>) {
     let Some([code, kind, args @ ..]) = call.as_array().map(Vec::as_slice) else {
         panic!("{call}: expected a list")
     };
     let args: Vec<_> = args.iter().map(|arg| arg.as_str().expect("words are texts")).collect();
     let stdin_file = args.iter().find_map(|arg| arg.strip_prefix('<'));
-    let arguments = args.iter().filter(|arg| !arg.starts_with('<')).map(|arg| match *arg {
-        arg if arg == "OUT" || arg.ends_with(".db") => scratch.join(arg),
-        arg => arg.into(),
-    });
+    let arguments = args.iter().filter(|arg| !arg.starts_with('<'));
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     command
         .args(arguments)
-        .current_dir(release)
+        .current_dir(scratch)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
     let mut child = command.spawn().expect("cargo built the program");
-    let text = stdin_file.map(|stdin_file| read(&release.join(stdin_file))).unwrap_or_default();
+    let text = stdin_file.map(|stdin_file| read(&scratch.join(stdin_file))).unwrap_or_default();
     // A program that refuses its arguments reads nothing.
     let _ = child.stdin.take().expect("it is piped").write_all(text.as_bytes());
     let output = child.wait_with_output().expect("it ends");
@@ -240,7 +295,7 @@ fn collect_scenario_names(release: &Path, names: &mut BTreeSet<String>) {
         .flat_map(|path| read(path).lines().map(str::to_owned).collect::<Vec<_>>())
     {
         collect_run_names(
-            &builtin::scenario(&key).unwrap_or_else(|| panic!("{key} is gone")).into(),
+            &builtin::config(&key).unwrap_or_else(|| panic!("{key} is gone")),
             names,
         );
     }
