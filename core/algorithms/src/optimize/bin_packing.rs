@@ -36,8 +36,10 @@ impl ItemKinds {
                 as u64;
         let mut sorted: Vec<u64> = items.iter().copied().filter(|&item| item > 0).collect();
         sorted.sort_unstable_by(|a, b| b.cmp(a));
-        let mut kinds =
-            Self { capacity: (capacity / unit) as i64, size: Vec::new(), count: Vec::new(), unit };
+
+        // The sizes add up to less than `i64::MAX`, so a larger capacity makes no difference.
+        let capacity = i64::try_from(capacity / unit).unwrap_or(i64::MAX);
+        let mut kinds = Self { capacity, size: Vec::new(), count: Vec::new(), unit };
         for size in sorted.into_iter().map(|item| (item / unit) as i64) {
             if kinds.size.last() == Some(&size) {
                 *kinds.count.last_mut().expect("every size has its count") += 1;

@@ -154,14 +154,15 @@ impl Tree<'_> {
         let mut best_prices = node.price.clone();
         let mut best_bidders = Vec::new();
         for _ in 0..rounds {
-            let bidders = self.bidders(node, unassigned);
+            let (bidders, missed_profit) = self.bidders(node, unassigned);
             let gain = |job: usize| -> i64 {
                 bidders[job]
                     .iter()
                     .map(|&agent| self.cost[agent][job] * SCALE - node.price[job])
                     .sum()
             };
-            let value: i64 = unassigned.iter().map(|&job| node.price[job] + gain(job)).sum();
+            let value = unassigned.iter().map(|&job| node.price[job] + gain(job)).sum::<i64>()
+                - missed_profit;
             if value > bound {
                 bound = value;
                 stalled_rounds = 0;
@@ -199,8 +200,10 @@ impl Tree<'_> {
     }
 
     /// Returns each job's bidders: the agents that select it when each solves a knapsack over the
-    /// jobs whose price exceeds their cost.
-    fn bidders(&mut self, node: &Node, unassigned: &[usize]) -> Vec<Vec<usize>> {
+    /// jobs whose price exceeds their cost. Also returns the profit that unfinished knapsack
+    /// searches may have missed, by which the lower bound must be reduced.
+    fn bidders(&mut self, node: &Node, unassigned: &[usize]) -> (Vec<Vec<usize>>, i64) {
+        let mut missed_profit = 0;
         let mut bidders = vec![Vec::new(); node.agent.len()];
         for (agent, &free) in node.free.iter().enumerate() {
             let profit = |&job: &usize| node.price[job] - self.cost[agent][job] * SCALE;
@@ -213,14 +216,13 @@ impl Tree<'_> {
             let profits: Vec<u64> = jobs.iter().map(|job| profit(job) as u64).collect();
             let found = knapsack(free, &loads, &profits, KNAPSACK_BUDGET);
             self.meter.spend(found.steps + jobs.len() as u64 + 1);
-            // The bound is only valid if the knapsack was solved to optimality.
-            self.is_truncated |= !found.proved;
+            missed_profit += found.gap().unwrap_or(0) as i64;
             let taken = found.best.map_or_else(Vec::new, |best| best.answer);
             for (&job, _) in jobs.iter().zip(&taken).filter(|(_, taken)| **taken) {
                 bidders[job].push(agent);
             }
         }
-        bidders
+        (bidders, missed_profit)
     }
 
     /// Tries to turn the bids into a feasible assignment, and keeps it if it is the best so far.

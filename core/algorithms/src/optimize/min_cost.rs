@@ -237,7 +237,8 @@ impl<'a> NodeSetSearch<'a> {
         while let Some(Reverse(next)) = self.waiting.pop() {
             let bound = next.bound as i64;
             if let Some(best) = best.take_if(|best| best.value <= bound) {
-                return (Some(best), bound, true);
+                let optimum = best.value;
+                return (Some(best), optimum, true);
             }
             // Taking a set from the queue is estimated at 50 steps.
             if !meter.spend(50) || self.waiting.len() > WAITING_MAX {

@@ -167,12 +167,10 @@ impl Completion {
             self.items.iter().map(|item| u128::from(item[resource])).sum::<u128>()
         };
         let allowed_waste = |(resource, &capacity): (usize, &u64)| {
-            (u128::from(capacity) * bins as u128)
-                .checked_sub(total(resource))
-                .map(|allowed_waste| allowed_waste as u64)
+            (u128::from(capacity) * bins as u128).checked_sub(total(resource))
         };
         let Some(allowed_waste) =
-            self.capacity.iter().enumerate().map(allowed_waste).collect::<Option<Vec<u64>>>()
+            self.capacity.iter().enumerate().map(allowed_waste).collect::<Option<Vec<u128>>>()
         else {
             return Some(None);
         };
@@ -194,7 +192,7 @@ impl Completion {
         &mut self,
         remaining: Set,
         bins_left: usize,
-        allowed_waste: &[u64],
+        allowed_waste: &[u128],
         step_meter: &mut StepMeter,
     ) -> bool {
         if remaining == 0 {
@@ -208,6 +206,7 @@ impl Completion {
         if bins_left == 0 || self.failures.contains(&(bins_left, remaining)) {
             return false;
         }
+
         let largest = remaining.trailing_zeros() as usize;
         let mut bin = OpenBin {
             search: self,
@@ -218,15 +217,19 @@ impl Completion {
         let available = bin.subtract_item(&self.capacity, largest);
         bin.extend(1 << largest, largest + 1, available, step_meter);
         let mut fillings = bin.fillings;
-        self.is_exhaustive &= fillings.len() <= FILLINGS_MAX;
+        if fillings.len() > FILLINGS_MAX || !step_meter.is_within_budget() {
+            // The list of fillings is incomplete, so it proves nothing if none of them works.
+            self.is_exhaustive = false;
+        }
+
         fillings.order_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
         for (_, set) in fillings {
             let used =
                 |resource: usize| set_bits(set).map(|item| self.items[item][resource]).sum::<u64>();
             let allowed_waste = allowed_waste.iter().zip(&self.capacity).enumerate();
-            let allowed_waste: Vec<u64> = allowed_waste
+            let allowed_waste: Vec<u128> = allowed_waste
                 .map(|(resource, (allowed_waste, capacity))| {
-                    allowed_waste - (capacity - used(resource))
+                    allowed_waste - u128::from(capacity - used(resource))
                 })
                 .collect();
             self.bins.push(set);
@@ -239,6 +242,7 @@ impl Completion {
                 return false;
             }
         }
+
         if self.is_exhaustive && self.failures.len() < FAILURES_MAX {
             self.failures.insert((bins_left, remaining));
         }
@@ -251,7 +255,7 @@ struct OpenBin<'a> {
     search: &'a Completion,
     /// The items that may join the one that opened the bin.
     remaining: Set,
-    allowed_waste: &'a [u64],
+    allowed_waste: &'a [u128],
     /// The fillings found so far, each with its total share of the bin.
     fillings: Vec<(u128, Set)>,
 }
@@ -275,7 +279,7 @@ impl OpenBin<'_> {
             let wastes_little = available
                 .iter()
                 .zip(self.allowed_waste)
-                .all(|(available, allowed_waste)| available <= allowed_waste);
+                .all(|(&available, &allowed_waste)| u128::from(available) <= allowed_waste);
             if wastes_little && !self.is_dominated(contents, &available) {
                 let share = set_bits(contents).map(|item| self.search.share[item]).sum();
                 self.fillings.push((share, contents));
@@ -288,7 +292,7 @@ impl OpenBin<'_> {
         };
         let mut capacities = available.iter().zip(self.allowed_waste).enumerate();
         if capacities.any(|(resource, (available, allowed_waste))| {
-            available.saturating_sub(fitting_total(resource)) > *allowed_waste
+            u128::from(available.saturating_sub(fitting_total(resource))) > *allowed_waste
         }) {
             return;
         }

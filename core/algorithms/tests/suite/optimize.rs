@@ -6,6 +6,7 @@
 mod graphs;
 mod packing;
 mod programs; // knapsacks, assignments and linear programs
+mod proofs;
 mod shops; // job-shop scheduling
 
 use proptest::test_runner::{Config, RngSeed};

@@ -45,7 +45,9 @@ pub(super) fn cheapest_plan(
         .iter()
         .map(|node| Node { capacity: amounts(&node.free), cost: cost(node) })
         .collect();
+
     let mut steps = BUDGET;
+    let mut is_longest_prefix = true;
     while !tasks.is_empty() {
         let items: Vec<Vec<u64>> =
             tasks.iter().map(|task| amounts(&waiting[*task].demand)).collect();
@@ -56,14 +58,17 @@ pub(super) fn cheapest_plan(
             let task_node_pairs =
                 tasks.iter().zip(assignment).map(|(task, node)| (*task, usable[node].id)).collect();
             // The search's lower bound on the cost does not cover the nodes that were cut off.
-            let bound = if is_truncated { 0 } else { result.bound.min(best.value) };
+            let bound = if is_truncated { 0 } else { result.bound };
             return Some(Plan {
                 pairs: task_node_pairs,
                 value: best.value,
                 bound,
-                is_optimal: result.proved && !is_truncated,
+                is_optimal: result.proved && is_longest_prefix && !is_truncated,
             });
         }
+
+        // If the search gave up, the task that is now left out might have fitted.
+        is_longest_prefix &= result.proved;
         steps = steps.saturating_sub(result.steps);
         tasks.pop();
     }

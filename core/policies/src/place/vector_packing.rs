@@ -34,6 +34,7 @@ mod tests {
         node_with_cpus, pack_on_three_nodes, request_for_cpus, run_placer,
     };
     use switchyard_base::candidate::CandidateVerdict;
+    use switchyard_base::rng::Rng;
 
     #[test]
     fn exact_packing_needs_two_nodes_where_heuristics_need_three() {
@@ -43,6 +44,27 @@ mod tests {
         assert_eq!(nodes("best_fit"), Some(3));
         assert_eq!(nodes(decreasing), Some(3));
         assert_eq!(nodes("vector_packing"), Some(2));
+    }
+
+    /// The tasks fill both nodes exactly, but finding that split takes more than the step budget.
+    #[test]
+    fn a_plan_that_leaves_out_tasks_which_might_fit_is_not_proved() {
+        let mut rng = Rng::stream(1, "demands");
+        let mut nodes = [node_with_cpus(0, 0), node_with_cpus(1, 0)];
+        let mut waiting = Vec::new();
+        for index in 0..40 {
+            let mut task = request_for_cpus(index, 0);
+            task.demand.cpu = 20_000_000 + rng.below(20_000_000) as u32;
+            let node = &mut nodes[index as usize % 2];
+            node.free.cpu += task.demand.cpu;
+            node.capacity.cpu += task.demand.cpu;
+            waiting.push(task);
+        }
+
+        let (plan, candidates) =
+            run_placer(r#"{"vector_packing": {"window": 40}}"#, &waiting, &nodes);
+        assert!(plan.len() < waiting.len());
+        assert_eq!(candidates[0].verdict, CandidateVerdict::Unproved);
     }
 
     #[test]

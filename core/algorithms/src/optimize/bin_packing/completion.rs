@@ -127,7 +127,8 @@ impl Completion<'_> {
         };
         bin.extend(largest, self.kinds.capacity - sizes[largest], step_budget);
         let mut fillings = bin.fillings;
-        if fillings.len() > FILLINGS_MAX {
+        if fillings.len() > FILLINGS_MAX || !step_budget.is_within_budget() {
+            // The list of fillings is incomplete, so it proves nothing if none of them works.
             self.is_exhaustive = false;
         }
         fillings.sort_by(|(a_waste, a_pattern), (b_waste, b_pattern)| {
@@ -223,13 +224,13 @@ mod tests {
     fn completion_agrees_with_brute_force() {
         let mut rng = Rng::stream(1, "completion");
         let mut outcome_counts = [0; 2];
-        for _ in 0..400 {
+        for _ in 0..1_000 {
             let capacity = 10 + rng.below(30);
             let items: Vec<u64> = (0..1 + rng.below(9)).map(|_| 1 + rng.below(capacity)).collect();
             let kinds = ItemKinds::new(capacity, &items);
             for bins in 1..=4 {
-                let found =
-                    pack_by_bin_completion(&kinds, bins, &mut StepMeter::new(Budget::SECONDS));
+                let mut meter = StepMeter::new(Budget::SECONDS);
+                let found = pack_by_bin_completion(&kinds, bins, &mut meter);
                 let packing = found.expect("small cases are decided");
                 assert_eq!(
                     packing.is_some(),
@@ -237,6 +238,14 @@ mod tests {
                     "{capacity} {items:?} {bins}"
                 );
                 outcome_counts[usize::from(packing.is_some())] += 1;
+
+                // A search that is cut short may give up, but must not give another verdict.
+                let budget = Budget(rng.below(meter.steps + 1));
+                let found = pack_by_bin_completion(&kinds, bins, &mut StepMeter::new(budget));
+                assert!(
+                    found.is_none_or(|found| found.is_some() == packing.is_some()),
+                    "{capacity} {items:?} {bins} {budget:?}"
+                );
             }
         }
         assert!(outcome_counts.iter().all(|&count| count > 200), "{outcome_counts:?}");

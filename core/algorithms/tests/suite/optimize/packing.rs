@@ -24,7 +24,7 @@ fn brute_force_bins(items: &[Vec<u64>], free: &mut Vec<Vec<u64>>, capacity: &[u6
 }
 
 /// Returns the minimum cost, by trying every placement.
-fn brute_force_cost(
+pub(super) fn brute_force_cost(
     nodes: &[Node],
     items: &[Vec<u64>],
     conflicts: &[(usize, usize)],
@@ -81,7 +81,7 @@ fn capacity_and_items(
     })
 }
 
-fn is_valid_packing(capacity: &[u64], items: &[Vec<u64>], bin_of: &[usize]) -> bool {
+pub(super) fn is_valid_packing(capacity: &[u64], items: &[Vec<u64>], bin_of: &[usize]) -> bool {
     bin_of.len() == items.len()
         && (0..bin_count(bin_of)).all(|bin| {
             (0..capacity.len()).all(|resource| {

@@ -24,6 +24,12 @@ fn subset_sums(values: &[u64]) -> Vec<u64> {
         .collect()
 }
 
+/// Returns the maximum profit of a knapsack, by trying every subset of the items.
+pub(super) fn brute_force_profit(capacity: u64, weights: &[u64], profits: &[u64]) -> u64 {
+    let subsets = subset_sums(weights).into_iter().zip(subset_sums(profits));
+    subsets.filter(|(weight, _)| *weight <= capacity).map(|(_, profit)| profit).max().unwrap_or(0)
+}
+
 /// Returns the minimum cost of assigning each row a distinct column outside the bit set `used`, by
 /// brute force.
 fn brute_force_assignment_cost(cost: &[Vec<i64>], used: u32) -> i64 {
@@ -35,7 +41,11 @@ fn brute_force_assignment_cost(cost: &[Vec<i64>], used: u32) -> i64 {
 }
 
 /// Returns the minimum cost of assigning all jobs to agents, by brute force.
-fn brute_force_cost(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64]) -> Option<i64> {
+pub(super) fn brute_force_cost(
+    cost: &[Vec<i64>],
+    load: &[Vec<u64>],
+    capacity: &[u64],
+) -> Option<i64> {
     let agents = capacity.len();
     let jobs = cost[0].len();
     let value = |mut number: usize| {
@@ -107,11 +117,10 @@ proptest! {
         let profits: Vec<u64> = items.iter().map(|&(weight, profit)| if profit_mode == 0 { weight + 3 } else { profit }).collect();
         let capacity = weights.iter().sum::<u64>() * percent / 100;
         let (weight_of, profit_of) = (subset_sums(&weights), subset_sums(&profits));
-        let expected = weight_of.iter().zip(&profit_of).filter(|(weight, _)| **weight <= capacity).map(|(_, profit)| *profit).max();
         let found = knapsack(capacity, &weights, &profits, Budget::SECONDS);
         let best = found.optimum().unwrap();
         let set: usize = best.answer.iter().enumerate().map(|(index, &taken)| usize::from(taken) << index).sum();
-        prop_assert_eq!(Some(best.value as u64), expected);
+        prop_assert_eq!(best.value as u64, brute_force_profit(capacity, &weights, &profits));
         prop_assert_eq!(profit_of[set], best.value as u64);
         prop_assert!(weight_of[set] <= capacity);
     }

@@ -9,7 +9,7 @@ use switchyard_algorithms::optimize::job_shop::{Operation, solve};
 type Jobs = Vec<Vec<Operation>>;
 
 /// Returns the minimum makespan, by trying every order in which the operations can be scheduled.
-fn brute_force(
+pub(super) fn brute_force(
     jobs: &Jobs,
     next_step: &mut [usize],
     job_ready: &mut [u64],
