@@ -13,12 +13,19 @@ const asked = {
   program: ["program", "doors"], lab: ["engine", "lab", "labDoor"], engine: ["engine", "single"],
   en: ["en"], zh: ["zh"], rare: ["rare"], module: ["module"], script: ["script"],
 };
+// The cache that has an entry for each installation in a row that met a changed file, of whichever version.
+const FAILURES = `switchyard-failures ${scope}`;
+// One failure may be an upload that is still under way. After this many, the host is taken to change its files.
+const FAILURES_MAX = 3;
 // The paths that pages have asked for, and that are still to come.
 const coming = new Set();
 // The content of such a file never changes.
 const hashed = (path) => /-[0-9a-f]{16}[._]/.test(path);
 const addressOf = (path) => new URL(path, scope).href;
 const others = async () => (await caches.keys()).filter((name) => name.startsWith(NAME) && name !== own);
+
+// The host answered, but not with the file that was built.
+class IntegrityError extends Error {}
 
 // What came by a redirect as if it had not: browsers show no page of a worker that was redirected.
 const direct = (answer) => (answer.redirected ? new Response(answer.body, { headers: answer.headers }) : answer);
@@ -43,7 +50,8 @@ async function keep(paths, isOver = () => false) {
       if (await cache.match(address, { ignoreVary: true })) return;
       const before = hashed(path) && (await caches.match(address, { ignoreVary: true }));
       const answer = before || (await fetch(address, { cache: hashed(path) ? "default" : "no-cache", priority: "low" }));
-      if (!(await store(path, answer))) throw new Error(`${path} fails its integrity check`);
+      if (answer.status >= 500) throw new Error(`${path} is not available now`);
+      if (!(await store(path, answer))) throw new IntegrityError(`${path} fails its integrity check`);
     });
   }
 }
@@ -68,6 +76,29 @@ async function install() {
     const has = (part) => kept.some((url) => url.includes(part));
     const signs = { program: "/switchyard-web-", lab: "/lab/page-", engine: "/switchyard-engine-", script: "_script.wasm" };
     await keep([...pathsOf(Object.keys(signs).filter((wish) => has(signs[wish])).flatMap((wish) => asked[wish])), ...knownOf(kept)]);
+  }
+}
+
+// No version can be installed from a host that changes its pages, so the old copy would be served for ever.
+// After repeated failures the copy and its worker are removed, and the pages come from the network.
+async function recordFailure() {
+  const failures = await caches.open(FAILURES);
+  const count = (await failures.keys()).length + 1;
+  if (count < FAILURES_MAX) return failures.put(addressOf(`failure-${count}`), new Response());
+
+  for (const name of await others()) await caches.delete(name);
+  // The browser unregisters only after this installation has ended, so waiting for it would deadlock.
+  void registration.unregister();
+}
+
+async function installAndCountFailures() {
+  try {
+    await install();
+    await caches.delete(FAILURES);
+  } catch (error) {
+    // A lost connection or an overloaded host is no reason to give up the offline copy.
+    if (error instanceof IntegrityError) await recordFailure();
+    throw error;
   }
 }
 
@@ -98,7 +129,7 @@ function unkept() {
   return new Response(page, { headers: { "Content-Type": "text/html; charset=utf-8" } });
 }
 
-addEventListener("install", (event) => event.waitUntil(install()));
+addEventListener("install", (event) => event.waitUntil(installAndCountFailures()));
 addEventListener("activate", (event) => event.waitUntil(activate()));
 addEventListener("message", (event) => {
   // Only this site's pages can say so.

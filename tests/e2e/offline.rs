@@ -67,6 +67,15 @@ async fn cached_versions(page: &Page) -> Result<Vec<(usize, bool)>> {
     Ok(serde_json::from_value(page.client.execute_async(READ_CACHES, Vec::new()).await?)?)
 }
 
+async fn wait_until_cached(page: &Page, path: &str) -> Result<()> {
+    let script = "return caches.match(arguments[0]).then(Boolean)";
+    page.wait_for(path, async || {
+        let address = json!(format!("{}{path}", page.address));
+        Ok(page.evaluate::<bool>(script, vec![address]).await?.then_some(()))
+    })
+    .await
+}
+
 /// Requests the whole site, as installing the app does, and waits until exactly one version is
 /// cached and has stopped growing. Returns the number of cached files.
 async fn cache_whole_site(page: &Page) -> Result<usize> {
@@ -112,17 +121,11 @@ async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -
             "const set = setTimeout; setTimeout = (run, ms, ...rest) => ms >= 30_000 ? 0 : set(run, ms, ...rest)",
         )
         .await?;
-        let wait_until_cached = async |path: &str| {
-            let script = "return caches.match(arguments[0]).then(Boolean)";
-            let is_cached =
-                async || page.evaluate::<bool>(script, vec![json!(format!("{}{path}", page.address))]).await;
-            page.wait_for(path, async || Ok(is_cached().await?.then_some(()))).await
-        };
         page.open("").await?;
-        wait_until_cached("play/index.html").await?;
-        wait_until_cached("scenarios/en/featured.json").await?;
+        wait_until_cached(page, "play/index.html").await?;
+        wait_until_cached(page, "scenarios/en/featured.json").await?;
         page.load("learn/en/queues.html").await?;
-        wait_until_cached("learn/en/queues.html").await?;
+        wait_until_cached(page, "learn/en/queues.html").await?;
         let counts = cached_versions(page).await?;
         ensure!(counts.len() == 1 && counts[0].0 < 50, "{counts:?} files are kept");
         drop(host);
@@ -353,6 +356,46 @@ async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
     })
     .await
     .context("a host with one wrong file")
+}
+
+#[tokio::test]
+async fn a_host_that_changes_its_pages_does_not_freeze_the_old_version() -> Result<()> {
+    const LESSON: &str = "learn/en/queues.html";
+    /// Script that looks for a new version, and waits for the end of its installation.
+    const UPDATE: &str = "return navigator.serviceWorker.getRegistration().then(async (found) => {
+        await found?.update().catch(() => {});
+        const worker = found?.installing;
+        if (worker) await new Promise((resolve) => worker.addEventListener('statechange', resolve));
+    })";
+
+    let host = Host::new("changing")?;
+    with_page_at("offline_changing", host.address(), async |page| {
+        page.load(LESSON).await?;
+        wait_until_cached(page, LESSON).await?;
+        let heading = format!("{}</a></h1>", title(page).await?);
+
+        // The host adds a snippet to a page after the worker has recorded the page's digest.
+        host.deploy_change(LESSON, &heading, "Another title</a></h1>")?;
+        let file = host.folder.join(BASE).join(LESSON);
+        let built = fs::read_to_string(&file)?;
+        fs::write(&file, format!("{built}<!-- analytics -->"))?;
+
+        page.evaluate::<()>(UPDATE, Vec::new()).await?;
+        wait_until_cached(page, LESSON).await.context("one failure must keep the copy")?;
+
+        for _ in 0..2 {
+            page.evaluate::<()>(UPDATE, Vec::new()).await?;
+        }
+        page.client.refresh().await?;
+        ensure!(title(page).await? == "Another title", "the old page is still served");
+
+        // The offline copy returns once the host serves the page unchanged.
+        fs::write(&file, built)?;
+        page.client.refresh().await?;
+        wait_until_cached(page, LESSON).await?;
+        page.console_problems().await.map(drop)
+    })
+    .await
 }
 
 #[tokio::test]
