@@ -2,7 +2,9 @@
 # Source has to be "GitHub Actions". Without it the last step ends with "Not Found".
 name: pages
 on:
-  push:
+  workflow_run:
+    workflows: [ci]
+    types: [completed]
     branches: [main]
   workflow_dispatch:
 concurrency:
@@ -13,13 +15,19 @@ permissions:
   id-token: write
 jobs:
   publish:
+    # A push is published once its tests have passed. A pull request never is, even from a fork's branch called main.
+    if: >-
+      github.event_name == 'workflow_dispatch' ||
+      (github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push')
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - uses: actions/checkout@v7
+        with:
+          ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - uses: actions/cache@v6
         with:
           path: |
