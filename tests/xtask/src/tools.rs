@@ -26,8 +26,9 @@ const NPM_MANIFESTS: [(&str, &str); 2] = [
 ];
 /// The TypeScript compiler, below [`node_modules`].
 pub const TYPESCRIPT: &str = "typescript/lib/tsc.js";
-/// Version of conda-forge's Binaryen, whose native `wasm-opt` is 4 times as fast as npm's.
-const NATIVE_BINARYEN: &str = "121";
+/// The version of Binaryen, which provides `wasm-opt`. The site's size limits hold for this version,
+/// so `tests/package.json` names it too.
+const BINARYEN: &str = "121";
 /// The PyPI packages that lint and type-check the Python code.
 const PYTHON_CHECKERS: [&str; 2] = ["ruff==0.17.8", "mypy==2.5.0"];
 /// Version of Python-Markdown, which most Python site generators use to render Markdown.
@@ -57,18 +58,24 @@ pub fn add_wasm_target(root: &Path) -> Result<()> {
     })
 }
 
-/// Returns the path of `wasm-opt`, or `None` if it is not installed and neither micromamba nor npm
-/// can fetch it. The site works without it, but is larger.
+/// Returns the path of `wasm-opt`, or `None` if the pinned version is not installed and neither
+/// micromamba nor npm can fetch it. The site works without it, but is larger.
 ///
 /// # Errors
 /// Returns an error if there is no home folder to install it in.
 pub fn wasm_opt() -> Result<Option<PathBuf>> {
-    if let Some(found) = find_on_path("wasm-opt") {
+    if let Some(found) = find_on_path("wasm-opt")
+        && let Some(version) = output_of(&found, &["--version"])
+        && version.split_whitespace().any(|word| word == BINARYEN)
+    {
         return Ok(Some(found));
     }
-    if let Some(found) = conda_package("binaryen", NATIVE_BINARYEN, "wasm-opt")? {
+
+    // The native program of conda-forge is 4 times as fast as that of npm.
+    if let Some(found) = conda_package("binaryen", BINARYEN, "wasm-opt")? {
         return Ok(Some(found));
     }
+
     let program = if cfg!(windows) { ".bin/wasm-opt.cmd" } else { ".bin/wasm-opt" };
     let found = node_module_path(program)?;
     if found.is_none() {
@@ -197,4 +204,16 @@ pub fn cargo_home() -> Result<PathBuf> {
     let default = || std::env::home_dir().map(|home| home.join(".cargo"));
     let home = cargo_home.or_else(default).context("there is no home folder: set CARGO_HOME")?;
     Ok(std::path::absolute(home)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn npm_installs_the_pinned_version_of_binaryen() {
+        for (name, content) in NPM_MANIFESTS {
+            assert!(content.contains(&format!(r#""binaryen": "{BINARYEN}.0.0""#)), "{name}");
+        }
+    }
 }
