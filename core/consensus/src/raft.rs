@@ -45,6 +45,8 @@ mod transfer;
 mod reason;
 mod view;
 mod preset;
+#[doc(hidden)]
+pub mod given_logs;
 mod policy_entry;
 mod profile;
 

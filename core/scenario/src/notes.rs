@@ -8,6 +8,7 @@
 
 mod backlog;
 mod fields;
+mod logs;
 mod policies;
 mod quantum;
 mod scripts;
@@ -38,6 +39,7 @@ const RULES: &[fn(&Context, &mut Vec<Note>)] = &[
     tiers::notes,
     surprises::notes,
     backlog::notes,
+    logs::notes,
 ];
 
 /// Note about a part of the input that does not affect the run.

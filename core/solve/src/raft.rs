@@ -5,6 +5,7 @@
 //! the case's `options` enable them.
 
 mod event;
+mod logs;
 mod render;
 
 use super::Problem;
@@ -13,6 +14,7 @@ use super::json_input::JsonInput;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::raft::given_logs::GivenLog;
 use switchyard_consensus::raft::{
     Params, PresetRole, PresetState, Raft, Snapshot, Storage, Timer, Write,
 };
@@ -36,6 +38,8 @@ pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
     for event in case.list("when")? {
         harness.on_event(&event)?;
     }
+
+    logs::note_if_impossible(case, &harness.given_logs, ["given", "when"]);
     Ok(render::server(&harness))
 }
 
@@ -55,6 +59,8 @@ struct RaftHarness {
     answered_reads: Vec<(usize, Index)>,
     /// The last heartbeat round sent to each replica.
     rounds: [u64; REPLICAS_MAX],
+    /// The server's initial log, followed by the parts of other logs that messages have revealed.
+    given_logs: Vec<GivenLog>,
 }
 
 impl RaftHarness {
@@ -88,6 +94,7 @@ impl RaftHarness {
         let server = Raft::from_preset(boot.clone(), preset, &mut out);
         let mut harness = Self {
             server,
+            given_logs: vec![logs::from_storage(&boot.storage, snapshot_index)],
             startup_config: boot,
             out,
             timers: BTreeSet::new(),
@@ -274,13 +281,18 @@ pub(super) fn solve_pair(case: &JsonInput) -> Result<Answer, Problem> {
     let leader_log = read_entries(&case.field("leaderLog", "a list")?)?;
     let follower_log = read_entries(&case.field("followerLog", "a list")?)?;
     let latest = |log: &Entries<()>| log.iter().map(|entry| entry.term).max().unwrap_or_default();
-    for (key, log) in [("leaderLog", &leader_log), ("followerLog", &follower_log)] {
+    let named_logs = [("leaderLog", &leader_log), ("followerLog", &follower_log)];
+    for (key, log) in named_logs {
         if latest(log) >= leader_term {
             return Err(
                 case.problem_at(key, format!("expected terms before the leader's, {leader_term}"))
             );
         }
     }
+
+    let given_logs = named_logs.map(|(key, log)| logs::from_entries(key, log));
+    logs::note_if_impossible(case, &given_logs, named_logs.map(|(key, _)| key));
+
     let mut servers = [
         start_server(0, Term(leader_term.0 - 1), leader_log),
         start_server(1, latest(&follower_log), follower_log),

@@ -11,7 +11,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::Note;
-use switchyard_text::{Phrase, message};
+use switchyard_text::{Message, message};
 
 /// The maximum number of top-level notes (warnings), and of nested notes, for one case (one problem
 /// to solve).
@@ -39,7 +39,7 @@ pub(super) struct FieldReads {
     objects: RefCell<BTreeSet<*const Value>>,
     /// The values that the lookups found.
     fields: RefCell<BTreeSet<*const Value>>,
-    warnings: RefCell<BTreeMap<*const Value, Phrase>>,
+    warnings: RefCell<BTreeMap<*const Value, Message>>,
 }
 
 impl FieldReads {
@@ -48,9 +48,9 @@ impl FieldReads {
         self.fields.borrow_mut().extend(object.get(key).map(std::ptr::from_ref));
     }
 
-    /// Attaches a note to a nested field that was read, but has less effect than its name suggests.
-    pub fn warn(&self, field: &Value, reason: Phrase) {
-        self.warnings.borrow_mut().insert(field, reason);
+    /// Attaches a note to a field that was read, but probably does not mean what its author expects.
+    pub fn warn(&self, field: &Value, reason: impl Into<Message>) {
+        self.warnings.borrow_mut().insert(field, reason.into());
     }
 
     /// Counts a field as unused after all: it was read, and had no effect.
@@ -65,7 +65,7 @@ pub(super) struct UnusedFields {
     /// Fields of the case itself. Callers may keep their own data there, so these do not change the
     /// answer.
     pub top_level: Vec<Note>,
-    /// Fields inside those that are read, such as `params.quantum`.
+    /// Fields inside those that are read, such as `params.quantum`, and all warnings.
     pub nested: Vec<Note>,
     /// The keys already reported, so that a key shared by many jobs is reported once.
     keys: BTreeSet<String>,
@@ -79,12 +79,21 @@ impl UnusedFields {
         for (key, value, is_read) in fields(case.field_reads(), case.value()) {
             let path = format!("{}.{}", case.path(), truncate_for_message(key));
             if is_read {
+                unread.add_warning(case.field_reads(), value, || path.clone());
                 unread.search(case.field_reads(), value, &path);
             } else if !answer.has_key(key) && unread.top_level.len() < NOTES_MAX {
                 unread.top_level.push(unused_field_note(path));
             }
         }
         unread
+    }
+
+    /// Adds the warning that is attached to `field`, if any, ahead of the other notes.
+    fn add_warning(&mut self, reads: &FieldReads, field: &Value, path: impl Fn() -> String) {
+        if let Some(reason) = reads.warnings.borrow().get(&std::ptr::from_ref(field)) {
+            self.nested.insert(0, Note::new(path(), reason.clone()));
+            self.nested.truncate(NOTES_MAX);
+        }
     }
 
     /// Collects notes on the fields below `value`. The JSON parser's depth limit bounds the
@@ -98,10 +107,8 @@ impl UnusedFields {
         }
         for (key, value, is_read) in fields(reads, value) {
             let path = || format!("{path}.{}", truncate_for_message(key));
-            if let Some(reason) = reads.warnings.borrow().get(&std::ptr::from_ref(value)) {
-                self.nested.insert(0, Note::new(path(), (*reason).into()));
-                self.nested.truncate(NOTES_MAX);
-            } else if is_read && is_nested(value) {
+            self.add_warning(reads, value, path);
+            if is_read && is_nested(value) {
                 self.search(reads, value, &path());
             } else if !is_read && self.nested.len() < NOTES_MAX && self.keys.insert(key.to_owned())
             {

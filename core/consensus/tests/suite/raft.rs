@@ -12,3 +12,4 @@ mod combinations;
 mod params_and_reasons;
 mod chaos;
 mod properties;
+mod given_logs;

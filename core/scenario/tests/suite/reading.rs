@@ -430,3 +430,19 @@ fn script_override_matches_set_script() {
         assert!(role == Role::Place || direct.place == overridden.place, "{role:?}");
     }
 }
+
+#[test]
+fn impossible_logs_are_accepted_with_a_note() {
+    let notes = |log| {
+        let text = format!(
+            "{{version: 1, until: 1s, control: raft, nodes: [], logs: {{n1: [1, 2], n2: {log}}}}}"
+        );
+        Scenario::parse(&text).unwrap().notes()
+    };
+    assert_eq!(notes("[1, 1, 3]"), []);
+    assert_eq!(
+        notes("[1, 1, 2]")[0].to_string(),
+        "logs: this cannot occur in Raft: n1 has term 2 at index 2, but in n2 that term begins only \
+         at index 3, which would need two leaders in one term"
+    );
+}

@@ -1,7 +1,7 @@
 //! The events that a Raft exercise (a case) applies to its server.
 
 use super::{
-    Message, RaftHarness, read_entries, read_index, read_replica, read_replicas, read_term,
+    Message, RaftHarness, logs, read_entries, read_index, read_replica, read_replicas, read_term,
 };
 use crate::Problem;
 use crate::json_input::JsonInput;
@@ -66,6 +66,7 @@ impl RaftHarness {
             _ => {
                 let from = sender(event)?;
                 let message = self.read_message(kind, from, event)?;
+                self.given_logs.extend(logs::from_message(event.path(), &message));
                 self.on_message(from, message);
             }
         }

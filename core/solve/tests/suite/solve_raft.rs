@@ -196,3 +196,38 @@ fn a_transfer_is_given_up_after_an_election_timeout() {
         Some(3)
     );
 }
+
+#[test]
+fn impossible_logs_are_answered_with_a_note() {
+    let pair = |leader: &[u8], follower: &[u8]| {
+        let case = json!({"leaderTerm": 6, "leaderLog": leader, "followerLog": follower});
+        json!({"kind": "raft/pairs", "cases": [case]})
+    };
+    let vector = |log: &[u8], events: &[Value]| {
+        let snapshot = json!({"index": 5, "term": 2});
+        let given = json!({"role": "follower", "term": 3, "snapshot": snapshot, "log": log});
+        let case = json!({"self": 1, "voters": [1, 2, 3], "given": given, "when": events});
+        json!({"kind": "raft/vectors", "cases": [case]})
+    };
+    let append = [json!({"type": "AppendEntries", "from": 2, "term": 3,
+        "prevLogIndex": 5, "prevLogTerm": 2, "entries": [3]})];
+    let note = |document: Value| {
+        serde_json::from_str::<Value>(&solve(&document.to_string()).text).unwrap()[0]["notes"][0]
+            .clone()
+    };
+
+    for (document, key, reason) in [
+        (pair(&[1, 2, 4, 4], &[1, 3, 4]), "followerLog", "term 4 at index 3 but differ before it"),
+        (pair(&[2, 1], &[]), "leaderLog", "entry 2 of leaderLog has a lower term"),
+        (pair(&[1], &[0]), "followerLog", "has term 0"),
+        (vector(&[1], &[]), "given", "entry 6 of given.log has a lower term"),
+        (vector(&[4], &[]), "given", "only in term 3"),
+        (vector(&[2, 3], &append), "when", "two leaders"),
+    ] {
+        let note = note(document);
+        assert_eq!(note["path"], format!("cases[0].{key}"));
+        assert!(note["reason"].as_str().unwrap().contains(reason), "{note}");
+    }
+    assert_eq!(note(pair(&[1, 2, 4], &[1, 3, 3])), Value::Null);
+    assert_eq!(note(vector(&[2, 2], &append)), Value::Null);
+}

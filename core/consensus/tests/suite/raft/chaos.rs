@@ -228,7 +228,7 @@ impl Chaos {
         text
     }
 
-    fn step(&mut self) -> Result<(), String> {
+    pub fn step(&mut self) -> Result<(), String> {
         let ((at, number), event) = self.queue.pop_first().expect("timers never end");
         self.now = at;
         match event {
