@@ -187,3 +187,32 @@ fn a_case_with_any_value_replaced_gets_an_answer_or_an_error() {
     }
     assert!(panics.is_empty(), "{panics:?}");
 }
+
+#[test]
+fn a_paxos_script_elects_exactly_with_a_majority_and_keeps_what_was_chosen() {
+    for seed in 0..200 {
+        let mut rng = switchyard_base::rng::Rng::stream(seed, "script");
+        let mut steps = Vec::new();
+        let mut elected = Vec::new();
+        let mut committed = Vec::new();
+        for round in 0..8 {
+            let server = 1 + rng.below(5);
+            let others: Vec<_> =
+                (1..=5).filter(|other| *other != server && rng.below(2) == 0).collect();
+            let [delayed, command] = ["A", "B"].map(|name| format!("{name}{round}"));
+            steps.push(json!({"lead": server, "with": others}));
+            steps.push(json!({"propose": delayed, "by": server, "reaches": []}));
+            steps.push(json!({"propose": command, "by": server, "reaches": others}));
+
+            let has_majority = others.len() >= 2;
+            elected.push(has_majority);
+            if has_majority {
+                committed.extend([delayed, command]);
+            }
+        }
+
+        let case = json!({"protocol": "paxos", "servers": 5, "steps": steps});
+        let expected = json!({"elected": elected, "committed": committed});
+        assert_eq!(answer(&json!("consensus/scripts"), &case), expected, "seed {seed}");
+    }
+}
