@@ -107,7 +107,9 @@ impl AttackSimulation<'_> {
                 }
             }
             MessageBody::Done(task) => self.propose(lane, LogEntry::Done(*task)),
-            MessageBody::Assign(task, command) => self.on_assign(lane, *task, command),
+            MessageBody::Assign(task, command) => {
+                self.on_assign([from, lane], origin, *task, command)
+            }
             MessageBody::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
             // The check ends the run if a leader lacks an entry that this node knows to be
             // committed.

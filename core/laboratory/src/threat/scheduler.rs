@@ -126,6 +126,11 @@ impl Scheduler {
         !self.suspected.contains(&worker) && !self.drained.contains(&worker)
     }
 
+    /// Returns whether the command of task `number` had already created an earlier task.
+    pub fn is_duplicate(&self, number: u32) -> bool {
+        (1..number).any(|earlier| self.task(earlier) == self.task(number))
+    }
+
     pub fn task(&self, number: u32) -> Option<&Command> {
         let (command, _) = self.tasks.get((number as usize).checked_sub(1)?)?;
         Some(command)

@@ -211,16 +211,29 @@ impl<'a> AttackSimulation<'a> {
 
     /// Starts `task` on `worker`, replacing any running task: a worker obeys the last control node
     /// that it heard from.
-    pub fn on_assign(&mut self, worker: usize, task: u32, command: &Command) {
+    pub fn on_assign(
+        &mut self,
+        [sender, worker]: [usize; 2],
+        origin: Origin,
+        task: u32,
+        command: &Command,
+    ) {
         let Action::Submit { work: Duration(work), .. } = command.action else { return };
         self.stop_task(worker);
         self.running.insert(worker, (task, self.recording.spans.len()));
         self.schedule_after(work, worker, Event::Finish(task));
+
+        // A control node may assign a task again, such as after a crash, but the attacker may not.
+        // A command is settled once its task has started, or was cancelled or refused.
+        let is_replayed =
+            origin != Origin::Honest && self.checker.settled_commands.contains(command);
+        let is_duplicate =
+            self.nodes.get(&sender).is_some_and(|node| node.scheduler.is_duplicate(task));
+        let is_legitimate =
+            self.checker.issued_commands.contains(command) && !is_replayed && !is_duplicate;
+
         let at = self.now as i64;
         let client = self.participant_name(command.client);
-        // A command is settled once its task has started, or was cancelled or refused.
-        let is_legitimate = self.checker.issued_commands.contains(command)
-            && !self.checker.settled_commands.contains(command);
         let text = text!("t{task} of {client}", "{client} 的 t{task}");
         let severity = if is_legitimate { Severity::Good } else { Severity::Fault };
         self.recording.spans.push(Span { lane: worker, from: at, to: at, text, tone: severity });

@@ -4,7 +4,7 @@
 use serde_json::Value;
 use switchyard_base::policy::Family as _;
 use switchyard_consensus::Consensus;
-use switchyard_diagram::{JudgedRecording, Language, Recording};
+use switchyard_diagram::{JudgedRecording, Language, Recording, Severity};
 use switchyard_laboratory::{Counterexample, Exploration, LabInput, SearchLimits, builtins};
 
 fn open(text: &str) -> LabInput {
@@ -402,8 +402,8 @@ fn input_errors_include_the_problem_and_its_location() {
     for (text, expected) in [
         (schedule("steps: [campain n1]"), "line 4"),
         (schedule("steps: [campaign n0]"), "expected a replica such as n1"),
-        (schedule("steps: [campaign n1, deliver Vote n1 n2]"), "schedule.steps.1"),
-        (schedule("steps: [duplicate Vote n1 n2]"), "request_vote"),
+        (schedule("steps: [campaign n1, deliver Promise n1 n2]"), "schedule.steps.1"),
+        (schedule("steps: [duplicate Promise n1 n2]"), "request_vote"),
         (schedule("always: [n7 leads]"), "schedule.always.0"),
         (schedule("learners: 200"), "at most 9 replicas"),
         (schedule("\nmodel: {paxos: {clients: 1}}"), "exactly one of"),
@@ -461,4 +461,25 @@ fn a_trace_for_etcds_specification_receives_only_what_was_sent() {
     }
     assert!(["BecomeLeader", "Replicate", "Commit"].iter().all(|name| names.contains(name)));
     assert_eq!(open("zab-no-trunc").etcd_trace(), None);
+}
+
+#[test]
+fn a_reassigned_task_is_no_fault_but_a_replayed_one_is() {
+    let severities = |text: &str| -> Vec<_> {
+        let spans = recording(text).spans.into_iter();
+        spans.filter(|span| span.text.en.ends_with(" of A")).map(|span| span.tone).collect()
+    };
+    let threat = |step: &str, attacker: &str| {
+        format!(
+            "{{version: 1, threat: {{clients: [{{name: A}}], workers: 2, attacker: {{{attacker}}},
+              script: [{{at: 20ms, who: A, does: {{submit: {{work: 300ms}}}}}}, {step}]}}}}"
+        )
+    };
+    let replays_assignment = "links: [{between: [n1, w1], can: [read, replay]}],
+        script: [{at: 200ms, tries: {replay: n1}}]";
+
+    assert_eq!(severities(&threat("{at: 150ms, who: w1, does: crash}", "")), [Severity::Good; 2]);
+    assert_eq!(severities(&threat("{at: 25ms, who: A, does: {cancel: 1}}", "")), [Severity::Good]);
+    assert_eq!(severities(&threat("", replays_assignment)), [Severity::Good, Severity::Fault]);
+    assert_eq!(severities("replayed-submit"), [Severity::Good, Severity::Fault]);
 }
