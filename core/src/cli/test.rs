@@ -27,7 +27,6 @@ use program::Program;
 use progress::Progress;
 use runner::{ProcessRun, ProgramRunner};
 use serde_json::{Value, json};
-use std::path::Path;
 use std::process::ExitCode;
 use store::RunFolder;
 use switchyard::lab::workbench::{Script, TestSettings, Verdict, shrink};
@@ -135,8 +134,8 @@ fn run_all(
     Ok(EXIT_VALID)
 }
 
-/// Returns the current command line with `--seed` and `--hunt` replaced by `--replay` of `script`.
-fn replay_command(script: &Path) -> String {
+/// Returns the current command line with `--seed` and `--hunt` replaced by `flag` and `value`.
+fn replay_command(flag: &str, value: String) -> String {
     let quoted = |arg: String| {
         if arg.chars().all(|ch| ch.is_alphanumeric() || "-_./=,:".contains(ch)) && !arg.is_empty() {
             arg
@@ -154,7 +153,7 @@ fn replay_command(script: &Path) -> String {
         }
     }
     let mut rest = args.peekable();
-    replay_args.extend(["--replay".to_owned(), script.display().to_string()]);
+    replay_args.extend([flag.to_owned(), value]);
     replay_args.extend(rest.peek().map(|_| "--".to_owned()));
     replay_args.into_iter().chain(rest).map(quoted).collect::<Vec<_>>().join(" ")
 }
@@ -213,13 +212,27 @@ impl Session<'_> {
             self.print("It is not shrunk, since its runs cannot be repeated.")?;
             return self.report_and_save(&outcome, &stopwatch, folder);
         }
+        if verdict
+            .failure_reason(self.rules)
+            .is_some_and(|reason| test.needs_whole_workload(&reason.name))
+        {
+            // The saved script lacks the calls for which a stuck node left no free client.
+            let command = replay_command("--seed", seed.to_string());
+            self.print(&format!(
+                "It is not shrunk, since a correct node could fail in the same way with fewer \
+                 operations. To run it again: {command}"
+            ))?;
+            return self.report_and_save(&outcome, &stopwatch, folder);
+        }
+
         let mut trial = |script: &Script| {
             self.runner.run_once(test, script, None).expect("no file is written").run
         };
         let (shrunk, _) = shrink(outcome.run, verdict, self.rules, &mut trial);
         let size = shrunk.script.size_text();
         let file = folder.path().join("script.json");
-        self.print(&format!("Shrunk to {size}. To run it again: {}", replay_command(&file)))?;
+        let command = replay_command("--replay", file.display().to_string());
+        self.print(&format!("Shrunk to {size}. To run it again: {command}"))?;
         let outcome = self.run_script((test, &shrunk.script), folder, true)?;
         self.report_and_save(&outcome, &stopwatch, folder)
     }

@@ -18,6 +18,10 @@ pub struct Script {
     /// The seed for message latencies and losses, the built-in services that nodes call, and the
     /// nodes' own random numbers.
     pub seed: u64,
+    /// Whether shrinking produced the script. The checks that need a whole workload then do not
+    /// apply.
+    #[serde(default, rename = "shrunk")]
+    pub(super) is_shrunk: bool,
     pub(super) faults: Vec<Fault>,
     /// The client calls. Invariant: sorted by time.
     pub(super) calls: Vec<Call>,
@@ -32,7 +36,7 @@ impl Script {
     pub fn generate(test: &TestSettings, seed: u64) -> Self {
         let faults = nemesis::generate_faults(test, seed);
         let calls = generator::generate_calls(test, seed);
-        Self { version: VERSION, seed, faults, calls, has_unresolved_keys: true }
+        Self { version: VERSION, seed, is_shrunk: false, faults, calls, has_unresolved_keys: true }
     }
 
     /// Parses the output of [`Script::to_json`].
@@ -82,10 +86,11 @@ impl Script {
             items.iter().map(line).collect::<Vec<_>>().join(",")
         }
         let seed = self.seed;
+        let shrunk = if self.is_shrunk { "\"shrunk\":true," } else { "" };
         let faults = json_lines(&self.faults);
         let calls = json_lines(&self.calls);
         format!(
-            "{{\"version\":{VERSION},\"seed\":{seed},\"faults\":[{faults}\n],\"calls\":[{calls}\n]}}\n"
+            "{{\"version\":{VERSION},\"seed\":{seed},{shrunk}\"faults\":[{faults}\n],\"calls\":[{calls}\n]}}\n"
         )
     }
 

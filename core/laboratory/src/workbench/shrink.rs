@@ -4,8 +4,12 @@
 //! A trial starts every node of the program under test anew, and so costs far more than a step of a
 //! built-in simulated protocol. The first candidates are therefore guesses: only the calls that the
 //! checker cites as evidence of the failure, or those up to the last of them.
+//!
+//! A correct node must pass the shrunk script, so that a replay shows whether the bug is fixed. Some
+//! checks need a whole workload: a lone `cas` fails on any node, for example. A failure of such a
+//! check is not shrunk, and a shrunk script is not subject to them.
 
-use super::{FailureReason, Run, Script, Verdict};
+use super::{FailureReason, Run, Script, TestSettings, Verdict};
 use crate::shrink::shrink as delta_debug;
 use switchyard_history::Holds;
 use switchyard_history::workload::{Rules, operation_entry_indices};
@@ -19,9 +23,13 @@ const MESSAGES_MAX: usize = 500_000;
 pub type ScriptRunner<'t> = &'t mut dyn FnMut(&Script) -> Run;
 
 /// Returns the smallest run found that is invalid under `rules` for the same kind of reason as
-/// `run`. A valid `run` is returned unchanged.
+/// `run`. A `run` that is valid, or whose failure needs the whole workload, is returned unchanged.
 pub fn shrink(run: Run, verdict: Verdict, rules: Rules, trial: ScriptRunner) -> (Run, Verdict) {
     let Some(reason) = verdict.failure_reason(rules).cloned() else { return (run, verdict) };
+    if run.test.needs_whole_workload(&reason.name) {
+        return (run, verdict);
+    }
+
     let mut shrinker =
         Shrinker { run, verdict, reason, rules, run_script: trial, trials: 0, messages: 0 };
     shrinker.guess_calls();
@@ -29,6 +37,18 @@ pub fn shrink(run: Run, verdict: Verdict, rules: Rules, trial: ScriptRunner) -> 
     shrinker.remove(|script| &mut script.calls);
     shrinker.remove(|script| &mut script.faults);
     (shrinker.run, shrinker.verdict)
+}
+
+impl TestSettings {
+    /// Returns whether removing calls can make a correct node fail for the reason named `failure`.
+    pub fn needs_whole_workload(&self, failure: &str) -> bool {
+        match failure {
+            "never-ok" | "none-stable" | "not-replicated" | "threshold" => true,
+            // Total availability is a demand on each single call.
+            "unavailable" => self.checks.availability.is_some_and(|share| share < 1.0),
+            _ => false,
+        }
+    }
 }
 
 struct Shrinker<'t> {
@@ -88,7 +108,10 @@ impl Shrinker<'_> {
 
     /// Adopts `candidate` if it fails for the same kind of reason. Returns whether it was adopted.
     fn try_candidate(&mut self, candidate: &Script) -> bool {
-        let run = (self.run_script)(candidate);
+        let mut candidate = candidate.clone();
+        candidate.is_shrunk = true;
+
+        let run = (self.run_script)(&candidate);
         self.trials += 1;
         self.messages += run.journal.messages.len();
         if run.abort.is_some() {

@@ -112,7 +112,8 @@ impl Run {
                 let reasons = found
                     .map(|finding| self.explain(finding))
                     .chain(missed.clone())
-                    .chain(isolated);
+                    .chain(isolated)
+                    .filter(|reason| self.is_subject_to(&reason.name));
                 let mut undecided = None;
                 for reason in reasons.map(|reason| self.downgrade_if_host_was_slow(reason)) {
                     if reason.holds == Holds::No {
@@ -134,6 +135,11 @@ impl Run {
             facts,
             results,
         }
+    }
+
+    /// Returns whether the run can fail for the reason named `failure`.
+    fn is_subject_to(&self, failure: &str) -> bool {
+        !(self.script.is_shrunk && self.test.needs_whole_workload(failure))
     }
 
     fn downgrade_if_host_was_slow(&self, reason: FailureReason) -> FailureReason {
@@ -180,6 +186,12 @@ impl Run {
             format!("{operations}: {ok} ok, {failed} failed, {unknown} unknown."),
             format!("{messages} between servers, {messages_per_operation:.2} per operation."),
         ];
+        if self.script.is_shrunk {
+            facts.push(
+                "The script is shrunk, so the checks that need a whole workload do not count."
+                    .to_owned(),
+            );
+        }
         let issued = self.script.calls.len();
         let planned = self.planned_call_count;
         // Dropped calls are mentioned if fewer than 90 % were issued.

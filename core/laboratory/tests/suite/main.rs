@@ -7,6 +7,7 @@ mod etcd_trace;
 mod lab;
 mod leases;
 mod progress;
+mod shrunk_scripts;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]
