@@ -22,6 +22,8 @@ mod message;
 pub mod decree;
 mod backoff;
 mod lock;
+#[doc(hidden)]
+pub mod inspect;
 
 pub use decree::Acceptor;
 pub use message::{Message, Synod, Timer};

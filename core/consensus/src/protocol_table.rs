@@ -65,12 +65,9 @@ pub fn profile(key: &str) -> Option<&'static Profile> {
 
 /// Returns the protocol's word for a term, such as `ballot` or `view`.
 pub fn term_noun(control: &ControlPolicy) -> &'static str {
-    match control.term_numbering() {
-        Numbering::Ballots => "ballot",
-        // `rosetta` is the protocol's column in the table that compares protocols. Its first cell
-        // is the word for a term.
-        _ => profile(control.key()).map_or("term", |profile| profile.rosetta[0]),
-    }
+    // `rosetta` is the protocol's column in the table that compares protocols. Its first cell is
+    // the word for a term.
+    profile(control.key()).map_or("term", |profile| profile.rosetta[0])
 }
 
 /// Returns the names of the protocol's message kinds. Empty for an unreplicated control plane.

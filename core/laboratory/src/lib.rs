@@ -21,6 +21,7 @@
 //! | `report` | the results of searches |
 //! | `shrink` | delta debugging |
 //! | `protocol_params`, `random_params` | other parameters for a protocol, and their description in a verdict |
+//! | `replica_text` | a replica's state in the words of its protocol |
 //! | [`storm`], `scenario_search` | random faults for the scheduler's world, and the searches through them |
 //! | `replicas`, `random_walk`, `timed_walk`, `schedule` | a protocol's replicas driven by explicit steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as textbook models |
@@ -41,6 +42,7 @@ mod report;
 mod shrink;
 mod protocol_params;
 mod random_params;
+mod replica_text;
 pub mod storm;
 mod scenario_search;
 mod replicas;

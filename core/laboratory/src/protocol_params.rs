@@ -7,9 +7,7 @@ use super::guarantee::Guarantee;
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{
-    ControlPolicy, Datum, Details, ReplicaView, Role, Term, profile, term_noun,
-};
+use switchyard_consensus::{ControlPolicy, profile};
 use switchyard_diagram::{Text, text};
 
 /// The variations: a parameter, an alternative value, and its probability in eighths. If two
@@ -133,46 +131,4 @@ pub(super) fn describe_changes(
 pub(super) fn join_sentences(sentences: impl IntoIterator<Item = Text>) -> Text {
     let (en, zh): (Vec<_>, Vec<_>) = sentences.into_iter().map(|Text { en, zh }| (en, zh)).unzip();
     Text { en: en.join(" "), zh: zh.concat() }
-}
-
-/// Describes a replica's role, term, log and commit index. Paxos logs only chosen values, so its
-/// acceptor's ballots are added.
-pub(super) fn describe_replica(
-    control: &ControlPolicy,
-    name: &str,
-    replica: &ReplicaView,
-    details: Option<&Details>,
-    log: &str,
-) -> Text {
-    let Text { en, zh } = describe_term(control, replica.current_term);
-    let commit = replica.commit_index;
-    let (role, zh_role) = match replica.role {
-        Role::Leader => ("leader", "领导者"),
-        Role::Candidate => ("candidate", "候选人"),
-        Role::PreCandidate => ("pre-candidate", "预候选人"),
-        Role::Follower => ("follower", "跟随者"),
-    };
-    let acceptor = details
-        .filter(|_| control.key() == "paxos")
-        .into_iter()
-        .flat_map(|details| &details.durable);
-    let ballots = acceptor.filter_map(|(field, ballot)| match ballot {
-        Datum::Text(ballot) if ballot != "0" => Some(format!(", {field} {ballot}")),
-        _ => None,
-    });
-    let ballots: String = ballots.collect();
-    text!(
-        "{name}: {role}, {en}{ballots}, log [{log}], {commit} committed.",
-        "{name}：{zh_role}，{zh}{ballots}，日志 [{log}]，已提交 {commit} 条。"
-    )
-}
-
-/// Describes a term using the protocol's own word for it, such as `ballot 1.3`.
-pub(super) fn describe_term(control: &ControlPolicy, term: Term) -> Text {
-    let en = term_noun(control);
-    let translations =
-        [("ballot", "提案号"), ("lock", "锁编号"), ("view", "视图"), ("epoch", "纪元")];
-    let zh = translations.iter().find(|(english, _)| *english == en).map_or("任期", |(_, zh)| zh);
-    let number = control.term_numbering().label(term);
-    text!("{en} {number}", "{zh} {number}")
 }

@@ -7,16 +7,20 @@
 //! must have expired.
 
 mod step;
+mod message_names;
 mod lease_clock;
 mod election_rules;
 mod node;
 mod probe; // tries a stale read in states with two leaders
 mod facts; // exposes the state to predicates
+mod labels;
+mod ballots; // follows the ballots and values of Paxos
 mod record;
 mod etcd;
 
 pub use etcd::EtcdTrace;
 pub(super) use etcd::etcd_trace;
+pub(super) use message_names::is_name_of;
 pub(super) use record::{describe_steps, record_steps};
 pub use step::Step;
 
@@ -302,7 +306,9 @@ impl Replicas {
         });
         let eligible = link.take(if self.has_ordered_links() { 1 } else { IN_FLIGHT_MAX });
         eligible
-            .filter(|(_, envelope)| envelope.message.name().name() == message_ref.kind)
+            .filter(|(_, envelope)| {
+                is_name_of(&self.params, envelope.message.name().name(), &message_ref.kind)
+            })
             .nth(message_ref.ordinal.into())
             .map(|(index, _)| index)
     }

@@ -5,7 +5,7 @@ use super::condition::{Condition, any_violation_text};
 use super::guarantee::Guarantee;
 use super::protocol_params;
 use super::random_walk::{random_walk, replay_until, shrink_steps};
-use super::replicas::{Replicas, Step, describe_steps, etcd_trace, record_steps};
+use super::replicas::{Replicas, Step, describe_steps, etcd_trace, is_name_of, record_steps};
 use super::timed_walk::timed_walk;
 use serde::{Deserialize, Serialize};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
@@ -191,12 +191,13 @@ impl Schedule {
     }
 
     fn check_messages(&self) -> Result<(), Problem> {
+        let protocol = self.control.build().params().expect("the protocol was checked first");
         let message_kinds: Vec<_> = message_names(&self.control).collect();
         for (index, step) in self.steps.iter().enumerate() {
             if let Step::Deliver(message_ref)
             | Step::Exchange(message_ref)
             | Step::Duplicate(message_ref) = step
-                && !message_kinds.contains(&&*message_ref.kind)
+                && !message_kinds.iter().any(|kind| is_name_of(&protocol, kind, &message_ref.kind))
             {
                 let key = self.control.key();
                 let kind = truncate_for_message(&message_ref.kind);
@@ -335,7 +336,7 @@ impl Schedule {
             .chain(changes)
             .chain(self.drifts_too_far().then(protocol_params::excess_drift_text));
         let mut storyboard =
-            describe_steps(self.initial_replicas(false), &self.control, &self.steps);
+            describe_steps(self.initial_replicas(true), &self.control, &self.steps);
         storyboard.push(protocol_params::join_sentences(verdict));
         Some(ShrunkWalk { schedule: self, steps_before, storyboard })
     }

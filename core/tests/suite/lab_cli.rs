@@ -101,4 +101,6 @@ fn a_ballot_is_written_as_round_and_node() {
     assert!(trace.contains(r#""ballot":"1.3""#));
     let (_, summary, _) = run_with_stdin("run -", text);
     assert!(summary.contains(", ballot 1.3,"));
+    let (_, summary, _) = run_with_stdin("run -", &text.replace("multi_paxos", "paxos"));
+    assert!(summary.contains(", lock 1.3,"), "{summary}");
 }

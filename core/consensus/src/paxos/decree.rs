@@ -77,6 +77,11 @@ impl<V: Clone> Decree<V> {
         self.attempt.as_ref().map_or(ReplicaSet::EMPTY, |attempt| attempt.answers)
     }
 
+    /// Returns the proposer's current ballot, and the value that it wants to have chosen.
+    pub fn preferred_proposal(&self) -> Option<(Ballot, &V)> {
+        self.attempt.as_ref().map(|attempt| (attempt.ballot, &attempt.preferred_value))
+    }
+
     pub fn is_proposing(&self) -> bool {
         self.attempt.is_some()
     }

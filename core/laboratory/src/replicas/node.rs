@@ -2,6 +2,7 @@
 //! each handler.
 
 use super::Replicas;
+use super::ballots::PaxosState;
 use super::election_rules::{Reaction, is_refused_vote};
 use super::record::Event;
 use crate::guarantee::Guarantee;
@@ -14,7 +15,7 @@ use switchyard_consensus::{
 };
 use switchyard_trace::predicate::EventCategory;
 
-type Replica = AnyReplica<u8, Register>;
+pub(super) type Replica = AnyReplica<u8, Register>;
 
 /// The state machine: the last value written, and its log index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -100,12 +101,18 @@ impl Replicas {
     }
 
     fn apply_outbox(&mut self, id: ReplicaId, before: Status, out: Outbox<Replica>) -> Reaction {
+        let effects = out.into_effects();
+        if let Some(events) = &mut self.events {
+            let state = PaxosState::new(&self.nodes[id.index()].replica, before, &effects);
+            events.extend(state.map(|state| Event::PaxosChanged(id, state)));
+        }
         self.check_and_record_status(id, before);
+
         let after = self.nodes[id.index()].replica.status();
         let mut reaction =
             Reaction { before, after, refused_vote: false, restarted_election_timer: false };
         let mut snapshot = None;
-        for effect in out.into_effects() {
+        for effect in effects {
             let node = Arc::make_mut(&mut self.nodes[id.index()]);
             match effect {
                 Effect::Persist(write) => Replica::write(&mut node.storage, write),

@@ -1,15 +1,18 @@
 //! Turns a schedule of steps into a recording (for diagrams) and a storyboard (a step-by-step
 //! narrative).
 
-use super::node::{Node, Register};
+use super::ballots::{BallotHistory, PaxosState};
+use super::labels::{describe_role_change, format_log, format_message};
+use super::node::Register;
 use super::step::replica_name;
 use super::{Replicas, Step};
 use crate::guarantee::Guarantee;
-use crate::protocol_params::{describe_replica, describe_term, join_sentences, violation_causes};
+use crate::protocol_params::{join_sentences, violation_causes};
+use crate::replica_text::{describe_replica, describe_role, describe_term};
 use std::sync::Arc;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status,
+    AnyMessage, ControlPolicy, Invariant, Protocol as _, RequestId, Status,
 };
 use switchyard_diagram::{
     Mark, Message, Recording, Severity, Text, TimeScale, ViolatedProperty, text,
@@ -23,6 +26,7 @@ pub(super) enum Event {
     Arrived(usize),
     /// A replica's status before and after a handler, and its vote afterwards.
     StatusChanged(ReplicaId, Status, Status, Option<ReplicaId>),
+    PaxosChanged(ReplicaId, PaxosState),
     Restarted(ReplicaId),
     WriteCalled(ReplicaId, u8),
     WriteAnswered(u8),
@@ -34,6 +38,7 @@ pub(super) enum Event {
 struct Recorder<'a> {
     control: &'a ControlPolicy,
     recording: Recording,
+    ballots: BallotHistory,
     /// The client operations, each with its replica and its request ID, which is 0 for a write.
     operations: Vec<(ReplicaId, RequestId, Operation)>,
     /// The number of the current step, which serves as the time.
@@ -49,11 +54,7 @@ pub(crate) fn record_steps(
     control: &ControlPolicy,
     steps: &[Step],
 ) -> Recording {
-    // The diagram has one lane for each replica.
-    let lanes = replicas.replica_set().iter().map(replica_name).collect();
-    let recording = Recording { scale: TimeScale::Steps, lanes, ..Recording::default() };
-    let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
-    recorder.record_events(&mut replicas);
+    let mut recorder = Recorder::new(control, &mut replicas);
     for (at, step) in (1..).zip(steps) {
         recorder.at = at;
         recorder.cause = None;
@@ -75,58 +76,82 @@ pub(crate) fn record_steps(
                 (guarantee != Guarantee::Linearizability).then_some(violation);
             break;
         }
+
+        // The replicas' logs disagree only once they have learned both values, which may be never.
+        if recorder.recording.broken.is_none()
+            && let Some(text) = recorder.ballots.describe_disagreement()
+        {
+            let promise = Guarantee::Log(Invariant::StateMachineSafety).key();
+            recorder.recording.broken = Some(ViolatedProperty { promise, at, text });
+        }
     }
     recorder.finish(&replicas)
 }
 
-/// Describes each step, with the term and the log of every replica that it changes.
+/// Describes each step, with the state of every replica that it changes. `replicas` must have
+/// event recording enabled.
 pub(crate) fn describe_steps(
     mut replicas: Replicas,
     control: &ControlPolicy,
     steps: &[Step],
 ) -> Vec<Text> {
-    let state = |(id, node): (ReplicaId, &Arc<Node>)| {
-        describe_replica(
-            control,
-            &replica_name(id),
-            &node.replica.view(),
-            node.replica.details().as_ref(),
-            &format_log(control, node),
-        )
-    };
-    let states = |replicas: &Replicas| {
-        replicas.replica_set().iter().zip(&replicas.nodes).map(state).collect::<Vec<_>>()
-    };
-    let line = |step: &Step| {
-        let before = states(&replicas);
+    let mut recorder = Recorder::new(control, &mut replicas);
+    let mut before = recorder.describe_state(&replicas);
+    let mut lines = Vec::new();
+    for step in steps {
         replicas.take_step(step);
-        join_sentences([step.describe()].into_iter().chain(
-            states(&replicas).into_iter().filter(|description| !before.contains(description)),
-        ))
-    };
-    steps.iter().map(line).collect()
+        recorder.record_events(&mut replicas);
+
+        let after = recorder.describe_state(&replicas);
+        let changes = after.iter().filter(|sentence| !before.contains(sentence)).cloned();
+        lines.push(join_sentences([step.describe()].into_iter().chain(changes)));
+        before = after;
+    }
+    lines
 }
 
-/// Formats a replica's log as the term and the written value of each entry.
-fn format_log(control: &ControlPolicy, node: &Node) -> String {
-    let entry = |index| {
-        let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
-        let term = control.term_numbering().label(entry.term);
-        match entry.payload {
-            Payload::Command { command, .. } => format!("{term}:x={command}"),
-            _ => term,
+impl<'a> Recorder<'a> {
+    /// Creates a recorder with a lane for each replica, and records their start.
+    fn new(control: &'a ControlPolicy, replicas: &mut Replicas) -> Self {
+        let lanes = replicas.replica_set().iter().map(replica_name).collect();
+        let mut recorder = Self {
+            control,
+            recording: Recording { scale: TimeScale::Steps, lanes, ..Recording::default() },
+            ballots: BallotHistory::new(replicas.nodes.len()),
+            operations: Vec::new(),
+            at: 0,
+            cause: None,
+        };
+        recorder.record_events(replicas);
+        recorder
+    }
+
+    fn is_paxos(&self) -> bool {
+        self.control.key() == "paxos"
+    }
+
+    /// Returns a sentence for each replica, and for each value that Paxos has chosen.
+    fn describe_state(&self, replicas: &Replicas) -> Vec<Text> {
+        let mut sentences = Vec::new();
+        for (id, node) in replicas.replica_set().iter().zip(&replicas.nodes) {
+            let name = replica_name(id);
+            let view = node.replica.view();
+            let log = format_log(self.control, node, &self.ballots);
+            sentences.push(if self.is_paxos() {
+                let Text { en: role, zh: zh_role } = describe_role(self.control, view.role, None);
+                let Text { en, zh } = self.ballots.describe_acceptor(id, view.last_index);
+                text!(
+                    "{name}: {role}, {en}, log [{log}].",
+                    "{name}：{zh_role}，{zh}，日志 [{log}]。"
+                )
+            } else {
+                describe_replica(self.control, &name, &view, node.replica.details().as_ref(), &log)
+            });
         }
-    };
-    let Status { base: snapshot_index, last, .. } = node.replica.status();
-    let snapshot = (snapshot_index > Index::ZERO).then(|| format!("≤{snapshot_index}"));
-    snapshot
-        .into_iter()
-        .chain((snapshot_index.0 + 1..=last.0).map(entry))
-        .collect::<Vec<_>>()
-        .join(", ")
-}
+        sentences.extend(self.ballots.describe_chosen());
+        sentences
+    }
 
-impl Recorder<'_> {
     fn record_events(&mut self, replicas: &mut Replicas) {
         let at = self.at;
         for event in replicas.events.iter_mut().flat_map(std::mem::take) {
@@ -134,7 +159,7 @@ impl Recorder<'_> {
                 Event::Sent(from, to, message) => {
                     let from = from.index();
                     let to = to.index();
-                    let label = message.name().name().to_owned();
+                    let label = format_message(&message, &self.ballots);
                     self.recording.messages.push(Message {
                         from,
                         to,
@@ -149,6 +174,11 @@ impl Recorder<'_> {
                 }
                 Event::StatusChanged(id, before, after, _) => {
                     self.on_status_change(id, before, after)
+                }
+                Event::PaxosChanged(id, state) => {
+                    for (text, severity) in self.ballots.update(id, state) {
+                        self.mark(id, text, severity);
+                    }
                 }
                 Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Severity::Fault),
                 Event::WriteCalled(id, value) => {
@@ -177,20 +207,12 @@ impl Recorder<'_> {
     }
 
     fn on_status_change(&mut self, id: ReplicaId, before: Status, after: Status) {
-        let Text { en, zh } = describe_term(self.control, after.term);
-        match after.role {
-            role if (role, after.term) == (before.role, before.term) => {}
-            Role::Leader => self.mark(id, text!("leads, {en}", "成为领导者，{zh}"), Severity::Good),
-            Role::Candidate => {
-                self.mark(id, text!("campaigns, {en}", "竞选，{zh}"), Severity::Plain)
-            }
-            Role::Follower if before.role == Role::Leader => {
-                self.mark(id, text!("steps down", "卸任"), Severity::Plain)
-            }
-            Role::Follower | Role::PreCandidate => {}
+        if let Some((text, severity)) = describe_role_change(self.control, before, after) {
+            self.mark(id, text, severity);
         }
+
         let commit = after.commit;
-        if commit > before.commit {
+        if commit > before.commit && !self.is_paxos() {
             self.mark(id, text!("commits entry {commit}", "提交条目 {commit}"), Severity::Good);
         }
     }
@@ -236,10 +258,20 @@ impl Recorder<'_> {
         Some(*id)
     }
 
-    fn finish(mut self, replicas: &Replicas) -> Recording {
+    fn record_final_state(&mut self, replicas: &Replicas) {
+        if self.is_paxos() {
+            let mut facts = self.describe_state(replicas);
+            if self.ballots.describe_chosen().is_empty() {
+                facts.push(text!("No value is chosen.", "尚未选定任何值。"));
+            }
+            facts.push(self.ballots.legend());
+            self.recording.facts.extend(facts);
+            return;
+        }
+
         for (id, node) in replicas.replica_set().iter().zip(&replicas.nodes) {
             let status = node.replica.status();
-            let log = format_log(self.control, node);
+            let log = format_log(self.control, node, &self.ballots);
             let Text { en, zh } = describe_term(self.control, status.term);
             let commit = status.commit;
             let id = replica_name(id);
@@ -249,9 +281,15 @@ impl Recorder<'_> {
             );
             self.recording.facts.push(fact);
         }
-        if let Some((violation, _)) = replicas.violation {
-            self.recording.facts.extend(violation_causes(self.control, Some(violation)));
+    }
+
+    fn finish(mut self, replicas: &Replicas) -> Recording {
+        self.record_final_state(replicas);
+        let violation = replicas.violation.map(|(guarantee, _)| guarantee);
+        if violation.is_some() || self.recording.broken.is_some() {
+            self.recording.facts.extend(violation_causes(self.control, violation));
         }
+
         let operations: Vec<_> =
             self.operations.into_iter().map(|(.., operation)| operation).collect();
         let clients =

@@ -80,7 +80,7 @@ pub(super) fn replica_name(id: ReplicaId) -> String {
     format!("n{}", id.index() + 1)
 }
 
-fn join_names(nodes: ReplicaSet, separator: &str) -> String {
+pub(super) fn join_names(nodes: ReplicaSet, separator: &str) -> String {
     nodes.iter().map(replica_name).collect::<Vec<_>>().join(separator)
 }
 

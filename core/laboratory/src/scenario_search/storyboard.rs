@@ -1,9 +1,11 @@
 //! The storyboard (step-by-step narrative) of a scheduler run: its faults, and the state of its
 //! replicas at each fault.
 
-use crate::protocol_params::{describe_replica, join_sentences};
+use crate::protocol_params::join_sentences;
+use crate::replica_text::describe_replica;
 use switchyard_base::clock::Time;
-use switchyard_consensus::{ControlPolicy, ReplicaView, Term};
+use switchyard_consensus::paxos::inspect::lock_value_name;
+use switchyard_consensus::{Ballot, ControlPolicy, ReplicaView, Term};
 use switchyard_diagram::{Text, text};
 use switchyard_scenario::{DirectedLink, Impair, Input, RunConfig, Slow, Step};
 use switchyard_trace::predicate::{Facts as _, NodeState};
@@ -42,12 +44,21 @@ pub(super) fn add_replica_states(
 }
 
 /// Formats the terms of the last entries, preceded by the index of the last omitted entry. `?`
-/// marks a gap in the log.
+/// marks a gap in the log. Paxos has the names of its locks instead, and `·` for other entries.
 fn format_log(protocol: &ControlPolicy, replica: &ReplicaView) -> String {
-    let shown = &replica.log_terms[replica.log_terms.len().saturating_sub(ENTRIES_SHOWN)..];
+    let (earlier, shown) =
+        replica.log_terms.split_at(replica.log_terms.len().saturating_sub(ENTRIES_SHOWN));
     let hidden = replica.last_index.0.saturating_sub(shown.len() as u64);
-    let label = |term: &Term| {
-        if term.0 == 0 { "?".to_owned() } else { protocol.term_numbering().label(*term) }
+
+    let mut previous = earlier.last().copied().or(replica.snapshot.map(|(_, term)| term));
+    let label = |&term: &Term| {
+        let begins_term = previous.replace(term) != Some(term);
+        match protocol.key() {
+            _ if term.0 == 0 => "?".to_owned(),
+            "paxos" if begins_term => lock_value_name(Ballot(term).owner()).into(),
+            "paxos" => "·".to_owned(),
+            _ => protocol.term_numbering().label(term),
+        }
     };
     (hidden > 0)
         .then(|| format!("≤{hidden}"))

@@ -7,6 +7,7 @@ mod etcd_trace;
 mod lab;
 mod leases;
 mod progress;
+mod protocol_words;
 mod shrunk_scripts;
 
 #[cfg(target_arch = "wasm32")]

@@ -11,13 +11,10 @@ use crate::wording::caption::StageCaption;
 use crate::wording::unfinished_work::unfinished_sentence;
 use crate::wording::{event_headline, vocabulary};
 use switchyard::clock::Time;
-use switchyard::consensus::{Ballot, Datum, REPLICAS_MAX};
+use switchyard::consensus::paxos::inspect::lock_value_name;
+use switchyard::consensus::{Ballot, Datum};
 use switchyard::ids::ReplicaId;
 use switchyard_diagram::svg::Colour;
-
-/// The name of the value that gives each node the lock, indexed by node. A letter keeps the value
-/// apart from the proposer and the acceptor, which both bear the node's name.
-const VALUE_LETTERS: [u8; REPLICAS_MAX] = *b"XYZWVUTSRQPNMLKJ";
 
 /// Returns the caption for the stage (the animated picture of the run).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -223,7 +220,7 @@ pub fn verdict(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> (Colour, [S
 
 pub fn value_label(lang: Lang, value: ProposedValue) -> String {
     match value {
-        ProposedValue::Lock(node) => char::from(VALUE_LETTERS[node.index()]).into(),
+        ProposedValue::Lock(node) => lock_value_name(node).into(),
         ProposedValue::Commands(_) => format!("“{}”", lang.translate(Text::PaxosCommands)),
         ProposedValue::Unknown => "“…”".to_owned(),
     }
