@@ -50,7 +50,7 @@ async function keep(paths, isOver = () => false) {
       if (await cache.match(address, { ignoreVary: true })) return;
       const before = hashed(path) && (await caches.match(address, { ignoreVary: true }));
       const answer = before || (await fetch(address, { cache: hashed(path) ? "default" : "no-cache", priority: "low" }));
-      if (answer.status >= 500) throw new Error(`${path} is not available now`);
+      if (answer.status >= 500 || [408, 429].includes(answer.status)) throw new Error(`${path} is not available now`);
       if (!(await store(path, answer))) throw new IntegrityError(`${path} fails its integrity check`);
     });
   }
