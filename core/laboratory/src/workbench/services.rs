@@ -16,8 +16,8 @@ const REPLICAS: u64 = 5;
 const MERGE_INTERVAL: Duration = Duration::from_millis(50);
 
 // Maelstrom's error codes.
-const KEY_DOES_NOT_EXIST: u8 = 20;
-const PRECONDITION_FAILED: u8 = 22;
+pub(super) const KEY_DOES_NOT_EXIST: u8 = 20;
+pub(super) const PRECONDITION_FAILED: u8 = 22;
 
 /// A store's contents. Keys are JSON text in which object fields are sorted.
 type Map = BTreeMap<String, Value>;

@@ -3,6 +3,7 @@
 
 use super::clients::is_unhandled_failure;
 use super::lost_value::LostValue;
+use super::services::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
 use super::{Run, Thresholds, count_with_noun};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -71,6 +72,16 @@ impl Verdict {
     }
 }
 
+/// Returns whether `entry` is a success, or an error that reports the state of a key.
+fn is_served(entry: &Entry) -> bool {
+    match entry.error {
+        Some(Failure::Error(code, _)) => {
+            matches!(u8::try_from(code), Ok(KEY_DOES_NOT_EXIST | PRECONDITION_FAILED))
+        }
+        _ => entry.kind == Kind::Ok,
+    }
+}
+
 impl Run {
     /// Checks the history of a run that was not aborted.
     pub fn judge(&self) -> Verdict {
@@ -113,7 +124,7 @@ impl Run {
                     .map(|finding| self.explain(finding))
                     .chain(missed.clone())
                     .chain(isolated)
-                    .filter(|reason| self.is_subject_to(&reason.name));
+                    .filter_map(|reason| self.downgrade_if_shrunk(reason));
                 let mut undecided = None;
                 for reason in reasons.map(|reason| self.downgrade_if_host_was_slow(reason)) {
                     if reason.holds == Holds::No {
@@ -137,9 +148,16 @@ impl Run {
         }
     }
 
-    /// Returns whether the run can fail for the reason named `failure`.
-    fn is_subject_to(&self, failure: &str) -> bool {
-        !(self.script.is_shrunk && self.test.needs_whole_workload(failure))
+    /// Returns `reason`, unless it needs a whole workload and the script is shrunk. A run that
+    /// served no operation at all is undecided then, because it cannot show that a bug is gone.
+    fn downgrade_if_shrunk(&self, reason: FailureReason) -> Option<FailureReason> {
+        if !self.script.is_shrunk || !self.test.needs_whole_workload(&reason.name) {
+            return Some(reason);
+        }
+        if self.history.iter().any(is_served) {
+            return None;
+        }
+        Some(FailureReason { holds: Holds::Unknown, ..reason })
     }
 
     fn downgrade_if_host_was_slow(&self, reason: FailureReason) -> FailureReason {

@@ -91,6 +91,13 @@ fn shrink_and_replay(mut test: TestSettings, bug: Bug) -> bool {
 
     assert_ne!(run(&saved, bug).judge().strict_failure, None);
     assert_eq!(run(&saved, |_, _| {}).judge().strict_failure, None);
+
+    let refuses_every_call: Bug = |kind, answer| {
+        if !["init", "topology"].contains(&kind) {
+            *answer = error(11);
+        }
+    };
+    assert_ne!(run(&saved, refuses_every_call).judge().strict_failure, None);
     saved != large.script
 }
 
