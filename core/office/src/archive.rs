@@ -43,15 +43,17 @@ impl UnpackBudget {
     }
 
     /// Returns the files inside `file` if it is an archive, and otherwise `file` itself. A rejected
-    /// archive is returned as one unreadable file.
+    /// or empty archive is returned as one unreadable file, so that its student keeps a row.
     pub fn unpack_if_archive(&mut self, file: File) -> Vec<File> {
         let Some(bytes) = file.bytes.as_ref().ok().filter(|bytes| is_archive(bytes)) else {
             return vec![file];
         };
-        let files = read_entries(&file.path, bytes, self);
-        files.unwrap_or_else(|error| {
-            vec![File { path: file.path, bytes: Err(format!("{error:#}")) }]
-        })
+        let error = match read_entries(&file.path, bytes, self) {
+            Ok(files) if files.is_empty() => "the archive holds no file".to_owned(),
+            Ok(files) => return files,
+            Err(error) => format!("{error:#}"),
+        };
+        vec![File { path: file.path, bytes: Err(error) }]
     }
 }
 

@@ -5,15 +5,19 @@
 //! library do not carry its dependencies. Its own API has no compatibility guarantee.
 
 mod archive;
+mod canvas;
+mod html;
 mod submissions;
 mod table;
 mod workbook;
 
 use anyhow::{Result, ensure};
+use canvas::CanvasName;
 use switchyard_import::decode_text;
+use switchyard_text::phrase;
 
 pub use archive::{ARCHIVE_BYTES_MAX, UnpackBudget, is_archive, is_zip, unpack};
-pub use submissions::{Author, StudentFiles, group_by_student, submissions_csv};
+pub use submissions::{Author, StudentFiles, group_by_student, names_student, submissions_csv};
 pub use switchyard_import::table::COURSE_EXPORT_BYTES_MAX as TEXT_MAX;
 pub use table::{TableContent, WorkbookTable, read_table};
 
@@ -39,12 +43,20 @@ impl File {
         })
     }
 
-    /// Decodes the content as text. A workbook becomes CSV.
+    /// Decodes the content as text. A workbook becomes CSV, and HTML loses its markup.
     ///
     /// # Errors
-    /// Returns an error if the file is unreadable, too large or not text.
+    /// Returns an error if the file is unreadable, too large or not text, or a page without text.
     pub fn decode_text(&self) -> Result<String> {
-        decode_file(self.bytes.as_ref().map_err(|error| anyhow::anyhow!("{error}"))?)
+        let text = decode_file(self.bytes.as_ref().map_err(|error| anyhow::anyhow!("{error}"))?)?;
+        if !self.has_extension(&["html", "htm"]) && !html::is_page(&text) {
+            return Ok(text);
+        }
+
+        let is_from_canvas = CanvasName::parse(self.name()).is_some_and(|name| name.is_page());
+        let text = html::extract_text(&text, is_from_canvas);
+        ensure!(!text.is_empty(), phrase!("the page has no text", "这个网页里没有文字"));
+        Ok(text)
     }
 }
 
@@ -58,7 +70,7 @@ pub fn decode_file_or_archive(bytes: &[u8]) -> Result<String> {
     if is_archive(bytes) {
         submissions_csv(&unpack("", bytes, &mut UnpackBudget::default())?)
     } else {
-        decode_file(bytes)
+        File { path: String::new(), bytes: Ok(bytes.to_vec()) }.decode_text()
     }
 }
 

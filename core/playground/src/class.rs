@@ -7,12 +7,16 @@
 //! | `sheets`, `totals` | choose the sheets and rows that are students |
 //! | `exported_table`, `headings`, `pasted` | read a table by its headings, or any other text |
 //! | `student`, `id`, `matching`, `roster` | decide who is who, and whose a code is |
+//! | `unread` | decide whether a text without an answer leaves a score empty |
+//! | `gradebook`, `canvas` | give the scores, and write them for an LMS |
 //! | `notes`, `report` | report the guesses, and write tables and CSV |
 //!
 //! This file replays the codes. Identical codes without a student ID are flagged but still count,
 //! because a small exercise has few solutions.
 
+mod canvas;
 mod exported_table;
+mod gradebook;
 mod headings;
 mod id;
 mod matching;
@@ -23,6 +27,7 @@ mod roster;
 mod sheets;
 mod student;
 mod totals;
+mod unread;
 
 use crate::markup::Lang;
 use serde::Serialize;
@@ -33,16 +38,19 @@ use switchyard_import::table::COURSE_EXPORT_BYTES_MAX;
 use switchyard_session::exercise::{
     self, Assignment, CodeError, ReplayMatch, exercise_name_in_code, puzzle,
 };
+use switchyard_session::link;
 
 pub(crate) use exported_table::starts_with_header;
 #[doc(hidden)]
 pub use {
+    canvas::CanvasGradebook,
     exported_table::Attempt,
     notes::{NoteKind, Notes},
     pasted::{INVISIBLE_CHARS, extract_codes},
     roster::{Ownership, Roster},
     sheets::{is_class_table, is_table, read_attempts},
     student::{IdentitySource, RosterRow, Student},
+    unread::{Unread, names_file_or_link},
 };
 
 /// The maximum number of entries read from one text.
@@ -53,6 +61,7 @@ const ENTRIES_MAX: usize = 10_000;
 pub struct GradedClass {
     lang: Lang,
     entries: Vec<ClassEntry>,
+    students: Vec<Student>,
     /// The index of the first student who may be the same person, for each student.
     duplicate_groups: Vec<usize>,
     /// The guesses that the teacher should check.
@@ -91,6 +100,9 @@ pub struct ClassEntry {
     pub student: usize,
     /// The student's number in one Moodle assignment, or empty. Grades cannot be imported by it.
     pub moodle_participant: String,
+    /// Whether the entry stands for a readable text in which no code was found.
+    #[serde(skip)]
+    is_text_without_code: bool,
 }
 
 /// The result of checking a completion code.
@@ -109,11 +121,11 @@ pub enum CodeVerdict {
     Damaged,
     /// The code's exercise is neither built in nor among the teacher's exercises.
     UnknownExercise,
-    /// The student's line or mail holds no code.
+    /// The student handed in nothing.
     NoCode,
     /// The code was issued to another student of the class.
     OtherStudent,
-    /// A file of the student could not be read, or the code's owner is unclear.
+    /// No code could be read in what the student handed in, or the code's owner is unclear.
     NotRead,
 }
 
@@ -157,18 +169,14 @@ impl GradedClass {
             );
             return Err(message.to_owned());
         }
-        let has_submission = |found: &&FoundCode| !found.code.is_empty() || found.is_unreadable;
-        let submitters: BTreeSet<_> =
-            found.iter().filter(has_submission).map(|found| found.student).collect_ordered();
+
         let mut entries = Vec::new();
         let mut seen = BTreeSet::new();
         let mut verdicts = BTreeMap::new();
-        for FoundCode { line, student, code, is_unreadable } in found {
-            // Skip repeated codes, such as those quoted in a reply, and empty attempts of students
-            // who have another.
-            if code.is_empty() && !is_unreadable && submitters.contains(&student)
-                || !seen.insert((student, code.clone()))
-            {
+        for FoundCode { line, student, code, is_unreadable, unread } in without_idle_attempts(found)
+        {
+            // Skip repeated codes, such as those quoted in a reply.
+            if !seen.insert((student, code.clone())) {
                 continue;
             }
             let exercise = exercise_name_in_code(&code).unwrap_or_default();
@@ -188,8 +196,9 @@ impl GradedClass {
                     .entry(replay_key(&code, custom))
                     .or_insert_with(|| verify_code(&code, custom))
             };
+            let is_text_without_code = unread != Unread::Nothing && !is_unreadable;
             let verdict = match roster.ownership(student, &issued_to) {
-                _ if is_unreadable => CodeVerdict::NotRead,
+                _ if is_unreadable || is_text_without_code => CodeVerdict::NotRead,
                 Ownership::Classmate => CodeVerdict::OtherStudent,
                 Ownership::Unclear if replay().is_solved() => {
                     notes.add(NoteKind::UnclearOwner, &name);
@@ -210,6 +219,7 @@ impl GradedClass {
                 moodle_participant: identity.moodle_participant.clone(),
                 given_to: issued_to,
                 student,
+                is_text_without_code,
             });
         }
         // A puzzle (an exercise with only a few choices) has a handful of solutions, so its codes
@@ -224,6 +234,7 @@ impl GradedClass {
         Ok(Self {
             lang,
             entries,
+            students: roster.students().to_vec(),
             duplicate_groups: roster.duplicate_groups().to_vec(),
             notes: notes.messages(lang),
         })
@@ -246,13 +257,15 @@ struct FoundCode {
     student: usize,
     code: String,
     is_unreadable: bool,
+    /// The kind of text that was handed in instead of a code.
+    unread: Unread,
 }
 
 fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Roster) {
     let mut found = Vec::new();
     let mut rows = Vec::new();
-    for Attempt { line, student, origin, answers, read_error } in attempts {
-        let mut codes: Vec<_> =
+    for Attempt { line, student, origin, answers, mut unread, read_error } in attempts {
+        let codes: Vec<_> =
             answers.iter().flat_map(|answer| pasted::codes_in_answer(answer)).collect();
         let holds_class = origin == IdentitySource::File
             && answers.iter().any(|file| is_class_table(file, &pasted::has_code));
@@ -272,22 +285,45 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
             code_ids,
             answer_count: usize::from(!codes.is_empty()),
         });
-        if codes.is_empty() {
-            codes.push(String::new());
+
+        // The link of a run may solve an exercise that the codes beside it do not.
+        let mut words = answers.iter().flat_map(|answer| answer.split_whitespace());
+        if read_error.is_some() || words.any(is_run_link) {
+            unread = Unread::PossibleAnswer;
         }
+
         // `student` holds the row index until the roster has matched all rows.
-        found.extend(codes.into_iter().map(|code| FoundCode {
-            line,
-            student: row,
-            code,
-            is_unreadable,
-        }));
+        let new = |code, unread| FoundCode { line, student: row, code, is_unreadable, unread };
+        let has_rest = codes.is_empty() || unread != Unread::Nothing;
+        found.extend(codes.into_iter().map(|code| new(code, Unread::Nothing)));
+        if has_rest {
+            found.push(new(String::new(), unread));
+        }
     }
     let roster = Roster::new(rows, notes);
     for code in &mut found {
         code.student = roster.student_of_row(code.student);
     }
     (found, roster)
+}
+
+fn is_run_link(word: &str) -> bool {
+    word.rsplit_once('#').is_some_and(|(_, fragment)| link::is_link(fragment))
+}
+
+/// Removes the attempts without a code that cannot affect a score, unless a student has no other.
+fn without_idle_attempts(mut found: Vec<FoundCode>) -> Vec<FoundCode> {
+    let students_where = |predicate: &dyn Fn(&FoundCode) -> bool| -> BTreeSet<_> {
+        found.iter().filter(|entry| predicate(entry)).map(|entry| entry.student).collect_ordered()
+    };
+    let with_code = students_where(&|entry| !entry.code.is_empty());
+    let counts = |entry: &FoundCode| {
+        !entry.code.is_empty() || entry.unread.withholds_score(with_code.contains(&entry.student))
+    };
+    let submitters = students_where(&counts);
+
+    found.retain(|entry| counts(entry) || !submitters.contains(&entry.student));
+    found
 }
 
 /// Returns a key that codes share only if they replay alike. A design takes several runs, and many

@@ -10,6 +10,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::class::GradedClass;
 use switchyard::hint;
+use switchyard_office::{File, names_student};
 
 #[derive(Args)]
 pub struct Options {
@@ -42,6 +43,8 @@ enum Format {
     Csv,
     /// CSV with a row for each student and a column for each exercise
     Gradebook,
+    /// The gradebook in the layout that Canvas imports
+    Canvas,
     /// An array with an object for each code
     Json,
 }
@@ -59,22 +62,29 @@ pub fn class(options: &Options) -> Result<ExitCode> {
         .flat_map(|source| input::read_submission_files(source))
         .collect::<Vec<_>>()[..]
     {
-        [file] if file.path == sources[0] => file.decode_text(),
+        [file] if file.path == sources[0] && !is_typed_answer(file) => file.decode_text(),
         files => switchyard_office::submissions_csv(files),
     };
     let class = GradedClass::new(&text.with_context(name)?, &custom_exercises, options.lang.into());
     let class = class.map_err(Error::msg).with_context(name)?;
+
+    let mut notes = class.notes().to_vec();
     let text = match options.format {
         Format::Text => {
             format!("{}\n{}\n", output::align_columns(&class.rows(), "  ", 40), class.summary())
         }
         Format::Csv => options.byte_order_mark.prepend_to(class.csv()),
         Format::Gradebook => options.byte_order_mark.prepend_to(class.gradebook()),
+        Format::Canvas => {
+            let gradebook = class.canvas_gradebook();
+            notes.extend(gradebook.notes);
+            options.byte_order_mark.prepend_to(gradebook.csv)
+        }
         Format::Json => output::to_escaped_json(&class.entries())? + "\n",
     };
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
-    class.notes().iter().for_each(output::print_note);
+    notes.iter().for_each(output::print_note);
     if class.unchecked_count() > 0 {
         output::print_note(format_args!(
             "not read: {} of {} entries; they count neither as solved nor as 0",
@@ -83,4 +93,9 @@ pub fn class(options: &Options) -> Result<ExitCode> {
         ));
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// Returns whether `file` is the page of one student, which cannot be the list of a class.
+fn is_typed_answer(file: &File) -> bool {
+    file.has_extension(&["html"]) && names_student(&file.path)
 }

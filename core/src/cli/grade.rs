@@ -3,22 +3,22 @@
 //!
 //! | module | purpose |
 //! | --- | --- |
-//! | `submissions`, `html` | find the students in the arguments and extract their answers |
+//! | `submissions`, `script_text` | find the students in the arguments and extract their answers |
 //! | `scripts`, `codes`, `programs` | a grader for each kind of answer: policy scripts, completion codes (which record a student's inputs for replay), and node programs |
-//! | `report` | the results as a table, CSV, JSON and Gradescope's format |
+//! | `report` | the results as a table, CSV, JSON and the formats of Canvas and Gradescope |
 //! | `junit` | the results as JUnit XML |
 
 mod codes;
-mod html;
 mod junit;
 #[cfg(unix)]
 mod programs;
 mod report;
+mod script_text;
 mod scripts;
 mod submissions;
 
 use super::{EXIT_NEGATIVE_VERDICT, input, output, verify};
-use anyhow::{Result, ensure};
+use anyhow::{Result, anyhow, ensure};
 use clap::{Args, ValueEnum};
 use report::{GradedSubmission, GradedWork, Report, TestResult};
 use std::hash::{BuildHasher as _, RandomState};
@@ -26,13 +26,15 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::thread;
 use submissions::Submission;
-use switchyard::class::{Notes, Ownership, Roster};
+use switchyard::class::{Notes, Ownership, Roster, Unread};
 use switchyard::exercise::puzzle;
 use switchyard::markup::Lang;
 use switchyard_office::File;
 
 /// The maximum number of files graded per student, starting from the last file.
 const ATTEMPTS_MAX: usize = 20;
+/// The reason for not scoring a text that is no answer.
+const NO_ANSWER: &str = "something was handed in, but no answer was found in it";
 
 #[derive(Args)]
 pub struct Options {
@@ -67,6 +69,8 @@ enum Format {
     Text,
     /// CSV with a row for each submission and a column for each test
     Csv,
+    /// CSV with the scores in the layout that Canvas imports
+    Canvas,
     /// One JSON document with the marks of each submission
     Json,
     /// JUnit XML with a test suite for each submission
@@ -83,7 +87,7 @@ trait Grader: Sync {
     /// Returns whether `file` looks like an answer, and so is graded in preference to the student's
     /// other files.
     fn is_submission(&self, file: &File) -> bool {
-        submissions::submission_text(file).is_ok_and(|text| self.is_answer(&text))
+        file.decode_text().is_ok_and(|text| self.is_answer(&text))
     }
 
     /// Returns whether `text`, such as a table cell, is an answer to this kind of exercise.
@@ -91,6 +95,11 @@ trait Grader: Sync {
 
     /// Returns whether a cell may be the remains of an answer that an export has cut short.
     fn is_truncated_answer(&self, _cell: &str) -> bool {
+        false
+    }
+
+    /// Returns whether the files beside an answer are parts of it, as a program's data are.
+    fn has_several_files(&self) -> bool {
         false
     }
 
@@ -119,10 +128,15 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
         "Gradescope's results are those of 1 submission, and {} were given",
         sources.len()
     );
-    let report = report(options, &sources)?;
+    let mut report = report(options, &sources)?;
     let text = match options.format {
         Format::Text => report.table(),
         Format::Csv => options.mark.prepend_to(report.csv()?),
+        Format::Canvas => {
+            let gradebook = report.canvas_gradebook();
+            report.notes.extend(gradebook.notes);
+            options.mark.prepend_to(gradebook.csv)
+        }
         Format::Json => report.json()?,
         Format::Junit => junit::xml(&report),
         Format::Gradescope => report.gradescope()?,
@@ -151,11 +165,11 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         .map(|site| format!("{}/play/", site.trim_end_matches('/')))
         .unwrap_or_default();
     let seed = options.seed.unwrap_or_else(random_grading_seed);
+    let is_gradescope = options.format == Format::Gradescope;
     let report = |exercise: &str, seed, grader: &dyn Grader| {
         let mut notes = Notes::default();
-        let (submissions, roster) =
-            submissions::read(sources, grader, options.format == Format::Gradescope, &mut notes);
-        let mut graded = grade_all(grader, &submissions, &roster);
+        let (submissions, roster) = submissions::read(sources, grader, is_gradescope, &mut notes);
+        let mut graded = grade_all(grader, &submissions, &roster, is_gradescope);
         withhold_uncertain_scores(&mut graded, roster.duplicate_groups());
         Report {
             exercise: exercise.to_owned(),
@@ -209,11 +223,13 @@ fn grade_all(
     grader: &dyn Grader,
     submissions: &[Submission],
     roster: &Roster,
+    needs_score: bool,
 ) -> Vec<GradedSubmission> {
     let grade = |submission: &Submission| GradedSubmission {
         name: submission.name.clone(),
         student: roster.students()[submission.student_index].clone(),
-        graded_work: best_attempt(grader, submission, roster).map_err(|error| format!("{error:#}")),
+        graded_work: best_attempt(grader, submission, roster, needs_score)
+            .map_err(|error| format!("{error:#}")),
     };
     thread::scope(|scope| {
         let chunks =
@@ -248,38 +264,53 @@ fn withhold_uncertain_scores(graded: &mut [GradedSubmission], duplicate_groups: 
     }
 }
 
-/// Returns the best of a student's attempts. Returns a read error instead if a file is unreadable
-/// and the best score is 0, or if a table cell is unreadable and no attempt has the full score,
-/// because the export may have damaged that cell.
+/// Returns the best of a student's attempts. Returns an error instead of a score below the maximum
+/// if something that was not read may be a better answer, unless the output `needs_score`.
 fn best_attempt(
     grader: &dyn Grader,
-    Submission { student_index, files, .. }: &Submission,
+    Submission { student_index, files, unread, .. }: &Submission,
     roster: &Roster,
+    needs_score: bool,
 ) -> Result<GradedWork> {
-    let (submitted, others): (Vec<_>, _) =
-        files.iter().partition(|file| files.len() == 1 || grader.is_submission(file));
-    let attempts = if submitted.is_empty() { others } else { submitted };
+    let (answers, mut attempts): (Vec<_>, Vec<_>) = files
+        .iter()
+        .partition(|file| submissions::is_table_cell(file) || grader.is_submission(file));
+    let has_answer = !answers.is_empty();
+    if has_answer && grader.has_several_files() {
+        attempts.clear();
+    }
+    attempts.retain(|file| {
+        file.decode_text().map_or(true, |text| Unread::from_text(&text).withholds_score(has_answer))
+    });
+    attempts.extend(answers);
+
     let mut best = None::<GradedWork>;
     let mut read_error = None;
-    let mut has_unread_cell = false;
-    for file in attempts.into_iter().rev().take(ATTEMPTS_MAX) {
-        match grader.grade(&Attempt {
-            file,
-            all_files: files,
-            ownership: &|id| roster.ownership(*student_index, id),
-        }) {
+    let ownership = |id: &str| roster.ownership(*student_index, id);
+    for file in attempts.iter().rev().take(ATTEMPTS_MAX) {
+        match grader.grade(&Attempt { file, all_files: files, ownership: &ownership }) {
             Ok(work) if work.has_passed() => return Ok(work),
             Ok(work) => best = best.filter(|best| best.score() >= work.score()).or(Some(work)),
-            Err(error) => {
-                has_unread_cell |= submissions::is_table_cell(file);
-                read_error = read_error.or(Some(error));
+            Err(error) if files.len() > 1 && !submissions::is_table_cell(file) => {
+                read_error = read_error.or(Some(error.context(file.name().to_owned())));
             }
+            Err(error) => read_error = read_error.or(Some(error)),
         }
     }
-    match read_error
-        .filter(|_| has_unread_cell || best.as_ref().is_none_or(|best| best.score() == 0))
-    {
-        Some(error) => Err(error),
-        None => Ok(best.unwrap_or_else(|| GradedWork::failed(grader, "nothing was handed in"))),
+
+    if attempts.len() > ATTEMPTS_MAX {
+        read_error = Some(anyhow!("only the last {ATTEMPTS_MAX} files or attempts were graded"));
+    } else if read_error.is_none() && unread.withholds_score(has_answer) {
+        read_error = Some(anyhow!("{NO_ANSWER}. If it is a file, grade the download of the files"));
+    }
+    match (best, read_error) {
+        (Some(work), None) => Ok(work),
+        // Gradescope turns a missing score into 0, and lets the student upload again.
+        (Some(work), Some(_)) if needs_score && work.score() > 0 => Ok(work),
+        (Some(work), Some(error)) => {
+            Err(anyhow!("{error:#}; the rest scores {}/{}", work.score(), work.results.len()))
+        }
+        (None, Some(error)) => Err(error),
+        (None, None) => Ok(GradedWork::failed(grader, "nothing was handed in")),
     }
 }

@@ -117,7 +117,7 @@ fn grades_and_codes_are_printed_as_json() {
         .iter()
         .map(|submission| &submission["score"])
         .collect();
-    assert_eq!(json!(scores), json!([1, 0, null]));
+    assert_eq!(json!(scores), json!([1, null, null]));
     let verified = print(&format!("verify-code {} --json", folder.read("in[1]/ada.txt")));
     assert_eq!(&verified["exercise"], &json!("clocks"));
     assert_eq!(&verified["solved"], &json!(true));

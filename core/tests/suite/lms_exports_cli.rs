@@ -382,12 +382,12 @@ fn only_sheets_with_answers_or_a_header_for_students_are_read() {
     ];
     let folder = folder_with_files("sheets", &[("class.xlsx", &workbook(&sheets))]);
     let [gradebook, stderr] = run_in_folder(&folder, "class class.xlsx --format gradebook");
-    assert_eq!(gradebook, "Student,queues,Solved,ID\nA,1,1,1\nB,0,0,2\nC,1,1,3\nD,0,0,4\n");
+    assert_eq!(gradebook, "Student,queues,Solved,ID\nA,1,1,1\nB,,,2\nC,1,1,3\nD,0,0,4\n");
     assert!(stderr.contains("skipped: Scale, Weights\n"), "{stderr}");
     assert!(stderr.contains("students: Monday, Late, Friday\n"), "{stderr}");
     let (rows, grade_stderr) = run_grade(&folder, "queues class.xlsx", &["student", "score"]);
-    assert_eq!(rows, ["A|1", "B|0", "C|1", "D|0"]);
-    assert_eq!(grade_stderr, stderr);
+    assert_eq!(rows, ["A|1", "B|", "C|1", "D|0"]);
+    assert_eq!(grade_stderr.split("not read").next(), stderr.split("not read").next());
 }
 
 #[test]
@@ -417,7 +417,7 @@ fn a_folder_with_one_answer_is_a_class_if_other_files_are_of_its_type() {
     ];
     let (rows, stderr) =
         run_grade(&folder_with_files("one-answer", &files), "queues all c", &["student", "score"]);
-    assert_eq!(rows, ["a|1", "b|0", "c|1"]);
+    assert_eq!(rows, ["a|1", "b|", "c|1"]);
     assert!(stderr.contains("read as one student: c\n"), "{stderr}");
 }
 

@@ -27,6 +27,7 @@ mod database_edits_cli;
 mod file_kinds_cli;
 mod csv_injection;
 mod lms_exports_cli;
+mod uncertain_grades_cli;
 // Grading of randomly generated classes of students.
 mod random_classes_cli;
 mod grade_cli;

@@ -5,6 +5,8 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
+mod canvas;
+
 use crate::lms_exports_cli::{
     completion_code_for, csv_file, folder_with_files, run_grade, run_in_folder, workbook,
     zip_archive,
@@ -99,7 +101,14 @@ struct GradeRow {
 #[test]
 fn no_student_disappears_and_nobody_gets_another_students_points() {
     for (seed, layout) in (0..).zip(LAYOUTS.repeat(CLASSES_PER_LAYOUT)) {
-        let students = random_class(&mut Rng::stream(seed, "class"));
+        let mut students = random_class(&mut Rng::stream(seed, "class"));
+        // A mail without a code may have had an attachment.
+        if matches!(layout, Layout::Text(pattern) if pattern.starts_with("From:")) {
+            for student in &mut students {
+                student.needs_score &= student.has_solved;
+            }
+        }
+
         let (argument, files) = export(layout, &students);
         let folder = folder_with_files("random", &borrow_files(&files));
         let context =
@@ -231,7 +240,7 @@ fn export(layout: Layout, students: &[Student]) -> (&'static str, BTreeMap<Strin
             }
         }
         Layout::Download { argument, path } => {
-            let contents = fill("My code: CODE", students).into_iter().map(String::into_bytes);
+            let contents = fill("CODE\n", students).into_iter().map(String::into_bytes);
             let files = fill(path, students).into_iter().zip(contents).collect();
             if !argument.ends_with(".zip") {
                 return (argument, files);

@@ -5,9 +5,13 @@
 //! proof of solving an exercise, which starts with `SY1.`). Rows above it are titles. A later row
 //! with known headings begins another table.
 
-use super::headings::{ColumnKind, classify_heading, look_up_heading};
+use super::headings::{
+    ColumnKind, asks_for_answer, canvas_id_column, classify_heading, is_canvas_question,
+    look_up_heading,
+};
 use super::pasted;
 use super::student::{IdentitySource, Student};
+use super::unread::{Unread, names_file_or_link};
 use std::cmp::Reverse;
 use switchyard_base::order::Sort as _;
 use switchyard_import::table::split_records;
@@ -24,6 +28,8 @@ const LIST_COLUMNS_MAX: usize = 100;
 const VALUE_LIKE_HEADINGS: [&str; 4] = ["student", "学生", "submitted", "completed"];
 /// The words before the number in the first column of Moodle's grading worksheet.
 const PARTICIPANT_PREFIXES: [&str; 2] = ["Participant", "参与者"];
+/// The beginnings of the status of a student who handed something in, in Moodle's worksheet.
+const SUBMITTED_STATES: [&str; 2] = ["Submitted for grading", "已提交"];
 /// Labels that appear instead of a student's name in summary rows and anonymous forms.
 const NON_STUDENTS: [&str; 5] =
     ["anonymous", "匿名", "overall average", "总平均分", "points possible"];
@@ -38,6 +44,8 @@ pub struct Attempt {
     pub origin: IdentitySource,
     /// The cells that may contain the submission.
     pub answers: Vec<String>,
+    /// The most doubtful text that was handed in and holds no answer.
+    pub unread: Unread,
     /// The error message, if a file of the student could not be read.
     pub read_error: Option<String>,
 }
@@ -66,7 +74,17 @@ impl Table {
             }
             None => usize::from(needs_cells(rows, is_answer)),
         };
-        let mut rows = split_records(Some(text).filter(|text| !pasted::is_mail(text))?, rank)?;
+        let mut rows = split_records(text, rank)?;
+
+        // An answer in a table may quote a mail, but then no row begins with the sender.
+        let starts_mail =
+            |(_, cells): &Record| cells.first().is_some_and(|cell| pasted::is_mail(cell));
+        if pasted::is_mail(text)
+            && (find_header_row(&rows).is_none() || rows.iter().any(starts_mail))
+        {
+            return None;
+        }
+
         let header = find_header_row(&rows).and_then(|index| rows.drain(..=index).next_back());
         Some(Self { header: header.map(|(_, cells)| cells).unwrap_or_default(), rows })
     }
@@ -202,7 +220,52 @@ fn column_kinds(header: &[String], rows: &[Record]) -> Vec<(ColumnKind, usize)> 
             *field = ColumnKind::MoodleParticipant;
         }
     }
+    // Canvas names the student itself, so a question that mentions a name or a mail is no identity.
+    if canvas_id_column(header).is_some() {
+        for (heading, (kind, _)) in header.iter().zip(&mut kinds) {
+            if is_canvas_question(heading) && *kind != ColumnKind::Id {
+                *kind = ColumnKind::Answer;
+            }
+        }
+    }
     kinds
+}
+
+/// Returns for each row what it hands in besides answers. A table also has scores and other
+/// questions, so a cell counts only if its column is for answers, or if it names a file or a link.
+fn find_unread(
+    header: &[String],
+    kinds: &[(ColumnKind, usize)],
+    rows: &[Record],
+    is_answer: AnswerPredicate,
+) -> Vec<Unread> {
+    let mut is_for_answers: Vec<_> =
+        header.iter().map(|heading| asks_for_answer(heading)).collect();
+    for (_, cells) in rows {
+        is_for_answers.resize(is_for_answers.len().max(cells.len()), false);
+        for (flag, cell) in is_for_answers.iter_mut().zip(cells) {
+            *flag = *flag || is_answer(cell);
+        }
+    }
+    let is_column_unknown = !is_for_answers.contains(&true);
+
+    let classify = |(column, cell): (usize, &String)| {
+        let kind = kinds.get(column).map_or(ColumnKind::Answer, |(kind, _)| *kind);
+        let is_handed_in = is_for_answers[column]
+            || names_file_or_link(cell)
+            || is_column_unknown && cell.contains(char::is_alphabetic);
+        if kind == ColumnKind::Answer && is_handed_in && !is_answer(cell) {
+            Unread::from_text(cell)
+        } else if SUBMITTED_STATES.iter().any(|state| cell.starts_with(state)) {
+            // The worksheet does not list uploaded files.
+            Unread::Remark
+        } else {
+            Unread::Nothing
+        }
+    };
+    rows.iter()
+        .map(|(_, cells)| cells.iter().enumerate().map(classify).max().unwrap_or_default())
+        .collect()
 }
 
 fn attempts_from_rows(
@@ -235,6 +298,8 @@ fn attempts_from_rows(
     ]
     .map(columns);
     let participants = columns(ColumnKind::MoodleParticipant);
+    let possible_authors = columns(ColumnKind::PossibleAuthor);
+    let canvas_ids = canvas_id_column(header);
     let has_ids =
         [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
     let origin = if kinds.iter().any(|(field, _)| *field == ColumnKind::ReadFailure) {
@@ -253,7 +318,7 @@ fn attempts_from_rows(
         };
         names = (0..first_code.unwrap_or(1)).filter(is_kept).collect();
     }
-    let attempt = |(line, cells): &Record| {
+    let attempt = |((line, cells), unread): (&Record, Unread)| {
         let values = |columns: &[usize]| -> Vec<_> {
             columns
                 .iter()
@@ -309,12 +374,34 @@ fn attempts_from_rows(
             .map(|(_, text)| text.clone());
         let aliases =
             ids.iter().chain(&accounts).filter_map(written_id).chain(values(&mails)).collect();
-        let student = Student { name, id, mail, moodle_participant, aliases };
+        // A number that a spreadsheet has rounded or formatted could be another user's.
+        let mut canvas_id = first(canvas_ids.as_slice());
+        if canvas_id.parse::<u64>().is_err() && !canvas_id.starts_with("anon_") {
+            canvas_id.clear();
+        }
+        let student = Student {
+            name,
+            id,
+            mail,
+            moodle_participant,
+            canvas_id,
+            possible_author: first(&possible_authors),
+            aliases,
+        };
         let is_summary = student.label().is_empty()
+            && origin != IdentitySource::File
+            && unread != Unread::PossibleAnswer
             && !answers
                 .iter()
                 .any(|cell| cell.contains("SY1.") || cell.contains('{') || is_answer(cell));
-        (!is_summary).then_some(Attempt { line: *line, student, origin, answers, read_error })
+        (!is_summary).then_some(Attempt {
+            line: *line,
+            student,
+            origin,
+            answers,
+            unread,
+            read_error,
+        })
     };
-    rows.iter().filter_map(attempt).collect()
+    rows.iter().zip(find_unread(header, &kinds, rows, is_answer)).filter_map(attempt).collect()
 }

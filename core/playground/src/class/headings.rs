@@ -12,6 +12,10 @@ pub enum ColumnKind {
     Mail,
     /// The participant number in Moodle's grading worksheet.
     MoodleParticipant,
+    /// Canvas's own number for a user.
+    CanvasId,
+    /// The label of files that may be one student's.
+    PossibleAuthor,
     /// The reason why a submitted file could not be read.
     ReadFailure,
     /// A column that holds neither student details nor an answer.
@@ -22,7 +26,7 @@ pub enum ColumnKind {
 
 /// The `|`-separated headings of each column kind. If two columns are of one kind, the heading
 /// listed earlier wins.
-const HEADINGS: [(ColumnKind, &str); 10] = [
+const HEADINGS: [(ColumnKind, &str); 12] = [
     (
         ColumnKind::Id,
         "id number|student id|student number|student no|学号|matriculation number|sis id|sis user id|user id|id|identifier",
@@ -36,10 +40,13 @@ const HEADINGS: [(ColumnKind, &str); 10] = [
         "email address|email|e mail|mail|email1|email2|电子邮件地址|电子邮件|电子邮箱|邮箱|email地址",
     ),
     (ColumnKind::MoodleParticipant, "moodle participant|moodle 参与者编号"),
+    (ColumnKind::CanvasId, "canvas id|canvas user id"),
+    (ColumnKind::PossibleAuthor, "possible author"),
     (ColumnKind::ReadFailure, "not read"),
     (
         ColumnKind::Skipped,
         "timestamp|start time|completion time|started on|completed|time taken|submitted|state|status|section|attempt|\
+         section id|section sis id|root account|\
          时间戳记|开始时间|完成时间|提交时间|状态|班级",
     ),
     (ColumnKind::Answer, "code|codes|completion code|answer|response|script|完成码"),
@@ -59,9 +66,13 @@ fn normalise(heading: &str) -> String {
 pub fn look_up_heading(heading: &str) -> Option<(ColumnKind, usize)> {
     // A cell of 200 bytes or more is too long for a heading.
     let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
-    HEADINGS.iter().find_map(|(kind, headings)| {
-        Some((*kind, headings.split('|').position(|candidate| candidate == heading)?))
-    })
+    // Programs also write headings without blanks, such as `SISID`.
+    let is_match = |candidate: &str| {
+        candidate == heading || candidate.bytes().filter(|byte| *byte != b' ').eq(heading.bytes())
+    };
+    HEADINGS
+        .iter()
+        .find_map(|(kind, headings)| Some((*kind, headings.split('|').position(is_match)?)))
 }
 
 /// Returns the column kind and rank of any heading. Falls back to keywords, because a form's
@@ -93,4 +104,34 @@ pub fn classify_heading(heading: &str) -> (ColumnKind, usize) {
         ColumnKind::Answer
     };
     look_up_heading(heading).unwrap_or((guessed, usize::MAX))
+}
+
+/// Returns whether a heading asks for an answer or a file, whatever its column holds.
+pub fn asks_for_answer(heading: &str) -> bool {
+    let text = normalise(heading);
+    matches!(look_up_heading(heading), Some((ColumnKind::Answer, _)))
+        || ["upload", "online text", "completion code", "上传", "完成码"]
+            .iter()
+            .any(|word| text.contains(word))
+}
+
+/// Returns whether a heading is a question of Canvas's quiz report, such as `4711: Your code`.
+pub fn is_canvas_question(heading: &str) -> bool {
+    heading.split_once(':').is_some_and(|(number, _)| number.parse::<u64>().is_ok())
+}
+
+/// Returns the column of Canvas's own user numbers. In a table that is not from Canvas, the heading
+/// `ID` means another number.
+pub fn canvas_id_column(header: &[String]) -> Option<usize> {
+    let position = |names: &[&str]| {
+        header.iter().position(|heading| names.contains(&&*normalise(heading).replace(' ', "")))
+    };
+    let is_from_canvas = position(&["sisid", "sisuserid", "sisloginid"]).is_some()
+        || position(&["sectionid"]).is_some()
+            && header.iter().any(|heading| is_canvas_question(heading));
+    position(if is_from_canvas {
+        &["id", "canvasid", "canvasuserid"]
+    } else {
+        &["canvasid", "canvasuserid"]
+    })
 }

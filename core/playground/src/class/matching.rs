@@ -1,7 +1,7 @@
 //! Decides which rows of a class roster are the same student. The result does not depend on the
 //! order of the rows.
 //!
-//! An identity has four parts: name, ID, email address and participant number. For every
+//! An identity has four parts: name, ID, email address and number in the LMS. For every
 //! combination of parts, the rows that agree in those parts form a group. A group is one student
 //! unless two of its rows differ in another part. So an ID joins all its rows, but if two names
 //! share the ID, rows must agree in both ID and name. A name alone joins rows only if the source
@@ -75,6 +75,16 @@ pub fn find_possible_duplicates(students: &[Student], origins: &[IdentitySource]
             }
         }
     }
+
+    let common_source = |student: &Student| {
+        [&student.canvas_id, &student.possible_author]
+            .into_iter()
+            .find(|key| !key.is_empty())
+            .cloned()
+    };
+    for group in group_by_key(students.iter().map(common_source)) {
+        duplicates.join(&group);
+    }
     duplicates.into_roots()
 }
 
@@ -87,7 +97,7 @@ pub fn group_by_key(keys: impl Iterator<Item = Option<String>>) -> Vec<Vec<usize
     groups.into_values().filter(|group| group.len() > 1).collect()
 }
 
-/// The name, id, mail address and participant number, in the form in which they are compared. A
+/// The name, id, mail address and number in the LMS, in the form in which they are compared. A
 /// missing part is empty.
 struct Identity([String; PART_COUNT]);
 
@@ -97,7 +107,7 @@ impl Identity {
             name_key(&student.name),
             comparison_key(&student.id),
             student.mail.to_lowercase(),
-            student.moodle_participant.clone(),
+            format!("{}{}", student.moodle_participant, student.canvas_id),
         ]);
         let is_file_name =
             origin == IdentitySource::Submission && identity.present_parts() == NAME_ONLY;

@@ -41,6 +41,14 @@ pub enum NoteKind {
     PossibleDuplicate,
     /// A student's proof of a solved exercise carries an ID that may be a classmate's.
     UnclearOwner,
+    /// Files were kept apart, although Canvas would give their names to one student's files.
+    ResemblesCanvas,
+    /// A student who lacks a score is not in the gradebook for Canvas.
+    LeftOutOfCanvas,
+    /// Canvas's own number for a student is unknown.
+    NoCanvasId,
+    /// The download is that of an anonymous assignment.
+    Anonymous,
 }
 
 /// One note for each kind of guess, with the rows, sheets or values that it concerns.
@@ -124,6 +132,25 @@ impl NoteKind {
                 "these rows may be one student or several: {}. They are kept apart, and a score that depends on this \
                  is left empty. Correct their ids, names or mail addresses",
                 "无法确定这些行是不是同一名学生：{}。它们分开列出，受此影响的成绩留空。请更正学号、姓名或邮箱",
+            ),
+            Self::ResemblesCanvas => lang.pick(
+                "these files are named like one student's files from Canvas, but may be several students': {}. They \
+                 are kept apart, and a score that depends on this is left empty. Rename them after their students",
+                "这些文件的名称像是 Canvas 中同一名学生的提交，但也可能来自多名学生：{}。它们分开列出，受此影响的成绩留空。请按学生重新命名",
+            ),
+            Self::LeftOutOfCanvas => lang.pick(
+                "these students lack a score and are not in the file for Canvas, where an empty cell would erase a \
+                 grade: {}. Enter their grades yourself",
+                "这些学生有成绩留空，而空单元格会清除 Canvas 中已有的成绩，因此没有写入文件：{}。请手动录入",
+            ),
+            Self::NoCanvasId => lang.pick(
+                "these students have no Canvas id: {}. Canvas will match them by student id, login or name, or ask \
+                 you. Check its preview",
+                "这些学生没有 Canvas 用户编号：{}。Canvas 会按学号、登录名或姓名匹配，找不到时会请你指定。请核对导入预览",
+            ),
+            Self::Anonymous => lang.pick(
+                "Canvas cannot match anonymous submissions in an import. Download them again once it shows the names",
+                "Canvas 导入成绩时无法匹配匿名提交。请在显示学生姓名之后重新下载",
             ),
             Self::UnclearOwner => lang.pick(
                 "the codes of these students carry an id that may be a classmate's, and were not read: {}. Give \

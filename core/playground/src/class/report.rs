@@ -1,15 +1,11 @@
-//! Formats the results of a class of students as tables and CSV: one row per completion code (the
-//! text that a student submits as proof of solving an exercise), or a gradebook with one row per
-//! student.
+//! Formats the results of a class of students as tables and CSV, with one row per completion code
+//! (the text that a student submits as proof of solving an exercise).
 
 use super::{ClassEntry, CodeVerdict, GradedClass};
 use crate::markup::{Markup, element, table, table_row, text_element};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_session::export::text_cell;
-
-/// The maximum number of exercises in a gradebook, whose size is exercises times students.
-const EXERCISES_MAX: usize = 200;
 
 /// An optional column: its English heading, its Chinese heading, and a function that returns an
 /// entry's cell.
@@ -19,7 +15,7 @@ const CODE: Column = ("Code", "完成码", |entry| &entry.code);
 const ID: Column = ("ID", "学号", |entry| &entry.id);
 const PARTICIPANT: Column =
     ("Moodle participant", "Moodle 参与者编号", |entry| &entry.moodle_participant);
-const MAIL: Column = ("Email", "邮箱", |entry| &entry.mail);
+pub(super) const MAIL: Column = ("Email", "邮箱", |entry| &entry.mail);
 const CODE_OWNER: Column = ("Code given to", "完成码所属", |entry| &entry.given_to);
 
 impl GradedClass {
@@ -56,7 +52,7 @@ impl GradedClass {
 
     /// Returns the headings of the `columns` that are not empty, and a function that yields an
     /// entry's cells for them. These columns come last, so that the others keep their positions.
-    fn extra_columns(
+    pub(super) fn extra_columns(
         &self,
         columns: &[Column],
     ) -> (Vec<String>, impl Fn(&ClassEntry) -> Vec<String> + use<>) {
@@ -73,7 +69,7 @@ impl GradedClass {
     }
 
     /// Returns the column of ids, or that of participant numbers if the class has no ids.
-    fn id_column(&self) -> Column {
+    pub(super) fn id_column(&self) -> Column {
         if self.entries.iter().all(|entry| entry.id.is_empty()) { PARTICIPANT } else { ID }
     }
 
@@ -101,6 +97,9 @@ impl GradedClass {
                     .pick("unknown exercise: add its link or file", "未知练习，请提供其链接或文件"),
                 CodeVerdict::NoCode => lang.pick("no code", "没有完成码"),
                 CodeVerdict::OtherStudent => lang.pick("another student's code", "他人的完成码"),
+                CodeVerdict::NotRead if entry.is_text_without_code => {
+                    lang.pick("not read: no code found", "未找到完成码，暂不记分")
+                }
                 CodeVerdict::NotRead if entry.code.is_empty() => {
                     lang.pick("file not read", "文件无法读取")
                 }
@@ -174,65 +173,10 @@ impl GradedClass {
     pub fn csv(&self) -> String {
         csv(&self.rows_with(&[CODE, self.id_column(), MAIL, CODE_OWNER]))
     }
-
-    /// Returns CSV with one row per student, one column per exercise, and the sum. A cell is 1 if
-    /// the exercise is solved, and otherwise 0. It is empty instead of 0 if the submission could
-    /// not be read, or if a row that may be the same student solved the exercise. Unknown exercises
-    /// have no column, since their codes were not checked.
-    pub fn gradebook(&self) -> String {
-        let mut exercises = Vec::<&ClassEntry>::new();
-        let mut students = BTreeMap::<_, Vec<_>>::new();
-        // A duplicate group holds the students who may be the same person.
-        let mut solved_by_group = vec![BTreeSet::new(); self.duplicate_groups.len()];
-        for entry in &self.entries {
-            let has_unclear_owner = entry.verdict == CodeVerdict::NotRead && !entry.code.is_empty();
-            let may_be_solved = entry.verdict.is_solved() || has_unclear_owner;
-            if may_be_solved {
-                solved_by_group[self.duplicate_groups[entry.student]].insert(&*entry.exercise);
-            }
-            let is_checked = may_be_solved || entry.verdict == CodeVerdict::Unsolved;
-            if is_checked
-                && exercises.len() < EXERCISES_MAX
-                && exercises.iter().all(|existing| existing.exercise != entry.exercise)
-            {
-                exercises.push(entry);
-            }
-            students.entry(entry.student).or_default().push(entry);
-        }
-        let (extra_headings, extra_cells) = self.extra_columns(&[self.id_column(), MAIL]);
-        let labels = exercises.iter().map(|entry| entry.label());
-        let head = [self.lang.pick("Student", "学生")]
-            .into_iter()
-            .chain(labels)
-            .chain([self.lang.pick("Solved", "通过数")]);
-        let row = |entries: &Vec<&ClassEntry>| {
-            let mark = |column: &&ClassEntry| {
-                let mut attempts = entries
-                    .iter()
-                    .filter(|entry| entry.exercise == column.exercise || entry.exercise.is_empty());
-                let is_undecided = attempts.clone().any(|entry| entry.is_unchecked())
-                    || solved_by_group[self.duplicate_groups[entries[0].student]]
-                        .contains(&*column.exercise);
-                let otherwise = if is_undecided { "" } else { "0" };
-                if attempts.any(|entry| entry.verdict.is_solved()) { "1" } else { otherwise }
-                    .to_owned()
-            };
-            let marks: Vec<_> = exercises.iter().map(mark).collect();
-            let solved = marks.iter().filter(|mark| *mark == "1").count();
-            let sum = if solved == 0 && marks.iter().any(String::is_empty) {
-                String::new()
-            } else {
-                solved.to_string()
-            };
-            [vec![entries[0].name.clone()], marks, vec![sum], extra_cells(entries[0])].concat()
-        };
-        let head = head.map(str::to_owned).chain(extra_headings).collect();
-        csv(&[head].into_iter().chain(students.values().map(row)).collect::<Vec<_>>())
-    }
 }
 
 impl ClassEntry {
-    fn is_unchecked(&self) -> bool {
+    pub(super) fn is_unchecked(&self) -> bool {
         matches!(
             self.verdict,
             CodeVerdict::NotRead | CodeVerdict::Damaged | CodeVerdict::UnknownExercise
@@ -240,14 +184,14 @@ impl ClassEntry {
     }
 
     /// Returns the exercise's title, or else its name.
-    fn label(&self) -> &str {
+    pub(super) fn label(&self) -> &str {
         if self.title.is_empty() { &self.exercise } else { &self.title }
     }
 }
 
 /// Writes `rows` as CSV. Cells are escaped against formula injection, because students supply the
 /// names.
-fn csv(rows: &[Vec<String>]) -> String {
+pub(super) fn csv(rows: &[Vec<String>]) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     for row in rows {
         let cells = row.iter().map(|cell| text_cell(cell).into_owned());

@@ -90,14 +90,19 @@ impl Roster {
         }
         let owners = self.owners.get(&key);
         let mut rivals = self.claimants.get(&key).iter().filter(|claimant| **claimant != student);
+        // A student's id may by chance be the number that Canvas has for a classmate.
+        let may_be_chance = |owner: &usize| {
+            self.students[*owner].canvas_id == key && !self.claimants.get(&key).contains(owner)
+        };
         let is_unclear = if owners.contains(&student) {
             !self.shared_identifiers.get(&key).is_empty()
                 || rivals.any(|rival| owners.contains(rival))
         } else if owners.is_empty() {
             rivals.next().is_some() || self.may_be_lost_id_of_classmate(student, &key)
-        } else if owners
-            .iter()
-            .any(|owner| self.duplicate_groups[*owner] == self.duplicate_groups[student])
+        } else if owners.iter().all(may_be_chance)
+            || owners
+                .iter()
+                .any(|owner| self.duplicate_groups[*owner] == self.duplicate_groups[student])
         {
             true
         } else {
@@ -148,7 +153,9 @@ impl Roster {
                     );
                 }
             }
-            if self.duplicate_groups[number] != number {
+            if !student.possible_author.is_empty() {
+                notes.add(NoteKind::ResemblesCanvas, student.label());
+            } else if self.duplicate_groups[number] != number {
                 notes.add(
                     NoteKind::PossibleDuplicate,
                     self.students[self.duplicate_groups[number]].label(),

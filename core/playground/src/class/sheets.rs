@@ -6,6 +6,7 @@ use super::exported_table::{AnswerPredicate, Attempt, Table};
 use super::headings::look_up_heading;
 use super::notes::{NoteKind, Notes};
 use super::student::{IdentitySource, Student};
+use super::unread::{Unread, names_file_or_link};
 use super::{pasted, totals};
 use switchyard_import::table::SHEET_MARKER;
 
@@ -111,11 +112,16 @@ fn read_workbook(text: &str, is_answer: AnswerPredicate, notes: &mut Notes) -> V
 fn read_list(text: &str) -> Vec<Attempt> {
     let origin =
         if pasted::is_mail(text) { IdentitySource::Mail } else { IdentitySource::NameList };
+    let unread = |entry: &pasted::PastedCode| {
+        let is_handed_in = origin == IdentitySource::Mail || names_file_or_link(&entry.name);
+        if entry.code.is_empty() && is_handed_in { Unread::Remark } else { Unread::Nothing }
+    };
     let to_attempt = |codes: &[pasted::PastedCode]| Attempt {
         line: codes[0].line,
         student: Student { name: codes[0].name.clone(), ..Student::default() },
         origin,
         answers: codes.iter().map(|found| found.code.clone()).collect(),
+        unread: unread(&codes[0]),
         read_error: None,
     };
     pasted::parse_pasted_codes(text)

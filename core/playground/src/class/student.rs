@@ -16,6 +16,10 @@ pub struct Student {
     /// The number that Moodle assigns to the student for one assignment. It distinguishes students
     /// with the same name, but is not an ID.
     pub moodle_participant: String,
+    /// Canvas's own number for the student, or its token in an anonymous assignment.
+    pub canvas_id: String,
+    /// A label that files share if their names leave open whether one student handed them all in.
+    pub possible_author: String,
     /// Further ids: a course system has several.
     pub aliases: Vec<String>,
 }
@@ -74,6 +78,8 @@ impl Student {
             (&mut self.id, &other.id),
             (&mut self.mail, &other.mail),
             (&mut self.moodle_participant, &other.moodle_participant),
+            (&mut self.canvas_id, &other.canvas_id),
+            (&mut self.possible_author, &other.possible_author),
         ] {
             if part.is_empty() {
                 part.clone_from(value);

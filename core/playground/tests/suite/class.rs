@@ -39,7 +39,7 @@ fn names_and_codes_are_found_as_they_are_pasted() {
             "A,\"@L\n@E\"\nB,\"Here:\n@1\n@2\nThanks\"",
             "A/log/Solved A/election/Solved B/log/Solved",
         ),
-        ("Name,Code\nA,\"none\nB,@L", "A//NoCode B/log/Solved"),
+        ("Name,Code\nA,\"none\nB,@L", "A//NotRead B/log/Solved"),
         ("Name,Code (begins with SY1.)\nA,@L\nCode,Name\n@E,B", "A/log/Solved B/election/Solved"),
         (
             "Timestamp,Wer,Was\n1.3.2027 10:00,A,@L\n2.3.2027 10:00,A,@E",
@@ -49,7 +49,7 @@ fn names_and_codes_are_found_as_they_are_pasted() {
         ("A\n@L\nelection: @E\n\nB:\n@E", "A/log/Solved A/election/Solved B/election/Solved"),
         (
             "From: A <a@example.org>\nSubject: x\n\nHi, my code: @1\n@2 Thanks\n> @L\nFROM: B\nLater!",
-            "A <a@example.org>/log/Solved B//NoCode",
+            "A <a@example.org>/log/Solved B//NotRead",
         ),
         ("发件人：学生乙\n> @1=\n> @2", "学生乙/log/Solved"),
         ("A @1\u{200b}@2\nB @1\nC @E", "A/log/Solved B/log/Damaged C/election/Solved"),
@@ -284,5 +284,49 @@ fn a_code_has_no_score_if_its_id_may_be_a_classmates() {
     ] {
         let class = grade_class(&format!("Name,ID,Code\n{}", rows.replace('$', &code)), &[]);
         assert_eq!(gradebook_rows(&class), expected, "{rows}");
+    }
+}
+
+#[test]
+fn headings_without_blanks_name_the_students_id() {
+    let code = code_for("2027001");
+    for heading in ["SISID", "SISUserID", "StudentID", "idnumber"] {
+        let text = format!("Name,ID,{heading},Code\nA,501,2027001,{code}\nB,502,2027002,{code}");
+        assert_eq!(gradebook_rows(&grade_class(&text, &[])), "A,1,1,2027001 B,0,0,2027002");
+    }
+}
+
+#[test]
+fn an_id_that_equals_a_classmates_canvas_number_is_no_proof_of_copying() {
+    let text = format!("name,id,sis_id,Code\nA,501,,{}\nB,502,,", code_for("502"));
+    assert_eq!(gradebook_rows(&grade_class(&text, &[])), "A,,,501 B,0,0,502");
+}
+
+#[test]
+fn a_code_with_a_damaged_exercise_name_has_no_score() {
+    let text =
+        format!("A @L\nB {}\nC {}", LOG_CODE.replace(".log.", ".Log."), &ELECTION_CODE[..40]);
+    assert_eq!(gradebook_rows(&grade_class(&text, &[])), "A,1,1 B,, C,0,0");
+}
+
+#[test]
+fn the_gradebook_for_canvas_neither_erases_a_grade_nor_credits_another_user() {
+    let header = "Student,ID,SIS User ID,SIS Login ID,Section,log\nPoints Possible,,,,,1\n";
+    for (text, rows, note) in [
+        (
+            "name,id,sis_id,Code\nA,501,7,@L\nB,502,,\nC,503,9,@1",
+            "A,501,7,,,1\nB,502,,,,0\n",
+            "erase a grade: C.",
+        ),
+        (
+            "Name,ID,Email,Code\nA,7,a@example.org,@L\nA,8,,",
+            "A #1,,7,a@example.org,,1\nA #2,,8,,,0\n",
+            "no Canvas id: A #1, A #2.",
+        ),
+        ("=Points Possible\t@L", "'=points possible,,,,,1\n", "no Canvas id"),
+    ] {
+        let gradebook = grade_class(text, &[]).canvas_gradebook();
+        assert_eq!(gradebook.csv, format!("{header}{rows}"));
+        assert!(gradebook.notes.concat().contains(note), "{:?}", gradebook.notes);
     }
 }

@@ -1,7 +1,7 @@
 //! Graders for puzzles, design briefs, and exercises that students solve by acting on a running
 //! simulation. Each has a single test: whether the exercise is solved.
 
-use super::submissions::{find_run_link, submission_text};
+use super::submissions::{ensure_no_other_link, find_run_link};
 use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::cli::verify::{check_accepts_links, rejection_error};
 use anyhow::{Result, anyhow, bail, ensure};
@@ -34,7 +34,6 @@ impl<'a> CodeGrader<'a> {
     }
 
     fn grade_run(&self, run_link: &RunLink) -> Result<TestResult> {
-        check_accepts_links(self.assignment)?;
         let RunLink { link, additions, .. } = run_link;
         let config = RunConfig::new(link.scenario.clone(), additions.clone());
         // A run of an earlier version of the exercise is accepted too.
@@ -85,18 +84,22 @@ impl Grader for CodeGrader<'_> {
     }
 
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
-        let text = submission_text(attempt.file)?;
+        let text = attempt.file.decode_text()?;
         let Some((address, link)) =
             extract_codes(&text).is_empty().then(|| find_run_link(&text)).flatten()
         else {
-            return grade_completion_codes(&text, attempt, |code| self.verify(code));
+            let work = grade_completion_codes(&text, attempt, |code| self.verify(code))?;
+            return ensure_no_other_link(work, &text, "");
         };
+
+        check_accepts_links(self.assignment)?;
         let result =
             self.grade_run(&link?).unwrap_or_else(|error| TestResult::failed(error.to_string()));
-        Ok(GradedWork {
+        let work = GradedWork {
             duplicate_key: address.to_owned(),
             ..GradedWork::from_results(vec![result])
-        })
+        };
+        ensure_no_other_link(work, &text, address)
     }
 }
 
@@ -124,7 +127,7 @@ impl Grader for PuzzleGrader {
     }
 
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
-        let work = grade_completion_codes(&submission_text(attempt.file)?, attempt, |code| {
+        let work = grade_completion_codes(&attempt.file.decode_text()?, attempt, |code| {
             self.verify(code)
         })?;
         // A puzzle has only a handful of solutions, so equal codes occur in any class and do not
@@ -141,13 +144,11 @@ fn grade_completion_codes(
     attempt: &Attempt,
     verify: impl Fn(&str) -> Result<()>,
 ) -> Result<GradedWork> {
-    let mut work = GradedWork::from_results(vec![TestResult::failed(
-        "the text holds no completion code".to_owned(),
-    )]);
+    let mut last_failure = None;
     let (intact, damaged): (Vec<_>, Vec<_>) =
         extract_codes(text).into_iter().partition(|code| exercise::is_intact(code));
     let mut unclear_id = None;
-    for code in intact.into_iter().take(CODES_MAX) {
+    for code in intact.iter().take(CODES_MAX).cloned() {
         let code_student_id = exercise::student_id_in_code(&code).unwrap_or_default();
         let result = match verify(&code).map(|()| (attempt.ownership)(&code_student_id)) {
             Ok(Ownership::Accepted) => solved_result(),
@@ -160,11 +161,13 @@ fn grade_completion_codes(
             }
             Err(error) => TestResult::failed(error.to_string()),
         };
-        work = GradedWork { results: vec![result], duplicate_key: code, code_student_id };
+        let work = GradedWork { results: vec![result], duplicate_key: code, code_student_id };
         if work.has_passed() {
             return Ok(work);
         }
+        last_failure = Some(work);
     }
+
     if let Some(id) = unclear_id {
         bail!(
             "the code was given to {id}, who may be a classmate: give every student the right id"
@@ -172,7 +175,8 @@ fn grade_completion_codes(
     }
     // A damaged code was changed or truncated after it was issued.
     ensure!(damaged.is_empty(), CodeError::Changed);
-    Ok(work)
+    ensure!(intact.len() <= CODES_MAX, "only the first {CODES_MAX} codes were checked");
+    last_failure.ok_or_else(|| anyhow!("the text holds no completion code"))
 }
 
 fn solved_result() -> TestResult {

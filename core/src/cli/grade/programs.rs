@@ -3,12 +3,12 @@
 
 use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::cli::test;
-use anyhow::{Result, anyhow};
+use anyhow::{Result, anyhow, ensure};
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use switchyard::lab::workbench::Challenge;
-use switchyard_office::File;
+use switchyard_office::{File, names_student};
 use tempfile::TempDir;
 
 /// The magic bytes at the start of a program: a script, or a Linux, macOS or WebAssembly binary.
@@ -34,6 +34,10 @@ impl Grader for ProgramGrader {
         false
     }
 
+    fn has_several_files(&self) -> bool {
+        true
+    }
+
     fn grade(&self, &Attempt { file, all_files, .. }: &Attempt) -> Result<GradedWork> {
         file.bytes.as_ref().map_err(|error| anyhow!("{error}"))?;
         let path = Path::new(&file.path);
@@ -45,6 +49,15 @@ impl Grader for ProgramGrader {
             .map_or_else(|| path.to_owned(), |folder| folder.path().join(file.name()));
         let test::Grade { is_passed, message } =
             test::grade(&program, self.challenge, self.seed.into())?;
+
+        let has_modules = all_files.iter().filter(|file| self.is_submission(file)).count() > 1;
+        let has_renamed_modules = has_modules && names_student(&file.path);
+        ensure!(
+            is_passed || !has_renamed_modules,
+            "the LMS has renamed the program's files, so collect them in a zip. {message}"
+        );
+        ensure!(is_passed || self.is_submission(file), "the file may not be a program. {message}");
+
         let result =
             if is_passed { TestResult::passed(message) } else { TestResult::failed(message) };
         Ok(GradedWork::from_results(vec![result]))

@@ -5,8 +5,9 @@ use super::Grader;
 use crate::cli::output;
 use anyhow::Result;
 use serde_json::json;
-use switchyard::class::{Student, identical_groups};
+use switchyard::class::{CanvasGradebook, Student, identical_groups};
 use switchyard::export::text_cell;
+use switchyard::markup::Lang;
 
 /// The advice for links that lack the address of a site.
 const REPLAY_HINT: &str = "To replay a run, use switchyard run 'LINK'. For links that open in a browser, grade with --site URL.";
@@ -242,6 +243,21 @@ impl Report {
             writer.write_record(row.iter().map(|cell| text_cell(cell).into_owned()))?;
         }
         Ok(String::from_utf8(writer.into_inner()?)?)
+    }
+
+    /// Returns the scores in the layout that Canvas imports.
+    pub fn canvas_gradebook(&self) -> CanvasGradebook {
+        let mut students = Vec::new();
+        for graded in &self.submissions {
+            let mut student = graded.student.clone();
+            if student.label().is_empty() {
+                student.name.clone_from(&graded.name);
+            }
+            students.push((student, vec![graded.graded_work.as_ref().ok().map(GradedWork::score)]));
+        }
+
+        let title = self.title.as_ref().unwrap_or(&self.exercise);
+        CanvasGradebook::new(&[title], self.test_names.len(), &students, Lang::En)
     }
 
     /// Returns the report as one JSON document. An unreadable submission has no score and no tests.

@@ -2,22 +2,21 @@
 //! the script is used.
 
 use super::report::TestStatus;
-use super::submissions::{find_run_link, is_table_cell, submission_text};
-use super::{Attempt, GradedWork, Grader, TestResult};
+use super::script_text::{
+    has_function, has_markup, normalise_typography, remove_prose, starts_like_script,
+};
+use super::submissions::{ensure_no_other_link, find_run_link, is_table_cell};
+use super::{Attempt, GradedWork, Grader, NO_ANSWER, TestResult};
 use anyhow::{Context as _, Result, bail, ensure};
-use switchyard::class::INVISIBLE_CHARS;
 use switchyard::exercise::{self, CodeExerciseRules, Judge, Test, TestVerdict};
 use switchyard::link::RunLink;
 use switchyard::script::{self, Script};
 use switchyard_office::File;
-use switchyard_text::to_half_width;
 
 /// The advice for a script that an export may have changed. Moodle also removes whatever resembles
 /// a tag, such as `<b.active`.
 const DAMAGED_CELL_ADVICE: &str = "Moodle's tables lose line ends and the text after a \"<\", so collect links, or files in an \
                                    assignment's zip";
-/// The texts with which a script can begin.
-const SCRIPT_STARTS: [&str; 6] = ["//", "/*", "fn ", "private fn ", "let ", "const "];
 
 pub struct ScriptGrader<'a> {
     rules: &'a CodeExerciseRules,
@@ -25,6 +24,13 @@ pub struct ScriptGrader<'a> {
     judge: Judge,
     /// The URL of the simulator page, used as the prefix of links to runs.
     page_url: &'a str,
+}
+
+/// The result of testing one reading of a submission.
+struct Outcome {
+    work: GradedWork,
+    /// The error in the script, if it has one, as in "does not compile (…)".
+    error: Option<String>,
 }
 
 impl<'a> ScriptGrader<'a> {
@@ -49,10 +55,6 @@ impl<'a> ScriptGrader<'a> {
     /// Returns the script from `link` if there is one, and otherwise from `text`. Returns an error
     /// if there is no script that compiles.
     fn script(&self, text: &str, link: Option<RunLink>) -> Result<Script> {
-        ensure!(
-            exercise::exercise_name_in_code(text).is_none(),
-            "this is a completion code: expected a script or its link"
-        );
         let role = self.rules.role();
         let script_from_link = |RunLink { link, .. }| {
             let script = link.scenario.policies.script(role).cloned();
@@ -65,6 +67,98 @@ impl<'a> ScriptGrader<'a> {
         Ok(check_compiles(script).or_else(|fault| {
             check_compiles(Script::new(&normalise_typography(text))).map_err(|_| fault)
         })?)
+    }
+
+    /// Grades the script in `text`. Returns an error if it fails in a way that may be the fault of
+    /// an export, an editor or the words around it.
+    fn grade_source(&self, file: &File, text: &str) -> Result<GradedWork> {
+        let is_one_line_cell = is_table_cell(file) && !text.trim().contains('\n');
+        if is_one_line_cell && normalise_typography(text).contains("//") {
+            bail!(
+                "the script is on one line, so the end of its // comment is unknown. {DAMAGED_CELL_ADVICE}"
+            );
+        }
+
+        let Outcome { work, error } = self.run(text, None);
+        let Some(error) = error else { return Ok(work) };
+        ensure!(!is_one_line_cell, "the script is on one line and {error}. {DAMAGED_CELL_ADVICE}");
+
+        // A stray brace makes the code after it look like prose.
+        let has_stray_brace =
+            file.has_extension(&["rhai"]) && text.matches('{').count() != text.matches('}').count();
+        if has_function(text)
+            && !has_stray_brace
+            && let Some(source) = remove_prose(text)
+        {
+            // Only a full score shows that no part of the script was taken for prose.
+            let work = self.run(&source, None).work;
+            ensure!(
+                work.has_passed(),
+                "the text holds more than a script, and {error}; the script alone seems to score {}/{}",
+                work.score(),
+                work.results.len()
+            );
+            return Ok(work);
+        }
+
+        let is_plain_script = file.has_extension(&["rhai"]) && starts_like_script(text);
+        let is_formatted = file.has_extension(&["html", "htm"]) || has_markup(text);
+        ensure!(is_plain_script || !is_formatted, "the script is in formatted text and {error}");
+        Ok(work)
+    }
+
+    fn run(&self, text: &str, link: Option<RunLink>) -> Outcome {
+        let script = match self.script(text, link) {
+            Ok(script) => script,
+            Err(error) => {
+                let work = GradedWork::failed(self, &format!("{error:#}"));
+                return Outcome { work, error: Some(format!("does not compile ({error:#})")) };
+            }
+        };
+        let verdicts = self.judge.judge(&script);
+
+        // Without the text between "<" and ">", a script may still compile and then fail on a name
+        // that does not exist. A fault without a line is about the whole run, such as too few
+        // completed tasks.
+        let fault =
+            verdicts.iter().filter_map(|test| test.fault.as_ref()).find(|fault| fault.line > 0);
+        let work = GradedWork {
+            duplicate_key: script.source().split_whitespace().collect(),
+            ..GradedWork::from_results(self.test_results(&script, &verdicts))
+        };
+        Outcome { work, error: fault.map(|fault| format!("fails when it runs ({fault})")) }
+    }
+
+    fn test_results(&self, script: &Script, verdicts: &[TestVerdict]) -> Vec<TestResult> {
+        let mut results: Vec<_> = self
+            .tests
+            .iter()
+            .zip(verdicts)
+            .map(|(test, verdict)| self.test_result(script, test, verdict))
+            .collect();
+
+        // A guard test only catches solutions that overshoot, so it earns no point by itself.
+        if self.tests.iter().zip(&results).all(|(test, result)| test.guard || !result.has_passed())
+        {
+            let main_tests = (1..).zip(self.tests.iter()).filter(|(_, test)| !test.guard);
+            let numbers: Vec<_> = main_tests.map(|(number, _)| format!("test {number}")).collect();
+            for result in results.iter_mut().filter(|result| result.has_passed()) {
+                result.message = format!(
+                    "this test holds, but counts only when {} passes; {}",
+                    numbers.join(" or "),
+                    result.message
+                );
+                result.status = TestStatus::PointWithheld;
+            }
+        }
+
+        // The notes point out likely mistakes, such as a misspelt function.
+        if let Some(failed) = results.iter_mut().find(|result| !result.has_passed()) {
+            failed.message.extend(
+                self.rules.notes(script).iter().map(|note| format!("; note: {}", note.reason)),
+            );
+        }
+        results
     }
 
     fn test_result(&self, script: &Script, test: &Test, verdict: &TestVerdict) -> TestResult {
@@ -96,7 +190,7 @@ impl Grader for ScriptGrader<'_> {
     fn is_submission(&self, file: &File) -> bool {
         file.has_extension(&["rhai"])
             || !file.has_extension(&["md"])
-                && submission_text(file).is_ok_and(|text| self.is_answer(&text))
+                && file.decode_text().is_ok_and(|text| self.is_answer(&text))
     }
 
     fn is_answer(&self, text: &str) -> bool {
@@ -104,74 +198,22 @@ impl Grader for ScriptGrader<'_> {
     }
 
     fn is_truncated_answer(&self, cell: &str) -> bool {
-        let text = normalise_typography(cell);
-        SCRIPT_STARTS.iter().any(|start| text.trim_start().starts_with(start))
+        starts_like_script(&normalise_typography(cell))
     }
 
-    fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
-        let text = submission_text(attempt.file)?;
-        let link = if has_function(&text) {
-            None
-        } else {
-            find_run_link(&text).map(|(_, link)| link).transpose()?
-        };
-        let may_be_damaged =
-            is_table_cell(attempt.file) && link.is_none() && !text.trim().contains('\n');
-        if may_be_damaged && normalise_typography(&text).contains("//") {
-            bail!(
-                "the script is on one line, so the end of its // comment is unknown. {DAMAGED_CELL_ADVICE}"
-            );
-        }
-        // A script that does not compile has no run to link to.
-        let script = match self.script(&text, link) {
-            Ok(script) => script,
-            Err(error) if may_be_damaged => {
-                bail!(
-                    "the script is on one line and does not compile ({error:#}). {DAMAGED_CELL_ADVICE}"
-                )
+    fn grade(&self, &Attempt { file, .. }: &Attempt) -> Result<GradedWork> {
+        let text = file.decode_text()?;
+        if !has_function(&text) {
+            if let Some((address, link)) = find_run_link(&text) {
+                return ensure_no_other_link(self.run(&text, Some(link?)).work, &text, address);
             }
-            Err(error) => return Ok(GradedWork::failed(self, &format!("{error:#}"))),
-        };
-        let verdicts = self.judge.judge(&script);
-        // Without the text between "<" and ">", a script may still compile and then fail on a name
-        // that does not exist. A fault without a line is about the whole run, such as too few
-        // completed tasks.
-        let mut faults = verdicts.iter().filter_map(|test| test.fault.as_ref());
-        if may_be_damaged && let Some(fault) = faults.find(|fault| fault.line > 0) {
-            bail!(
-                "the script is on one line and fails when it runs ({fault}). {DAMAGED_CELL_ADVICE}"
+            ensure!(
+                exercise::exercise_name_in_code(&text).is_none(),
+                "this is a completion code: expected a script or its link"
             );
+            ensure!(file.has_extension(&["rhai"]) || is_table_cell(file), NO_ANSWER);
         }
-        let mut results: Vec<_> = self
-            .tests
-            .iter()
-            .zip(&verdicts)
-            .map(|(test, verdict)| self.test_result(&script, test, verdict))
-            .collect();
-        // A guard test only catches solutions that overshoot, so it earns no point by itself.
-        if self.tests.iter().zip(&results).all(|(test, result)| test.guard || !result.has_passed())
-        {
-            let main_tests = (1..).zip(self.tests.iter()).filter(|(_, test)| !test.guard);
-            let numbers: Vec<_> = main_tests.map(|(number, _)| format!("test {number}")).collect();
-            for result in results.iter_mut().filter(|result| result.has_passed()) {
-                result.message = format!(
-                    "this test holds, but counts only when {} passes; {}",
-                    numbers.join(" or "),
-                    result.message
-                );
-                result.status = TestStatus::PointWithheld;
-            }
-        }
-        // The notes point out likely mistakes, such as a misspelt function.
-        if let Some(failed) = results.iter_mut().find(|result| !result.has_passed()) {
-            failed.message.extend(
-                self.rules.notes(&script).iter().map(|note| format!("; note: {}", note.reason)),
-            );
-        }
-        Ok(GradedWork {
-            duplicate_key: script.source().split_whitespace().collect(),
-            ..GradedWork::from_results(results)
-        })
+        ensure_no_other_link(self.grade_source(file, &text)?, &text, "")
     }
 }
 
@@ -188,22 +230,4 @@ fn rounded_claim(verdict: &TestVerdict, metric: &str) -> String {
     rounded.bounds.min = exact.bounds.min.map(round);
     rounded.bounds.max = exact.bounds.max.map(round);
     if rounded.is_met() == exact.is_met() { rounded.to_string() } else { exact.to_string() }
-}
-
-fn has_function(text: &str) -> bool {
-    text.contains('{') && text.split(|ch: char| !ch.is_alphanumeric()).any(|word| word == "fn")
-}
-
-/// Replaces the characters that word processors, web pages and Chinese keyboards substitute for
-/// ASCII, and removes invisible characters.
-fn normalise_typography(text: &str) -> String {
-    let to_ascii = |ch: char| match ch {
-        _ if INVISIBLE_CHARS.contains(&ch) => None,
-        '“' | '”' | '„' => Some('"'),
-        '‘' | '’' => Some('\''),
-        '‐' | '‑' | '–' | '—' | '−' => Some('-'),
-        _ if ch.is_whitespace() && !ch.is_ascii() => Some(' '),
-        _ => Some(to_half_width(ch)),
-    };
-    text.chars().filter_map(to_ascii).collect()
 }
