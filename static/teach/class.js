@@ -1,4 +1,4 @@
-// The class page: pasted codes or an exported file in, a table and two CSV files out. Nothing is stored, and nothing is sent.
+// The class page: pasted codes or an exported file in, a table and three CSV files out. Nothing is stored, and nothing is sent.
 import { ask, built, lang, part, serve } from "./tool.js";
 
 /** One byte more than an exercise may have: enough for the module to say that a file is too long. */
@@ -24,6 +24,12 @@ exported.addEventListener("change", () => {
   if (!pasted.required) part(tool, "form", HTMLFormElement).requestSubmit();
 });
 
+// Only a teacher who uses Canvas needs its notes.
+const canvasNotes = part(tool, "[data-testid=class-canvas-notes]", HTMLElement);
+part(tool, "[data-testid=class-canvas]", HTMLAnchorElement).addEventListener("click", () => {
+  canvasNotes.hidden = !canvasNotes.hasChildNodes();
+});
+
 serve(tool, async () => {
   const [file] = exported.files ?? [];
   if (file) {
@@ -36,7 +42,10 @@ serve(tool, async () => {
   /** @type {import("switchyard").ClassReport} */
   const report = await ask("gradeClass", { text: pasted.value, exercises, lang });
   part(tool, ".table-wrapper", HTMLElement).replaceChildren(built(report.table));
+  canvasNotes.hidden = true;
+  canvasNotes.replaceChildren(...report.canvas_notes.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
   offer("class-csv", report.csv);
+  offer("class-canvas", report.canvas);
   offer("class-gradebook", report.gradebook);
   return report.summary;
 });

@@ -121,6 +121,9 @@ async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
         page.expect_text("class-status", &["Valid codes: 3 of 4"]).await?;
         let saved: String = page.evaluate("return window.saved.text()", Vec::new()).await?;
         ensure!(saved == "Student,log,Mine,Solved\n'=A,1,1,2\n<b>B</b>,1,0,1\nC,,0,\n", "{saved}");
+        page.client.execute("addEventListener('click', (event) => event.preventDefault(), { once: true })", Vec::new()).await?;
+        page.click("class-canvas").await?;
+        page.expect_text("class-canvas-notes", &["erase a grade: C."]).await?;
 
         page.fill("class-text", &format!("Name,ID,Code\nStudent A,2.02701E+11,{log_code}\nStudent B,2.02701E+11,"))
             .await?;

@@ -1149,6 +1149,10 @@ export interface ClassOptions {
 
 /** The codes of a class, checked. */
 export interface ClassReport {
+  /** The gradebook in the layout that Canvas imports. */
+  canvas: string;
+  /** Notes on the students who are not in `canvas`, or whom Canvas may not find. */
+  canvas_notes: string[];
   /** CSV with a row for each entry. */
   csv: string;
   /** The checked entries, in the order of the submitted text. */
@@ -1265,11 +1269,11 @@ export type CodeVerdict =
   | "damaged"
   /** The code's exercise is neither built in nor among the teacher's exercises. */
   | "unknown_exercise"
-  /** The student's line or mail holds no code. */
+  /** The student handed in nothing. */
   | "no_code"
   /** The code was issued to another student of the class. */
   | "other_student"
-  /** A file of the student could not be read, or the code's owner is unclear. */
+  /** No code could be read in what the student handed in, or the code's owner is unclear. */
   | "not_read";
 
 /**

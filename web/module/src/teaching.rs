@@ -52,6 +52,10 @@ struct ClassReport<'a> {
     csv: String,
     /// CSV with a row for each student and a column for each exercise.
     gradebook: String,
+    /// The gradebook in the layout that Canvas imports.
+    canvas: String,
+    /// Notes on the students who are not in `canvas`, or whom Canvas may not find.
+    canvas_notes: Vec<String>,
 }
 
 /// Registers this module's input and output types for `types.d.ts`.
@@ -107,6 +111,7 @@ pub fn grade_class(
         .map_err(|error| JsException::invalid_argument(&error))?;
     let summary = class.summary();
     let table = class.table();
+    let canvas = class.canvas_gradebook();
     to_js(&ClassReport {
         entries: class.entries(),
         summary,
@@ -114,5 +119,7 @@ pub fn grade_class(
         table,
         csv: class.csv(),
         gradebook: class.gradebook(),
+        canvas: canvas.csv,
+        canvas_notes: canvas.notes,
     })
 }
