@@ -10,6 +10,7 @@ mod read;
 use crate::WorkBudget;
 use crate::graph::Graph;
 use switchyard_sort::Sort as _;
+use switchyard_text::Text;
 
 /// Processes, their events and the messages between them, with the timestamps of every event.
 #[derive(Clone, Debug)]
@@ -19,6 +20,7 @@ pub struct Execution {
     messages: Vec<Message>,
     /// Invariant: has an entry for each of `events`.
     stamps: Vec<Stamp>,
+    notes: Vec<Text>,
 }
 
 /// A step of one process.
@@ -101,7 +103,7 @@ impl Execution {
         messages: Vec<Message>,
     ) -> Result<Self, Vec<usize>> {
         let stamps = vec![Stamp::zero(processes.len()); events.len()];
-        let mut execution = Self { processes, events, messages, stamps };
+        let mut execution = Self { processes, events, messages, stamps, notes: Vec::new() };
         let mut graph = Graph::new(execution.events.len());
         for event in 0..execution.events.len() {
             execution.causes(event).for_each(|cause| graph.add_edge(cause, event, cause));
@@ -136,6 +138,11 @@ impl Execution {
     /// Returns the timestamps, in the order of [`Self::events`].
     pub fn stamps(&self) -> &[Stamp] {
         &self.stamps
+    }
+
+    /// Returns notes on typed events that [`Self::read`] may have misunderstood.
+    pub fn notes(&self) -> &[Text] {
+        &self.notes
     }
 
     /// Returns the name of the event with the index `event`.

@@ -23,7 +23,14 @@ pub(super) fn solve(case: &JsonInput) -> Result<Json, Problem> {
             pairs.push([find(a)?, find(b)?]);
         }
     }
-    Ok(answer(&execution, &pairs))
+
+    let mut answer = answer(&execution, &pairs);
+    if !execution.notes().is_empty() {
+        let notes = execution.notes().iter();
+        answer["notes"] =
+            notes.map(|note| json!({ "path": "events", "reason": note.en })).collect();
+    }
+    Ok(answer)
 }
 
 /// Returns the timestamps of `execution`, its total order and the relation of each of `pairs`.

@@ -7,9 +7,17 @@
 //! ```
 //!
 //! In a text that states no message, the event `s1` sends to `r1`, `s2` to `r2`, and so on.
+//! Links store this notation, so a new form must not change the meaning of an existing one.
+
+mod guesses;
+mod steps;
+mod verbs;
 
 use super::{Event, Execution, Message, find_event};
+use guesses::BareEvent;
+use steps::{Action, read_steps};
 use switchyard_text::{Text, text, to_half_width, truncate_with_ellipsis};
+use verbs::{Direction, Hint};
 
 const BYTES_MAX: usize = 20_000;
 const PROCESSES_MAX: usize = 8;
@@ -18,6 +26,8 @@ const EVENTS_MAX: usize = 100;
 const MESSAGES_MAX: usize = 100;
 /// The maximum length of a name, in characters.
 const NAME_MAX: usize = 16;
+/// The maximum number of notes. Later ones appear once the first are dealt with.
+const NOTES_MAX: usize = 6;
 
 impl Execution {
     /// Reads typed events, and stamps them.
@@ -58,6 +68,8 @@ struct Mention {
     line: usize,
     name: String,
     kind: MentionKind,
+    /// The processes that are named as the other end, as in `send(m, P2)`.
+    peers: Vec<String>,
 }
 
 enum MentionKind {
@@ -67,13 +79,22 @@ enum MentionKind {
     Arrow(String, String),
 }
 
+impl MentionKind {
+    fn new(direction: Direction, event: usize) -> Self {
+        match direction {
+            Direction::Send => Self::Send(event),
+            Direction::Receive => Self::Receive(event),
+        }
+    }
+}
+
 #[derive(Default)]
 struct Reader {
     processes: Vec<String>,
     events: Vec<Event>,
     mentions: Vec<Mention>,
-    /// The sends and receives that names such as `s1` and `r1` suggest.
-    implied: Vec<Mention>,
+    bare_events: Vec<BareEvent>,
+    notes: Vec<Text>,
 }
 
 impl Reader {
@@ -100,7 +121,7 @@ impl Reader {
         let ends: Vec<_> = non_empty_parts(ends, '→').collect();
         let [send, receive] = ends[..] else { return Err(syntax_error()) };
         let kind = MentionKind::Arrow(read_name(send)?, read_name(receive)?);
-        self.mentions.push(Mention { line, name, kind });
+        self.mentions.push(Mention { line, name, kind, peers: Vec::new() });
         Ok(())
     }
 
@@ -119,45 +140,31 @@ impl Reader {
                 "最多 {PROCESSES_MAX} 个进程"
             ));
         }
-        let events = events.replace([',', '(', ')'], " ").replace('=', " = ");
-        let words: Vec<_> = events.split_whitespace().collect();
-        let mut words = &words[..];
-        let first_event = self.events.len();
-        while let [word, after_word @ ..] = words {
-            let (name, rest) = if let ["=", action @ ..] = after_word {
-                (read_name(word)?, self.read_action(action, line)?.ok_or_else(action_error)?)
-            } else if let Some(rest) = self.read_action(words, line)? {
-                (format!("{process}.{}", self.events.len() - first_event + 1), rest)
-            } else {
-                self.implied.extend(implied_mention(word, self.events.len(), line));
-                (read_name(word)?, after_word)
-            };
+
+        for (step, position) in read_steps(events)?.into_iter().zip(1..) {
+            let event = self.events.len();
+            let name = step.name.unwrap_or_else(|| format!("{process}.{position}"));
+            match step.action {
+                Action::Local => {}
+                Action::Unstated => {
+                    self.bare_events.push(BareEvent { event, line, hint: Hint::from_name(&name) });
+                }
+                Action::Transfer { direction, message, peers } => {
+                    let kind = MentionKind::new(direction, event);
+                    self.mentions.push(Mention { line, name: message, kind, peers });
+                }
+            }
+            if step.precedes_group {
+                let note = text!(
+                    "the words in brackets after {name} are read as further events",
+                    "{name} 后面括号中的内容被当作另外的事件"
+                );
+                self.notes.push(at_line(line, note));
+            }
             self.add_event(name)?;
-            words = rest;
         }
         self.processes.push(process);
         Ok(())
-    }
-
-    /// Reads the action of the next event, such as `send m`, and returns the words after it.
-    /// Returns `None` if `words` do not begin with an action.
-    fn read_action<'a>(
-        &mut self,
-        words: &'a [&'a str],
-        line: usize,
-    ) -> Result<Option<&'a [&'a str]>, Text> {
-        let Some((verb, rest)) = words.split_first() else { return Ok(None) };
-        let kind = match verb.to_ascii_lowercase().as_str() {
-            "local" | "internal" | "本地" | "内部" => return Ok(Some(rest)),
-            "send" | "sends" | "发送" => MentionKind::Send(self.events.len()),
-            "recv" | "receive" | "receives" | "接收" => MentionKind::Receive(self.events.len()),
-            // The words of "send m to P2" or "local event" must not be counted as further events.
-            "to" | "from" | "event" | "then" | "and" => return Err(action_error()),
-            _ => return Ok(None),
-        };
-        let (name, rest) = rest.split_first().ok_or_else(action_error)?;
-        self.mentions.push(Mention { line, name: read_name(name)?, kind });
-        Ok(Some(rest))
     }
 
     /// Adds an event to the process that is being read.
@@ -183,21 +190,39 @@ impl Reader {
             );
             return Err(at_line(1, error));
         }
-        let is_send = |mention: &Mention| matches!(mention.kind, MentionKind::Send(_));
-        if self.mentions.is_empty() && self.implied.iter().any(is_send) {
-            self.mentions = std::mem::take(&mut self.implied);
-        }
+
+        let mut execution = if self.mentions.is_empty() {
+            self.mentions = self.implied_mentions(true);
+            // If the pairs are impossible, then the names mean something else, and get a note.
+            self.connect().or_else(|_| {
+                self.mentions = self.implied_mentions(false);
+                self.connect()
+            })?
+        } else {
+            self.connect()?
+        };
+
+        execution.notes = self.doubts(&execution.messages);
+        execution.notes.append(&mut self.notes);
+        execution.notes.truncate(NOTES_MAX);
+        Ok(execution)
+    }
+
+    /// Turns the mentions into messages, and stamps the events.
+    fn connect(&self) -> Result<Execution, Text> {
         let mut messages = Vec::new();
         let mut lines = Vec::new();
         for mention in &self.mentions {
             let locate = |error| at_line(mention.line, error);
+            self.check_peers(mention).map_err(locate)?;
             if let Some(message) = self.resolve(mention).map_err(locate)? {
                 self.check_new_message(&message, &messages).map_err(locate)?;
                 messages.push(message);
                 lines.push(mention.line);
             }
         }
-        Execution::new(self.processes, self.events.clone(), messages.clone()).map_err(
+
+        Execution::new(self.processes.clone(), self.events.clone(), messages.clone()).map_err(
             |mut cycle| {
                 cycle.push(cycle[0]);
                 // The message that was typed last is the one that closes the cycle.
@@ -262,6 +287,36 @@ impl Reader {
         Ok(Some(Message { name: name.clone(), send, receive }))
     }
 
+    /// Checks that the other end of the message is at a process that `mention` names, if any.
+    fn check_peers(&self, mention: &Mention) -> Result<(), Text> {
+        let Mention { name, peers, .. } = mention;
+        if peers.is_empty() {
+            return Ok(());
+        }
+        if let Some(peer) = peers.iter().find(|peer| !self.processes.contains(peer)) {
+            return Err(text!(
+                "there is no process {peer}: expected one message in brackets, as in send(m) or send(m, P2)",
+                "没有进程 {peer}。括号中只能有一条消息，如 send(m) 或 send(m, P2)"
+            ));
+        }
+
+        for other in self.mentions.iter().filter(|other| other.name == *name) {
+            let ((MentionKind::Send(_), MentionKind::Receive(event))
+            | (MentionKind::Receive(_), MentionKind::Send(event))) = (&mention.kind, &other.kind)
+            else {
+                continue;
+            };
+            let process = &self.processes[self.events[*event].process];
+            if !peers.contains(process) {
+                return Err(text!(
+                    "the other end of {name} is at {process}, but the brackets name another process",
+                    "消息 {name} 的另一端在进程 {process}，与括号中所写的进程不符"
+                ));
+            }
+        }
+        Ok(())
+    }
+
     fn check_new_message(&self, message: &Message, earlier: &[Message]) -> Result<(), Text> {
         let receiver = |message: &Message| message.receive.map(|event| self.events[event].process);
         let duplicate = earlier
@@ -283,12 +338,6 @@ impl Reader {
         }
         Ok(())
     }
-}
-
-fn implied_mention(name: &str, event: usize, line: usize) -> Option<Mention> {
-    let number: u32 = name.strip_prefix(['s', 'r'])?.parse().ok()?;
-    let kind = if name.starts_with('s') { MentionKind::Send } else { MentionKind::Receive };
-    Some(Mention { line, name: format!("m{number}"), kind: kind(event) })
 }
 
 fn non_empty_parts(text: &str, separator: char) -> impl Iterator<Item = &str> {
@@ -315,13 +364,6 @@ fn syntax_error() -> Text {
     text!(
         "expected a process such as P1: a b c, or a message such as a -> d",
         "应为进程（如 P1: a b c）或消息（如 a -> d）"
-    )
-}
-
-fn action_error() -> Text {
-    text!(
-        "expected events such as a, local, send(m) or b=recv(m), without other words",
-        "事件应写成 a、local、send(m) 或 b=recv(m)，不要加其他词"
     )
 }
 

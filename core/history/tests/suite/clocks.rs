@@ -107,6 +107,13 @@ fn errors_name_their_line() {
         ("P: send(m)\nQ: send(m)", "line 2: m is sent twice"),
         ("P: a\nQ: b\na -> b\na -> b", "line 4: Q receives the message from a twice"),
         ("P: send m to Q", "line 1: expected events such as"),
+        ("P: a(1)", "line 1: the brackets after \"a\""),
+        ("P: local(x)", "line 1: the brackets after \"local\""),
+        ("P: b(send m)", "line 1: the brackets after \"b\""),
+        ("P: send(m(1))", "line 1: the brackets after \"m\""),
+        ("P: send(m1, m2)", "line 1: there is no process m2"),
+        ("P: send(m, Q)\nQ: a\nR: recv(m)", "line 1: the other end of m is at R"),
+        ("P: send(m)\nQ: a\nR: recv(m, Q)", "line 3: the other end of m is at P"),
         ("P: <b>", "line 1: expected a name"),
         (&many_processes.join("\n"), "line 9: expected at most 8 processes"),
         (&format!("P: a\nQ:{}", " local".repeat(100)), "line 2: expected at most 100 events"),
@@ -126,4 +133,69 @@ fn explanations_show_the_working() {
     let explain = |a, b| execution.explain_relation(a, b, Language::En);
     assert!(explain(4, 0).starts_with("a happens before e. The path a → b → e "));
     assert!(explain(2, 4).ends_with("(3,0) is greater in the entry of P, and (2,2) in that of Q."));
+}
+
+#[test]
+fn every_spelling_of_a_message_connects_its_events() {
+    for (send, receive) in [
+        ("send(m1, P2)", "recv(m1)"),
+        ("send (m1,P2)", "x=receive(m1, P1)"),
+        ("snd(m1)", "rcv(m1)"),
+        ("broadcast(m1)", "deliver(m1)"),
+        ("S(m)", "R(m)"),
+        ("发送（m1，P2）", "收到（m1）"),
+        (", (send m)", "(recv, m)"),
+        ("S1", "R1"),
+        ("s1", "R1"),
+        ("S1", "r1"),
+        ("s_1", "r_1"),
+        ("send1", "recv1"),
+        ("Send_m", "Receive_m"),
+        ("发送m1", "接收m1"),
+        ("发送消息甲", "收到甲"),
+    ] {
+        let text = format!("P1: a {send} b; P2: {receive} c");
+        let execution = Execution::read(&text).unwrap();
+        assert_eq!(lamport_times(&execution), [1, 2, 3, 3, 4], "{text}");
+        assert_eq!(execution.notes(), [], "{text}");
+    }
+}
+
+#[test]
+fn names_that_resemble_verbs_stay_names() {
+    for (text, expected) in [
+        ("P: (s, r) local() record", [1, 2, 3, 4]),
+        ("P: send(m, a, (b c)", [1, 2, 3, 4]),
+        ("P: S1 R1 S2 R3", [1, 2, 3, 4]),
+        ("P: a deliver; Q: b c; c -> deliver", [1, 3, 1, 2]),
+        ("R: R1 R2; S: S1 S2; R1 -> S1", [1, 2, 2, 3]),
+    ] {
+        let execution = Execution::read(text).unwrap();
+        assert_eq!(lamport_times(&execution), expected, "{text}");
+        assert_eq!(execution.notes(), [], "{text}");
+    }
+}
+
+#[test]
+fn doubtful_readings_get_a_note() {
+    for (text, expected) in [
+        ("P: a; Q: b", "the processes exchange no message"),
+        ("P: send(m); Q: b", "the processes exchange no message"),
+        ("S: S1; R: R1", "the processes exchange no message"),
+        ("P: a (1) b", "line 1: the words in brackets after a"),
+        ("P: send m Q; Q: recv m", "line 1: Q is read as a local event"),
+        ("P: send m; Q: recv m\nR: gets m", "line 2: m is read as a local event"),
+        ("P: send m; Q: recv m\nR: 接收m", "line 2: 接收m is read as a local event"),
+        ("P: a s1; Q: b r1; a -> b", "line 1: s1 is read as a local event"),
+        ("P: send1; Q: recv1 recv2", "line 1: recv2 is read as a local event"),
+        ("P: S1; Q: R1 R2", "line 1: R2 is read as a local event"),
+        ("P: R2 S1; Q: R1 S2", "line 1: R2 is read as a local event"),
+    ] {
+        let notes = Execution::read(text).unwrap().notes().to_vec();
+        assert!(notes.iter().any(|note| note.en.starts_with(expected)), "{text}: {notes:?}");
+    }
+}
+
+fn lamport_times(execution: &Execution) -> Vec<u32> {
+    execution.stamps().iter().map(|stamp| stamp.lamport).collect()
 }
