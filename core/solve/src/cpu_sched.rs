@@ -6,6 +6,7 @@ mod chart;
 mod machine;
 mod metrics;
 mod periodic;
+mod running_start;
 mod timeshare;
 mod weights;
 
@@ -23,6 +24,7 @@ use switchyard_base::order::Sort as _;
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{AddedScenarioKeys, Bursts, Io, IoBurst, RunConfig, Source, TaskSpec};
+use switchyard_text::phrase;
 use switchyard_world::world::World;
 use weights::{Weight, read_weights};
 
@@ -35,6 +37,9 @@ const PRIORITY_MAX: i64 = 1_000_000;
 /// The maximum number of simulation steps for one case. Cases within the other limits stay below
 /// it.
 const STEPS_MAX: u64 = 100_000_000;
+
+/// The share of a time that may be rounded away without a note.
+const ROUNDING_MAX: f64 = 1e-3;
 
 /// Policy names used in exercises, each with the key of the queue policy that implements it.
 const POLICIES: &[(&str, &str)] = &[
@@ -72,6 +77,8 @@ const POLICIES: &[(&str, &str)] = &[
 struct Job {
     id: serde_json::Value,
     arrival: Time,
+    /// The time that the job had spent in the ready queue before the schedule began.
+    waited: Duration,
     length: Duration,
     priority: Option<i32>,
     /// The absolute deadline, on the same time axis as `arrival`.
@@ -103,14 +110,21 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let machine = Machine::read(&params, context_switch)?;
     let jobs = read_jobs(case, &policy, &machine)?;
+    let charges_first =
+        running_start::charges_first_dispatch(&params, &policy, &machine, context_switch)?;
     check_size_limits(case, &policy, &jobs, context_switch)?;
+
     // The factor by which simulated times exceed the case's times, to limit rounding errors.
     let scale = timeshare::time_scale(&policy, &jobs);
-    // Ties go to the lower id, and the simulation numbers tasks in the order in which they are
-    // listed.
+    // Ties go to the longer wait and then to the lower id, and the simulation numbers tasks in the
+    // order in which they are listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
     order.order_by(|&a, &b| {
-        jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id))
+        jobs[a]
+            .arrival
+            .cmp(&jobs[b].arrival)
+            .then(jobs[b].waited.cmp(&jobs[a].waited))
+            .then_with(|| compare_ids(&jobs[a].id, &jobs[b].id))
     });
     // Shift all deadlines equally so that each lies after its job's arrival. The shift does not
     // affect the scheduling order.
@@ -129,8 +143,13 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
             ..scenarios::task(arrival, length, priority)
         }
     };
-    let tasks =
+    let mut tasks =
         Source { tasks: order.iter().map(task).collect(), ..scenarios::empty_source("jobs") };
+    if charges_first {
+        running_start::prepend_task(&mut tasks.tasks);
+    }
+    let first_task = usize::from(charges_first);
+
     let scenario = machine.scenario(&policy, tasks);
     let has_unsupported_bursts = |job: &Job| {
         job.bursts
@@ -146,7 +165,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let has_feedback = policy.key() == "mlfq" && !timeshare::has_fixed_levels(&policy);
     let levels =
         (has_feedback && machine.servers == 1).then(|| policy.keyed_values().integer("num_queues"));
-    let mut chart = Chart::new(order.len());
+    let mut chart = Chart::new(first_task + order.len());
     chart.kind = match policy.key() {
         "mlfq" => ChartKind::Levels,
         "processor_sharing" => ChartKind::Shared,
@@ -155,9 +174,13 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let mut additions = AddedScenarioKeys::default();
     additions.multiprogramming = machine.memory;
     for (task, &job) in order.iter().enumerate() {
-        additions.set_io_bursts(0, task, jobs[job].bursts.clone());
+        additions.set_io_bursts(0, first_task + task, jobs[job].bursts.clone());
     }
     simulate_into_chart(case, RunConfig::new(scenario, additions), context_switch, &mut chart)?;
+    if charges_first {
+        chart.remove_first_task(running_start::LEAD_TIME);
+    }
+
     periodic::warn_of_unlisted_periodic_releases(case, Time(chart.end().0 / scale))?;
     // By default, the answer for a feedback queue has only the fields of OSTEP's simulator.
     let has_all_metrics = params
@@ -343,6 +366,7 @@ fn read_jobs(
     }
     let mut jobs =
         inputs.iter().map(|job| read_job(job, policy, machine)).collect::<Result<Vec<_>, _>>()?;
+    running_start::read_waited(&inputs, &mut jobs, policy, machine)?;
     if policy.key() == "mlfq" {
         timeshare::read_io(&case.object_or_empty("params")?, &inputs, &mut jobs)?;
     }
@@ -363,7 +387,12 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy, machine: &Machine) -> Result<
     if !id.value().is_number() && !id.value().is_string() {
         return Err(id.mismatch("a number or a text"));
     }
-    job.mark_read(&["priority", "deadline", "period", "weight", "tickets"]);
+    for key in ["priority", "deadline", "period", "weight", "tickets"] {
+        if let Some(field) = job.value().get(key) {
+            job.field_reads().mark_shared(field);
+        }
+    }
+
     let Bursts { work: length, io: bursts } = match job.optional_field("bursts")? {
         Some(input) if ["lottery", "processor_sharing"].contains(&policy.key()) => {
             return Err(
@@ -404,6 +433,7 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy, machine: &Machine) -> Result<
     Ok(Job {
         id: id.value().clone(),
         arrival,
+        waited: Duration::ZERO,
         length,
         priority,
         deadline,
@@ -440,8 +470,17 @@ fn read_bursts(input: &JsonInput) -> Result<Bursts, Problem> {
 fn read_ticks(input: &JsonInput) -> Result<Duration, Problem> {
     let ticks = input.as_number()?;
     let max = LONGEST_MICROS / Duration::SECOND.0;
-    Duration::from_secs_f64(ticks)
-        .ok_or_else(|| input.mismatch(&format!("a number of ticks from 0 to {max}")))
+    let time = Duration::from_secs_f64(ticks)
+        .ok_or_else(|| input.mismatch(&format!("a number of ticks from 0 to {max}")))?;
+
+    if (time.as_secs_f64() - ticks).abs() > ticks * ROUNDING_MAX {
+        let note = phrase!(
+            "is rounded to 6 decimals: write all times in a smaller unit",
+            "已四舍五入到 6 位小数：请改用较小的单位书写所有时间"
+        );
+        input.field_reads().warn(input.value(), note);
+    }
+    Ok(time)
 }
 
 fn read_positive_ticks(input: &JsonInput) -> Result<Duration, Problem> {

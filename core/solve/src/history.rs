@@ -3,6 +3,7 @@
 
 use super::{Answer, JsonInput, Problem, Solver};
 use serde_json::Value;
+use switchyard_text::Message;
 
 /// Each kind of exercise, with its solver.
 pub(super) const KINDS: &[(&str, Solver)] = &[
@@ -24,11 +25,22 @@ fn solve(kind: &str, case: &JsonInput) -> Result<Answer, Problem> {
     match switchyard_history::cases::solve_observed(kind, case.value(), &|object, key| {
         case.field_reads().record(object, key)
     }) {
-        Ok(Value::Object(fields)) => Ok(Answer::Map(
-            fields.into_iter().map(|(key, value)| (key, Answer::Verbatim(value))).collect(),
-        )),
+        Ok(Value::Object(mut fields)) => {
+            forward_notes(case, &fields.remove("notes").unwrap_or_default());
+            let fields = fields.into_iter().map(|(key, value)| (key, Answer::Verbatim(value)));
+            Ok(Answer::Map(fields.collect()))
+        }
         Ok(other) => Ok(Answer::Verbatim(other)),
         Err(problem) if problem.path.is_empty() => Err(case.problem(problem.message)),
         Err(problem) => Err(case.problem_at(&problem.path, problem.message)),
+    }
+}
+
+/// Attaches each of an answer's `notes` to the field of `case` that its path names.
+fn forward_notes(case: &JsonInput, notes: &Value) {
+    for note in notes.as_array().into_iter().flatten() {
+        if let (Some(key), Some(reason)) = (note["path"].as_str(), note["reason"].as_str()) {
+            case.field_reads().warn(&case.value()[key], Message::verbatim(reason));
+        }
     }
 }

@@ -32,8 +32,7 @@ impl<'a> JsonInput<'a> {
         &self.path
     }
 
-    /// Marks `keys` as read so that they are not reported as unused. For example, one table of jobs
-    /// serves many policies, and only some read a job's priority.
+    /// Marks `keys` as read so that they are not reported as unused.
     pub(super) fn mark_read(&self, keys: &[&str]) {
         keys.iter().for_each(|key| self.field_reads.record(self.value, key));
     }

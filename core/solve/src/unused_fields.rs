@@ -39,7 +39,9 @@ pub(super) struct FieldReads {
     objects: RefCell<BTreeSet<*const Value>>,
     /// The values that the lookups found.
     fields: RefCell<BTreeSet<*const Value>>,
-    warnings: RefCell<BTreeMap<*const Value, Message>>,
+    /// The fields that other policies of the same exercise read.
+    shared: RefCell<BTreeSet<*const Value>>,
+    warnings: RefCell<BTreeMap<*const Value, Vec<Message>>>,
 }
 
 impl FieldReads {
@@ -48,9 +50,15 @@ impl FieldReads {
         self.fields.borrow_mut().extend(object.get(key).map(std::ptr::from_ref));
     }
 
-    /// Attaches a note to a field that was read, but probably does not mean what its author expects.
+    /// Attaches a note to a field that was read, but perhaps not as its author meant it.
     pub fn warn(&self, field: &Value, reason: impl Into<Message>) {
-        self.warnings.borrow_mut().insert(field, reason.into());
+        self.warnings.borrow_mut().entry(field).or_default().push(reason.into());
+    }
+
+    /// Keeps the note on `field`, if it stays unread, out of the answer, because one input may
+    /// serve several policies.
+    pub fn mark_shared(&self, field: &Value) {
+        self.shared.borrow_mut().insert(field);
     }
 
     /// Counts a field as unused after all: it was read, and had no effect.
@@ -62,8 +70,8 @@ impl FieldReads {
 /// Notes on the fields of a solved case that its solver did not read.
 #[derive(Default)]
 pub(super) struct UnusedFields {
-    /// Fields of the case itself. Callers may keep their own data there, so these do not change the
-    /// answer.
+    /// Fields of the case itself, where callers may keep their own data, and fields for other
+    /// policies. These do not change the answer.
     pub top_level: Vec<Note>,
     /// Fields inside those that are read, such as `params.quantum`, and all warnings.
     pub nested: Vec<Note>,
@@ -79,21 +87,13 @@ impl UnusedFields {
         for (key, value, is_read) in fields(case.field_reads(), case.value()) {
             let path = format!("{}.{}", case.path(), truncate_for_message(key));
             if is_read {
-                unread.add_warning(case.field_reads(), value, || path.clone());
+                unread.add_warnings(case.field_reads(), value, &|| path.clone());
                 unread.search(case.field_reads(), value, &path);
             } else if !answer.has_key(key) && unread.top_level.len() < NOTES_MAX {
                 unread.top_level.push(unused_field_note(path));
             }
         }
         unread
-    }
-
-    /// Adds the warning that is attached to `field`, if any, ahead of the other notes.
-    fn add_warning(&mut self, reads: &FieldReads, field: &Value, path: impl Fn() -> String) {
-        if let Some(reason) = reads.warnings.borrow().get(&std::ptr::from_ref(field)) {
-            self.nested.insert(0, Note::new(path(), reason.clone()));
-            self.nested.truncate(NOTES_MAX);
-        }
     }
 
     /// Collects notes on the fields below `value`. The JSON parser's depth limit bounds the
@@ -107,14 +107,36 @@ impl UnusedFields {
         }
         for (key, value, is_read) in fields(reads, value) {
             let path = || format!("{path}.{}", truncate_for_message(key));
-            self.add_warning(reads, value, path);
+            if self.add_warnings(reads, value, &path) {
+                self.keys.insert(key.to_owned());
+            }
+
             if is_read && is_nested(value) {
                 self.search(reads, value, &path());
-            } else if !is_read && self.nested.len() < NOTES_MAX && self.keys.insert(key.to_owned())
-            {
-                self.nested.push(unused_field_note(path()));
+            } else if !is_read {
+                let is_shared = reads.shared.borrow().contains(&std::ptr::from_ref(value));
+                let notes = if is_shared { &mut self.top_level } else { &mut self.nested };
+                if notes.len() < NOTES_MAX && self.keys.insert(key.to_owned()) {
+                    notes.push(unused_field_note(path()));
+                }
             }
         }
+    }
+
+    /// Puts the warnings about `field` before the other notes, and returns whether it has any.
+    fn add_warnings(
+        &mut self,
+        reads: &FieldReads,
+        field: &Value,
+        path: &dyn Fn() -> String,
+    ) -> bool {
+        let warnings = reads.warnings.borrow();
+        let Some(reasons) = warnings.get(&std::ptr::from_ref(field)) else { return false };
+        for reason in reasons.iter().rev() {
+            self.nested.insert(0, Note::new(path(), reason.clone()));
+        }
+        self.nested.truncate(NOTES_MAX);
+        true
     }
 }
 

@@ -62,7 +62,9 @@ a kind or policy is unknown, the answer lists the known ones.
 
 "context_switch" in "params" is charged under every policy but processor
 sharing, whenever a processor turns from one job to another. The first dispatch
-is free, and a switch that a preemption cuts short is lost.
+is free unless "charge_first_dispatch" is true, and a switch that a preemption
+cuts short is lost. A job's "waited" is its time in the ready queue before the
+schedule begins.
 
 In place of "length", a job may have "bursts": [3, 2, 2] is CPU, I/O and CPU in
 turn, and {"io": 2, "device": "disk"} among them is I/O on a device with a

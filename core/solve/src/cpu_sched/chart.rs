@@ -105,6 +105,24 @@ impl Chart {
         }
     }
 
+    /// Takes task 0 out of the finished chart, renumbers the others, and moves them `lead` earlier.
+    pub fn remove_first_task(&mut self, lead: Duration) {
+        self.bars.retain(|bar| bar.task.index() > 0);
+        self.start_order.retain(|task| task.index() > 0);
+        self.io_total_and_end.remove(0);
+        self.admitted.remove(0);
+
+        for task in self.bars.iter_mut().map(|bar| &mut bar.task).chain(&mut self.start_order) {
+            task.0 -= 1;
+        }
+
+        let bar_times = self.bars.iter_mut().flat_map(|bar| [&mut bar.start, &mut bar.end]);
+        let io_ends = self.io_total_and_end.iter_mut().map(|(_, end)| end);
+        for time in bar_times.chain(io_ends).chain(&mut self.admitted) {
+            time.0 = time.0.saturating_sub(lead.0);
+        }
+    }
+
     /// Returns the time at which the last bar ends.
     pub fn end(&self) -> Time {
         self.bars.iter().map(|bar| bar.end).max().unwrap_or(Time::ZERO)

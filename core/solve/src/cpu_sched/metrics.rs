@@ -2,8 +2,11 @@
 
 use super::Job;
 use super::chart::{Bar, Chart};
-use crate::answer::{Answer, number_record};
+use crate::answer::Answer;
 use switchyard_base::clock::Time;
+
+/// The smallest [`Answer::Number`] that is not written as 0.
+const SHOWN_MIN: f64 = 5e-7;
 
 /// The metrics reported for each job. Times are in ticks, the case's unit of time.
 struct JobMetrics {
@@ -56,7 +59,12 @@ pub(super) fn schedule_answer(
         .map(|((job, &(first, last)), io)| metrics_of(job, ticks(first), ticks(last), io))
         .collect();
     let mean = |metric: fn(&JobMetrics) -> f64| {
-        metrics.iter().map(metric).sum::<f64>() / metrics.len() as f64
+        let mean = metrics.iter().map(metric).sum::<f64>() / metrics.len() as f64;
+        if mean < SHOWN_MIN && metrics.iter().any(|job| metric(job) >= SHOWN_MIN) {
+            Answer::Exact(mean)
+        } else {
+            Answer::Number(mean)
+        }
     };
     let row = |bar: &Bar| {
         let id = jobs[order[bar.task.index()]].id.clone();
@@ -84,7 +92,7 @@ pub(super) fn schedule_answer(
     let end = first_and_last.iter().map(|(_, last)| *last).max().unwrap_or(Time::ZERO);
     let mut fields = vec![
         ("per_job", Answer::List(jobs.iter().zip(&metrics).map(per_job).collect())),
-        ("avg", number_record(avg.into_iter().filter(|(key, _)| is_reported(key)))),
+        ("avg", Answer::Record(avg.into_iter().filter(|(key, _)| is_reported(key)).collect())),
         ("trace", Answer::List(bars.iter().map(row).collect())),
         ("makespan", Answer::Number(ticks(end))),
     ];
@@ -100,7 +108,7 @@ pub(super) fn schedule_answer(
 /// Computes a job's metrics from its first start, its finish and its time in I/O, all in ticks. I/O
 /// does not count as waiting.
 fn metrics_of(job: &Job, first_start: f64, finish: f64, io: f64) -> JobMetrics {
-    let arrival = job.arrival.as_secs_f64();
+    let arrival = job.arrival.as_secs_f64() - job.waited.as_secs_f64();
     let length = job.length.as_secs_f64();
     let turnaround = finish - arrival;
     JobMetrics {

@@ -112,10 +112,12 @@ pub(super) fn warn_of_unlisted_periodic_releases(
     end: Time,
 ) -> Result<(), Problem> {
     for job in case.list("jobs")? {
-        let Some(period) = job.optional_field("period")? else { continue };
+        // Looking at the period here must not count as a use of it.
+        let period = &job.value()["period"];
+        let Some(length) = period.as_f64().and_then(Duration::from_secs_f64) else { continue };
         let arrival = Time::ZERO + read_ticks(&job.field("arrival", "a number of ticks")?)?;
-        if read_positive_ticks(&period).is_ok_and(|period| period < end.since(arrival)) {
-            case.field_reads().warn(period.value(), RELEASED_ONCE_NOTE);
+        if !length.is_zero() && length < end.since(arrival) {
+            case.field_reads().warn(period, RELEASED_ONCE_NOTE);
             break;
         }
     }

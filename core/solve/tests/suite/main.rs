@@ -5,6 +5,7 @@
 mod balancing;
 mod ids;
 mod parameters;
+mod running_start;
 mod solve;
 mod solve_edges;
 mod solve_kube;

@@ -184,3 +184,23 @@ fn a_feedback_queue_reports_the_weighted_turnaround_on_request() {
     assert_eq!(answer["avg"]["slowdown"], 1.75);
     assert_eq!(answer["avg"]["wait"], 1);
 }
+
+#[test]
+fn tiny_times_do_not_vanish_silently() {
+    let jobs = json!([
+        {"id": 1, "arrival": 0, "length": 1.2e-6},
+        {"id": 2, "arrival": 0, "length": 1},
+        {"id": 3, "arrival": 2, "length": 1},
+    ]);
+    let case = json!({"policy": "fcfs", "jobs": jobs});
+    let answer = solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    assert_eq!(note_paths(&answer), ["cases[0].jobs[0].length"]);
+    assert!((answer["avg"]["wait"].as_f64().unwrap() - 1e-6 / 3.0).abs() < 1e-12, "{answer}");
+}
+
+#[test]
+fn notes_on_typed_events_are_in_the_answer_and_beside_it() {
+    let document = json!({"kind": "clocks/timestamps", "cases": [{"events": "P: send1; Q: b"}]});
+    assert_eq!(note_paths(&solve_document(&document)[0]), ["cases[0].events"; 2]);
+    assert_eq!(solve_with_notes(&document.to_string()).1.len(), 2);
+}
