@@ -1,5 +1,5 @@
 // The homework page: one sheet and its answers on the screen, all of either on paper.
-import { ask, built, lang, part, serve } from "./tool.js";
+import { ask, built, lang, part, serve, showNotes } from "./tool.js";
 
 const tool = part(document, "#homework-tool", HTMLElement);
 const form = part(tool, "form", HTMLFormElement);
@@ -23,16 +23,6 @@ function show() {
   part(tool, ".preview", HTMLElement).replaceChildren(...shown);
 }
 
-/**
- * Lists how the table was read, since the answers follow that reading.
- * @param {string[]} notes
- */
-function showNotes(notes) {
-  const list = part(tool, "[data-testid=homework-notes]", HTMLElement);
-  list.replaceChildren(...notes.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
-  list.hidden = notes.length === 0;
-}
-
 /** @param {"sheets" | "answers"} which */
 function printAll(which) {
   const pile = Object.assign(document.createElement("div"), { className: "pile" });
@@ -47,14 +37,14 @@ serve(tool, async (fields) => {
   const table = fields.get(fields.has("timestamps") ? "events" : "table");
   const [students, title, levels] = ["students", "title", "levels"].map((name) => fields.get(name));
   const [quantum, sheets, seed, contextSwitch] = ["quantum", "sheets", "seed", "contextSwitch"].map((name) => Number(fields.get(name)));
-  const flags = Object.fromEntries(["timestamps", "preemptedFirst", "largerFirst", "nextBurst", "preemptedToBack"].map((name) => [name, fields.has(name)]));
+  const flags = Object.fromEntries(["timestamps", "preemptedFirst", "largerFirst", "nextBurst", "preemptedToBack", "inSeconds"].map((name) => [name, fields.has(name)]));
   const limit = fields.get("memoryLimit");
   const machine = { cpus: Number(fields.get("cpus")), memoryLimit: limit ? Number(limit) : null, admission: fields.get("admission") };
   const policies = fields.getAll("policies");
   pages = await ask("homework", { table, students, title, quantum, sheets, seed, contextSwitch, levels, ...machine, ...flags, policies, lang });
   chooser.replaceChildren(...pages.sheets.map((_, place) => new Option(String(place + 1))));
   show();
-  showNotes(pages.notes);
+  showNotes(part(tool, "[data-testid=homework-notes]", HTMLElement), pages.notes);
   return `${tool.dataset.made}${pages.sheets.length}`;
 });
 chooser.addEventListener("change", show);

@@ -1,5 +1,5 @@
 // The page "Type your events". The address holds what is shown: `#events=…&compare=a&compare=b`, or `#practice=SEED`.
-import { ask, built, lang, part } from "./tool.js";
+import { ask, built, lang, part, showNotes } from "./tool.js";
 
 const SEED_MAX = 2 ** 32 - 1;
 const TYPING_PAUSE_MS = 250;
@@ -50,6 +50,7 @@ async function showTyped() {
     chooser.value = report.compared[index];
   }
   part(typed, ".preview", HTMLElement).replaceChildren(built(report.table));
+  showNotes(part(typed, "[data-testid=timestamps-notes]", HTMLElement), report.notes);
   setStatus(report.relation);
 }
 
@@ -141,7 +142,7 @@ for (const form of [typed, practice]) {
   const button = part(form, ".copy", HTMLElement);
   button.addEventListener("click", async () => {
     saveAddress();
-    const note = part(form, "[aria-live]", HTMLElement);
+    const note = part(form, "small[aria-live]", HTMLElement);
     try {
       await navigator.clipboard.writeText(location.href);
       note.textContent = button.dataset.copied ?? "";

@@ -95,3 +95,13 @@ export function built(markup) {
   for (const child of markup.children) element.append(built(child));
   return element;
 }
+
+/**
+ * Lists how an input was read, since the answers follow that reading.
+ * @param {HTMLElement} list
+ * @param {string[]} notes
+ */
+export function showNotes(list, notes) {
+  list.replaceChildren(...notes.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
+  list.hidden = notes.length === 0;
+}

@@ -75,6 +75,8 @@ async fn typed_events_are_stamped_shared_practised_and_set_as_homework() -> Resu
         page.client.goto(&link).await?;
         page.fill("timestamps-events", "A: a b\nB: recv(m)").await?;
         page.expect_text("timestamps-status", &["line 2: m is received but never sent"]).await?;
+        page.fill("timestamps-events", "A: a b\nB: c").await?;
+        page.expect_text("timestamps-notes", &["exchange no message"]).await?;
         page.fill("timestamps-events", "A: a b c d\nB: e f g\nC: h i\nc -> f, g -> i").await?;
         page.expect_text("timestamps-table", &["max(1, 5) + 1 = 6", "(3,3,2)"]).await?;
         page.client.refresh().await?;

@@ -13,7 +13,7 @@
 
 mod periodic;
 
-use super::table::{self, ColumnMap, ParsedTable, TableError, TableKind};
+use super::table::{self, ColumnMap, ParsedTable, Purpose, TableError, TableKind};
 use super::{Imported, ImportedConfig};
 use std::collections::BTreeSet;
 use switchyard_base::order::CollectOrdered as _;
@@ -30,7 +30,7 @@ const CLASSES_MAX: usize = 100;
 pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedConfig, TableError> {
     // Notes tell the user what the import guessed or left out.
     let ParsedTable { tasks, mut notes, mut additions, kind, trailing_note, .. } =
-        table::parse_table(text, map)?;
+        table::parse_table(text, map, Purpose::Scenario)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);
     if kind == TableKind::Log {

@@ -21,6 +21,7 @@ mod chooser;
 mod columns;
 mod devices;
 mod error;
+mod exercise;
 mod map;
 mod names;
 mod number;
@@ -118,15 +119,38 @@ pub struct MappedTable {
     pub additions: AddedScenarioKeys,
     /// The units that the times were written in, each once and in seconds.
     pub time_units: Vec<f64>,
+    /// The seconds in the unit of an exercise's table, unless all its times are in seconds anyway.
+    pub exercise_unit: Option<f64>,
 }
 
 /// Reads a table, using the user's `map` to assign headings to columns.
 #[doc(hidden)]
 pub fn read_with_columns(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
-    let ParsedTable { tasks, notes, trailing_note, additions, time_units, .. } =
-        parse_table(text, map)?;
+    read_for(text, map, Purpose::Scenario)
+}
+
+/// Reads only the names, arrivals, bursts, priorities and deadlines of a table, and notes its other
+/// columns. With `keeps_unit`, a second of the result stands for [`MappedTable::exercise_unit`].
+#[doc(hidden)]
+pub fn read_exercise(
+    text: &str,
+    map: &ColumnMap,
+    keeps_unit: bool,
+) -> Result<MappedTable, TableError> {
+    read_for(text, map, Purpose::Exercise { keeps_unit })
+}
+
+fn read_for(text: &str, map: &ColumnMap, purpose: Purpose) -> Result<MappedTable, TableError> {
+    let ParsedTable { tasks, notes, trailing_note, additions, time_units, exercise_unit, .. } =
+        parse_table(text, map, purpose)?;
     let notes = notes.into_iter().chain(trailing_note).map(String::from).collect();
-    Ok(MappedTable { table: Table { tasks, notes }, additions, time_units })
+    Ok(MappedTable { table: Table { tasks, notes }, additions, time_units, exercise_unit })
+}
+
+/// Returns a heading for every column that the reader recognises.
+#[doc(hidden)]
+pub fn known_columns() -> impl Iterator<Item = &'static str> {
+    names::KNOWN_COLUMNS.iter().map(|(_, headings)| headings[0])
 }
 
 /// A table with the further details needed to build a scenario from it.
@@ -137,8 +161,16 @@ pub(super) struct ParsedTable {
     pub additions: AddedScenarioKeys,
     pub kind: TableKind,
     pub time_units: Vec<f64>,
+    pub exercise_unit: Option<f64>,
     /// The least important note, to be listed after those that arise when the scenario is built.
     pub trailing_note: Option<Message>,
+}
+
+/// The use for which a table is read.
+#[derive(Clone, Copy)]
+pub(super) enum Purpose {
+    Scenario,
+    Exercise { keeps_unit: bool },
 }
 
 /// The meaning of a table's rows.
@@ -152,11 +184,25 @@ pub(super) enum TableKind {
     Periodic,
 }
 
-pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, TableError> {
+pub(super) fn parse_table(
+    text: &str,
+    map: &ColumnMap,
+    purpose: Purpose,
+) -> Result<ParsedTable, TableError> {
     let mut sheet = Sheet::find(text, map)?;
     name_from_first_column(&mut sheet);
-    let conventions = TableConventions::from_sheet(&mut sheet);
+    let mut conventions = TableConventions::from_sheet(&mut sheet);
     let mut notes = Notes::default();
+
+    let mut exercise_unit = None;
+    if let Purpose::Exercise { keeps_unit } = purpose {
+        exercise::drop_columns(&mut sheet, &conventions, &mut notes);
+        exercise_unit = exercise::table_unit(&sheet, &conventions);
+        if keeps_unit {
+            conventions.number_format.result_unit = exercise_unit.unwrap_or(1.0);
+        }
+    }
+
     let (rows_above_header, _) = sheet.rows();
     rows_above_header
         .iter()
@@ -213,7 +259,7 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
     let trailing_note = notes.trailing_note.take();
     let time_units = notes.units.units();
     let notes = notes.into_notes(&tasks, &sheet, conventions.epoch);
-    Ok(ParsedTable { tasks, notes, additions, kind, time_units, trailing_note })
+    Ok(ParsedTable { tasks, notes, additions, kind, time_units, exercise_unit, trailing_note })
 }
 
 /// Parses the rows below the header into tasks and their I/O bursts.

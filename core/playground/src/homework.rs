@@ -62,19 +62,22 @@ pub struct HomeworkOptions {
     /// The jobs, one in each line: name, arrival, burst, and optionally priority and deadline. A
     /// burst such as `3 (2) 2` has I/O.
     pub table: String,
+    /// Whether the times of a table with a header are converted to seconds, as in version 0.1.2
+    /// and earlier. Otherwise they keep their unit.
+    pub in_seconds: bool,
     /// Whether the sheets ask for Lamport and vector timestamps. `table` then has events such as
     /// `P1: a b c` and messages such as `a -> d`, and the policies and their rules are not read.
     pub timestamps: bool,
     /// The policies to ask about, chosen from fcfs, sjf, srtf, hrrn, rr, priority,
     /// priority-preemptive, edf, mlfq, mlq and lrtf. Under mlq, a job's priority is its level.
     pub policies: Vec<String>,
-    /// The quantum of round robin.
+    /// The quantum of round robin, in the table's unit.
     pub quantum: f64,
     /// Whether, in round robin and mlq, a preempted job queues before one that arrives just then.
     pub preempted_first: bool,
     /// Whether a larger priority number means a higher priority.
     pub larger_first: bool,
-    /// The time that a context switch takes.
+    /// The time that a context switch takes, in the table's unit.
     pub context_switch: f64,
     /// Whether SJF and SRTF compare the next CPU burst instead of the whole job.
     pub next_burst: bool,
@@ -105,6 +108,7 @@ impl Default for HomeworkOptions {
     fn default() -> Self {
         Self {
             table: String::new(),
+            in_seconds: false,
             timestamps: false,
             policies: ["fcfs", "sjf", "rr"].map(str::to_owned).into(),
             quantum: 2.0,
@@ -200,15 +204,32 @@ impl Homework {
     ///
     /// # Errors
     /// Returns an error if the options are invalid or the table has too few variants. The message
-    /// is in `options.lang`.
+    /// is in `options.lang`. Each note on the table follows on a line of its own, because a
+    /// misread table may be the cause.
     pub fn new(options: &HomeworkOptions) -> Result<Self, String> {
-        if options.timestamps {
-            return timestamps::generate(options);
-        }
+        let mut notes = Vec::new();
+        let generated = if options.timestamps {
+            timestamps::generate(options, &mut notes)
+        } else {
+            Self::generate(options, &mut notes)
+        };
+
+        generated.map_err(|error| {
+            notes.insert(0, error);
+            notes.join(options.lang.pick("\nnote: ", "\n提示："))
+        })
+    }
+
+    /// Generates sheets on scheduling, and adds the notes on the table to `notes`.
+    fn generate(options: &HomeworkOptions, notes: &mut Vec<String>) -> Result<Self, String> {
         let HomeworkOptions { lang, seed, .. } = *options;
         let text = if options.table.len() <= TABLE_BYTES_MAX { options.table.as_str() } else { "" };
-        let PastedTable { rows, notes } =
-            switchyard_text::with_language(lang, || PastedTable::read(text, TimeUnit::Seconds));
+        let rows = switchyard_text::with_language(lang, || {
+            let table = PastedTable::read(text, options.time_unit());
+            notes.extend(table.homework_notes());
+            table.rows
+        });
+
         let (jobs, io) = read_jobs(&rows, lang)?;
         let methods = options.methods(&jobs)?;
         let settings = options.settings()?;
@@ -246,7 +267,8 @@ impl Homework {
             }));
         }
         let title = options.title_or(lang.pick("CPU scheduling", "处理机调度"));
-        Ok(Self { title, lang, seed, questions: Questions::Scheduling { methods, sheets }, notes })
+        let questions = Questions::Scheduling { methods, sheets };
+        Ok(Self { title, lang, seed, questions, notes: notes.clone() })
     }
 
     /// Returns one page per student, with blanks to fill in.
@@ -343,6 +365,12 @@ fn answer_json(method: SchedulingMethod, set: &JobSet, solution: &Solution) -> V
 }
 
 impl HomeworkOptions {
+    /// Returns the unit in which the table is read.
+    #[doc(hidden)]
+    pub fn time_unit(&self) -> TimeUnit {
+        if self.in_seconds { TimeUnit::Seconds } else { TimeUnit::AsWritten }
+    }
+
     /// Returns the chosen methods in the order of `SchedulingMethod::ALL`, so that the order of
     /// `policies` does not change the sheets.
     fn methods(&self, jobs: &[Job]) -> Result<Vec<SchedulingMethod>, String> {

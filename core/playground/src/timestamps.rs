@@ -40,6 +40,8 @@ pub struct TimestampReport {
     pub diagram: Markup,
     /// A table with each event's timestamps and the events that are concurrent with it.
     pub table: Markup,
+    /// Notes on events that may have been misunderstood.
+    pub notes: Vec<String>,
 }
 
 impl TimestampReport {
@@ -73,6 +75,7 @@ impl TimestampReport {
             diagram: figure::solved(&execution, &pair, options.width, lang),
             table: table("table", &head, execution.total_order().into_iter().map(row).collect()),
             names,
+            notes: execution.notes().iter().map(|note| note.get(lang).to_owned()).collect(),
         })
     }
 }

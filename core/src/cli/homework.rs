@@ -21,6 +21,7 @@ pub struct Options {
     #[arg(long, conflicts_with_all = [
         "pairs", "policy", "quantum", "preempted_first", "larger_first", "context_switch",
         "next_burst", "preempted_to_back", "levels", "cpus", "memory_limit", "admission",
+        "in_seconds",
     ])]
     timestamps: bool,
     /// The policies to work out: fcfs, sjf, srtf, hrrn, round_robin (or rr), priority,
@@ -32,7 +33,10 @@ pub struct Options {
         default_value = "fcfs,sjf,round_robin"
     )]
     policy: Vec<String>,
-    /// The quantum of round robin
+    /// Convert the times of a table with a header to seconds, as version 0.1.2 and earlier did
+    #[arg(long)]
+    in_seconds: bool,
+    /// The quantum of round robin, in the table's unit
     #[arg(long, default_value_t = 2.0)]
     quantum: f64,
     /// In round robin and mlq, queue a preempted job before one that arrives at that moment
@@ -41,7 +45,7 @@ pub struct Options {
     /// Treat a larger number as a higher priority
     #[arg(long)]
     larger_first: bool,
-    /// The time that a context switch takes
+    /// The time that a context switch takes, in the table's unit
     #[arg(long, default_value_t = 0.0, value_name = "TIME")]
     context_switch: f64,
     /// Let sjf and srtf compare the next CPU burst instead of the whole job
@@ -125,10 +129,11 @@ impl From<LanguageFlag> for Lang {
 pub fn homework(options: &Options) -> Result<ExitCode> {
     let mut settings = HomeworkOptions::default();
     settings.timestamps = options.timestamps;
+    settings.in_seconds = options.in_seconds;
     settings.table = if options.timestamps {
         input::read_text_any_encoding(&options.file)?
     } else {
-        options.columns.read_job_table(&options.file)?
+        options.columns.read_job_table(&options.file, settings.time_unit())?
     };
     settings.students =
         options.students.as_deref().map(input::read_student_list).transpose()?.unwrap_or_default();

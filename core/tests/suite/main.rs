@@ -24,6 +24,7 @@ mod custom_policies;
 // Correct and incorrect solutions of the exercises.
 mod solutions;
 mod database_edits_cli;
+mod dropped_columns;
 mod file_kinds_cli;
 mod csv_injection;
 mod lms_exports_cli;

@@ -7,6 +7,7 @@ use crate::state::jobs::JobsRequest;
 use crate::state::{Banner, Dialog};
 use std::rc::Rc;
 use switchyard::import::table::ColumnChooser;
+use switchyard::jobs::JOBS_MAX;
 use switchyard::jobs::table::{PastedTable, TimeUnit, normalise_exam_layout};
 use switchyard_picture::library::{OpenError, describe_error};
 use switchyard_picture::text::Text;
@@ -50,12 +51,17 @@ impl App {
     /// Fills the table of jobs with `text` from `row` on, and shows the parser's warnings (`notes`)
     /// under `title`.
     fn fill_jobs(&mut self, row: usize, text: String, notes: &[String], title: Text) {
+        let lang = self.ui.lang;
+        let mut notes = notes.to_vec();
+        if row + PastedTable::read(&text, TimeUnit::AsWritten).rows.len() > JOBS_MAX {
+            notes.insert(0, lang.translate_with(Text::JobsTruncated, &[&JOBS_MAX.to_string()]));
+        }
+
         self.edit_jobs(JobsRequest::Paste(row, text));
         // The notice about unused columns has the button that chooses them.
         if !notes.is_empty() || matches!(title, Text::ColumnsUnused) {
-            let lang = self.ui.lang;
             self.ui_mut().banner =
-                Some(Banner::notice(lang.translate(title).to_owned(), summarise_messages(notes)));
+                Some(Banner::notice(lang.translate(title).to_owned(), summarise_messages(&notes)));
         }
     }
 

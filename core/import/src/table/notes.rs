@@ -43,7 +43,7 @@ const ANOMALY_NOTES: [Phrase; 6] = [
 ];
 
 /// The number of rows sampled for the notes on units.
-const UNIT_SAMPLE: usize = 1_000;
+pub(super) const UNIT_SAMPLE: usize = 1_000;
 /// The maximum number of unused columns that get a note each. If there are more, one note lists
 /// this many.
 const UNUSED_MAX: usize = 5;
@@ -60,6 +60,8 @@ pub(super) struct Notes {
     /// The first two-part time, such as `1:30`, that was read as hours and minutes.
     ambiguous_clock: Option<String>,
     has_unnamed_column: bool,
+    /// The index of an unused column that already has a note.
+    pub explained_column: Option<usize>,
     /// Whether a task length has no unit although arrivals are dates or clock times.
     has_bare_lengths: bool,
     rows: usize,
@@ -106,8 +108,11 @@ impl Notes {
     pub fn note_header(&mut self, sheet: &Sheet, conventions: &TableConventions) {
         let Sheet { header, columns, .. } = sheet;
         self.messages.extend_from_slice(&columns.notes);
-        let headings: Vec<_> =
-            conventions.unused_columns(sheet).map(|index| &header[index]).collect();
+        let headings: Vec<_> = conventions
+            .unused_columns(sheet)
+            .filter(|index| self.explained_column != Some(*index))
+            .map(|index| &header[index])
+            .collect();
         if headings.len() <= UNUSED_MAX {
             headings.into_iter().for_each(|heading| self.add(unused_column_note(heading)));
         } else {
@@ -136,6 +141,23 @@ impl Notes {
                 "no column says how many processors a task holds: it holds as many as {nodes:?} \
                  says",
                 "没有处理器数列：以“{nodes}”作为任务占用的处理器数"
+            ));
+        }
+        if let (Some(name), Some(id)) = (heading("name"), heading("id"))
+            && !columns.has("after")
+            && !conventions.is_log
+        {
+            self.add(message!(
+                "the column {id:?} is not used where {name:?} gives a name",
+                "任务以“{name}”命名，有名称时不使用列“{id}”"
+            ));
+        }
+        if let (Some(present), None) | (None, Some(present)) =
+            (heading("io_every"), heading("io_length"))
+        {
+            self.add(message!(
+                "the column {present:?} gives no time in I/O: that needs both io_every and io_length",
+                "只有列“{present}”不会产生 I/O 时间：需要同时有 io_every 和 io_length 两列"
             ));
         }
         if let Some(slurm) = &conventions.slurm {

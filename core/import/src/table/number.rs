@@ -26,6 +26,9 @@ pub(super) struct NumberFormat {
     pub comma: SeparatorRole,
     pub point: SeparatorRole,
     pub date_order: DateOrder,
+    /// The seconds that one second of a parsed time stands for. Times are scaled before they are
+    /// rounded to microseconds, so that an exercise in nanoseconds keeps its numbers.
+    pub result_unit: f64,
 }
 
 impl NumberFormat {
@@ -34,6 +37,7 @@ impl NumberFormat {
         comma: SeparatorRole::Unclear,
         point: SeparatorRole::Unclear,
         date_order: DateOrder::Unclear,
+        result_unit: 1.0,
     };
     /// The format with a decimal point, which is assumed for comma-separated tables.
     pub const ENGLISH: Self =
@@ -184,7 +188,7 @@ impl NumberFormat {
                 .ok_or(error)
             })?,
         };
-        Duration::from_secs_f64(total_seconds).ok_or(if total_seconds > 0.0 {
+        Duration::from_secs_f64(total_seconds / self.result_unit).ok_or(if total_seconds > 0.0 {
             NumberError::TimeTooLarge
         } else {
             NumberError::NotANumber
@@ -252,7 +256,7 @@ pub(super) fn time_unit(word: &str) -> Option<f64> {
     match word.trim_end_matches('.') {
         "unit" | "units" | "time units" | "tick" | "ticks" | "秒" | "seg" | "segundos"
         | "secondes" | "sekunden" => Some(1.0),
-        "ns" | "nsec" | "nanos" | "nanosecond" | "nanoseconds" => Some(1e-9),
+        "ns" | "nsec" | "nanos" | "nanosecond" | "nanoseconds" | "纳秒" => Some(1e-9),
         "micros" | "微秒" => Some(1e-6),
         "millis" | "msecs" | "毫秒" | "milisegundos" | "milissegundos" => Some(1e-3),
         "mm:ss" | "m:ss" | "分钟" | "分" | "minutos" | "minuten" => Some(60.0),

@@ -217,7 +217,7 @@ impl<'r> Row<'r> {
     }
 
     /// Parses the duration in `column`.
-    fn time(&self, column: &str) -> Result<Option<Duration>, ScenarioError> {
+    pub fn time(&self, column: &str) -> Result<Option<Duration>, ScenarioError> {
         self.parse_duration(
             column,
             if self.clock_starts_with_hours() { SECONDS_PER_HOUR } else { 60.0 },
@@ -232,7 +232,8 @@ impl<'r> Row<'r> {
     /// Parses the point in time in `column`, relative to the table's epoch.
     fn instant(&self, column: &str) -> Result<Option<Time>, ScenarioError> {
         let Some(time) = self.parse_duration(column, SECONDS_PER_HOUR)? else { return Ok(None) };
-        let seconds = time.as_secs_f64();
+        let result_unit = self.conventions.number_format.result_unit;
+        let seconds = time.as_secs_f64() * result_unit;
         let cell = self.cell_text(column).unwrap_or_default();
         Ok(Some(Time(match self.conventions.epoch {
             // The number counts days. Six decimals are enough to recover the second.
@@ -245,7 +246,7 @@ impl<'r> Row<'r> {
                 if seconds < SECONDS_PER_DAY / 2.0
                     && calendar::parse_clock(cell, SECONDS_PER_HOUR).is_some() =>
             {
-                time.0 + SECONDS_PER_DAY as u64 * MICROS_PER_SECOND
+                time.0 + (SECONDS_PER_DAY / result_unit) as u64 * MICROS_PER_SECOND
             }
             _ => time.0,
         })))

@@ -1,6 +1,7 @@
 //! Collects the units that a table's times are written in, and reports the numbers whose unit is a
 //! guess.
 
+use super::number::time_unit;
 use super::row::{Row, RowBursts};
 use super::sheet::Sheet;
 use super::units::{split_unit, unit_symbol};
@@ -8,10 +9,12 @@ use switchyard_base::hint::truncate_for_message;
 use switchyard_text::{Message, message, phrase};
 
 /// The columns of times whose units are compared.
-const TIMES: [&str; 8] =
-    ["arrival", "length", "deadline", "due", "period", "estimate", "io_every", "io_length"];
+const TIMES: [&str; 9] =
+    ["arrival", "length", "deadline", "due", "period", "estimate", "io_every", "io_length", "end"];
 /// The index of `length` in [`TIMES`].
 const LENGTH: usize = 1;
+/// The share of a time that may be rounded away without a note.
+const ROUNDING_MAX: f64 = 1e-3;
 
 /// The units of all times that were recorded, from which notes (warnings for the user) are made.
 #[derive(Default)]
@@ -22,6 +25,8 @@ pub(super) struct UnitNotes {
     has_bursts: bool,
     /// The distinct units that bursts without a unit inherited from their job's first CPU burst.
     inherited: Vec<f64>,
+    /// The first time that rounding changes by more than [`ROUNDING_MAX`].
+    rounded: Option<String>,
 }
 
 #[derive(Default)]
@@ -53,6 +58,13 @@ impl UnitNotes {
             match heading_unit.or_else(|| split_unit(cell).map(|(_, unit)| unit)) {
                 Some(unit) => insert(&mut units.written, unit),
                 None => units.has_bare_number |= number > Some(0.0),
+            }
+
+            let format = row.conventions.number_format;
+            let seconds = format.parse_amount(cell, column_unit, time_unit).unwrap_or(0.0);
+            let micros = seconds / format.result_unit * 1e6;
+            if (micros - (micros + 0.5).floor()).abs() > micros * ROUNDING_MAX {
+                self.rounded.get_or_insert_with(|| truncate_for_message(cell));
             }
         }
     }
@@ -86,6 +98,13 @@ impl UnitNotes {
     /// times that has numbers both with and without units gets no note.
     pub fn to_notes(&self, sheet: &Sheet) -> Vec<Message> {
         let mut notes = Vec::new();
+        if let Some(time) = &self.rounded {
+            notes.push(message!(
+                "times such as {time:?} are too fine for the simulation's clock, and are rounded: \
+                 scale all times up to keep them",
+                "“{time}”等时间超出了模拟时钟的精度，已四舍五入：如需保留，请把所有时间按比例放大"
+            ));
+        }
         for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {
             notes.push(message!(
                 "bursts without a unit are read in {unit}, like the first CPU burst of their job",

@@ -26,9 +26,11 @@ pub struct TimestampSheet {
 }
 
 /// Generates sheets whose answers differ from each other and from those of the teacher's events.
-pub fn generate(options: &HomeworkOptions) -> Result<Homework, String> {
+/// Adds the notes on those events to `notes`.
+pub fn generate(options: &HomeworkOptions, notes: &mut Vec<String>) -> Result<Homework, String> {
     let HomeworkOptions { lang, seed, .. } = *options;
     let model = Execution::read(&options.table).map_err(|error| error.get(lang).to_owned())?;
+    notes.extend(model.notes().iter().map(|note| note.get(lang).to_owned()));
     if model.events().len() > EVENTS_MAX {
         return Err(translate!(
             lang,
@@ -59,7 +61,7 @@ pub fn generate(options: &HomeworkOptions) -> Result<Homework, String> {
         lang,
         seed,
         questions: Questions::Timestamps(sheets),
-        notes: Vec::new(),
+        notes: notes.clone(),
     })
 }
 

@@ -122,3 +122,32 @@ fn invalid_options_are_rejected_with_a_specific_error() {
     chinese.lang = Lang::Zh;
     assert_eq!(Homework::new(&chinese).unwrap_err(), "第 2 行，运行时间：应为大于 0 的数");
 }
+
+const CLOCK_TABLE: &str = "Job,Arrival,Burst\nA,9:00,8min\nB,9:01,4min\nC,9:05,7min";
+
+#[test]
+fn the_quantum_and_the_switch_are_in_the_tables_unit() {
+    let with_switch = |table: &str| {
+        let mut options = options(table, "rr", 2);
+        options.context_switch = 1.0;
+        sheets(&options)
+    };
+    let expected = with_switch("A 0 8, B 1 4, C 5 7");
+    assert_eq!(with_switch(CLOCK_TABLE), expected);
+    assert_eq!(with_switch("Job,Arrival (ns),Burst (ns)\nA,0,8\nB,1,4\nC,5,7"), expected);
+}
+
+#[test]
+fn sheets_in_seconds_can_be_repeated() {
+    let mut clocks = options(CLOCK_TABLE, "sjf", 2);
+    assert!(Homework::new(&clocks).unwrap().notes().join("\n").contains("--in-seconds"));
+
+    clocks.in_seconds = true;
+    assert_eq!(sheets(&clocks), sheets(&options("A 0 480, B 60 240, C 300 420", "sjf", 2)));
+}
+
+#[test]
+fn a_refusal_has_the_notes_on_the_table() {
+    let error = Homework::new(&options(CLOCK_TABLE, "edf", 1)).unwrap_err();
+    assert!(error.contains("\nnote: all times are shown in the unit min"), "{error}");
+}

@@ -60,3 +60,49 @@ fn ordinary_tables_keep_their_layout_and_numbers() {
         assert_eq!(PastedTable::read(text, TimeUnit::AsWritten).rows[0][2], "60", "{text}");
     }
 }
+
+#[test]
+fn every_unit_keeps_its_numbers() {
+    for unit in ["ns", "纳秒", "μs", "us", "ms", "min", "分钟", "h"] {
+        for text in [
+            "Job,Arrival,Burst,Absolute deadline\nA,0,12@,40@\nB,3@,2.5@ (1@) 4@,50@",
+            "Job,Arrival (@),Burst (@),Absolute deadline (@)\nA,0,12,40\nB,3,2.5 (1) 4,50",
+        ] {
+            let text = text.replace('@', unit);
+            let pasted = PastedTable::read(&text, TimeUnit::AsWritten);
+            assert_eq!(pasted.to_text(), "A\t0\t12\t\t40\nB\t3\t2.5 (1) 4\t\t50\n", "{text}");
+            assert_eq!(pasted.notes.len(), 1, "{text}: {:?}", pasted.notes);
+        }
+    }
+}
+
+#[test]
+fn clock_times_and_mixed_units_get_one_unit() {
+    for (rows, unit, expected) in [
+        ("9:00,5min\n9:10,2.5min", "min", ["10", "2.5"]),
+        ("9:00,2h\n9:50,0.5h", "min", ["50", "30"]),
+        ("23:50,0:20\n0:10,1:05", "min", ["20", "65"]),
+        ("9:00:00,1min\n9:00:20,2min", "s", ["20", "120"]),
+        ("0,1h\n20min,2h", "min", ["20", "120"]),
+        ("0,1ms\n500us,2ms", "ms", ["0.5", "2"]),
+        ("0,1000ns\n0,20000000000ns", "s", ["0", "20"]),
+    ] {
+        let pasted = PastedTable::read(&format!("Arrival,Burst\n{rows}"), TimeUnit::AsWritten);
+        assert_eq!(pasted.rows[1][1..3], expected, "{rows}");
+        assert!(pasted.notes[0].contains(&format!("the unit {unit},")), "{rows}");
+    }
+}
+
+#[test]
+fn whatever_is_left_out_gets_a_note() {
+    for (text, expected) in [
+        ("Task,Period,WCET\nT1,5,2", "\"Period\" is not used, so each task runs only once"),
+        ("Task,T,C\nT1,5,2", "\"T\" is not used, so each task runs only once"),
+        ("A 0 3 1 9 77", "such as \"77\", are not used"),
+        ("Job,Burst,Arrival\nA,3,0\nB,soon,1", "the headings are ignored"),
+        ("Job,Arrival,Burst\nA,1s,1500ns", "such as \"1500ns\" are too fine"),
+    ] {
+        let notes = PastedTable::read(text, TimeUnit::AsWritten).notes.join("\n");
+        assert!(notes.contains(expected), "{text}: {notes}");
+    }
+}

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use switchyard_history::clocks::Execution;
 use switchyard_playground::homework::{Homework, HomeworkOptions};
 use switchyard_playground::timestamps::practice::{TimestampAttempt, TimestampPractice};
+use switchyard_playground::timestamps::{TimestampOptions, TimestampReport};
 
 const EVENTS: &str = "P1: a b c; P2: d e f; P3: g h i; b -> e, f -> i, g -> c";
 
@@ -84,4 +85,15 @@ fn too_few_or_too_many_events_are_refused() {
 fn a_seed_keeps_its_sheets() {
     let expected = "P1: a b c\nP2: d e f\nP3: g h i\ni -> b, h -> f, g -> c";
     assert_eq!(homework(EVENTS, 1).unwrap().json()[0]["events"], expected);
+}
+
+#[test]
+fn notes_reach_the_page_the_homework_and_a_refusal() {
+    let events = EVENTS.replace("a b", "send9 b");
+    let expected = "line 1: send9 is read as a local event";
+    assert!(homework(&events, 1).unwrap().notes()[0].starts_with(expected));
+    assert!(homework(&events, 0).unwrap_err().contains(expected));
+
+    let options = TimestampOptions { events, ..TimestampOptions::default() };
+    assert!(TimestampReport::new(&options).unwrap().notes[0].starts_with(expected));
 }

@@ -96,7 +96,7 @@ impl Columns {
 
     /// Returns the text of a table of jobs, rewritten if necessary so that it can be read without a
     /// column mapping.
-    pub fn read_job_table(&self, file: &str) -> Result<String> {
+    pub fn read_job_table(&self, file: &str, unit: TimeUnit) -> Result<String> {
         let map = self.column_map()?;
         let text = TableFile::open(file, TableContent::Tasks(&map))?.into_text()?;
         let needs_mapping = || {
@@ -106,9 +106,9 @@ impl Columns {
         if self.is_empty() && !needs_mapping() {
             return Ok(text);
         }
-        let table = PastedTable::with_header(&text, &map, TimeUnit::Seconds);
+        let table = PastedTable::with_header(&text, &map, unit);
         let table = table.map_err(with_column_advice).with_context(|| display_name(file))?;
-        table.notes.iter().for_each(output::print_note);
+        table.homework_notes().iter().for_each(output::print_note);
         Ok(table.to_text())
     }
 }

@@ -47,6 +47,7 @@ texts! {
     JobsWeighted: "Weighted", "带权周转";
     JobsWeightedFormula: "turnaround ÷ burst", "周转 ÷ 运行";
     JobsEnd: "End", "完成时间";
+    JobsTruncated: "only the first {0} jobs are kept", "只保留了前 {0} 个作业";
     JobsAverage: "Average", "平均";
     JobsUtilisation: "CPU use from the first arrival: {0} % busy, {1} % idle", "从首个作业到达算起，CPU 利用率 {0}%，空闲 {1}%";
     JobsSwitchCount: "Switches between jobs: {0}", "作业间切换 {0} 次";

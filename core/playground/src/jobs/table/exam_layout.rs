@@ -4,7 +4,7 @@
 
 use super::parse_priority;
 use super::paste::cells;
-use switchyard_import::table::{ColumnMap, MappedTable, read_with_columns, split_unit};
+use switchyard_import::table::{ColumnMap, MappedTable, read_exercise, split_unit};
 
 /// The words that mark a heading as that of a job's level in a multilevel queue.
 const LEVEL_WORDS: [&str; 5] = ["level", "queue", "队列", "级别", "所在级"];
@@ -43,7 +43,7 @@ pub fn normalise_exam_layout(text: &str) -> Option<String> {
 }
 
 fn import(text: &str) -> Option<MappedTable> {
-    read_with_columns(text, &ColumnMap::default()).ok()
+    read_exercise(text, &ColumnMap::default(), true).ok()
 }
 
 fn to_text(grid: &Grid) -> String {

@@ -2,15 +2,13 @@
 
 use super::{Column, Row, job_row, parse_micros};
 use crate::jobs::Job;
-use switchyard_base::clock::Duration;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_import::table::{
-    ColumnMap, MappedTable, TableError, attach_units, read_with_columns, split_unit, unit_symbol,
+    ColumnMap, MappedTable, TableError, attach_units, known_column_count, read_exercise,
+    split_unit, unit_symbol,
 };
 use switchyard_text::localise;
 
-/// The smallest unit, in seconds, whose fractions survive the importer, which counts microseconds.
-const UNIT_MIN: f64 = 1e-3;
-const MINUTE: Duration = Duration::from_secs(60);
 /// The separators of cells, in the order in which they are tried before blanks.
 const SEPARATORS: [char; 4] = ['\t', '|', ';', ','];
 
@@ -18,10 +16,9 @@ const SEPARATORS: [char; 4] = ['\t', '|', ';', ','];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TimeUnit {
-    /// `9 ms` becomes 0.009. Generated homework sheets need this, because they must be the same in
-    /// every version.
+    /// `9 ms` becomes 0.009, as on the homework sheets of version 0.1.2 and earlier.
     Seconds,
-    /// `9 ms` becomes 9 if all times have that unit. Otherwise they become seconds.
+    /// `9 ms` becomes 9. Of several units, the one nearest to a second is kept.
     AsWritten,
 }
 
@@ -33,13 +30,27 @@ pub struct PastedTable {
     pub rows: Vec<Row>,
     /// One sentence for each thing that was guessed or left out.
     pub notes: Vec<String>,
+    /// Whether [`TimeUnit::Seconds`] would give other rows.
+    differs_in_seconds: bool,
 }
 
 impl PastedTable {
     /// Reads a text with or without a header, as [`super::split_pasted_rows`] describes.
     pub fn read(text: &str, unit: TimeUnit) -> Self {
-        Self::with_header(text, &ColumnMap::default(), unit)
-            .unwrap_or_else(|_| Self::without_header(text))
+        let map = ColumnMap::default();
+        Self::with_header(text, &map, unit).unwrap_or_else(|TableError { error, .. }| {
+            let mut table = Self::without_header(text);
+            if known_column_count(text, &map) > 1 {
+                let note = localise!(
+                    "the headings are ignored, and the cells are read as name, arrival, burst, \
+                     priority and deadline, because of this error: {error}",
+                    "表头未被采用，各列依次按名称、到达时间、运行时间、优先级、截止时间读取，\
+                     原因是：{error}"
+                );
+                table.notes.insert(0, note);
+            }
+            table
+        })
     }
 
     /// Reads a table whose headings are known or in `map`.
@@ -47,39 +58,33 @@ impl PastedTable {
     /// # Errors
     /// Returns an error if a column is missing or a cell cannot be read.
     pub fn with_header(text: &str, map: &ColumnMap, unit: TimeUnit) -> Result<Self, TableError> {
-        let MappedTable { mut table, additions, time_units, .. } = read_with_columns(text, map)?;
-        let is_in_minutes = || {
-            table.tasks.iter().all(|task| {
-                [task.arrival.0, task.work.0].iter().all(|time| time.is_multiple_of(MINUTE.0))
-            })
-        };
-        let seconds_per_unit = match time_units[..] {
-            [only] if unit == TimeUnit::AsWritten && only >= UNIT_MIN => only,
-            // Times of day, such as 8:20, name no unit.
-            [] if unit == TimeUnit::AsWritten && is_in_minutes() => MINUTE.as_secs_f64(),
-            _ => 1.0,
-        };
-        table.notes.extend(
-            time_units
-                .iter()
-                .chain([&seconds_per_unit])
-                .any(|unit| *unit != 1.0)
-                .then(|| unit_note(seconds_per_unit)),
-        );
+        let keeps_unit = unit == TimeUnit::AsWritten;
+        let MappedTable { mut table, additions, exercise_unit, .. } =
+            read_exercise(text, map, keeps_unit)?;
+        let shown_unit = if keeps_unit { exercise_unit.unwrap_or(1.0) } else { 1.0 };
+        if exercise_unit.is_some() {
+            table.notes.insert(0, unit_note(shown_unit));
+        }
+
         let mut rows = Vec::new();
         for (index, task) in table.tasks.iter().enumerate() {
-            let mut job = Job::from_task(task);
             // The table's tasks are all in workload source 0.
-            let mut io = additions.io_bursts(0, index).to_vec();
-            let io_times =
-                io.iter_mut().flat_map(|burst| [&mut burst.after.0, &mut burst.length.0]);
-            let deadline = job.deadline.as_mut().map(|deadline| &mut deadline.0);
-            for time in io_times.chain([&mut job.arrival.0, &mut job.burst.0]).chain(deadline) {
-                *time = (*time as f64 / seconds_per_unit + 0.5) as u64;
-            }
-            rows.push(job_row(&job, &io));
+            rows.push(job_row(&Job::from_task(task), additions.io_bursts(0, index)));
         }
-        Ok(Self { rows, notes: table.notes })
+        Ok(Self { rows, notes: table.notes, differs_in_seconds: shown_unit != 1.0 })
+    }
+
+    /// Returns the notes for a teacher, who may need the answers to sheets that are in seconds.
+    pub fn homework_notes(&self) -> Vec<String> {
+        let mut notes = self.notes.clone();
+        if self.differs_in_seconds {
+            notes.push(localise!(
+                "to repeat sheets that version 0.1.2 or earlier made from this table, convert its \
+                 times to seconds (--in-seconds)",
+                "如需重现 0.1.2 及更早版本用这张表生成的题目，请选择把时间换算成秒（--in-seconds）"
+            ));
+        }
+        notes
     }
 
     /// Returns the rows as lines that [`Self::read`] takes without a header.
@@ -111,11 +116,26 @@ impl PastedTable {
         };
         let rows: Vec<_> = lines.iter().map(to_row).collect();
         // Times in mixed units are left unchanged, so that the table marks their cells as invalid.
-        Self::without_shared_unit(rows.clone()).unwrap_or(Self { rows, notes: Vec::new() })
+        let (rows, mut notes) = match Self::without_shared_unit(rows.clone()) {
+            Some((rows, unit)) => (rows, vec![unit_note(unit)]),
+            None => (rows, Vec::new()),
+        };
+
+        let width = Column::ALL.len() - usize::from(is_nameless);
+        let mut surplus = lines.iter().flat_map(|cells| cells.iter().skip(width));
+        if let Some(cell) = surplus.find(|cell| !cell.is_empty()) {
+            notes.push(localise!(
+                "cells after the deadline, such as {:?}, are not used",
+                "截止时间之后的单元格（如“{}”）未使用",
+                truncate_for_message(cell)
+            ));
+        }
+        Self { rows, notes, differs_in_seconds: false }
     }
 
-    /// Removes the unit from all times. Returns `None` unless the rows name exactly one.
-    fn without_shared_unit(mut rows: Vec<Row>) -> Option<Self> {
+    /// Removes the unit from all times, and also returns its size in seconds. Returns `None` unless
+    /// the rows name exactly one.
+    fn without_shared_unit(mut rows: Vec<Row>) -> Option<(Vec<Row>, f64)> {
         const DELIMITERS: [char; 5] = [' ', '(', ')', '（', '）'];
         let mut shared = None;
         for row in &mut rows {
@@ -131,14 +151,14 @@ impl PastedTable {
                 }
             }
         }
-        Some(Self { rows, notes: vec![unit_note(shared?)] })
+        Some((rows, shared?))
     }
 }
 
 fn unit_note(seconds: f64) -> String {
     localise!(
-        "all times are shown in the unit {}, which also applies to the quantum",
-        "所有时间都以 {} 为单位显示，时间片也用这个单位",
+        "all times are shown in the unit {}, which also applies to the quantum and to a context switch",
+        "所有时间都以 {} 为单位显示，时间片和切换开销也用这个单位",
         unit_symbol(seconds)
     )
 }
