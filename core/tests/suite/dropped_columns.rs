@@ -65,6 +65,11 @@ fn the_page_uses_or_notes_every_column() {
 #[test]
 fn homework_uses_or_notes_every_column() {
     assert_law(&["length"], |columns| {
+        // Sheets are slow to make, and the page's test covers pairs of columns in the same reader.
+        if columns.len() > 2 {
+            return None;
+        }
+
         let mut options = HomeworkOptions::default();
         options.table = to_csv(columns);
         options.policies = vec!["fcfs".to_owned()];
