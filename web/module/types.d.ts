@@ -3099,10 +3099,15 @@ export interface Health {
 export interface HomeworkOptions {
   /** The order in which jobs enter memory under that limit. */
   admission?: AdmissionOrder;
-  /** The time that a context switch takes. */
+  /** The time that a context switch takes, in the table's unit. */
   contextSwitch?: number;
   /** The number of CPUs, which share one ready queue. */
   cpus?: number;
+  /**
+   * Whether the times of a table with a header are converted to seconds, as in version 0.1.2 and
+   * earlier. Otherwise they keep their unit.
+   */
+  inSeconds?: boolean;
   /** The language of pages and errors. */
   lang?: Lang;
   /** Whether a larger priority number means a higher priority. */
@@ -3124,7 +3129,7 @@ export interface HomeworkOptions {
    * Whether a preempted job goes to the back of its queue, under preemptive priority, mlfq and mlq.
    */
   preemptedToBack?: boolean;
-  /** The quantum of round robin. */
+  /** The quantum of round robin, in the table's unit. */
   quantum?: number;
   /** The random seed. A different seed gives different sheets. */
   seed?: number;
@@ -7534,6 +7539,8 @@ export interface TimestampReport {
   diagram: Markup;
   /** The names of all events. */
   names: string[];
+  /** Notes on events that may have been misunderstood. */
+  notes: string[];
   /** The relation of the compared events, with its reason. */
   relation: string;
   /** A table with each event's timestamps and the events that are concurrent with it. */
