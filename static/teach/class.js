@@ -1,5 +1,5 @@
 // The class page: pasted codes or an exported file in, a table and three CSV files out. Nothing is stored, and nothing is sent.
-import { ask, built, lang, part, serve } from "./tool.js";
+import { ask, built, lang, part, serve, showNotes } from "./tool.js";
 
 /** One byte more than an exercise may have: enough for the module to say that a file is too long. */
 const FILE_MAX = 1_000_001;
@@ -42,8 +42,8 @@ serve(tool, async () => {
   /** @type {import("switchyard").ClassReport} */
   const report = await ask("gradeClass", { text: pasted.value, exercises, lang });
   part(tool, ".table-wrapper", HTMLElement).replaceChildren(built(report.table));
+  showNotes(canvasNotes, report.canvas_notes);
   canvasNotes.hidden = true;
-  canvasNotes.replaceChildren(...report.canvas_notes.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
   offer("class-csv", report.csv);
   offer("class-canvas", report.canvas);
   offer("class-gradebook", report.gradebook);
