@@ -37,7 +37,7 @@ serve(tool, async (fields) => {
   const table = fields.get(fields.has("timestamps") ? "events" : "table");
   const [students, title, levels] = ["students", "title", "levels"].map((name) => fields.get(name));
   const [quantum, sheets, seed, contextSwitch] = ["quantum", "sheets", "seed", "contextSwitch"].map((name) => Number(fields.get(name)));
-  const flags = Object.fromEntries(["timestamps", "preemptedFirst", "largerFirst", "nextBurst", "preemptedToBack", "inSeconds"].map((name) => [name, fields.has(name)]));
+  const flags = Object.fromEntries(["timestamps", "preemptedFirst", "largerFirst", "nextBurst", "preemptedToBack", "keepUnit"].map((name) => [name, fields.has(name)]));
   const limit = fields.get("memoryLimit");
   const machine = { cpus: Number(fields.get("cpus")), memoryLimit: limit ? Number(limit) : null, admission: fields.get("admission") };
   const policies = fields.getAll("policies");

@@ -62,22 +62,22 @@ pub struct HomeworkOptions {
     /// The jobs, one in each line: name, arrival, burst, and optionally priority and deadline. A
     /// burst such as `3 (2) 2` has I/O.
     pub table: String,
-    /// Whether the times of a table with a header are converted to seconds, as in version 0.1.2
-    /// and earlier. Otherwise they keep their unit.
-    pub in_seconds: bool,
+    /// Whether the times of a table with a header keep their unit. Otherwise they are converted to
+    /// seconds.
+    pub keep_unit: bool,
     /// Whether the sheets ask for Lamport and vector timestamps. `table` then has events such as
     /// `P1: a b c` and messages such as `a -> d`, and the policies and their rules are not read.
     pub timestamps: bool,
     /// The policies to ask about, chosen from fcfs, sjf, srtf, hrrn, rr, priority,
     /// priority-preemptive, edf, mlfq, mlq and lrtf. Under mlq, a job's priority is its level.
     pub policies: Vec<String>,
-    /// The quantum of round robin, in the table's unit.
+    /// The quantum of round robin, in the unit of the sheets.
     pub quantum: f64,
     /// Whether, in round robin and mlq, a preempted job queues before one that arrives just then.
     pub preempted_first: bool,
     /// Whether a larger priority number means a higher priority.
     pub larger_first: bool,
-    /// The time that a context switch takes, in the table's unit.
+    /// The time that a context switch takes, in the unit of the sheets.
     pub context_switch: f64,
     /// Whether SJF and SRTF compare the next CPU burst instead of the whole job.
     pub next_burst: bool,
@@ -108,7 +108,7 @@ impl Default for HomeworkOptions {
     fn default() -> Self {
         Self {
             table: String::new(),
-            in_seconds: false,
+            keep_unit: false,
             timestamps: false,
             policies: ["fcfs", "sjf", "rr"].map(str::to_owned).into(),
             quantum: 2.0,
@@ -368,7 +368,7 @@ impl HomeworkOptions {
     /// Returns the unit in which the table is read.
     #[doc(hidden)]
     pub fn time_unit(&self) -> TimeUnit {
-        if self.in_seconds { TimeUnit::Seconds } else { TimeUnit::AsWritten }
+        if self.keep_unit { TimeUnit::AsWritten } else { TimeUnit::Seconds }
     }
 
     /// Returns the chosen methods in the order of `SchedulingMethod::ALL`, so that the order of

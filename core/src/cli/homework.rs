@@ -21,7 +21,7 @@ pub struct Options {
     #[arg(long, conflicts_with_all = [
         "pairs", "policy", "quantum", "preempted_first", "larger_first", "context_switch",
         "next_burst", "preempted_to_back", "levels", "cpus", "memory_limit", "admission",
-        "in_seconds",
+        "keep_unit",
     ])]
     timestamps: bool,
     /// The policies to work out: fcfs, sjf, srtf, hrrn, round_robin (or rr), priority,
@@ -33,10 +33,10 @@ pub struct Options {
         default_value = "fcfs,sjf,round_robin"
     )]
     policy: Vec<String>,
-    /// Convert the times of a table with a header to seconds, as version 0.1.2 and earlier did
+    /// Keep the unit of a table with a header, instead of converting its times to seconds
     #[arg(long)]
-    in_seconds: bool,
-    /// The quantum of round robin, in the table's unit
+    keep_unit: bool,
+    /// The quantum of round robin, in the unit of the sheets
     #[arg(long, default_value_t = 2.0)]
     quantum: f64,
     /// In round robin and mlq, queue a preempted job before one that arrives at that moment
@@ -45,7 +45,7 @@ pub struct Options {
     /// Treat a larger number as a higher priority
     #[arg(long)]
     larger_first: bool,
-    /// The time that a context switch takes, in the table's unit
+    /// The time that a context switch takes, in the unit of the sheets
     #[arg(long, default_value_t = 0.0, value_name = "TIME")]
     context_switch: f64,
     /// Let sjf and srtf compare the next CPU burst instead of the whole job
@@ -129,7 +129,7 @@ impl From<LanguageFlag> for Lang {
 pub fn homework(options: &Options) -> Result<ExitCode> {
     let mut settings = HomeworkOptions::default();
     settings.timestamps = options.timestamps;
-    settings.in_seconds = options.in_seconds;
+    settings.keep_unit = options.keep_unit;
     settings.table = if options.timestamps {
         input::read_text_any_encoding(&options.file)?
     } else {

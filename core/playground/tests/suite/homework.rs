@@ -129,6 +129,7 @@ const CLOCK_TABLE: &str = "Job,Arrival,Burst\nA,9:00,8min\nB,9:01,4min\nC,9:05,7
 fn the_quantum_and_the_switch_are_in_the_tables_unit() {
     let with_switch = |table: &str| {
         let mut options = options(table, "rr", 2);
+        options.keep_unit = true;
         options.context_switch = 1.0;
         sheets(&options)
     };
@@ -138,16 +139,14 @@ fn the_quantum_and_the_switch_are_in_the_tables_unit() {
 }
 
 #[test]
-fn sheets_in_seconds_can_be_repeated() {
-    let mut clocks = options(CLOCK_TABLE, "sjf", 2);
-    assert!(Homework::new(&clocks).unwrap().notes().join("\n").contains("--in-seconds"));
-
-    clocks.in_seconds = true;
+fn sheets_are_in_seconds_by_default() {
+    let clocks = options(CLOCK_TABLE, "sjf", 2);
     assert_eq!(sheets(&clocks), sheets(&options("A 0 480, B 60 240, C 300 420", "sjf", 2)));
 }
 
 #[test]
 fn a_refusal_has_the_notes_on_the_table() {
-    let error = Homework::new(&options(CLOCK_TABLE, "edf", 1)).unwrap_err();
-    assert!(error.contains("\nnote: all times are shown in the unit min"), "{error}");
+    let error = Homework::new(&options(CLOCK_TABLE, "rr", 1)).unwrap_err();
+    assert!(error.contains("\nnote: all times are shown in the unit s,"), "{error}");
+    assert!(error.contains("--keep-unit"), "{error}");
 }

@@ -16,7 +16,8 @@ const SEPARATORS: [char; 4] = ['\t', '|', ';', ','];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TimeUnit {
-    /// `9 ms` becomes 0.009, as on the homework sheets of version 0.1.2 and earlier.
+    /// `9 ms` becomes 0.009. This is the default for homework sheets, because they must be the same
+    /// in every version.
     Seconds,
     /// `9 ms` becomes 9. Of several units, the one nearest to a second is kept.
     AsWritten,
@@ -30,8 +31,8 @@ pub struct PastedTable {
     pub rows: Vec<Row>,
     /// One sentence for each thing that was guessed or left out.
     pub notes: Vec<String>,
-    /// Whether [`TimeUnit::Seconds`] would give other rows.
-    differs_in_seconds: bool,
+    /// Whether the times were converted to seconds from another unit.
+    is_converted: bool,
 }
 
 impl PastedTable {
@@ -71,17 +72,18 @@ impl PastedTable {
             // The table's tasks are all in workload source 0.
             rows.push(job_row(&Job::from_task(task), additions.io_bursts(0, index)));
         }
-        Ok(Self { rows, notes: table.notes, differs_in_seconds: shown_unit != 1.0 })
+        let is_converted = exercise_unit.is_some_and(|unit| unit != shown_unit);
+        Ok(Self { rows, notes: table.notes, is_converted })
     }
 
-    /// Returns the notes for a teacher, who may need the answers to sheets that are in seconds.
+    /// Returns the notes for a teacher, who can choose to keep the table's unit.
     pub fn homework_notes(&self) -> Vec<String> {
         let mut notes = self.notes.clone();
-        if self.differs_in_seconds {
+        if self.is_converted {
             notes.push(localise!(
-                "to repeat sheets that version 0.1.2 or earlier made from this table, convert its \
-                 times to seconds (--in-seconds)",
-                "如需重现 0.1.2 及更早版本用这张表生成的题目，请选择把时间换算成秒（--in-seconds）"
+                "the times were converted to seconds: to avoid that, choose \"Keep the table's \
+                 unit\" (--keep-unit)",
+                "时间已换算成秒：如不想换算，请选择“保留表中的单位”（--keep-unit）"
             ));
         }
         notes
@@ -130,7 +132,7 @@ impl PastedTable {
                 truncate_for_message(cell)
             ));
         }
-        Self { rows, notes, differs_in_seconds: false }
+        Self { rows, notes, is_converted: false }
     }
 
     /// Removes the unit from all times, and also returns its size in seconds. Returns `None` unless
