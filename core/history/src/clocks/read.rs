@@ -161,6 +161,13 @@ impl Reader {
                 );
                 self.notes.push(at_line(line, note));
             }
+            if step.may_be_label {
+                let note = text!(
+                    "{name} and the action after it are read as two events: write {name}=… for one",
+                    "{name} 和它后面的动作被当作两个事件。如果是同一个事件，请写成 {name}=…"
+                );
+                self.notes.push(at_line(line, note));
+            }
             self.add_event(name)?;
         }
         self.processes.push(process);

@@ -1,6 +1,6 @@
 //! The messages that the names of events imply, and notes on events that may have been misread.
 
-use super::verbs::{Direction, Hint};
+use super::verbs::{Direction, Hint, is_part_of_sentence};
 use super::{Mention, MentionKind, Reader, at_line};
 use crate::clocks::Message;
 use switchyard_text::{Text, text};
@@ -67,17 +67,23 @@ impl Reader {
             ));
         }
 
-        // A single letter suggests a message only if another name or a message supports it.
-        let hint = bare.hint.as_ref()?;
-        let has_support = self.mentions.iter().any(|other| other.name == hint.message)
-            || self.hints().any(|(other, other_hint)| self.is_paired(other, other_hint));
-        if self.is_named_after_process(bare, hint) || hint.verb.len() == 1 && !has_support {
+        if !self.suggests_message(bare) && !is_part_of_sentence(name, &self.processes) {
             return None;
         }
         Some(text!(
             "{name} is read as a local event: write send(m) or recv(m) if it has a message",
             "{name} 被当作本地事件。如果它收发消息，请写成 发送(m) 或 接收(m)"
         ))
+    }
+
+    /// Returns whether the event's name begins with a verb that is probably meant as one.
+    fn suggests_message(&self, bare: &BareEvent) -> bool {
+        let Some(hint) = &bare.hint else { return false };
+
+        // A single letter suggests a message only if another name or a message supports it.
+        let has_support = self.mentions.iter().any(|other| other.name == hint.message)
+            || self.hints().any(|(other, other_hint)| self.is_paired(other, other_hint));
+        !self.is_named_after_process(bare, hint) && (hint.verb.len() > 1 || has_support)
     }
 
     fn hints(&self) -> impl Iterator<Item = (&BareEvent, &Hint)> {

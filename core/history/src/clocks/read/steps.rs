@@ -16,8 +16,11 @@ const QUOTE_MAX: usize = 32;
 pub(super) struct Step {
     pub name: Option<String>,
     pub action: Action,
-    /// Whether a space and a bracket follow, which may be meant as a remark: `a (1)`.
+    /// Whether a bracket opens next, which may be meant as a remark: `a (1)`.
     pub precedes_group: bool,
+    /// Whether the event may only be the name of the next one, as in `a send(m), b local`.
+    pub may_be_label: bool,
+    precedes_comma: bool,
 }
 
 pub(super) enum Action {
@@ -63,10 +66,26 @@ pub(super) fn read_steps(events: &str) -> Result<Vec<Step>, Text> {
             name = Some(read_name(first.text)?);
         }
 
-        steps.push(Step { name, action, precedes_group: last.precedes_bracket() });
+        let precedes_comma = last.gap.contains(',');
+        let precedes_group = !precedes_comma && last.gap.trim_end().ends_with('(');
+        steps.push(Step { name, action, precedes_group, may_be_label: false, precedes_comma });
         rest = &rest[length..];
     }
+
+    mark_possible_labels(&mut steps);
     Ok(steps)
+}
+
+/// Marks each name that shares its place in a comma-separated list with an unnamed action.
+fn mark_possible_labels(steps: &mut [Step]) {
+    let step_count = steps.len();
+    for item in steps.split_inclusive_mut(|step| step.precedes_comma) {
+        if item.len() < step_count
+            && let [label @ Step { action: Action::Unstated, .. }, Step { name: None, .. }] = item
+        {
+            label.may_be_label = true;
+        }
+    }
 }
 
 /// Returns the action with which `words` begin, and its number of words, which is at least 1.

@@ -8,6 +8,8 @@ const RECEIVE_VERBS: [&str; 13] = [
 ];
 /// The verbs that need no brackets. Without brackets, every other verb is the name of an event.
 const RESERVED_VERBS: [&str; 7] = ["send", "sends", "发送", "recv", "receive", "receives", "接收"];
+/// The Chinese counterparts of "to", "from", "event" and "then". They are valid names of events.
+const CHINESE_FILLERS: [&str; 8] = ["给", "向", "到", "从", "来自", "事件", "消息", "然后"];
 
 /// An end of a message.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,6 +72,22 @@ impl Hint {
             && self.message == other.message
             && self.direction != other.direction
     }
+}
+
+/// Returns whether `name` reads like a part of a sentence on a message, as `m2_send` and `给P2` do.
+pub(super) fn is_part_of_sentence(name: &str, processes: &[String]) -> bool {
+    let lower = name.to_ascii_lowercase();
+    let has_later_verb = verbs().filter(|(verb, _)| verb.chars().count() > 1).any(|(verb, _)| {
+        // A verb in the middle of an English word, as in `present`, means nothing.
+        let Some((before, after)) = lower.split_once(verb) else { return false };
+        let is_in_word =
+            before.ends_with(char::is_alphabetic) || after.starts_with(char::is_alphabetic);
+        !(before.is_empty() || verb.is_ascii() && is_in_word)
+    });
+
+    let mut remainders = CHINESE_FILLERS.iter().filter_map(|filler| name.strip_prefix(filler));
+    has_later_verb
+        || remainders.any(|rest| rest.is_empty() || processes.iter().any(|name| name == rest))
 }
 
 fn verbs() -> impl Iterator<Item = (&'static str, Direction)> {
