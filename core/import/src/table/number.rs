@@ -256,7 +256,7 @@ pub(super) fn time_unit(word: &str) -> Option<f64> {
     match word.trim_end_matches('.') {
         "unit" | "units" | "time units" | "tick" | "ticks" | "秒" | "seg" | "segundos"
         | "secondes" | "sekunden" => Some(1.0),
-        "ns" | "nsec" | "nanos" | "nanosecond" | "nanoseconds" | "纳秒" => Some(1e-9),
+        "ns" | "nsec" | "nanos" | "nanosecond" | "nanoseconds" => Some(1e-9),
         "micros" | "微秒" => Some(1e-6),
         "millis" | "msecs" | "毫秒" | "milisegundos" | "milissegundos" => Some(1e-3),
         "mm:ss" | "m:ss" | "分钟" | "分" | "minutos" | "minuten" => Some(60.0),

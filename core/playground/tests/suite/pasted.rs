@@ -63,7 +63,7 @@ fn ordinary_tables_keep_their_layout_and_numbers() {
 
 #[test]
 fn every_unit_keeps_its_numbers() {
-    for unit in ["ns", "纳秒", "μs", "us", "ms", "min", "分钟", "h"] {
+    for unit in ["ns", "μs", "us", "ms", "min", "分钟", "h"] {
         for text in [
             "Job,Arrival,Burst,Absolute deadline\nA,0,12@,40@\nB,3@,2.5@ (1@) 4@,50@",
             "Job,Arrival (@),Burst (@),Absolute deadline (@)\nA,0,12,40\nB,3,2.5 (1) 4,50",
