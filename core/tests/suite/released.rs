@@ -294,10 +294,7 @@ fn collect_scenario_names(release: &Path, names: &mut BTreeSet<String>) {
         .filter(|path| is_list(path))
         .flat_map(|path| read(path).lines().map(str::to_owned).collect::<Vec<_>>())
     {
-        collect_run_names(
-            &builtin::config(&key).unwrap_or_else(|| panic!("{key} is gone")),
-            names,
-        );
+        collect_run_names(&builtin::config(&key).unwrap_or_else(|| panic!("{key} is gone")), names);
     }
 }
 
