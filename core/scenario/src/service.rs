@@ -193,8 +193,18 @@ impl super::Scenario {
 }
 
 impl ServiceSpec {
-    /// Returns the extended resources, such as GPUs, that each container holds: its requests, or
-    /// its limits if it has no such requests.
+    /// Returns the extended resources, such as GPUs, that each container holds. The amount of each
+    /// resource is its request, or else its limit.
+    pub fn extended_demand(&self) -> BTreeMap<String, u64> {
+        let mut demand = self.limits.extended.clone();
+        for (name, amount) in &self.requests.extended {
+            demand.insert(name.clone(), *amount);
+        }
+        demand
+    }
+
+    /// Returns the extended requests, or the extended limits if there are no such requests. Use
+    /// [`Self::extended_demand`] for all that a container holds.
     pub fn extended_resources(&self) -> &BTreeMap<String, u64> {
         if self.requests.extended.is_empty() {
             &self.limits.extended

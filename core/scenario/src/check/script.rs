@@ -288,5 +288,13 @@ fn check_submit(
     }
     let attributes = submit.declared_attributes();
     check_attributes(&attributes, regions)?;
-    largest_nodes.check(&attributes)
+    if largest_nodes.check(&attributes).is_ok() {
+        // Released files may submit tasks that only their class's demand makes too large. The run
+        // skips such a step with a note.
+        return Ok(());
+    }
+
+    let source = scenario.workload.iter().find(|source| source.class == submit.class);
+    largest_nodes
+        .check(&source.map_or(attributes, |source| attributes.or(source.declared_attributes())))
 }

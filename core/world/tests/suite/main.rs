@@ -5,6 +5,7 @@
 mod client_metrics;
 mod cluster;
 mod combined;
+mod default_demands;
 mod disciplines;
 mod expect;
 mod growth;

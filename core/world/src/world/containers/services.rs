@@ -35,6 +35,8 @@ pub(in crate::world) struct ServiceSetup {
     pub wave: u16,
     /// The resources that each container reserves on its node.
     pub demand: Resources,
+    /// The extended resources, such as GPUs, that each container reserves.
+    pub extended_demand: BTreeMap<String, u64>,
     /// The pod template that the scheduler places.
     pub pod: PodTemplate,
     pub depends_on: Vec<(ServiceId, Condition)>,
@@ -74,6 +76,7 @@ impl ServiceSetup {
                 spec: spec.clone(),
                 wave,
                 demand,
+                extended_demand: spec.extended_demand(),
                 pod: pod::template(spec, &demand).map_err(|invalid| {
                     localise!("service {}: {invalid}", "服务 {}：{invalid}", spec.name)
                 })?,

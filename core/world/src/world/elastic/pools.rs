@@ -333,8 +333,7 @@ pub(super) fn pack_into_pool(
     let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
     let suits = |service: &ServiceSetup| {
         let has_enough = |(name, amount)| extended_resources.get(name).unwrap_or(&0) >= amount;
-        node.is_eligible_for(&service.pod)
-            && service.spec.extended_resources().iter().all(has_enough)
+        node.is_eligible_for(&service.pod) && service.extended_demand.iter().all(has_enough)
     };
     let mut free = size(node_capacity(&pool.node));
     for daemon in setup.services.iter().filter(|service| service.is_daemon() && suits(service)) {

@@ -466,16 +466,15 @@ impl Workers {
         let Worker { attributes, agent, host_server, .. } = &self[node];
         let used = |name: &String| -> u64 {
             let services =
-                agent.hosted.iter().map(|hosted| &setup.services[hosted.service.index()].spec);
-            services.filter_map(|spec| spec.extended_resources().get(name)).sum()
+                agent.hosted.iter().map(|hosted| &setup.services[hosted.service.index()]);
+            services.filter_map(|service| service.extended_demand.get(name)).sum()
         };
         let capacity =
             |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
         host_server.free.fits(&service_setup.demand)
             && attributes.containers_max.is_none_or(|max| agent.hosted.len() < max as usize)
             && service_setup
-                .spec
-                .extended_resources()
+                .extended_demand
                 .iter()
                 .all(|(name, amount)| used(name) + amount <= capacity(name))
     }

@@ -34,7 +34,7 @@ pub(in crate::world) fn template(
 ) -> Result<PodTemplate, ValidationError> {
     let mut labels = spec.labels.clone();
     labels.entry(SERVICE_LABEL.to_owned()).or_insert_with(|| spec.name.clone());
-    let mut requests = with_extended(quantities(demand), spec.extended_resources());
+    let mut requests = with_extended(quantities(demand), &spec.extended_demand());
     if spec.requests.cpu.or(spec.limits.cpu).is_none() {
         requests.remove("cpu");
     }
