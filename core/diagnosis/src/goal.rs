@@ -70,7 +70,7 @@ impl Goal {
         let kind = match (group.rsplit_once('.').unwrap_or_default().1, statistic) {
             ("latency" | "turnaround", "mean") => GoalKind::Latency { quantile: None },
             ("latency" | "turnaround", "max") => GoalKind::Latency { quantile: Some(1.0) },
-            ("latency" | "turnaround", _) => {
+            ("latency" | "turnaround", _) if statistic.starts_with('p') => {
                 GoalKind::Latency { quantile: Some(statistic.replace('p', "0.").parse().ok()?) }
             }
             ("backlog", "age" | "mean_age" | "peak_age") => GoalKind::BacklogAge,

@@ -28,7 +28,7 @@ use switchyard_base::hint::{self, spelling_hint};
 use switchyard_consensus::ControlPlaneConfig;
 use switchyard_policies::place::PlacePolicy;
 use switchyard_text::{Message, Phrase, localise, message, phrase};
-use switchyard_trace::predicate::ExpectationTarget;
+use switchyard_trace::predicate::{ExpectationTarget, canonical_metric_key};
 
 /// Maximum number of workers, including those that the script (the scenario's list of timed inputs)
 /// adds.
@@ -453,7 +453,9 @@ impl Scenario {
         for (name, bounds) in &self.expect {
             let fail =
                 |message: Message| Err(Problem::new("", message).within(name).within("expect"));
-            if let Err(message) = self.check_metric_name(name) {
+            if let Err(message) = self.check_metric_name(name)
+                && self.check_metric_name(&canonical_metric_key(name)).is_err()
+            {
                 // A single word can only be a metric name. Several words are a condition, so report
                 // that parser's error.
                 match ExpectationTarget::parse(name)

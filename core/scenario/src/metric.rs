@@ -230,12 +230,12 @@ impl Scenario {
     /// Returns an error that says which part of `name` is unknown.
     pub fn check_metric_name(&self, name: &str) -> Result<(), String> {
         let parts: Vec<_> = name.split('.').collect();
+        let (_, path) = name.split_once('.').unwrap_or_default();
         match parts[..] {
             ["all", ref rest @ ..] => check_summary(rest),
-            ["classes", class, ref rest @ ..] => {
-                check_one_of(CLASS_NOUN, class, self.classes())?;
-                check_summary(rest)
-            }
+            ["classes", _, ..] => check_item(CLASS_NOUN, path, self.classes(), |metric| {
+                check_summary(&metric.split('.').collect::<Vec<_>>())
+            }),
             ["probe", metric] if self.compare.is_some() => {
                 check_one_of(METRIC_NOUN, metric, PROBE_METRICS.to_vec())
             }
@@ -251,16 +251,14 @@ impl Scenario {
             ["failures", reason] => {
                 check_one_of(METRIC_NOUN, reason, Failure::ALL.map(|(_, key)| key).to_vec())
             }
-            ["layers", class, ref rest @ ..] => {
-                check_one_of(CLASS_NOUN, class, self.classes())?;
-                check_layer_metric(rest)
-            }
+            ["layers", _, ..] => check_item(CLASS_NOUN, path, self.classes(), check_layer_metric),
             // `RESILIENCE_METRICS` lists only the metrics that a view holds.
             ["clients", "degraded" | "degraded_share"] => Ok(()),
-            ["alarms", alarm, "fired"] => check_one_of(
+            ["alarms", _, _, ..] => check_item(
                 phrase!("alarm", "告警"),
-                alarm,
+                path,
                 self.alarms.iter().map(|alarm| alarm.name.as_str()).collect(),
+                |metric| check_one_of(METRIC_NOUN, metric, vec!["fired"]),
             ),
             [prefix, metric]
                 if let Some((_, candidates)) = RESILIENCE_METRICS
@@ -272,56 +270,45 @@ impl Scenario {
             {
                 check_metric(&format!("{prefix}."), metric, candidates)
             }
-            ["autoscalers", service, ref rest @ ..] => {
+            ["autoscalers", _, ..] => {
                 let scalers = self.autoscale.iter().flat_map(|autoscale| &autoscale.services);
-                check_one_of(
+                check_item(
                     SERVICE_NOUN,
-                    service,
+                    path,
                     scalers.map(|scaler| scaler.service.as_str()).collect(),
-                )?;
-                check_one_of(METRIC_NOUN, &rest.join("."), AUTOSCALER_METRICS.to_vec())
-            }
-            ["jobs", job, metric] if let Some(batch) = &self.batch => {
-                check_one_of(
-                    phrase!("job", "作业"),
-                    job,
-                    batch.jobs.iter().map(|job| job.name.as_str()).collect(),
-                )?;
-                check_metric("jobs.", metric, JOB_METRICS)
-            }
-            ["queues", queue, metric] if let Some(batch) = &self.batch => {
-                check_one_of(
-                    phrase!("queue", "队列"),
-                    queue,
-                    batch.queues.iter().map(|queue| queue.name.as_str()).collect(),
-                )?;
-                check_metric("queues.", metric, QUEUE_METRICS)
-            }
-            ["workers", worker, metric] => {
-                let names = self.node_names();
-                check_one_of(
-                    phrase!("node", "节点"),
-                    worker,
-                    names.iter().map(String::as_str).collect(),
-                )?;
-                check_one_of(
-                    phrase!("metric of a node", "节点的指标"),
-                    metric,
-                    WORKER_METRICS.to_vec(),
+                    |metric| check_one_of(METRIC_NOUN, metric, AUTOSCALER_METRICS.to_vec()),
                 )
             }
-            ["services", service, metric] => {
-                check_one_of(
-                    SERVICE_NOUN,
-                    service,
-                    self.services.iter().map(|service| service.name.as_str()).collect(),
-                )?;
-                check_one_of(
-                    phrase!("metric of a service", "服务的指标"),
-                    metric,
-                    SERVICE_METRICS.to_vec(),
-                )
-            }
+            ["jobs", _, _, ..] if let Some(batch) = &self.batch => check_item(
+                phrase!("job", "作业"),
+                path,
+                batch.jobs.iter().map(|job| job.name.as_str()).collect(),
+                |metric| check_metric("jobs.", metric, JOB_METRICS),
+            ),
+            ["queues", _, _, ..] if let Some(batch) = &self.batch => check_item(
+                phrase!("queue", "队列"),
+                path,
+                batch.queues.iter().map(|queue| queue.name.as_str()).collect(),
+                |metric| check_metric("queues.", metric, QUEUE_METRICS),
+            ),
+            ["workers", _, _, ..] => check_item(
+                phrase!("node", "节点"),
+                path,
+                self.node_names().iter().map(String::as_str).collect(),
+                |metric| {
+                    let kind = phrase!("metric of a node", "节点的指标");
+                    check_one_of(kind, metric, WORKER_METRICS.to_vec())
+                },
+            ),
+            ["services", _, _, ..] => check_item(
+                SERVICE_NOUN,
+                path,
+                self.services.iter().map(|service| service.name.as_str()).collect(),
+                |metric| {
+                    let kind = phrase!("metric of a service", "服务的指标");
+                    check_one_of(kind, metric, SERVICE_METRICS.to_vec())
+                },
+            ),
             _ => {
                 let examples = [
                     "all.turnaround.mean",
@@ -373,8 +360,43 @@ impl NodeSpec {
     }
 }
 
+/// Checks a `path` of the form `NAME.METRIC`, where `NAME` is one of `names`. Both parts may contain
+/// dots, so every name is tried. An error is about the longest name that matches.
+fn check_item(
+    kind: Phrase,
+    path: &str,
+    names: Vec<&str>,
+    check_suffix: fn(&str) -> Result<(), String>,
+) -> Result<(), String> {
+    let mut error = None;
+    let mut longest = 0;
+    for name in &names {
+        let Some(rest) = path.strip_prefix(name) else { continue };
+        let Some(metric) = rest.strip_prefix('.').or(rest.is_empty().then_some("")) else {
+            continue;
+        };
+        let Err(message) = check_suffix(metric) else { return Ok(()) };
+        if name.len() >= longest {
+            longest = name.len();
+            error = Some(message);
+        }
+    }
+    if let Some(message) = error {
+        return Err(message);
+    }
+
+    // The unknown name is what precedes a valid metric, which has one or two segments.
+    let mut dots = path.rmatch_indices('.').map(|(index, _)| index).take(2);
+    let end = dots.find(|dot| check_suffix(&path[dot + 1..]).is_ok()).or(path.find('.'));
+    Err(describe_unknown(kind, &path[..end.unwrap_or(path.len())], names.clone(), &names))
+}
+
 fn check_summary(rest: &[&str]) -> Result<(), String> {
     match rest {
+        [] | [""] => Err(localise!(
+            "expected a metric after the dot, such as turnaround.mean",
+            "点号后应为指标，如 turnaround.mean"
+        )),
         [metric] if TASK_METRICS.contains(metric) => Ok(()),
         [stat, statistic] if DISTRIBUTIONS.contains(stat) => {
             check_one_of(STATISTIC_NOUN, statistic, STATISTICS.to_vec())
@@ -391,26 +413,25 @@ fn check_summary(rest: &[&str]) -> Result<(), String> {
                 STATISTICS.join(", ")
             ))
         }),
-        [] => Err(localise!(
-            "expected a metric after the dot, such as turnaround.mean",
-            "点号后应为指标，如 turnaround.mean"
-        )),
     }
 }
 
-/// Checks the segments that follow `layers.NAME`.
-fn check_layer_metric(segments: &[&str]) -> Result<(), String> {
+/// Checks the `path` that follows `layers.NAME.`.
+fn check_layer_metric(path: &str) -> Result<(), String> {
     let reasons = Failure::ALL.map(|(_, key)| key);
     let groups = [&LAYER_METRIC_GROUPS[..], &[("failures", &reasons[..])]].concat();
     let full_name = |group: &str, metric: &str| format!("{group}.{metric}");
     // An error lists the metrics of the group that was named, or else one metric of each group.
-    let names: Vec<_> = match groups.iter().find(|(group, _)| segments.first() == Some(group)) {
+    let names: Vec<_> = match groups
+        .iter()
+        .find(|(group, _)| path.split('.').next() == Some(*group))
+    {
         Some((group, metrics)) => metrics.iter().map(|metric| full_name(group, metric)).collect(),
         None => (LAYER_METRICS.iter().map(|metric| (*metric).to_owned()))
             .chain(groups.iter().map(|(group, metrics)| full_name(group, metrics[0])))
             .collect(),
     };
-    check_one_of(METRIC_NOUN, &segments.join("."), names.iter().map(String::as_str).collect())
+    check_one_of(METRIC_NOUN, path, names.iter().map(String::as_str).collect())
 }
 
 fn check_one_of(kind: Phrase, word: &str, candidates: Vec<&str>) -> Result<(), String> {

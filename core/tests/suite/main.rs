@@ -37,6 +37,7 @@ mod lab_cli;
 mod layer_metrics;
 mod layers_cli;
 mod manual;
+mod metric_names;
 mod metrics_cli;
 mod node_cli;
 // Warnings about a scenario.

@@ -150,7 +150,11 @@ fn has_no_samples(view: &View, key: &str) -> bool {
 
 /// Returns the value of the metric or condition that an expectation names.
 pub fn expectation_value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
-    metric_value(view, name).or_else(|| ExpectationTarget::parse(name).ok()?.value(facts))
+    metric_value(view, name).or_else(|| match ExpectationTarget::parse(name) {
+        Ok(target) => target.value(facts),
+        // The name of a class may contain characters that end a word in a condition.
+        Err(_) => facts.metric(&canonical_metric_key(name)),
+    })
 }
 
 /// The older name of [`expectation_value`].

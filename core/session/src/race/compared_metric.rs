@@ -14,6 +14,11 @@ use switchyard_world::world::World;
 /// The groups of statistics in `expect` that are better when lower.
 const DELAYS: [&str; 7] =
     ["latency", "turnaround", "wait", "response", "failover", "connection_wait", "backlog"];
+/// The statistics in those groups. Before any other ending, a word of [`DELAYS`] is part of a name.
+const STATISTICS: [&str; 12] = [
+    "mean", "p50", "p90", "p95", "p99", "p999", "max", "length", "peak", "age", "mean_age",
+    "peak_age",
+];
 
 /// A metric by which settings are compared.
 #[derive(Clone)]
@@ -83,11 +88,13 @@ impl ComparedMetric {
             _ => Unit::Ratio,
         };
         let better = match name.split('.').collect::<Vec<_>>()[..] {
-            ["layers", _, "goodput"] | [.., "hit_ratio"] => BetterDirection::More,
+            ["layers", .., "goodput"] | [.., "hit_ratio"] => BetterDirection::More,
             [.., "error_rate" | "degraded" | "degraded_share"] => BetterDirection::Less,
-            // The second segment is a class here, whatever its name.
-            ["layers" | "classes", _, _] => BetterDirection::Neither,
-            [.., group, _] if DELAYS.contains(&group) => BetterDirection::Less,
+            [.., group, statistic]
+                if DELAYS.contains(&group) && STATISTICS.contains(&statistic) =>
+            {
+                BetterDirection::Less
+            }
             _ => BetterDirection::Neither,
         };
         (unit, better)

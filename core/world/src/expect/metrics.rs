@@ -2,6 +2,7 @@
 //! under which each is printed.
 
 use Unit::{Count, Money, Number, PerSecond, Seconds, Share};
+use switchyard_base::failure::Failure;
 
 /// A metric of a run.
 #[derive(Clone, Copy, Debug)]
@@ -79,6 +80,9 @@ impl Metric {
         let (pattern, key, label) = match self.key.strip_suffix(".STAT") {
             Some(pattern) => {
                 let (key, statistic) = key.rsplit_once('.')?;
+                if !matches!(statistic, "mean" | "p50" | "p90" | "p95" | "p99" | "p999" | "max") {
+                    return None;
+                }
                 (pattern, key, format!("{} {}", statistic.replace("p999", "p99.9"), self.label))
             }
             None => (self.key, key, self.label.to_owned()),
@@ -90,7 +94,8 @@ impl Metric {
             pattern.strip_suffix("REASON").and_then(|pattern| pattern.split_once("NAME"))
         {
             let (name, reason) = key.strip_prefix(before)?.rsplit_once(between)?;
-            return Some(format!("{label} ({name}, {reason})"));
+            let is_reason = Failure::ALL.iter().any(|(_, key)| *key == reason);
+            return is_reason.then(|| format!("{label} ({name}, {reason})"));
         }
         let (before, after) = match pattern.strip_prefix("all") {
             Some(after) => ("classes.", after),

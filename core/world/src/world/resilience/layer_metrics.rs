@@ -62,8 +62,13 @@ impl World {
 
     /// Returns the value of the metric `layers.PATH`.
     pub(in crate::world) fn layer_metric(&self, path: &str) -> Option<f64> {
-        let (name, metric) = path.split_once('.')?;
-        let class = self.setup.class_by_name(name)?;
+        // A class's name may contain dots, and a metric has one or two segments.
+        path.rmatch_indices('.').take(2).find_map(|(dot, _)| {
+            self.metric_of_class(self.setup.class_by_name(&path[..dot])?, &path[dot + 1..])
+        })
+    }
+
+    fn metric_of_class(&self, class: ClassId, metric: &str) -> Option<f64> {
         let layers = self.gather_layers(Some(class));
         let layer = layers.get(class.index())?;
         let stats = &layer.stats;

@@ -1,0 +1,90 @@
+//! A metric means the same in expectations, conditions, goals and comparisons, whatever its class,
+//! node or other item is called.
+
+use switchyard::clock::Time;
+use switchyard::diagnosis::Goal;
+use switchyard::expect::{METRICS, measured_value, metric_unit};
+use switchyard::race::ComparedMetric;
+use switchyard::scenario::{Bounds, RunConfig};
+use switchyard::world::World;
+
+/// Names that begin with the name of another item, or end like the first segment of a metric.
+const NAMES: [&str; 7] =
+    ["db.read", "db.cache", "db.latency", "db.failures", "db.wait", "10.0.0.1", "GET /a.html"];
+
+const TIERS: &str = "
+nodes: [{name: db}, {name: 'NAME'}]
+workload:
+  - {class: db, nodes: [db], tasks: [{work: 1ms}, {work: 2ms}], calls: 'NAME'}
+  - {class: 'NAME', nodes: ['NAME'], service: {fixed: 50ms}}
+alarms: [{name: 'NAME', metric: waiting, below: 9}]";
+const SERVICE: &str = "
+nodes: [{}]
+services: [{name: 'NAME', requests: {cpu: 0.1}}]
+autoscale: {services: [{service: 'NAME', max: 3}]}";
+const BATCH: &str = "
+nodes: [{}]
+batch:
+  queues: [{name: 'NAME'}]
+  jobs: [{name: 'NAME', queue: 'NAME', stages: [{tasks: 1, work: {fixed: 1s}}]}]";
+
+fn parse(system: &str, name: &str) -> RunConfig {
+    RunConfig::parse(&format!("version: 1\nuntil: 3s{system}").replace("NAME", name)).unwrap()
+}
+
+/// Returns the value of the metric `pattern` for an item called `name`, and how it is interpreted.
+fn measure(system: &str, pattern: &str, name: &str) -> (Option<f64>, String) {
+    let expect = format!("expect: {{'{pattern}': 0, '\"{pattern}\" >= 0': true}}");
+    let config = parse(&format!("{system}\n{expect}"), name);
+    let mut world = World::from_config(&config).unwrap();
+    world.run(Time::NEVER, &mut ());
+
+    let metric = pattern.replace("NAME", name);
+    let view = world.view();
+    let condition = measured_value(&view, &world, &format!("'{metric}' >= 0"));
+    let compared = ComparedMetric::parse(&metric, &config.scenario).unwrap();
+    let goal = Goal::new(&metric, Bounds { min: None, max: Some(1.0) });
+    let goal = goal.map(|goal| (goal.kind, goal.class() == Some(name)));
+    let meaning = (condition, goal, metric_unit(&metric), compared.unit_and_direction());
+    (compared.value(&view, &world), format!("{meaning:?}"))
+}
+
+#[test]
+fn renaming_an_item_changes_none_of_its_metrics() {
+    let mut with_value = 0;
+    for metric in METRICS {
+        let pattern = metric.key.replace("all.", "classes.NAME.");
+        let pattern = pattern.replace("STAT", "p99.9").replace("REASON", "timeout");
+        let system = match pattern.split_once(".NAME.") {
+            Some(("services" | "autoscalers", _)) => SERVICE,
+            Some(("jobs" | "queues", _)) => BATCH,
+            Some(_) => TIERS,
+            None => continue,
+        };
+
+        let expected = measure(system, &pattern, "plain");
+        with_value += usize::from(expected.0.is_some());
+        for name in NAMES {
+            assert_eq!(measure(system, &pattern, name), expected, "{pattern} for {name}");
+        }
+    }
+    assert!(with_value > 50, "{with_value}");
+}
+
+#[test]
+fn a_longer_name_does_not_hide_the_metrics_of_a_shorter_one() {
+    assert_eq!(measure(TIERS, "layers.db.latency.max", "db.latency").0, Some(0.101));
+}
+
+#[test]
+fn an_error_quotes_the_unknown_part_of_a_dotted_path() {
+    let scenario = parse(TIERS, "db.read").scenario;
+    for (metric, expected) in [
+        ("layers.db.read.latency.p98", r#"no metric "latency.p98""#),
+        ("layers.bd.read.latency.p99", r#"no class "bd.read""#),
+        ("classes.db.read", "expected a metric after the dot"),
+    ] {
+        let error = scenario.check_metric_name(metric).unwrap_err();
+        assert!(error.contains(expected), "{error}");
+    }
+}
