@@ -21,12 +21,14 @@ alarms: [{name: 'NAME', metric: waiting, below: 9}]";
 const SERVICE: &str = "
 nodes: [{}]
 services: [{name: 'NAME', requests: {cpu: 0.1}}]
-autoscale: {services: [{service: 'NAME', max: 3}]}";
+workload: [{class: web, tasks: [{work: 1s}]}]
+autoscale: {services: [{service: 'NAME', class: web, max: 3, target: 70}]}";
 const BATCH: &str = "
 nodes: [{}]
+policies: {binding: late}
 batch:
   queues: [{name: 'NAME'}]
-  jobs: [{name: 'NAME', queue: 'NAME', stages: [{tasks: 1, work: {fixed: 1s}}]}]";
+  jobs: [{name: 'NAME', queue: 'NAME', stages: [{tasks: 1, service: {fixed: 1s}}]}]";
 
 fn parse(system: &str, name: &str) -> RunConfig {
     RunConfig::parse(&format!("version: 1\nuntil: 3s{system}").replace("NAME", name)).unwrap()

@@ -408,6 +408,7 @@ impl World {
             + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>()
                 * WORKER_BYTES
             + self.tasks.len() * size_of::<clients::source::Task>()
+            + self.tasks.archive.size_bytes()
             + ledgers
             + self.control_plane.current_router().size_bytes()
             + self.extensions.size_bytes(self.workers.len())

@@ -88,7 +88,7 @@ pub enum TaskState {
     Running,
     /// The control plane has recorded the task as completed. Once true, this stays true.
     Finished,
-    /// The task was rejected. This stays true for as long as the run retains the task.
+    /// The task was rejected, dropped or cancelled. Once true, this stays true.
     Rejected,
     /// The task is unfinished past its deadline, or was completed after it.
     Late,

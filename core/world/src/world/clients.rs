@@ -3,6 +3,7 @@
 //! | module | holds |
 //! | --- | --- |
 //! | `source` | the arrivals of each task class, and every task of the run |
+//! | `archive` | the facts about tasks that outlast their records |
 //! | `timing` | the parts of a task's turnaround time |
 //! | `flags` | the flags that optional features set on tasks |
 //! | `keys` | the routing keys of tasks |
@@ -11,6 +12,7 @@
 //! | `probe` | the client that measures a control plane |
 
 pub(super) mod source;
+mod archive;
 mod timing;
 mod flags;
 pub(super) mod keys;

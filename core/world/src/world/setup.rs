@@ -8,7 +8,7 @@ use crate::world::clients::keys::{KeyNames, TaskKey};
 use crate::world::containers::services::ServiceSetup;
 use crate::world::workers::io::IoPlan;
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
 use switchyard_base::graph::Graph;
@@ -53,6 +53,9 @@ pub(in crate::world) struct Setup {
     /// Latitude and longitude of each region.
     coordinates: Vec<Option<[f64; 2]>>,
     pub sources: Vec<SourceSetup>,
+    /// The positions of the named tasks, ordered by name and then by arrival. The list is built
+    /// when a condition first needs it.
+    named_tasks: OnceLock<Vec<(u16, u32)>>,
     pub tiers: Vec<TierSetup>,
     /// Whether any class calls another.
     pub has_calls: bool,
@@ -168,6 +171,7 @@ impl Setup {
             region_latencies: Vec::new(),
             coordinates: Vec::new(),
             sources: Vec::new(),
+            named_tasks: OnceLock::new(),
             tiers: Vec::new(),
             has_clients: scenario.has_clients() || tiers.has_shared_queue(),
             has_calls: scenario.workload.iter().any(|source| source.calls.is_some()),

@@ -19,6 +19,7 @@ mod recovery;
 mod routing;
 mod sessions;
 mod system_history;
+mod task_states;
 mod tiers;
 
 #[cfg(target_arch = "wasm32")]

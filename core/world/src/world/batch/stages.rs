@@ -237,6 +237,14 @@ impl Batch {
         }
     }
 
+    /// Returns the first batch task called `name`.
+    pub fn task_named(&self, name: &str) -> Option<TaskId> {
+        let (_, number) = name.trim_end_matches('\'').rsplit_once('-')?;
+        let index = number.parse::<usize>().ok()?.checked_sub(1)?;
+        let mut candidates = self.tasks.iter().filter(|member| member.index == index);
+        Some(candidates.find(|member| self.task_name(member.task).as_deref() == Some(name))?.task)
+    }
+
     /// Returns the name of a batch task: its class and number, prefixed with the job's name if jobs
     /// may share classes, and followed by `'` for a speculative copy.
     #[inline(never)]

@@ -48,8 +48,8 @@ impl Dependencies {
     /// explicitly, `listed` is the index of its workload source and its index in that source's
     /// list.
     #[inline]
-    pub fn register_vertex(&mut self, task: TaskId, listed: Option<(u16, u32)>, setup: &Setup) {
-        if let Some(listed) = listed.filter(|_| !self.is_empty()) {
+    pub fn register_vertex(&mut self, task: TaskId, listed: (u16, u32), setup: &Setup) {
+        if !self.is_empty() {
             let vertex = setup.vertex(listed);
             self.vertices[vertex].task = Some(task);
         }

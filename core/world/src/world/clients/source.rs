@@ -5,6 +5,7 @@
 //! (open loop). Clients that wait for answers are in the `resilience` module.
 
 use crate::ledger::RETAINED_TASK_RECORDS;
+use crate::world::clients::archive::TaskArchive;
 use crate::world::clients::flags::TaskFlags;
 use crate::world::clients::keys::TaskKey;
 use crate::world::network::message::MessageBody;
@@ -59,6 +60,8 @@ pub(in crate::world) struct Task {
     /// The container to which the task was last assigned, if it is a request to a service.
     pub container: Option<ContainerId>,
     pub ended_at: Option<Time>,
+    /// Whether the task has ended without being completed.
+    pub is_rejected: bool,
     /// The work predicted when the task was first dispatched. `None` means that the prediction
     /// equals the actual work.
     pub predicted_work: Option<Duration>,
@@ -111,6 +114,7 @@ impl Task {
             busy_since: arrival,
             container: None,
             ended_at: None,
+            is_rejected: false,
             predicted_work: None,
             is_predicted: false,
             is_in_shared_queue: false,
@@ -164,6 +168,7 @@ pub(in crate::world) struct Tasks {
     /// Extra state of the tasks that have not ended, such as why one was dropped. Empty in a run
     /// without extensions (optional subsystems such as clients that wait for answers).
     pub flags: BTreeMap<TaskId, TaskFlags>,
+    pub archive: TaskArchive,
 }
 
 impl Tasks {
@@ -212,11 +217,6 @@ impl Tasks {
             .map(TaskId)
             .zip(&self.retained)
             .filter(|(_, task)| task.ended_at.is_none())
-    }
-
-    /// Returns the first retained task ID that satisfies `predicate`.
-    pub fn find_id(&self, predicate: impl Fn(TaskId) -> bool) -> Option<TaskId> {
-        (self.forgotten..).map(TaskId).take(self.retained.len()).find(|task| predicate(*task))
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -386,8 +386,13 @@ impl World {
             listed_position,
             ..
         } = *self.tasks.add(build);
-        // A listed task may be a vertex of the dependency graph.
-        self.dependencies.register_vertex(task, listed_position, &self.setup);
+        if let Some(position) = listed_position {
+            // A listed task may be a vertex of the dependency graph.
+            self.dependencies.register_vertex(task, position, &self.setup);
+            if self.setup.listed_at(position).name.is_some() {
+                self.tasks.archive.add_named(task, position);
+            }
+        }
         self.stats.record_arrival(arrival);
         let kind = EventKind::TaskArrived { task, class, work, priority };
         // `emit_frequent` is the fast path for events that every task has.
@@ -397,9 +402,7 @@ impl World {
     /// Returns the display name of a task.
     pub(in crate::world) fn name_of_task(&self, id: TaskId) -> String {
         let listed = self.tasks.get(id).and_then(|task| task.listed_position);
-        let name = listed.and_then(|(source, index)| {
-            self.setup.sources[source as usize].listed_tasks[index as usize].name.clone()
-        });
+        let name = listed.and_then(|position| self.setup.listed_at(position).name.clone());
         name.or_else(|| self.batch_jobs.get()?.task_name(id)).unwrap_or_else(|| id.to_string())
     }
 }

@@ -67,6 +67,13 @@ impl Task {
         self.source.is_some() && self.first_run.is_none() && self.ended_at.is_none()
     }
 
+    /// Returns whether the task ended after its deadline, or is past it at `now` without an end.
+    pub fn is_late(&self, now: Time) -> bool {
+        self.attributes
+            .deadline
+            .is_some_and(|due| self.arrival + due < self.ended_at.unwrap_or(now))
+    }
+
     pub fn wait_time(&self, now: Time) -> Duration {
         let busy = (self.running_count > 0 || self.in_io).then_some(self.busy_since);
         self.ended_at.or(busy).unwrap_or(now).since(self.arrival).saturating_sub(self.busy_time)

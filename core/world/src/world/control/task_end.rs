@@ -51,6 +51,9 @@ impl World {
         task.end(&mut self.stats.flow, now);
         let turnaround = now.since(task.arrival);
         let late = self.stats.record_completion(task, &self.setup, now);
+        if late {
+            self.tasks.archive.late.insert(id);
+        }
         self.record_end_for_waiters(id, Some(node));
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
         self.timeline.emit_frequent(sink, site, cause, kind)
@@ -72,6 +75,13 @@ impl World {
         self.stats.leave_backlog(task, self.timeline.now);
         task.end(&mut self.stats.flow, self.timeline.now);
         self.stats.record_rejection(task, self.timeline.now);
+
+        task.is_rejected = true;
+        if task.is_late(self.timeline.now) {
+            self.tasks.archive.late.insert(id);
+        }
+        self.tasks.archive.rejected.insert(id);
+
         self.record(move |recorder, world| recorder.on_task_ended(world, id, Some(Failure::Shed)));
         self.record_end_for_waiters(id, None);
         self.stats.counts.cancelled +=

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
 use switchyard_base::ids::{ClassId, TenantId};
-use switchyard_base::order::sort_by_key;
+use switchyard_base::order::{Sort as _, sort_by_key};
 use switchyard_scenario::{Arrivals, OnCrash, Source, SourceAdditions, TaskSpec, Tiers};
 use switchyard_text::localise;
 
@@ -50,6 +50,33 @@ impl Setup {
             guard: keys.guard.clone(),
         });
         Ok(())
+    }
+
+    /// Returns a listed task, given by its position: its source and its index in that source.
+    pub fn listed_at(&self, (source, index): (u16, u32)) -> &ListedTask {
+        &self.sources[usize::from(source)].listed_tasks[index as usize]
+    }
+
+    /// Returns the positions of the listed tasks called `name`, in order of arrival.
+    pub fn tasks_named(&self, name: &str) -> &[(u16, u32)] {
+        let name_at = |position: &(u16, u32)| self.listed_at(*position).name.as_deref();
+        let positions = self.named_tasks.get_or_init(|| {
+            let mut positions = Vec::new();
+            for (source, source_index) in self.sources.iter().zip(0..) {
+                for (task, index) in source.listed_tasks.iter().zip(0..) {
+                    if task.name.is_some() {
+                        positions.push((source_index, index));
+                    }
+                }
+            }
+            positions
+                .order_by_key(|position| (name_at(position), self.listed_at(*position).arrival));
+            positions
+        });
+
+        let start = positions.partition_point(|position| name_at(position) < Some(name));
+        let end = positions.partition_point(|position| name_at(position) <= Some(name));
+        &positions[start..end]
     }
 
     fn add_tenants_and_keys(&mut self, source: &Source) -> Result<(), String> {

@@ -85,8 +85,16 @@ impl Facts for World {
         let id = self.task_named(name)?;
         let Some(task) = self.tasks.get(id) else {
             // The task ended so long ago that it is no longer stored.
-            return Some(matches!(state, TaskState::Arrived | TaskState::Finished));
+            let archive = &self.tasks.archive;
+            return Some(match state {
+                TaskState::Arrived => true,
+                TaskState::Waiting | TaskState::Running => false,
+                TaskState::Finished => !archive.rejected.contains(id)?,
+                TaskState::Rejected => archive.rejected.contains(id)?,
+                TaskState::Late => archive.late.contains(id)?,
+            });
         };
+
         let status = self.task_record(id).and_then(|record| record.status);
         Some(match state {
             TaskState::Arrived => true,
@@ -95,12 +103,9 @@ impl Facts for World {
                     && task.running_count == 0
             }
             TaskState::Running => task.running_count > 0,
-            TaskState::Finished => status == Some(TaskStatus::Completed),
-            TaskState::Rejected => status == Some(TaskStatus::Rejected),
-            TaskState::Late => task
-                .attributes
-                .deadline
-                .is_some_and(|due| task.arrival + due < task.ended_at.unwrap_or(self.timeline.now)),
+            TaskState::Finished => task.ended_at.is_some() && !task.is_rejected,
+            TaskState::Rejected => task.is_rejected,
+            TaskState::Late => task.is_late(self.timeline.now),
         })
     }
 
@@ -165,12 +170,18 @@ impl World {
     fn task_named(&self, name: &str) -> Option<TaskId> {
         let numbered =
             name.strip_prefix('T').and_then(|number| number.parse::<u32>().ok()?.checked_sub(1));
-        let arrived = |id: &u32| u64::from(*id) < self.stats.counts.arrived;
-        match numbered.filter(arrived).map(TaskId) {
-            // A task with an explicit name cannot be referred to by its number.
-            Some(id) if self.tasks.get(id).is_none() || self.name_of_task(id) == name => Some(id),
-            _ => self.tasks.find_id(|id| self.name_of_task(id) == name),
+        let archive = &self.tasks.archive;
+        // A task with an explicit name cannot be referred to by its number.
+        if let Some(id) = numbered.map(TaskId)
+            && id < self.tasks.next_id()
+            && archive.named.contains(id) != Some(true)
+        {
+            return Some(id);
         }
+
+        let mut positions = self.setup.tasks_named(name).iter();
+        let listed = positions.find_map(|position| archive.named_id(*position));
+        listed.or_else(|| self.batch_jobs.get()?.task_named(name))
     }
 }
 
