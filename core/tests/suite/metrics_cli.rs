@@ -382,6 +382,53 @@ fn busy_seconds_count_the_work_between_samples() {
     }
 }
 
+/// Returns the values of each series at every second of a run whose server stalls from 1 s to 6 s.
+fn series_with_warm_up(warm_up: &str) -> BTreeMap<String, Vec<f64>> {
+    let folder = TestFolder::new(&format!("warm-up-{warm_up}"));
+    folder.write(
+        "stall.yaml",
+        "{version: 1, until: 20s, nodes: [{}], script: [{at: 1s, pause: w1}, {at: 6s, resume: w1}],
+          workload: [{class: web, arrivals: {deterministic: {every: 100ms}}, service: 10ms,
+                      timeout: 30s, key: a, cache: {capacity: 1}}]}",
+    );
+    let text =
+        folder.run_ok(&format!("run stall.yaml --format openmetrics --set warm_up={warm_up}"));
+
+    let mut series = BTreeMap::<_, Vec<_>>::new();
+    for line in text.lines().filter_map(|line| line.strip_prefix("switchyard_")) {
+        let words: Vec<_> = line.split(' ').collect();
+        series.entry(words[0].to_owned()).or_default().push(words[1].parse().unwrap());
+    }
+    series
+}
+
+#[test]
+fn a_warm_up_changes_only_the_series_that_leave_it_out() {
+    let whole = series_with_warm_up("0s");
+    let series = series_with_warm_up("10s");
+    assert_eq!(series["request_duration_seconds_count"][20], 199.0);
+    assert_eq!(series["request_duration_seconds_sum"][20], 143.39);
+
+    for (name, whole_values) in &whole {
+        let values = &series[name];
+        if name.contains("quantile") {
+            assert!(values[..=10].iter().all(|value| value.is_nan()), "{name}");
+            assert!(values[11..].iter().all(|value| *value <= 0.01), "{name}");
+        } else if name.starts_with("class_latency") {
+            assert_eq!(values, &[0.01; 10], "{name}");
+        } else if name.starts_with("class_utilisation") {
+            assert_eq!(values, &[0.1; 10], "{name}");
+        } else if name.starts_with("task_") || name.starts_with("class_cache") {
+            for (value, whole_value) in values.iter().zip(whole_values) {
+                let increase = (whole_value - whole_values[10]).max(0.0);
+                assert!((value - increase).abs() < 1e-6, "{name}: {values:?}");
+            }
+        } else {
+            assert_eq!(values, whole_values, "{name}");
+        }
+    }
+}
+
 #[test]
 fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
     let folder = folder_with_scenario("traces");

@@ -40,11 +40,7 @@ const PANELS: &[Panel] = &[
             ),
         ],
     ),
-    (
-        "Turnaround since the start",
-        "s",
-        &[("switchyard_task_turnaround_seconds", "quantile {{quantile}}")],
-    ),
+    ("Turnaround so far", "s", &[("switchyard_task_turnaround_seconds", "quantile {{quantile}}")]),
     (
         "Processors in use",
         "percentunit",
@@ -76,7 +72,7 @@ const PANELS: &[Panel] = &[
         ],
     ),
     (
-        "Request latency since the start",
+        "Request latency so far",
         "s",
         &[("switchyard_request_duration_seconds", "quantile {{quantile}}")],
     ),

@@ -22,6 +22,8 @@ pub struct MetricFamily {
 enum Source {
     /// A function of the `View`, which is a snapshot of the simulation (the `World`).
     View(fn(&View) -> Samples),
+    /// A function that needs the `World` itself, beside its view and its classes.
+    World(fn(&World, &View, &[LayerView]) -> Samples),
     /// A function that computes one worker's value from the `World`, for data that the `View`
     /// lacks.
     Worker(fn(&World, &WorkerView) -> f64),
@@ -90,15 +92,13 @@ pub const METRIC_FAMILIES: &[MetricFamily] = &[
     }),
     gauge("tasks_waiting", "Tasks that wait.", |view| single_sample(view.tally.waiting as f64)),
     gauge("tasks_running", "Tasks that run.", |view| single_sample(view.tally.running as f64)),
-    summary(
-        "task_turnaround_seconds",
-        "From arrival to completion; quantiles are over the whole run.",
-        |view| quantiles(&view.metrics.all.turnaround, view.metrics.all.tasks),
-    ),
+    summary("task_turnaround_seconds", "From arrival to completion, since the warm-up.", |view| {
+        task_summary(&view.metrics.all.turnaround, view.metrics.all.tasks)
+    }),
     summary(
         "task_wait_seconds",
-        "Turnaround time minus running time; quantiles are over the whole run.",
-        |view| quantiles(&view.metrics.all.wait, view.metrics.all.tasks),
+        "Turnaround time minus running time, since the warm-up.",
+        |view| task_summary(&view.metrics.all.wait, view.metrics.all.tasks),
     ),
     gauge("workers_down", "Workers that the detector believes to be down.", |view| {
         single_sample(in_service(view).filter(|worker| worker.suspected).count() as f64)
@@ -162,16 +162,17 @@ pub const METRIC_FAMILIES: &[MetricFamily] = &[
             .clients()
             .map_or_else(Vec::new, |clients| single_sample(clients.attempts as f64))
     }),
-    summary(
-        "request_duration_seconds",
-        "From a request to its answer; quantiles are over the whole run.",
-        |view| {
-            view.metrics.clients().map_or_else(Vec::new, |clients| {
-                let count = clients.measured_latency().map_or(0, |_| clients.answered);
-                quantiles(&clients.latency, count)
-            })
-        },
-    ),
+    MetricFamily {
+        name: "request_duration_seconds",
+        kind: "summary",
+        help: "From a request to its answer; only the quantiles leave out the warm-up.",
+        source: Source::World(|world, view, _| {
+            let Some(clients) = view.metrics.clients() else { return Vec::new() };
+            // Alert rules divide this sum by the counter of answers, which includes the warm-up.
+            let sum = world.total_request_latency().as_secs_f64();
+            summary_samples(clients.measured_latency(), sum, clients.answered)
+        }),
+    },
     by_class("class_requests", "counter", "Requests of the class that ended.", |layer| {
         let outcomes = [("answered", layer.answered), ("failed", layer.failed)];
         class_counts(layer, "outcome", outcomes)
@@ -208,12 +209,17 @@ pub const METRIC_FAMILIES: &[MetricFamily] = &[
     by_class("class_capacity", "gauge", "Cores, threads or connections, used or not.", |layer| {
         by_resource(layer, |usage| usage.capacity)
     }),
-    by_class(
-        "class_utilisation_ratio",
-        "gauge",
-        "The mean share in use, since the warm-up.",
-        |layer| by_resource(layer, |usage| usage.utilisation),
-    ),
+    MetricFamily {
+        name: "class_utilisation_ratio",
+        kind: "gauge",
+        help: "The mean share in use, since the warm-up.",
+        source: Source::World(|world, _, layers| {
+            if world.is_warming_up() {
+                return Vec::new();
+            }
+            layers.iter().flat_map(|layer| by_resource(layer, |usage| usage.utilisation)).collect()
+        }),
+    },
     by_class("class_calls", "counter", "Calls to the class.", |layer| {
         let calls = layer.calls;
         let stages = [("sent", calls.sent), ("received", calls.received), ("lost", calls.lost)];
@@ -227,6 +233,7 @@ impl MetricFamily {
         match self.source {
             Source::Class(samples) => layers.iter().flat_map(samples).collect(),
             Source::View(samples) => samples(view),
+            Source::World(samples) => samples(world, view, layers),
             Source::Worker(value) => by_worker(view, |worker| value(world, worker)),
         }
     }
@@ -325,16 +332,19 @@ fn by_resource(layer: &LayerView, value: fn(ResourceUsage) -> f64) -> Samples {
     class_samples(layer, "resource", values)
 }
 
-fn quantiles(stat: &Stat, count: u64) -> Samples {
-    let quantile = |(share, value)| {
-        (labels(&[("quantile", share)]), if count == 0 { f64::NAN } else { value })
-    };
+fn task_summary(stat: &Stat, count: u64) -> Samples {
     // Round to whole microseconds, because a sum that decreased through a rounding error would look
     // like a counter reset.
     let sum = (stat.mean * count as f64 * 1e6).round() / 1e6;
+    summary_samples((count > 0).then_some(*stat), sum, count)
+}
+
+/// Returns the samples of a summary. Its quantiles are NaN without a `stat`.
+fn summary_samples(stat: Option<Stat>, sum: f64, count: u64) -> Samples {
+    let [p50, p90, p99] = stat.map_or([f64::NAN; 3], |stat| [stat.p50, stat.p90, stat.p99]);
     let totals = [("_sum".to_owned(), sum), ("_count".to_owned(), count as f64)];
-    [("0.5", stat.p50), ("0.9", stat.p90), ("0.99", stat.p99)]
-        .map(quantile)
+    [("0.5", p50), ("0.9", p90), ("0.99", p99)]
+        .map(|(share, value)| (labels(&[("quantile", share)]), value))
         .into_iter()
         .chain(totals)
         .collect()

@@ -92,6 +92,12 @@ impl World {
         latencies.share_within(bound, clients.stats.outcomes.measured_failures)
     }
 
+    /// Returns the sum of the latencies of all answered requests, including those of the warm-up.
+    #[doc(hidden)]
+    pub fn total_request_latency(&self) -> Duration {
+        self.extensions.clients().map_or(Duration::ZERO, |clients| clients.stats.counters.latency)
+    }
+
     pub(super) fn client_metrics(&self, clients: &ClientPool) -> ClientMetrics {
         let tally = &clients.stats;
         let Counters { requests, attempts, answered, failed, .. } = tally.counters;

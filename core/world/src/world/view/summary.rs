@@ -86,6 +86,12 @@ impl World {
             .map(|units| units as f64 / UNITS_PER_CPU_SECOND)
     }
 
+    /// Returns whether the run has a warm-up, and no time has passed since its end.
+    #[doc(hidden)]
+    pub fn is_warming_up(&self) -> bool {
+        self.setup.warm_up_end > Time::ZERO && self.timeline.now <= self.setup.warm_up_end
+    }
+
     /// Returns the metrics of the run so far.
     pub fn metrics(&self) -> Metrics {
         let all = self.stats.all_classes();
