@@ -197,6 +197,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
         Format::Otlp => {
             let mut traces = OtlpTraces::default();
+            run.world.record_calls();
             run.run_to_end(&mut traces, |world, traces| {
                 traces.collect_ended_tasks(world);
                 Ok(())

@@ -42,6 +42,7 @@ mod metrics_cli;
 mod node_cli;
 // Warnings about a scenario.
 mod notes_cli;
+mod otlp_cli;
 mod output_cli;
 mod package;
 mod percentiles_cli;

@@ -67,7 +67,7 @@ mod view;
 pub use elastic::Sharding;
 pub use resilience::SpanReplay;
 #[doc(hidden)]
-pub use resilience::{ClientGroupView, UnitState};
+pub use resilience::{BegunCall, ClientGroupView, UnitState};
 pub use view::log::ReplicaLog;
 
 use crate::swarm;

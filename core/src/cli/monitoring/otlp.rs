@@ -1,34 +1,38 @@
 //! Tasks and requests as traces in OTLP's JSON: one `ExportTraceServiceRequest`, on one line.
 //!
 //! Each task is a span, with a child span for each attempt. A client request is the root span of
-//! the tasks sent for it.
+//! the tasks sent for it. A call is a request too, and its parent is the attempt that made it. Each
+//! tier is a service.
 
-use serde_json::{Value, json};
+mod span;
+
+use serde_json::json;
+use span::{CLIENT, CONSUMER, INTERNAL, PRODUCER, SERVER, Span, attributes};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 use switchyard::clock::Time;
-use switchyard::export::lives::{LifecycleTracker, TaskLifecycle};
+use switchyard::export::lives::{Attempt, LifecycleTracker, TaskLifecycle};
 use switchyard::failure::Failure;
-use switchyard::ids::{RequestId, Seq, TaskId};
+use switchyard::ids::{ClassId, RequestId, Seq, TaskId};
 use switchyard::scenario::Scenario;
-use switchyard::trace::{DecisionCandidate, Event, EventKind, Fingerprint, ResilienceEvent, Sink};
-use switchyard::world::World;
+use switchyard::trace::{
+    DecisionCandidate, Event, EventKind, Fingerprint, ResilienceEvent, Sink, Site,
+};
+use switchyard::world::{BegunCall, World};
 
-/// OTLP's `SpanKind` of an internal span.
-const INTERNAL: u8 = 1;
-const SERVER: u8 = 2;
-const CLIENT: u8 = 3;
-/// OTLP's status code of a failed span.
-const ERROR: u8 = 2;
+/// The service of the clients, and of all tasks in a system with a single tier.
+const DEFAULT_SERVICE: &str = "switchyard";
 
 // The tags in the upper half of a span ID. A task's attempts have consecutive tags.
 const REQUEST_TAG: u64 = 1;
 const TASK_TAG: u64 = 2;
 const FIRST_ATTEMPT_TAG: u64 = 3;
 
+/// A collector of spans. It finds a call's parent only after [`World::record_calls`].
 #[derive(Default)]
 pub struct OtlpTraces {
     task_tracker: LifecycleTracker,
+    /// The tasks that have ended. [`Self::write`] adds the others, and sorts all by ID.
     tasks: Vec<TaskLifecycle>,
     requests: BTreeMap<RequestId, Request>,
     /// The request behind each event that starts an attempt, keyed by the event's sequence number.
@@ -39,23 +43,17 @@ pub struct OtlpTraces {
 
 #[derive(Clone, Copy)]
 struct Request {
+    class: ClassId,
     from: Time,
     to: Option<Time>,
     failure: Option<Failure>,
 }
 
-struct Span {
-    /// The ID of the trace's root span.
-    root: u64,
-    id: u64,
-    parent: Option<u64>,
-    name: String,
-    kind: u8,
-    from: Time,
-    /// The end time, or `None` if the span is still open at the end of the run.
-    to: Option<Time>,
-    attributes: Vec<(&'static str, Value)>,
-    error: Option<String>,
+/// The requests that one service sent, and the tasks that it ran.
+#[derive(Default)]
+struct Service<'a> {
+    requests: Vec<RequestId>,
+    tasks: Vec<&'a TaskLifecycle>,
 }
 
 impl Sink for OtlpTraces {
@@ -76,8 +74,11 @@ impl Sink for OtlpTraces {
             });
         };
         match event.kind.resilience_event() {
-            Some(ResilienceEvent::RequestStarted { request, .. }) => {
-                self.requests.insert(request, Request { from: event.at, to: None, failure: None });
+            Some(ResilienceEvent::RequestStarted { request, .. })
+                if let Site::Client(class) = event.site =>
+            {
+                self.requests
+                    .insert(request, Request { class, from: event.at, to: None, failure: None });
                 self.attempts.insert(event.seq, request);
             }
             // A request that its client holds back is sent later.
@@ -119,130 +120,160 @@ impl OtlpTraces {
         let (scenario, world, fingerprint) = run;
         self.collect_ended_tasks(world);
         self.tasks.extend(self.task_tracker.take_open());
-        let resource = attributes(vec![
-            ("service.name", "switchyard".into()),
+        self.tasks.sort_unstable_by_key(|history| history.task);
+
+        let run_attributes = [
+            ("service.namespace", DEFAULT_SERVICE.into()),
             ("service.version", env!("CARGO_PKG_VERSION").into()),
             ("switchyard.scenario", scenario.title.clone().into()),
             ("switchyard.seed", scenario.seed.to_string().into()),
             ("switchyard.policies", serde_json::to_string(&scenario.policies)?.into()),
             ("switchyard.fingerprint", fingerprint.to_string().into()),
-        ]);
-        write!(out, r#"{{"resourceSpans":[{{"resource":{{"attributes":{resource}}},"#)?;
-        write!(out, r#""scopeSpans":[{{"scope":{{"name":"switchyard"}},"spans":["#)?;
-        let requests = self.requests.iter().map(|(id, request)| request.span(*id));
-        let tasks = self.tasks.iter().flat_map(|history| {
-            spans(history, self.request_by_task.get(&history.task).copied(), world)
-        });
-        for (index, span) in requests.chain(tasks).enumerate() {
-            // Mix in the epoch, so that the same run exported at another time gets different trace
-            // IDs.
-            let json = span.json(fingerprint.value() ^ epoch, epoch, world.now());
-            write!(out, "{}{json}", if index == 0 { "" } else { "," })?;
+        ];
+        // Mix in the epoch, so that the same run exported at another time gets different trace IDs.
+        let trace_id_prefix = fingerprint.value() ^ epoch;
+        let separator = |index| if index == 0 { "" } else { "," };
+
+        write!(out, r#"{{"resourceSpans":["#)?;
+        for (index, (name, service)) in self.services(world).into_iter().enumerate() {
+            let mut resource = vec![("service.name", json!(name))];
+            resource.extend_from_slice(&run_attributes);
+            let resource = attributes(resource);
+            write!(out, r#"{}{{"resource":{{"attributes":{resource}}},"#, separator(index))?;
+            write!(out, r#""scopeSpans":[{{"scope":{{"name":"switchyard"}},"spans":["#)?;
+
+            let requests = service.requests.iter().map(|id| self.request_span(*id, world));
+            let tasks = service.tasks.iter().flat_map(|history| self.task_spans(history, world));
+            for (index, span) in requests.chain(tasks).enumerate() {
+                let json = span.json(trace_id_prefix, epoch, world.now());
+                write!(out, "{}{json}", separator(index))?;
+            }
+            write!(out, "]}}]}}")?;
         }
-        writeln!(out, "]}}]}}]}}")
+        writeln!(out, "]}}")
     }
+
+    /// Groups the requests and tasks by the name of their service.
+    fn services<'a>(&'a self, world: &'a World) -> BTreeMap<&'a str, Service<'a>> {
+        let tiers = world.tier_names_by_class();
+        let has_tiers = tiers.iter().flatten().min() != tiers.iter().flatten().max();
+        let service_of = |history: &TaskLifecycle| match tiers[history.class.index()] {
+            Some(tier) if has_tiers => tier,
+            _ => DEFAULT_SERVICE,
+        };
+
+        // A run without spans still has a resource, which names its scenario.
+        let mut services = BTreeMap::from([(DEFAULT_SERVICE, Service::default())]);
+        for &request in self.requests.keys() {
+            let caller = world.begun_call(request).and_then(|call| self.task(call.caller));
+            let name = caller.map_or(DEFAULT_SERVICE, service_of);
+            services.entry(name).or_default().requests.push(request);
+        }
+        for history in &self.tasks {
+            services.entry(service_of(history)).or_default().tasks.push(history);
+        }
+        services
+    }
+
+    fn task(&self, task: TaskId) -> Option<&TaskLifecycle> {
+        self.tasks.get(self.tasks.binary_search_by_key(&task, |history| history.task).ok()?)
+    }
+
+    /// Returns the span ID of the client's request that led to `request`.
+    fn root_span_id(&self, mut request: RequestId, world: &World) -> u64 {
+        while let Some(call) = world.begun_call(request)
+            && let Some(outer) = self.request_by_task.get(&call.caller)
+        {
+            request = *outer;
+        }
+        span_id(REQUEST_TAG, request.0)
+    }
+
+    /// Returns the span ID of the attempt that made `call`, or else that of its task.
+    fn caller_span_id(&self, call: BegunCall) -> u64 {
+        let mut attempts = self.task(call.caller).into_iter().flat_map(tagged_attempts);
+        let attempt = attempts.find(|(_, attempt)| attempt.number == call.caller_attempt);
+        span_id(attempt.map_or(TASK_TAG, |(tag, _)| tag), call.caller.0)
+    }
+
+    fn request_span(&self, request: RequestId, world: &World) -> Span {
+        let Request { class, from, to, failure } = self.requests[&request];
+        let call = world.begun_call(request);
+        Span {
+            root: self.root_span_id(request, world),
+            id: span_id(REQUEST_TAG, request.0),
+            parent: call.map(|call| self.caller_span_id(call)),
+            name: match call {
+                Some(_) => format!("call {}", world.class_name(class)),
+                None => "request".to_owned(),
+            },
+            kind: if call.is_some_and(|call| call.is_async) { PRODUCER } else { CLIENT },
+            from,
+            to,
+            attributes: vec![("switchyard.request", request.to_string().into())],
+            error: failure.map(|failure| json!(failure).as_str().unwrap_or("failed").to_owned()),
+        }
+    }
+
+    /// Returns the span of a task, followed by those of its attempts.
+    fn task_spans(&self, history: &TaskLifecycle, world: &World) -> Vec<Span> {
+        let id = span_id(TASK_TAG, history.task.0);
+        let request = self.request_by_task.get(&history.task).copied();
+        let call = request.and_then(|request| world.begun_call(request));
+        let parent = request.map(|request| span_id(REQUEST_TAG, request.0));
+        let root = request.map_or(id, |request| self.root_span_id(request, world));
+        let mut spans = vec![Span {
+            root,
+            id,
+            parent,
+            name: format!("task {}", world.class_name(history.class)).trim_end().to_owned(),
+            kind: if call.is_some_and(|call| call.is_async) { CONSUMER } else { SERVER },
+            from: history.arrival,
+            to: history.end,
+            attributes: vec![
+                ("switchyard.task", history.name.clone().into()),
+                ("switchyard.outcome", history.outcome.into()),
+            ],
+            error: (history.outcome == "rejected").then(|| history.outcome.to_owned()),
+        }];
+
+        for (tag, attempt) in tagged_attempts(history) {
+            let (requeued, reason) = attempt.requeued.unzip();
+            let mut attributes = vec![
+                ("switchyard.attempt", attempt.number.into()),
+                ("switchyard.node", world.node_name(attempt.node).into()),
+                // The scheduling rule that chose the node.
+                ("switchyard.rule", attempt.rule_key().into()),
+            ];
+            attributes.extend(
+                attempt
+                    .started
+                    .map(|at| ("switchyard.queued_us", at.since(attempt.assigned).0.into())),
+            );
+            attributes.extend(reason.map(|reason| ("switchyard.requeued_for", reason.into())));
+            spans.push(Span {
+                root,
+                id: span_id(tag, history.task.0),
+                parent: Some(id),
+                name: "attempt".to_owned(),
+                kind: INTERNAL,
+                from: attempt.assigned,
+                to: requeued.or(history.end),
+                attributes,
+                error: reason.filter(|reason| reason.starts_with("node_")).map(str::to_owned),
+            });
+        }
+        spans
+    }
+}
+
+/// Returns the attempts of a task, each with the tag of its span.
+fn tagged_attempts(history: &TaskLifecycle) -> impl Iterator<Item = (u64, &Attempt)> {
+    (FIRST_ATTEMPT_TAG..).zip(history.earlier.iter().chain(&history.last))
 }
 
 /// Returns a span ID with `tag` in the upper 32 bits and the request's or task's `number` in the
 /// lower 32 bits.
 fn span_id(tag: u64, number: u32) -> u64 {
     tag << 32 | u64::from(number)
-}
-
-impl Request {
-    fn span(&self, request: RequestId) -> Span {
-        let id = span_id(REQUEST_TAG, request.0);
-        let Self { from, to, failure } = *self;
-        let error = failure.map(|failure| json!(failure).as_str().unwrap_or("failed").to_owned());
-        let attributes = vec![("switchyard.request", request.to_string().into())];
-        Span {
-            root: id,
-            id,
-            parent: None,
-            name: "request".to_owned(),
-            kind: CLIENT,
-            from,
-            to,
-            attributes,
-            error,
-        }
-    }
-}
-
-fn spans(history: &TaskLifecycle, request: Option<RequestId>, world: &World) -> Vec<Span> {
-    let id = span_id(TASK_TAG, history.task.0);
-    let parent = request.map(|request| span_id(REQUEST_TAG, request.0));
-    let root = parent.unwrap_or(id);
-    let mut spans = vec![Span {
-        root,
-        id,
-        parent,
-        name: format!("task {}", world.class_name(history.class)).trim_end().to_owned(),
-        kind: SERVER,
-        from: history.arrival,
-        to: history.end,
-        attributes: vec![
-            ("switchyard.task", history.name.clone().into()),
-            ("switchyard.outcome", history.outcome.into()),
-        ],
-        error: (history.outcome == "rejected").then(|| history.outcome.to_owned()),
-    }];
-    let attempts = history.earlier.iter().chain(&history.last);
-    for (tag, attempt) in (FIRST_ATTEMPT_TAG..).zip(attempts) {
-        let (requeued, reason) = attempt.requeued.unzip();
-        let mut attributes = vec![
-            ("switchyard.attempt", attempt.number.into()),
-            ("switchyard.node", world.node_name(attempt.node).into()),
-            // The scheduling rule that chose the node.
-            ("switchyard.rule", attempt.rule_key().into()),
-        ];
-        attributes.extend(
-            attempt.started.map(|at| ("switchyard.queued_us", at.since(attempt.assigned).0.into())),
-        );
-        attributes.extend(reason.map(|reason| ("switchyard.requeued_for", reason.into())));
-        spans.push(Span {
-            root,
-            id: span_id(tag, history.task.0),
-            parent: Some(id),
-            name: "attempt".to_owned(),
-            kind: INTERNAL,
-            from: attempt.assigned,
-            to: requeued.or(history.end),
-            attributes,
-            error: reason.filter(|reason| reason.starts_with("node_")).map(str::to_owned),
-        });
-    }
-    spans
-}
-
-impl Span {
-    fn json(mut self, trace_id_prefix: u64, epoch: u64, end: Time) -> Value {
-        let nanos = |at: Time| ((u128::from(epoch) + u128::from(at.0)) * 1_000).to_string();
-        self.attributes.extend(self.to.is_none().then(|| ("switchyard.unfinished", true.into())));
-        let mut json = json!({
-            "traceId": format!("{trace_id_prefix:016x}{:016x}", self.root),
-            "spanId": format!("{:016x}", self.id),
-            "name": self.name,
-            "kind": self.kind,
-            "startTimeUnixNano": nanos(self.from),
-            "endTimeUnixNano": nanos(self.to.unwrap_or(end)),
-            "attributes": attributes(self.attributes),
-        });
-        if let Some(parent) = self.parent {
-            json["parentSpanId"] = format!("{parent:016x}").into();
-        }
-        if let Some(message) = self.error {
-            json["status"] = json!({"code": ERROR, "message": message});
-        }
-        json
-    }
-}
-
-fn attributes(pairs: Vec<(&str, Value)>) -> Value {
-    let typed = |value| match value {
-        Value::Number(number) => json!({"intValue": number.to_string()}),
-        Value::Bool(flag) => json!({"boolValue": flag}),
-        text => json!({"stringValue": text}),
-    };
-    pairs.into_iter().map(|(key, value)| json!({"key": key, "value": typed(value)})).collect()
 }

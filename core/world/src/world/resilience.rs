@@ -57,6 +57,7 @@ mod span_recorder;
 mod span_replay;
 pub(super) mod recording;
 
+pub use calls::BegunCall;
 pub use introspection::ClientGroupView;
 pub use redundancy::UnitState;
 pub use span_replay::SpanReplay;
@@ -113,8 +114,8 @@ pub(super) struct ClientPool {
     /// Whether a `Timer::CallerSteps` is pending.
     has_caller_timer: bool,
     instant_reply: replies::InstantReply,
-    /// The calls begun in the current step, which only a [`SpanReplay`] collects.
-    begun_calls: Option<Vec<calls::BegunCall>>,
+    /// The calls begun since [`World::record_calls`]. A [`SpanReplay`] clears them at each step.
+    begun_calls: Option<Vec<BegunCall>>,
     stats: client_metrics::ClientStats,
 }
 

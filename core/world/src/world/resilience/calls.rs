@@ -98,10 +98,14 @@ pub(super) struct CallOrigin {
 }
 
 /// The link between a call and its caller, which no event has.
-#[derive(Clone, Copy)]
-pub(super) struct BegunCall {
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct BegunCall {
     pub request: RequestId,
     pub caller: TaskId,
+    /// The number of the caller's assignment to a node, during which it made the call.
+    pub caller_attempt: u32,
     pub is_optional: bool,
     pub is_async: bool,
 }
@@ -166,6 +170,21 @@ impl ClientPool {
 }
 
 impl World {
+    /// Starts to keep the caller of every call, for [`Self::begun_call`]. The list grows with the
+    /// run.
+    #[doc(hidden)]
+    pub fn record_calls(&mut self) {
+        if self.extensions.has_clients() {
+            self.extensions.expect_clients_mut().begun_calls = Some(Vec::new());
+        }
+    }
+
+    /// Returns the link to the caller, if `request` is a call made since [`Self::record_calls`].
+    #[doc(hidden)]
+    pub fn begun_call(&self, request: RequestId) -> Option<BegunCall> {
+        self.extensions.clients()?.begun_call(request).copied()
+    }
+
     /// Consults the cache of a task whose own work is done. Returns whether the task must wait on
     /// server `id` for calls, which [`Self::continue_attempt`] then makes.
     #[cfg_attr(inline_request_paths, inline(always))]
@@ -298,7 +317,15 @@ impl World {
         let clients = self.extensions.expect_clients_mut();
         if let Some(begun_calls) = &mut clients.begun_calls {
             let request = RequestId(clients.next_request);
-            begun_calls.push(BegunCall { request, caller: task, is_optional, is_async });
+            let waits_on = clients.attempts.get(task).and_then(|attempt| attempt.calls.waits_on);
+            let caller_attempt = waits_on.map_or(0, |(_, number)| number);
+            begun_calls.push(BegunCall {
+                request,
+                caller: task,
+                caller_attempt,
+                is_optional,
+                is_async,
+            });
         }
         let mut spec = clients.draw_request_spec(clients.next_client(callee), key, &self.setup);
         spec.parent = (!is_async).then_some(task);

@@ -371,7 +371,7 @@ impl Track {
 }
 
 impl ClientPool {
-    /// Returns the link to the caller, if `request` is a call that began in the current step.
+    /// Returns the link to the caller, if `request` is among the recorded calls.
     pub(super) fn begun_call(&self, request: RequestId) -> Option<&BegunCall> {
         let calls = self.begun_calls.as_ref()?;
         calls.get(calls.binary_search_by_key(&request, |call| call.request).ok()?)

@@ -60,7 +60,7 @@ impl SpanReplay {
         if !world.extensions.has_clients() {
             return Err(SpanError::NoClients);
         }
-        world.extensions.expect_clients_mut().begun_calls = Some(Vec::new());
+        world.record_calls();
         let pass = match choice {
             RequestChoice::Id(request) => Pass::Recording(SpanRecorder::new(request)),
             _ => {

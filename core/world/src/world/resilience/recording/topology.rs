@@ -9,6 +9,22 @@ use switchyard_base::order::sort_by_key;
 use switchyard_scenario::ResolvedCall;
 
 impl World {
+    /// Returns the name of the first tier that serves each class, indexed by class. The classes of
+    /// batch jobs have no tier.
+    #[doc(hidden)]
+    pub fn tier_names_by_class(&self) -> Vec<Option<&str>> {
+        let setup = &self.setup;
+        let mut names = vec![None; setup.classes.len()];
+        for source in &setup.sources {
+            let first_source = &setup.sources[usize::from(setup.tiers[source.tier].sources[0])];
+            let name = setup.classes[first_source.class.index()].as_str();
+            for class in source.listed_tasks.iter().map(|task| task.class).chain([source.class]) {
+                names[class.index()].get_or_insert(name);
+            }
+        }
+        names
+    }
+
     pub(super) fn topology(&self) -> Topology {
         let mut topology = Topology {
             tiers: Vec::new(),

@@ -1,0 +1,177 @@
+//! The OTLP export of a system with tiers has the same trees as `switchyard spans`, and can be
+//! drawn.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::TestFolder;
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard::scenario::RunConfig;
+use switchyard::spans::SpanKind;
+use switchyard::world::World;
+
+/// A web shop in which a random share of the requests makes an asynchronous call.
+const SHOP: &str = "
+version: 1
+until: 2s
+nodes: [{name: web, count: 2}, {name: cache}, {name: database, count: 2, cpu: 4}, {name: mail}]
+policies: {detect: {heartbeat: 20ms, timeout: 60ms}}
+workload:
+  - class: web
+    nodes: [web]
+    arrivals: {poisson: {rate: 25}}
+    service: 2ms
+    calls: [cache, {class: database, connections: 6}, {class: mail, probability: 0.3, async: true}]
+  - {class: cache, nodes: [cache], service: 1ms}
+  - {class: mail, nodes: [mail], service: 5ms, calls: database}
+  - class: database
+    nodes: [database]
+    service: {exponential: {mean: 100ms}}
+";
+
+/// Endings of [`SHOP`], each with a text that shows in the trace that it took effect.
+const VARIANTS: [(&str, &str); 7] = [
+    ("", "request_answered"),
+    ("    timeout: 80ms\n    retry: {full_jitter: {attempts: 3}}", r#""hedged":false"#),
+    ("    retry: {hedge: {after: 50ms}}", r#""hedged":true"#),
+    ("script: [{at: 1s, crash: web1}, {at: 1500ms, crash: database1}]", "task_requeued"),
+    ("script: [{at: 1s, pause: web1}, {at: 1500ms, resume: web1}]", "task_requeued"),
+    ("    timeout: 300ms\nnetwork: {latency: 2ms}\nscript: [{at: 1s, isolate: web1}]", "timeout"),
+    ("control: raft\nwarm_up: 1s", "leader"),
+];
+
+/// The spans of an export by their IDs. The attributes of a span and its resource become fields.
+struct Export(BTreeMap<String, Value>);
+
+impl Export {
+    fn parse(json: &str) -> Self {
+        let items = |list: &Value| list.as_array().unwrap().clone();
+        let mut spans = BTreeMap::new();
+        for service in items(&serde_json::from_str::<Value>(json).unwrap()["resourceSpans"]) {
+            for mut span in items(&service["scopeSpans"][0]["spans"]) {
+                let lists = [&span["attributes"], &service["resource"]["attributes"]].map(items);
+                for attribute in lists.concat() {
+                    span[text(&attribute, "key")] = attribute["value"]["stringValue"].clone();
+                }
+                assert_eq!(spans.insert(text(&span, "spanId").to_owned(), span), None);
+            }
+        }
+        Self(spans)
+    }
+
+    fn parent(&self, span: &Value) -> Option<&Value> {
+        Some(&self.0[span["parentSpanId"].as_str()?])
+    }
+
+    /// Returns the requests and tasks in the trace of `root`, each with the name of its parent.
+    fn tree(&self, root: &Value) -> BTreeMap<String, Option<String>> {
+        let name = |span: &Value| {
+            span["switchyard.request"]
+                .as_str()
+                .or(span["switchyard.task"].as_str())
+                .map(String::from)
+        };
+        let mut tree = BTreeMap::new();
+        for span in self.0.values().filter(|span| span["traceId"] == root["traceId"]) {
+            let mut ancestors = std::iter::successors(self.parent(span), |span| self.parent(span));
+            tree.extend(name(span).map(|child| (child, ancestors.find_map(name))));
+        }
+        tree
+    }
+
+    /// Asserts that `span` has the parent, the service and the kind that its name implies.
+    fn check_span(&self, span: &Value) {
+        let Some(parent) = self.parent(span) else { return assert_eq!(span["name"], "request") };
+        assert_eq!(span["traceId"], parent["traceId"], "{span}");
+        let start = |span| text(span, "startTimeUnixNano").parse::<u64>().unwrap();
+        assert!(start(parent) <= start(span), "{span}");
+
+        match text(span, "name").split_once(' ') {
+            Some(("task", class)) => {
+                assert_eq!(span["service.name"], class, "{span}");
+                assert_eq!(span["kind"], if class == "mail" { 5 } else { 2 }, "{span}");
+            }
+            Some(("call", class)) => {
+                assert_eq!(parent["name"], "attempt", "{span}");
+                assert_eq!(span["service.name"], parent["service.name"], "{span}");
+                assert_eq!(span["kind"], if class == "mail" { 4 } else { 3 }, "{span}");
+                // A task that runs again repeats its calls, under its new attempt.
+                let is_alike = |other: &&Value| {
+                    other["parentSpanId"] == span["parentSpanId"] && other["name"] == span["name"]
+                };
+                assert_eq!(self.0.values().filter(is_alike).count(), 1, "{span}");
+            }
+            _ => assert_eq!(span["service.name"], parent["service.name"], "{span}"),
+        }
+    }
+}
+
+fn text<'a>(object: &'a Value, key: &str) -> &'a str {
+    object[key].as_str().unwrap()
+}
+
+/// Returns what [`Export::tree`] should, according to a replay of `request`.
+fn replayed_tree(world: &World, request: &str) -> BTreeMap<String, Option<String>> {
+    let spans = world.request_spans(request.parse().unwrap()).unwrap().spans;
+    let name = |index: usize| match spans[index].kind {
+        SpanKind::Request => Some(spans[index].request.to_string()),
+        SpanKind::Attempt => Some(spans[index].task?.to_string()),
+        _ => None,
+    };
+    (0..spans.len())
+        .filter_map(|index| Some((name(index)?, spans[index].parent.and_then(name))))
+        .collect()
+}
+
+#[test]
+fn each_request_is_drawn_as_one_tree_with_a_service_for_each_tier() {
+    let folder = TestFolder::new("otlp-trees");
+    for (ending, evidence) in VARIANTS {
+        let scenario = [SHOP, ending].concat();
+        folder.write("shop.yaml", &scenario);
+        assert!(folder.run_ok("run shop.yaml --format ndjson").contains(evidence), "{ending}");
+        let json = folder.run_ok("run shop.yaml --format otlp");
+        assert!(json.contains("switchyard.unfinished"), "{ending}");
+
+        let export = Export::parse(&json);
+        let mut world = World::from_config(&RunConfig::parse(&scenario).unwrap()).unwrap();
+        for span in export.0.values() {
+            export.check_span(span);
+            if export.parent(span).is_none() {
+                let expected = replayed_tree(&world, text(span, "switchyard.request"));
+                assert_eq!(export.tree(span), expected, "{ending}");
+            }
+        }
+
+        world.run(world.end_time(), &mut ());
+        let requests = world.metrics().clients().unwrap().requests;
+        folder.write("traces.json", &json);
+        let drawing = folder.run_ok("draw traces.json");
+        assert!(drawing.contains(&format!(" spans in {requests} traces")), "{ending}");
+
+        let recording = switchyard_diagram::read(&json).unwrap();
+        let lanes = &recording.lanes;
+        assert_eq!(lanes, &["switchyard", "web", "cache", "database", "mail"], "{ending}");
+        // Every tier replies to its callers, except that the mail tier is called asynchronously.
+        let arrows = recording.messages.iter().map(|message| (message.from, message.to));
+        let expected = [(0, 1), (1, 0), (1, 2), (2, 1), (1, 3), (3, 1), (1, 4), (4, 3), (3, 4)];
+        assert_eq!(arrows.collect::<BTreeSet<_>>(), expected.into(), "{ending}");
+    }
+}
+
+#[test]
+fn the_classes_of_one_tier_share_a_service() {
+    let folder = TestFolder::new("otlp-services");
+    for (node, expected) in [("w1", &["switchyard"][..]), ("w2", &["switchyard", "web", "read"])] {
+        let scenario = format!(
+            "{{version: 1, nodes: [{{count: 2}}], workload: [
+              {{class: web, nodes: [w1], tasks: [{{class: cart, work: 1ms}}], calls: [read, write]}},
+              {{class: read, nodes: [{node}], service: 1ms}},
+              {{class: write, nodes: [{node}], service: 1ms}}]}}"
+        );
+        folder.write("shop.yaml", &scenario);
+        let json = folder.run_ok("run shop.yaml --format otlp");
+        assert_eq!(switchyard_diagram::read(&json).unwrap().lanes, expected);
+    }
+}
