@@ -8,7 +8,7 @@ use switchyard_scenario::Scenario;
 use switchyard_text::count_with_noun;
 use switchyard_world::expect::ExpectationResult;
 use switchyard_world::progress::Progress;
-use switchyard_world::view::View;
+use switchyard_world::view::{ClientMetrics, View};
 
 pub(super) fn write_outcome(
     out: &mut String,
@@ -17,7 +17,7 @@ pub(super) fn write_outcome(
     progress: &Progress,
     expectations: &[ExpectationResult],
 ) -> Result {
-    write_main_result(out, view, progress)?;
+    write_main_result(out, view, progress, expectations)?;
     write_safety(out, scenario, view)?;
     write_injected_bug(out, scenario)?;
     if let Some(unfinished) = &progress.unfinished {
@@ -30,19 +30,18 @@ pub(super) fn write_outcome(
 }
 
 /// Writes what became of the work, measured as close to the system's users as the run allows.
-fn write_main_result(out: &mut String, view: &View, progress: &Progress) -> Result {
+fn write_main_result(
+    out: &mut String,
+    view: &View,
+    progress: &Progress,
+    expectations: &[ExpectationResult],
+) -> Result {
     let metrics = &view.metrics;
     let availability = metrics.resilience.as_ref().and_then(|all| all.availability.as_ref());
     if let Some(clients) = metrics.clients() {
         let requests = count_with_noun(clients.requests, "request");
         write!(out, "The system answered {} of {requests}", clients.answered)?;
-        if let Some(latency) = clients.measured_latency() {
-            write!(out, ", with a p99 latency of {}", format_seconds(latency.p99))?;
-            // An expectation may count failed requests as infinitely slow, and show another p99.
-            if clients.failed > 0 {
-                write!(out, " among the answered requests")?;
-            }
-        }
+        write_client_p99(out, clients, expectations)?;
         writeln!(out, ".")
     } else if let Some(availability) = availability {
         writeln!(
@@ -65,6 +64,23 @@ fn write_main_result(out: &mut String, view: &View, progress: &Progress) -> Resu
     } else {
         writeln!(out, "No task arrived in this run.")
     }
+}
+
+/// Writes the p99 latency. A goal for all requests also counts the open and the failed ones, so its
+/// value is quoted if it is finite.
+fn write_client_p99(
+    out: &mut String,
+    clients: &ClientMetrics,
+    expectations: &[ExpectationResult],
+) -> Result {
+    let Some(latency) = clients.measured_latency() else { return Ok(()) };
+    let goal = expectations.iter().find(|result| result.name == "requests.latency.p99");
+    let (p99, population) = match goal.and_then(|goal| goal.value) {
+        Some(p99) if p99.is_finite() => (p99, " among all requests"),
+        _ if clients.failed > 0 => (latency.p99, " among the answered requests"),
+        _ => (latency.p99, ""),
+    };
+    write!(out, ", with a p99 latency of {}{population}", format_seconds(p99))
 }
 
 fn write_task_result(out: &mut String, view: &View, progress: &Progress) -> Result {

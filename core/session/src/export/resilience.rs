@@ -79,7 +79,7 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics, degrade
     write!(out, "\ngoodput {goodput:.2} per second")?;
     if let Some(latency) = metrics.measured_latency() {
         let [p50, p99] = [latency.p50, latency.p99].map(format_seconds);
-        write!(out, ", latency p50 {p50}, p99 {p99}")?;
+        write!(out, ", latency of answers p50 {p50}, p99 {p99}")?;
     }
     writeln!(out, "; {:.1} % of the work wasted", wasted * 100.0)?;
     let failures = &metrics.failures;
@@ -93,7 +93,7 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics, degrade
     if open > 0 {
         writeln!(
             out,
-            "{} still open at the end, and not counted in the latency",
+            "{} still open at the end, and not counted in the latency of answers",
             count_with_noun(open, "request")
         )?;
     }

@@ -181,6 +181,12 @@ fn write_task_table(out: &mut String, view: &View) -> std::fmt::Result {
             write_task_stats(out, &task_class.name, &task_class.metrics, is_service)?;
         }
     }
+
+    let unmeasured = view.tally.completed.saturating_sub(view.metrics.all.tasks);
+    if unmeasured > 0 {
+        let tasks = count_with_noun(unmeasured, "completed task");
+        writeln!(out, "The table leaves out {tasks} that arrived during the warm-up.")?;
+    }
     let note = match view.metrics.clients() {
         Some(_) => {
             "Each task is one attempt at a server, so these times are not the clients' latency."

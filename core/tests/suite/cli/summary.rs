@@ -42,3 +42,37 @@ fn summary_includes_protocol_metrics() {
     assert!(summary.contains(", 288 entries committed"), "{summary}");
     assert!(!run_ok(&["run", "-"], SMALL_SCENARIO).contains("leader"));
 }
+
+#[test]
+fn the_first_line_has_the_p99_of_the_goal() {
+    let scenario = "version: 1
+until: 5s
+nodes: [{cpu: 2}]
+workload: [{timeout: 1h, tasks: [{work: 1s}, {work: 1m}]}]
+expect: {requests.latency.p99: {max: 9s}, clients.latency.p99: {max: 9s}}";
+    let summary = run_ok(&["run", "-"], scenario);
+    for expected in [
+        "1 of 2 requests, with a p99 latency of 5.000 s among all requests.",
+        "p99 latency of all requests: 5 s,",
+        "p99 latency of answers: 1 s,",
+        "latency of answers p50 1.000 s, p99 1.000 s;",
+    ] {
+        assert!(summary.contains(expected), "{expected}\n{summary}");
+    }
+}
+
+#[test]
+fn a_summary_accounts_for_the_tasks_of_the_warm_up() {
+    let scenario = "version: 1
+until: 5s
+warm_up: 1s
+nodes: [{}]
+workload: [{tasks: [{work: 1s}, {arrival: 2s, work: 1s}]}]
+expect: {all.tasks: 1}";
+    let summary = run_ok(&["run", "-"], scenario);
+    for expected in
+        ["completed 2 of 2", "measured tasks completed: 1,", "out 1 completed task that"]
+    {
+        assert!(summary.contains(expected), "{expected}\n{summary}");
+    }
+}

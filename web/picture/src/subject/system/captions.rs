@@ -9,6 +9,7 @@ use crate::subject::requests::captions::result_caption;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use switchyard::diagnosis::{Diagnosis, GoalKind};
+use switchyard::expect::measured_value;
 use switchyard::system::TierKind;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -46,7 +47,8 @@ pub fn headline_text(diagnosis: &Diagnosis, lang: Lang) -> &str {
 
 /// Returns a sentence by which two designs can be compared, once `run` has been simulated.
 pub fn run_summary(run: &SystemRun, lang: Lang) -> Option<String> {
-    let clients = run.end.as_ref()?.view.metrics.clients()?;
+    let end = run.end.as_ref()?;
+    let clients = end.view.metrics.clients()?;
     peak_backlog(run, lang).or_else(|| {
         let Some(latency) = clients.measured_latency() else {
             let text = match clients.answered {
@@ -55,9 +57,17 @@ pub fn run_summary(run: &SystemRun, lang: Lang) -> Option<String> {
             };
             return Some(lang.translate(text).to_owned());
         };
+
         let ended = clients.answered + clients.failed;
         let share = format_share(clients.failed as f64 / ended as f64);
-        let p99 = format_seconds(latency.p99);
+        // A goal also counts open requests. Unless some have failed, it is about the same "rest".
+        let goal_p99 = match run.goals.iter().find(|goal| goal.metric == "requests.latency.p99") {
+            Some(goal) if clients.failed == 0 => {
+                measured_value(&end.view, &end.world, &goal.metric)
+            }
+            _ => None,
+        };
+        let p99 = format_seconds(goal_p99.unwrap_or(latency.p99));
         Some(lang.translate_with(Text::SystemRunSummary, &[&share, &p99]))
     })
 }

@@ -112,6 +112,14 @@ workload:
 }
 
 #[test]
+fn the_summary_has_the_p99_of_the_goal() {
+    let hanging =
+        ONE_TIER.replace("1s}", "1h}").replace("script: [", "script: [{at: 7950ms, pause: web}, ");
+    let summary = run_summary(&system_at(player(&hanging), 0).run, Lang::En).unwrap();
+    assert!(summary.contains("p99 latency of 1.9"), "{summary}");
+}
+
+#[test]
 fn each_knob_changes_the_summary() {
     for (key, _) in builtin::ALL_SCENARIOS.iter() {
         let config = builtin::config(key).unwrap();
