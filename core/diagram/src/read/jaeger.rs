@@ -73,6 +73,7 @@ fn record(span: &Value) -> Result<SpanRecord, Error> {
         start: Time(start),
         end: nanoseconds(&span["duration"]).map(|duration| Time(start.saturating_add(duration))),
         status: json!({"code": if is_error { otlp::STATUS_CODE_ERROR } else { 0 }}),
+        is_cut_short: false,
         events: items(&span["logs"]).iter().filter_map(event).collect(),
     })
 }

@@ -2,12 +2,13 @@
 //!
 //! Each service becomes a lane (a column of the sequence diagram), and each span event a mark on
 //! it. A span whose parent is in another service implies a request message. If that parent is a
-//! client span that outlasts the child, the child's end implies the reply. Attributes and links are
-//! ignored.
+//! client span that outlasts the child, the child's end implies the reply. Several children of one
+//! client span are retries or hedges: only the first is sent at the client's start, and only one
+//! replies. Links are ignored, and so are all attributes except [`UNFINISHED_ATTRIBUTE`].
 
 use super::{START_OF_FILE, error_at, json_error, sanitised};
 use crate::{Mark, Message, Recording, Severity, Span, Text, TimeScale, text};
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,6 +20,9 @@ use switchyard_text::count_with_noun;
 pub(super) const STATUS_CODE_ERROR: i64 = 2;
 const SPAN_KIND_CLIENT: i64 = 3;
 const SPAN_KIND_PRODUCER: i64 = 4;
+
+/// The attribute with which `switchyard run` marks a span that its run's end cut short.
+const UNFINISHED_ATTRIBUTE: &str = "switchyard.unfinished";
 
 #[derive(Deserialize)]
 struct Export {
@@ -70,6 +74,21 @@ pub(super) struct SpanRecord {
     pub status: Value,
     #[serde(default)]
     pub events: Vec<Event>,
+    /// Whether the span has [`UNFINISHED_ATTRIBUTE`].
+    #[serde(default, rename = "attributes", deserialize_with = "has_unfinished_attribute")]
+    pub is_cut_short: bool,
+}
+
+impl SpanRecord {
+    fn is_finished(&self) -> bool {
+        self.end.is_some() && !self.is_cut_short
+    }
+}
+
+fn has_unfinished_attribute<'de, D: Deserializer<'de>>(input: D) -> Result<bool, D::Error> {
+    let attributes = Value::deserialize(input)?;
+    let mut attributes = attributes.as_array().into_iter().flatten();
+    Ok(attributes.any(|attribute| attribute["key"] == UNFINISHED_ATTRIBUTE))
 }
 
 #[derive(Deserialize)]
@@ -171,7 +190,7 @@ pub(super) fn recording_from_spans(
         } else {
             Text::untranslated(name)
         };
-        if record.end.is_none() {
+        if !record.is_finished() {
             text = Text { en: text.en + Span::UNFINISHED_SUFFIX, zh: text.zh + "（未结束）" };
         }
         recording.spans.push(Span {
@@ -222,33 +241,41 @@ fn service_name(resource: &Value) -> String {
 /// Infers messages from parent and child spans in different services. No message arrives before it
 /// is sent, even if the services' clocks disagree.
 fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
-    let pairs = || records.iter().zip(spans);
-    let by_id: BTreeMap<_, _> = pairs()
-        .map(|(record, span)| ((&record.trace, &record.id), (record, span)))
-        .collect_ordered();
+    let links = links_between_services(records, spans);
+    let is_client =
+        |span: usize| is_enum_value(&records[span].kind, SPAN_KIND_CLIENT, "SPAN_KIND_CLIENT");
+
+    // A client's reply comes from the last child to end in time. A hedge that is cancelled may end
+    // together with the winner, so a tie goes to a child without an error.
+    let rank = |child: usize| (spans[child].to, spans[child].tone != Severity::Fault);
+    let mut repliers = vec![None; spans.len()];
+    for &(parent, child) in &links {
+        if is_client(parent)
+            && !records[parent].is_cut_short
+            && records[child].is_finished()
+            && spans[child].to <= spans[parent].to
+            && repliers[parent].is_none_or(|other| rank(other) <= rank(child))
+        {
+            repliers[parent] = Some(child);
+        }
+    }
+
     let mut messages = Vec::new();
-    for (record, child) in pairs() {
-        let parent = record
-            .parent
-            .as_ref()
-            .filter(|id| !id.is_empty())
-            .and_then(|id| by_id.get(&(&record.trace, id)));
-        let Some((parent_record, parent)) = parent.filter(|(_, parent)| parent.lane != child.lane)
-        else {
-            continue;
-        };
-        let is_client = is_enum_value(&parent_record.kind, SPAN_KIND_CLIENT, "SPAN_KIND_CLIENT");
-        let is_sender = is_client
-            || is_enum_value(&parent_record.kind, SPAN_KIND_PRODUCER, "SPAN_KIND_PRODUCER");
-        let sent = child.from.min(if is_sender { parent.from } else { parent.to });
+    let mut has_sent = vec![false; spans.len()];
+    for (parent_index, child_index) in links {
+        let parent = &spans[parent_index];
+        let child = &spans[child_index];
+        let is_first = !std::mem::replace(&mut has_sent[parent_index], true);
+        let is_sent_at_start = (is_first && is_client(parent_index))
+            || is_enum_value(&records[parent_index].kind, SPAN_KIND_PRODUCER, "SPAN_KIND_PRODUCER");
         messages.push(Message {
             from: parent.lane,
             to: child.lane,
-            sent,
+            sent: child.from.min(if is_sent_at_start { parent.from } else { parent.to }),
             arrived: Some(child.from),
             label: String::new(),
         });
-        if is_client && record.end.is_some() && child.to <= parent.to {
+        if repliers[parent_index] == Some(child_index) {
             messages.push(Message {
                 from: child.lane,
                 to: parent.lane,
@@ -260,4 +287,21 @@ fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
     }
     messages.order_by_key(|message| message.sent);
     messages
+}
+
+/// Returns the indices of each parent and child in different services, in the children's order.
+fn links_between_services(records: &[SpanRecord], spans: &[Span]) -> Vec<(usize, usize)> {
+    let ids = records.iter().map(|record| (&record.trace, &record.id));
+    let indices: BTreeMap<_, usize> = ids.zip(0..).collect_ordered();
+
+    let mut links = Vec::new();
+    for (child, record) in records.iter().enumerate() {
+        if let Some(id) = record.parent.as_ref().filter(|id| !id.is_empty())
+            && let Some(&parent) = indices.get(&(&record.trace, id))
+            && spans[parent].lane != spans[child].lane
+        {
+            links.push((parent, child));
+        }
+    }
+    links
 }

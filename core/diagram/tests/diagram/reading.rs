@@ -89,6 +89,27 @@ fn services_are_lanes_and_calls_between_them_messages() {
     assert_eq!(recording.marks.len(), 1);
 }
 
+/// A call whose first attempt fails, and whose second one is answered.
+const RETRIED_CALL: &str = r#"{"resourceSpans": [
+  {"resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "web"}}]},
+   "scopeSpans": [{"spans": [
+    {"spanId": "a", "kind": 3, "startTimeUnixNano": 0, "endTimeUnixNano": 9, "attributes": []}]}]},
+  {"resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "db"}}]},
+   "scopeSpans": [{"spans": [
+    {"spanId": "b", "parentSpanId": "a", "startTimeUnixNano": 1, "endTimeUnixNano": 2},
+    {"spanId": "c", "parentSpanId": "a", "startTimeUnixNano": 5, "endTimeUnixNano": 8}]}]}]}"#;
+
+#[test]
+fn a_retried_call_is_sent_twice_and_answered_once() {
+    assert_eq!(messages(&read(RETRIED_CALL).unwrap()), ["web@0>db@1", "web@5>db@5", "db@8>web@9"]);
+}
+
+#[test]
+fn a_call_that_outlasts_its_run_has_no_reply() {
+    let text = RETRIED_CALL.replace("[]", r#"[{"key": "switchyard.unfinished"}]"#);
+    assert_eq!(messages(&read(&text).unwrap()), ["web@0>db@1", "web@5>db@5"]);
+}
+
 #[test]
 fn histories_are_not_taken_for_logs() {
     let json = r#"{"process":0,"type":"invoke","f":"read"} {"process":0,"type":"ok","f":"read","value":1}"#;
