@@ -34,7 +34,7 @@ workload:
 const VARIANTS: [(&str, &str); 7] = [
     ("", "request_answered"),
     ("    timeout: 80ms\n    retry: {full_jitter: {attempts: 3}}", r#""hedged":false"#),
-    ("    retry: {hedge: {after: 50ms}}", r#""hedged":true"#),
+    ("    retry: {hedge: {delay: 50ms}}", r#""hedged":true"#),
     ("script: [{at: 1s, crash: web1}, {at: 1500ms, crash: database1}]", "task_requeued"),
     ("script: [{at: 1s, pause: web1}, {at: 1500ms, resume: web1}]", "task_requeued"),
     ("    timeout: 300ms\nnetwork: {latency: 2ms}\nscript: [{at: 1s, isolate: web1}]", "timeout"),
@@ -161,12 +161,25 @@ fn each_request_is_drawn_as_one_tree_with_a_service_for_each_tier() {
 }
 
 #[test]
+fn a_tier_replies_after_its_callee_even_without_network_latency() {
+    let folder = TestFolder::new("otlp-replies");
+    folder.write("shop.yaml", SHOP);
+    let json = folder.run_ok(
+        "run shop.yaml --format otlp --set workload.0.limit=1 --set workload.0.calls=cache",
+    );
+
+    let messages = switchyard_diagram::read(&json).unwrap().messages;
+    let arrows: Vec<_> = messages.iter().map(|message| (message.from, message.to)).collect();
+    assert_eq!(arrows, [(0, 1), (1, 2), (2, 1), (1, 0)]);
+}
+
+#[test]
 fn the_classes_of_one_tier_share_a_service() {
     let folder = TestFolder::new("otlp-services");
-    for (node, expected) in [("w1", &["switchyard"][..]), ("w2", &["switchyard", "web", "read"])] {
+    for (node, expected) in [("w1", &["switchyard"][..]), ("w2", &["switchyard", "api", "read"])] {
         let scenario = format!(
             "{{version: 1, nodes: [{{count: 2}}], workload: [
-              {{class: web, nodes: [w1], tasks: [{{class: cart, work: 1ms}}], calls: [read, write]}},
+              {{class: api, nodes: [w1], tasks: [{{class: cart, work: 1ms}}], calls: [read, write]}},
               {{class: read, nodes: [{node}], service: 1ms}},
               {{class: write, nodes: [{node}], service: 1ms}}]}}"
         );

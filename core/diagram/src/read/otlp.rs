@@ -261,6 +261,7 @@ fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
     }
 
     let mut messages = Vec::new();
+    let mut replies = Vec::new();
     let mut has_sent = vec![false; spans.len()];
     for (parent_index, child_index) in links {
         let parent = &spans[parent_index];
@@ -276,7 +277,8 @@ fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
             label: String::new(),
         });
         if repliers[parent_index] == Some(child_index) {
-            messages.push(Message {
+            let list = if child.from < child.to { &mut replies } else { &mut messages };
+            list.push(Message {
                 from: child.lane,
                 to: parent.lane,
                 sent: child.to,
@@ -285,6 +287,9 @@ fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
             });
         }
     }
+
+    // Within one instant, the replies to earlier requests come first, from the innermost outwards.
+    let mut messages: Vec<_> = replies.into_iter().rev().chain(messages).collect();
     messages.order_by_key(|message| message.sent);
     messages
 }

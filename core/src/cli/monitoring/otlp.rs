@@ -153,8 +153,8 @@ impl OtlpTraces {
         writeln!(out, "]}}")
     }
 
-    /// Groups the requests and tasks by the name of their service.
-    fn services<'a>(&'a self, world: &'a World) -> BTreeMap<&'a str, Service<'a>> {
+    /// Groups the requests and tasks by the name of their service, in order of first use.
+    fn services<'a>(&'a self, world: &'a World) -> Vec<(&'a str, Service<'a>)> {
         let tiers = world.tier_names_by_class();
         let has_tiers = tiers.iter().flatten().min() != tiers.iter().flatten().max();
         let service_of = |history: &TaskLifecycle| match tiers[history.class.index()] {
@@ -172,6 +172,9 @@ impl OtlpTraces {
         for history in &self.tasks {
             services.entry(service_of(history)).or_default().tasks.push(history);
         }
+
+        let mut services: Vec<_> = services.into_iter().collect();
+        services.sort_by_key(|(_, service)| service.tasks.first().map(|history| history.task));
         services
     }
 
