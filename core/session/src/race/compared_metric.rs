@@ -90,6 +90,7 @@ impl ComparedMetric {
         let better = match name.split('.').collect::<Vec<_>>()[..] {
             ["layers", .., "goodput"] | [.., "hit_ratio"] => BetterDirection::More,
             [.., "error_rate" | "degraded" | "degraded_share"] => BetterDirection::Less,
+            ["autoscalers", ..] => BetterDirection::Neither,
             [.., group, statistic]
                 if DELAYS.contains(&group) && STATISTICS.contains(&statistic) =>
             {
