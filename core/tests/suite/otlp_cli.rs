@@ -174,17 +174,19 @@ fn a_tier_replies_after_its_callee_even_without_network_latency() {
 }
 
 #[test]
-fn the_classes_of_one_tier_share_a_service() {
+fn classes_share_a_service_within_a_tier_and_in_a_system_without_calls() {
     let folder = TestFolder::new("otlp-services");
-    for (node, expected) in [("w1", &["switchyard"][..]), ("w2", &["switchyard", "api", "read"])] {
+    for (calls, expected) in
+        [("", &["switchyard"][..]), (", calls: [read, write]", &["switchyard", "api", "read"])]
+    {
         let scenario = format!(
-            "{{version: 1, nodes: [{{count: 2}}], workload: [
-              {{class: api, nodes: [w1], tasks: [{{class: cart, work: 1ms}}], calls: [read, write]}},
-              {{class: read, nodes: [{node}], service: 1ms}},
-              {{class: write, nodes: [{node}], service: 1ms}}]}}"
+            "{{version: 1, until: 5s, nodes: [{{count: 2}}], workload: [
+              {{class: api, nodes: [w1], tasks: [{{work: 1ms}}, {{class: cart, work: 1ms}}]{calls}}},
+              {{class: read, nodes: [w2], think: 1s, service: 1ms}},
+              {{class: write, tier: read, think: 1s, service: 1ms}}]}}"
         );
         folder.write("shop.yaml", &scenario);
         let json = folder.run_ok("run shop.yaml --format otlp");
-        assert_eq!(switchyard_diagram::read(&json).unwrap().lanes, expected);
+        assert_eq!(switchyard_diagram::read(&json).unwrap().lanes, expected, "{calls}");
     }
 }

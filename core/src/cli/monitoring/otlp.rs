@@ -20,7 +20,7 @@ use switchyard::trace::{
 };
 use switchyard::world::{BegunCall, World};
 
-/// The service of the clients, and of all tasks in a system with a single tier.
+/// The service of the clients, and of all tasks in a system without calls.
 const DEFAULT_SERVICE: &str = "switchyard";
 
 // The tags in the upper half of a span ID. A task's attempts have consecutive tags.
@@ -135,7 +135,7 @@ impl OtlpTraces {
         let separator = |index| if index == 0 { "" } else { "," };
 
         write!(out, r#"{{"resourceSpans":["#)?;
-        for (index, (name, service)) in self.services(world).into_iter().enumerate() {
+        for (index, (name, service)) in self.services(scenario, world).into_iter().enumerate() {
             let mut resource = vec![("service.name", json!(name))];
             resource.extend_from_slice(&run_attributes);
             let resource = attributes(resource);
@@ -154,11 +154,15 @@ impl OtlpTraces {
     }
 
     /// Groups the requests and tasks by the name of their service, in order of first use.
-    fn services<'a>(&'a self, world: &'a World) -> Vec<(&'a str, Service<'a>)> {
+    fn services<'a>(
+        &'a self,
+        scenario: &Scenario,
+        world: &'a World,
+    ) -> Vec<(&'a str, Service<'a>)> {
         let tiers = world.tier_names_by_class();
-        let has_tiers = tiers.iter().flatten().min() != tiers.iter().flatten().max();
+        let has_calls = scenario.workload.iter().any(|source| source.calls.is_some());
         let service_of = |history: &TaskLifecycle| match tiers[history.class.index()] {
-            Some(tier) if has_tiers => tier,
+            Some(tier) if has_calls => tier,
             _ => DEFAULT_SERVICE,
         };
 
