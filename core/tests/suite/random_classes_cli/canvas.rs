@@ -14,8 +14,8 @@ use switchyard::markup::Lang;
 use switchyard::rng::Rng;
 use switchyard::scenario::{Step, from_text};
 use switchyard::script::Script;
+use switchyard_support::scope::quick_or_full;
 
-const CLASS_SIZE: usize = 10;
 /// Students' names as Canvas sorts them. There are few, so that a class has namesakes.
 const NAMES: [&str; 6] =
     ["A, Student", "B-C, Student", "É, Student", "学生甲", "student_d", "Late"];
@@ -63,7 +63,9 @@ struct Answer {
 struct Exercise {
     key: &'static str,
     max_score: &'static str,
-    classes_per_layout: usize,
+    /// The layout of each class.
+    layouts: Vec<Layout>,
+    class_size: usize,
     right: Answer,
     wrong: Answer,
 }
@@ -88,7 +90,8 @@ fn every_student_keeps_a_row_and_a_right_code_never_gets_0() {
     check_layouts(&Exercise {
         key: "queues",
         max_score: "1",
-        classes_per_layout: 3,
+        layouts: LAYOUTS.repeat(3),
+        class_size: 10,
         right: Answer { text: completion_code_for(""), link: link(&inputs) },
         wrong: Answer { text: other_code.to_owned(), link: link(&[]) },
     });
@@ -106,7 +109,12 @@ fn every_student_keeps_a_row_and_a_right_script_never_gets_0() {
     check_layouts(&Exercise {
         key: "write-shortest",
         max_score: "2",
-        classes_per_layout: 1,
+        // Scripts are slow to grade, and the test of codes covers the names of files.
+        layouts: quick_or_full(
+            vec![Layout::Uploads, Layout::Typed, Layout::QuizReport],
+            LAYOUTS.to_vec(),
+        ),
+        class_size: quick_or_full(4, 10),
         right: answer(
             "// a<b\nfn key(task, now) {\n  task.remaining\n}\nfn preemptive() { 1 < 2 && true }",
         ),
@@ -115,9 +123,9 @@ fn every_student_keeps_a_row_and_a_right_script_never_gets_0() {
 }
 
 fn check_layouts(exercise: &Exercise) {
-    for (seed, layout) in (0..).zip(LAYOUTS.repeat(exercise.classes_per_layout)) {
+    for (seed, &layout) in (0..).zip(&exercise.layouts) {
         let mut rng = Rng::stream(seed, exercise.key);
-        let students = random_class(layout, &mut rng);
+        let students = random_class(layout, exercise.class_size, &mut rng);
         let (file, bytes) = if layout == Layout::QuizReport {
             ("report.csv", quiz_report(&students, exercise, &mut rng))
         } else {
@@ -199,11 +207,11 @@ impl Student {
     }
 }
 
-fn random_class(layout: Layout, rng: &mut Rng) -> Vec<Student> {
+fn random_class(layout: Layout, size: usize, rng: &mut Rng) -> Vec<Student> {
     // `class` refuses a download without any code.
     let mut students =
         vec![Student { name: "Z, Student", user: 502, is_right: true, form: Form::Plain }];
-    for user in (503..).take(CLASS_SIZE - 1) {
+    for user in (503..).take(size - 1) {
         let form = pick(rng, &[Form::Plain, Form::Plain, Form::InProse, Form::Link, Form::Opaque]);
         let form = if layout == Layout::Links && form != Form::Opaque { Form::Link } else { form };
         students.push(Student { name: pick(rng, &NAMES), user, is_right: rng.below(3) > 0, form });
