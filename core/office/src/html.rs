@@ -12,9 +12,9 @@ const ADDRESSES_MAX: usize = 100;
 /// The number of characters that are kept of an image's address, which may hold the whole image.
 const SOURCE_LENGTH_MAX: usize = 100;
 
-/// Returns whether `text` begins like a whole HTML page.
+/// Returns whether `text` begins like a whole HTML page or a table.
 pub fn is_page(text: &str) -> bool {
-    ["<!doctype html", "<html"].iter().any(|start| {
+    ["<!doctype html", "<html", "<table"].iter().any(|start| {
         text.trim_start().get(..start.len()).is_some_and(|head| head.eq_ignore_ascii_case(start))
     })
 }
@@ -54,6 +54,9 @@ struct Page {
     hidden_start: Option<usize>,
     heading_count: usize,
     is_in_opening_heading: bool,
+    /// The index in `text` at which the open cell of a table begins.
+    cell_start: Option<usize>,
+    is_between_cells: bool,
 }
 
 impl Page {
@@ -76,7 +79,8 @@ impl Page {
                 self.redirect = attribute("content").split_once('=').map(|(_, url)| url.to_owned());
             }
             "a" => self.addresses.push(attribute("href").to_owned()),
-            "img" | "iframe" => {
+            "object" => self.addresses.push(attribute("data").to_owned()),
+            _ if !attribute("src").is_empty() => {
                 self.addresses.push(attribute("src").chars().take(SOURCE_LENGTH_MAX).collect());
             }
             _ => {}
@@ -96,9 +100,30 @@ impl Page {
             && (self.is_from_canvas || self.text.trim() == self.title.trim())
         {
             self.text.clear();
-        } else if matches!(name, "td" | "th") {
+            self.cell_start = self.cell_start.and(Some(0));
+        }
+    }
+
+    /// Writes a table as tab-separated values, however its HTML is laid out. `tag` is that of a
+    /// table, a row or a cell, each of which ends the open cell.
+    fn separate_cells(&mut self, tag: &Tag) {
+        if let Some(start) = self.cell_start.take() {
+            let content = self.text.split_off(start);
+            let cell = content.trim();
+            // A first cell is not quoted, because it may only be a frame around an answer.
+            if self.text.ends_with('\t') && cell.contains(['\n', '\t']) {
+                self.text += &format!("\"{}\"", cell.replace('"', "\"\""));
+            } else {
+                self.text += cell;
+            }
             self.text.push('\t');
         }
+
+        let is_start = tag.kind == TagKind::StartTag;
+        if is_start && matches!(&*tag.name, "td" | "th") {
+            self.cell_start = Some(self.text.len());
+        }
+        self.is_between_cells = self.cell_start.is_none() && (is_start || &*tag.name != "table");
     }
 }
 
@@ -110,8 +135,12 @@ impl TokenSink for Sink {
     fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
         let mut page = self.0.borrow_mut();
         match token {
+            Token::CharacterTokens(part) if page.is_between_cells && part.trim().is_empty() => {}
             Token::CharacterTokens(part) => page.text.push_str(&part),
             Token::TagToken(tag) => {
+                if matches!(&*tag.name, "table" | "tr" | "td" | "th") {
+                    page.separate_cells(&tag);
+                }
                 if breaks_line(&tag.name) && !page.text.ends_with('\n') {
                     page.text.push('\n');
                 }

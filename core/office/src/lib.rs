@@ -53,10 +53,20 @@ impl File {
             return Ok(text);
         }
 
-        let is_from_canvas = CanvasName::parse(self.name()).is_some_and(|name| name.is_page());
-        let text = html::extract_text(&text, is_from_canvas);
+        let text = self.page_text(&text);
         ensure!(!text.is_empty(), phrase!("the page has no text", "这个网页里没有文字"));
         Ok(text)
+    }
+
+    /// Returns whether this is Moodle's or Canvas's page for a typed answer, with nothing in it.
+    fn is_empty_text_box(&self) -> bool {
+        let is_empty =
+            |bytes| decode_file(bytes).is_ok_and(|html| self.page_text(&html).is_empty());
+        self.path.ends_with("text.html") && self.bytes.as_deref().is_ok_and(is_empty)
+    }
+
+    fn page_text(&self, html: &str) -> String {
+        html::extract_text(html, CanvasName::parse(self.name()).is_some_and(|name| name.is_page()))
     }
 }
 

@@ -1,13 +1,17 @@
 //! Groups the files downloaded from a course system by student.
 //!
 //! Moodle and Canvas encode the student in the name of a folder or file. In any other download,
-//! each top-level folder or file counts as one student.
+//! each top-level folder or file counts as one student. Where a path has several names, the
+//! outermost wins, unless it holds a class.
 
-use super::canvas::{CanvasName, may_be_several_students};
+use super::canvas::{CanvasName, Download, is_class_folder, may_be_several_students};
 use super::{File, TEXT_MAX};
 use anyhow::{Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+
+/// The maximum number of a student's file names that each row of [`submissions_csv`] repeats.
+const FILE_NAMES_MAX: usize = 20;
 
 /// The files that one student submitted.
 pub struct StudentFiles<'a> {
@@ -67,10 +71,8 @@ pub fn group_by_student<'a>(files: &[&'a File]) -> Vec<StudentFiles<'a>> {
 
     let mut students = BTreeMap::new();
     for ((file, path), in_canvas) in files.iter().zip(&paths).zip(canvas_authors) {
-        let in_moodle =
-            path.iter().enumerate().find_map(|(depth, part)| Some((depth, parse_moodle(part)?)));
-        let (depth, author) = in_moodle
-            .or(in_canvas)
+        let (depth, author) = in_canvas
+            .or_else(|| find_moodle_author(path))
             .unwrap_or_else(|| (shared_depth, Author::named(stem(path, shared_depth))));
         let new = || StudentFiles {
             path: path[..=depth].join("/"),
@@ -78,6 +80,17 @@ pub fn group_by_student<'a>(files: &[&'a File]) -> Vec<StudentFiles<'a>> {
             files: Vec::new(),
         };
         students.entry(author.clone()).or_insert_with(new).files.push(*file);
+    }
+
+    // An LMS also writes a page for a text box that was left empty beside an upload.
+    let is_upload = |file: &&File| {
+        !file.is_empty_text_box()
+            && !file.bytes.as_ref().is_ok_and(|bytes| bytes.trim_ascii().is_empty())
+    };
+    for student in students.values_mut() {
+        if student.files.iter().any(is_upload) {
+            student.files.retain(|file| !file.is_empty_text_box());
+        }
     }
     students.into_values().collect()
 }
@@ -102,6 +115,11 @@ fn parse_moodle(part: &str) -> Option<Author> {
     Some(Author { moodle_participant: number.to_owned(), ..Author::named(name) })
 }
 
+/// Returns the outermost of Moodle's names in `path`, with its depth.
+fn find_moodle_author(path: &[&str]) -> Option<(usize, Author)> {
+    path.iter().enumerate().find_map(|(depth, part)| Some((depth, parse_moodle(part)?)))
+}
+
 /// Returns the file or archive in `path` that has one of Canvas's names, with its depth. The parts
 /// that all paths share are tried last, because the download's own name may match by accident.
 fn find_canvas_name(path: &[&str], shared_depth: usize) -> Option<(usize, CanvasName)> {
@@ -111,6 +129,57 @@ fn find_canvas_name(path: &[&str], shared_depth: usize) -> Option<(usize, Canvas
         .find_map(|depth| Some((depth, CanvasName::parse(path[depth])?)))
 }
 
+/// Returns Canvas's name in each path, unless one of Moodle's names takes precedence.
+fn find_canvas_names(paths: &[Vec<&str>], shared_depth: usize) -> Vec<Option<(usize, CanvasName)>> {
+    let mut moodle_authors = BTreeMap::<_, BTreeSet<_>>::new();
+    let mut names: Vec<_> = paths.iter().map(|path| find_canvas_name(path, shared_depth)).collect();
+    for (path, name) in paths.iter().zip(&mut names) {
+        if let Some((depth, _)) = *name
+            && let Some((moodle_depth, author)) = find_moodle_author(path)
+        {
+            if (shared_depth..moodle_depth).contains(&depth) {
+                moodle_authors.entry(&path[..=depth]).or_default().insert(author);
+            } else {
+                *name = None;
+            }
+        }
+    }
+
+    // An archive with several of Moodle's students is a download, whatever it is called.
+    for (path, name) in paths.iter().zip(&mut names) {
+        name.take_if(|(depth, _)| {
+            moodle_authors.get(&path[..=*depth]).is_some_and(|authors| authors.len() > 1)
+        });
+    }
+    names
+}
+
+/// Returns the top-level folders and archives that are one student's, even if a file in them has one
+/// of Canvas's names.
+fn find_student_folders<'a>(
+    paths: &[Vec<&'a str>],
+    names: &[Option<(usize, CanvasName)>],
+    shared_depth: usize,
+    download: &Download,
+) -> BTreeSet<&'a str> {
+    // The key `None` stands for the top level itself.
+    let mut folders = BTreeMap::<_, Vec<_>>::new();
+    for (path, found) in paths.iter().zip(names) {
+        let depth = found.as_ref().map_or(path.len() - 1, |(depth, _)| *depth);
+        let folder = (depth > shared_depth).then_some(path[shared_depth]);
+        folders.entry(folder).or_default().push(found.as_ref().map(|(_, name)| name));
+    }
+
+    // Beside a class, a folder may be a further download with one latecomer.
+    let has_class = folders.values().any(|files| is_class_folder(files));
+    folders.retain(|_, files| {
+        let is_plausible =
+            files.iter().all(|name| name.is_some_and(|name| download.is_plausible(name)));
+        !(is_class_folder(files) || has_class && is_plausible)
+    });
+    folders.into_keys().flatten().collect()
+}
+
 /// Returns the author of each file that has one of Canvas's names, and the depth that names them.
 /// Files are kept apart if the whole download suggests that their names only resemble Canvas's.
 fn find_canvas_authors(
@@ -118,11 +187,15 @@ fn find_canvas_authors(
     paths: &[Vec<&str>],
     shared_depth: usize,
 ) -> Vec<Option<(usize, Author)>> {
-    let names: Vec<_> = paths.iter().map(|path| find_canvas_name(path, shared_depth)).collect();
-    let students: BTreeSet<_> = names.iter().flatten().map(|(_, name)| &name.student).collect();
+    let names = find_canvas_names(paths, shared_depth);
+    let download = Download::new(&names.iter().flatten().map(|(_, name)| name).collect::<Vec<_>>());
+    let student_folders = find_student_folders(paths, &names, shared_depth, &download);
+
     let mut users = BTreeMap::<_, BTreeMap<_, Vec<_>>>::new();
     for (index, found) in names.iter().enumerate() {
-        if let Some((depth, name)) = found {
+        if let Some((depth, name)) = found
+            && !student_folders.contains(paths[index][shared_depth])
+        {
             let by_student = users.entry(&name.user).or_default();
             by_student.entry(&name.student).or_default().push((index, *depth, name));
         }
@@ -139,10 +212,16 @@ fn find_canvas_authors(
             let uploads: BTreeMap<_, _> =
                 group.iter().map(|&(index, depth, name)| (&paths[index][..=depth], name)).collect();
             let uploads: Vec<_> = uploads.into_values().collect();
-            let is_doubtful = may_be_several_students(&uploads, is_unique && students.len() > 1);
+            let is_plausible = uploads.iter().any(|name| download.is_plausible(name));
+            let has_classmates = is_unique && is_plausible && download.has_classmate(uploads[0]);
+            let is_doubtful = may_be_several_students(&uploads, has_classmates);
 
             for &(index, depth, name) in group {
                 let wraps_class = may_be_class && depth < shared_depth && !name.is_distinctive();
+                if wraps_class && !is_plausible {
+                    continue;
+                }
+
                 authors[index] = Some(if is_doubtful || wraps_class {
                     let path = &paths[index];
                     let depth = depth.max(shared_depth);
@@ -151,13 +230,27 @@ fn find_canvas_authors(
                     (depth, Author { possible_author, ..Author::named(&parts.join("/")) })
                 } else {
                     let id = if name.is_anonymous() { String::new() } else { name.user.clone() };
-                    let canvas_id = if is_unique { name.user.clone() } else { String::new() };
+                    let canvas_id =
+                        if is_unique && is_plausible { name.user.clone() } else { String::new() };
                     (depth, Author { id, canvas_id, ..Author::named(&name.student) })
                 });
             }
         }
     }
+
+    distrust_ids_among_lookalikes(&mut authors);
     authors
+}
+
+/// Removes Canvas's user numbers if most names of the download only resemble Canvas's.
+fn distrust_ids_among_lookalikes(authors: &mut [Option<(usize, Author)>]) {
+    let distinct: BTreeSet<_> = authors.iter().flatten().map(|(_, author)| author).collect();
+    let lookalike_count = distinct.iter().filter(|author| author.canvas_id.is_empty()).count();
+    if 2 * lookalike_count > distinct.len() {
+        for (_, author) in authors.iter_mut().flatten() {
+            author.canvas_id.clear();
+        }
+    }
 }
 
 /// Returns CSV with a row for each file: its student, and its text or the reason it is unreadable.
@@ -176,8 +269,10 @@ pub fn submissions_csv(files: &[File]) -> Result<String> {
         "Not read",
         "Canvas ID",
         "Possible author",
+        "Files of this author",
     ])?;
     for StudentFiles { author, files, .. } in group_by_student(&files.iter().collect::<Vec<_>>()) {
+        let names: Vec<_> = files.iter().take(FILE_NAMES_MAX).map(|file| file.name()).collect();
         for file in files {
             let (text, error) = file.decode_text().map_or_else(
                 |error| (String::new(), format!("{error:#}")),
@@ -191,6 +286,7 @@ pub fn submissions_csv(files: &[File]) -> Result<String> {
                 &error,
                 &author.canvas_id,
                 &author.possible_author,
+                &names.join("/"),
             ])?;
             ensure!(
                 writer.get_ref().len() <= TEXT_MAX,

@@ -38,7 +38,7 @@ use switchyard_import::table::COURSE_EXPORT_BYTES_MAX;
 use switchyard_session::exercise::{
     self, Assignment, CodeError, ReplayMatch, exercise_name_in_code, puzzle,
 };
-use switchyard_session::link;
+use unread::is_run_link;
 
 pub(crate) use exported_table::starts_with_header;
 #[doc(hidden)]
@@ -50,7 +50,7 @@ pub use {
     roster::{Ownership, Roster},
     sheets::{is_class_table, is_table, read_attempts},
     student::{IdentitySource, RosterRow, Student},
-    unread::{Unread, names_file_or_link},
+    unread::Unread,
 };
 
 /// The maximum number of entries read from one text.
@@ -305,10 +305,6 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
         code.student = roster.student_of_row(code.student);
     }
     (found, roster)
-}
-
-fn is_run_link(word: &str) -> bool {
-    word.rsplit_once('#').is_some_and(|(_, fragment)| link::is_link(fragment))
 }
 
 /// Removes the attempts without a code that cannot affect a score, unless a student has no other.

@@ -279,8 +279,14 @@ fn best_attempt(
     if has_answer && grader.has_several_files() {
         attempts.clear();
     }
+
+    let names: Vec<_> = files.iter().map(File::name).collect();
+    let refers_elsewhere = answers.iter().filter_map(|file| file.decode_text().ok()).any(|text| {
+        !grader.has_several_files() && Unread::beside_answer(&text, &names) != Unread::Nothing
+    });
     attempts.retain(|file| {
-        file.decode_text().map_or(true, |text| Unread::from_text(&text).withholds_score(has_answer))
+        file.decode_text()
+            .map_or(true, |text| Unread::from_text(&text, &names).withholds_score(has_answer))
     });
     attempts.extend(answers);
 
@@ -300,6 +306,8 @@ fn best_attempt(
 
     if attempts.len() > ATTEMPTS_MAX {
         read_error = Some(anyhow!("only the last {ATTEMPTS_MAX} files or attempts were graded"));
+    } else if read_error.is_none() && refers_elsewhere {
+        read_error = Some(anyhow!("the text refers to a file or a link that was not read"));
     } else if read_error.is_none() && unread.withholds_score(has_answer) {
         read_error = Some(anyhow!("{NO_ANSWER}. If it is a file, grade the download of the files"));
     }

@@ -62,7 +62,7 @@ const LAYOUTS: [Layout; 17] = [
     Layout::Text("From: NAME ID <MAIL>\n\nHello,\nCODE\n"),
     Layout::Download { argument: "all.zip", path: "all/NAME_USER_assignsubmission_file/FILE.txt" },
     Layout::Download { argument: "all", path: "all/NAME_USER_assignsubmission_file_FILE.txt" },
-    Layout::Download { argument: "all.zip", path: "all/NAME_USER_FILE_code.txt" },
+    Layout::Download { argument: "all.zip", path: "all/NAME_USER_FILE_code-FILE.txt" },
     Layout::Download { argument: "all.zip", path: "all/NAME (USER) ID/FILE.txt" },
     Layout::Download { argument: "all", path: "all/NAME (USER) ID/FILE.txt" },
 ];

@@ -6,7 +6,7 @@
 use crate::lms_exports_cli::{
     completion_code_for, folder_with_files, run_grade, run_in_folder, zip_archive,
 };
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 const SCRIPT: &str = "fn key(task, now) { task.remaining }\nfn preemptive() { true }";
 
@@ -20,6 +20,97 @@ fn scores(folder: &Path, arguments: &str) -> Vec<String> {
     scores
 }
 
+/// Writes files that are given as `PATH=TEXT|…`. In a text, `$` is a right code, and `%` is a code
+/// for another exercise.
+fn write_files(name: &str, files: &str) -> PathBuf {
+    let other_code = include_str!("../../../tests/released/1/codes.txt").lines().nth(4).unwrap();
+    let files = files.replace('$', &completion_code_for("")).replace('%', other_code);
+    let files = files.split('|').map(|file| file.split_once('=').unwrap());
+    folder_with_files(name, &files.map(|(path, text)| (path, text.as_bytes())).collect::<Vec<_>>())
+}
+
+#[test]
+fn the_outermost_name_is_the_students_unless_it_holds_a_class() {
+    for (files, expected) in [
+        ("a/os_lab_2_2027_final.txt=$|a/old.txt=%|b/x.txt=%", "a|1 b|0"),
+        ("a/hw_1_2027_code.txt=$|b/hw_1_2027_code.txt=", "a|1 b|0"),
+        ("a/cs_101_2027_code.txt=$|b/x.txt=", "a|1 b|0"),
+        ("a_501_9001_x.zip/C_3_assignsubmission_file/x.txt=$|b_502_9002_x.txt=", "a|1 b|0"),
+        ("all/a_501_9001_x.txt=|all/b_502_9002_x.txt=|late/a_501_9003_y.txt=$", "a|1 b|0"),
+        ("os_hw_2027_0102_all.zip/a.txt=$|os_hw_2027_0102_all.zip/b.txt=%", "a|1 b|0"),
+        (
+            "cs_101_2027_x.zip/a_1_assignsubmission_file/x.txt=$|\
+          cs_101_2027_x.zip/b_2_assignsubmission_file/x.txt=|c.txt=",
+            "a|1 b|0 c|0",
+        ),
+    ] {
+        let (rows, _) =
+            run_grade(&write_files("outermost", files), "queues .", &["student", "score"]);
+        assert_eq!(rows.join(" "), expected, "{files}");
+    }
+}
+
+#[test]
+fn a_file_of_any_type_is_a_student_of_its_own() {
+    for (files, expected) in [
+        ("a.txt=$|b.bmp=\0\0x|c.tar.xz=\0\0x", ["1", "", ""]),
+        (
+            "IMG_20270101_101500_1.jpg=\0\0x|cs_101_2027001_a.txt=$|cs_101_2027002_b.txt=",
+            ["", "1", ""],
+        ),
+    ] {
+        assert_eq!(scores(&write_files("any-type", files), "."), expected, "{files}");
+    }
+}
+
+#[test]
+fn a_wrong_code_gets_0_unless_a_better_answer_may_be_elsewhere() {
+    for (files, expected) in [
+        ("b/x.txt=%|b/onlinetext.html=<html><body></body></html>", "0"),
+        ("b/x.txt=%|b/README.md=My answer is in `x.txt`.", "0"),
+        ("b/x.txt=%|b/README.md=Title\n========================================", "0"),
+        ("b/x.txt=%|b/README.md=My answer is in `y.txt`.", ""),
+        ("b/x.txt=%|b/onlinetext.html=<video src='https://example.org/1'></video>", ""),
+        ("b/onlinetext.html=<html><body></body></html>", ""),
+        ("b.html=<p>%</p><a href='https://example.org/1'>y.txt</a>", ""),
+        ("b.html=<p>%</p><img src='/users/1/files/2'>", ""),
+    ] {
+        let folder = write_files("elsewhere", &format!("a/x.txt=$|{files}"));
+        assert_eq!(scores(&folder, "."), ["1", expected], "{files}");
+    }
+}
+
+#[test]
+fn a_students_id_before_a_date_is_not_a_canvas_id() {
+    let code = completion_code_for("2027001");
+    for [first, second] in [["20270102", "20270103"], ["0102", "0103"], ["1102", "1102"]] {
+        let folder = write_files(
+            "dated",
+            &format!("a_2027001_{first}_x.txt=|b_2027002_{second}_x.txt={code}"),
+        );
+        for command in ["grade queues", "class"] {
+            let [csv, notes] = run_in_folder(&folder, &format!("{command} . --format canvas"));
+            assert!(csv.ends_with("a,,2027001,,,0\nb,,2027002,,,0\n"), "{command}: {csv}");
+            assert!(notes.contains("no Canvas id"), "{command}: {notes}");
+        }
+    }
+}
+
+#[test]
+fn a_copied_code_gets_0_if_it_is_the_only_code() {
+    let table = format!("all.csv=Name,ID,Code\nA,501,{}\nB,502,", completion_code_for("502"));
+    assert_eq!(scores(&write_files("only-copy", &table), "all.csv"), ["0", "0"]);
+}
+
+#[test]
+fn a_table_in_html_is_read_in_any_layout() {
+    let table = "all.xls=<html><table><tr><th>Name</th><th>Code</th></tr>\
+                 <tr><td><p>A</p></td><td>Here:<br>$</td></tr><tr><td>B<td></table>";
+    for table in [table.to_owned(), table.replace('>', ">\n\t")] {
+        assert_eq!(scores(&write_files("html-table", &table), "all.xls"), ["1", "0"], "{table}");
+    }
+}
+
 #[test]
 fn files_that_only_resemble_those_of_canvas_are_not_merged() {
     let code = completion_code_for("");
@@ -28,7 +119,9 @@ fn files_that_only_resemble_those_of_canvas_are_not_merged() {
         "os_hw_101_2027001_a.txt os_hw_101_2027002_b.txt",
         "hw_1_2027001_a.txt hw_1_2027002_b.txt lab_2_2027003_c.txt",
         "cs_101_2027_a.txt cs_101_2027_b.txt os_102_2027_c.txt",
-        "a/hw_1_2027_code.txt b/hw_1_2027_code.txt",
+        "cs_101_2027001_code.txt cs_101_2027002_code.txt os_102_2027003_code.txt",
+        "lab_2027_2027001_a.txt lab_2027_2027002_b.txt z_2027004_0102_c.txt",
+        "lab_2027_2027001_a.txt lab_2027_2027002_b.txt z_2027004_1102_c.txt",
         "hw1_question_1_2027001_a.txt hw1_question_2_2027002_b.txt",
     ] {
         let files: Vec<_> = names.split(' ').zip([code.as_bytes(), b"", b""]).collect();
@@ -36,7 +129,8 @@ fn files_that_only_resemble_those_of_canvas_are_not_merged() {
         for arguments in [".", names] {
             assert_eq!(scores(&folder, arguments), ["1", "", "0"][..files.len()], "{names}");
         }
-        let [_, notes] = run_in_folder(&folder, "class .");
+        let [csv, notes] = run_in_folder(&folder, "class . --format canvas");
+        assert!(csv.lines().skip(1).all(|row| row.split(',').nth(1) == Some("")), "{csv}");
         assert!(notes.contains("may be several students'"), "{notes}");
     }
 }
@@ -72,6 +166,12 @@ fn a_row_without_an_answer_has_no_score_unless_it_is_blank() {
         "name,id,sis_id,1: Hard?,2: Paste,3: Or attach\nA,1,11,No,$,\nB,2,12,No,,b.txt\nC,3,13,No,,",
         "Name,Response 1\nA,$\nB,Sent by mail\nC,-",
         "Full name,Status,Online text\nA,Submitted for grading,$\nB,Submitted for grading,\nC,No submission,",
+        "Name,Code,Or attach it\nA,$,\nB,,code.xlsx\nC,<Unanswered>,",
+        "Name,Code,Other\nA,$,\nB,,hw.tar.xz\nC,,3.5",
+        "姓名,答案,附件\n甲,$,\n乙,,答案.xlsx\n丙,未作答,(空)",
+        "姓名,答案,其他\n甲,$,\n乙,,作业.docx（1.2KB）\n丙,(空),",
+        "Name,Code,Your GitHub\nA,$,https://example.org/a\nB,Later,\nC,,https://example.org/c",
+        "Name,Code,Your work\nA,$,https://example.org/a\nB,,https://example.org/b\nC,,",
         "A,$\nB,https://example.org/b\nC,",
     ] {
         let table = table.replace('$', &completion_code_for(""));
@@ -85,7 +185,15 @@ fn a_script_in_a_document_passes_or_has_no_score() {
     for (name, text, expected) in [
         ("a.html", format!("<p>Here is my answer:</p><pre>{SCRIPT}</pre>"), "2"),
         ("a.md", format!("# Homework\n```rust\n{SCRIPT}\n```"), "2"),
-        ("a.rhai", format!("Student A\n{SCRIPT} Thank you!"), "2"),
+        ("a.rhai", format!("Student A\n{SCRIPT} Thank you!"), ""),
+        ("a.txt", format!("{SCRIPT}\nlet me know if this is OK"), "2"),
+        ("a.txt", format!("fn key returns the time:\nfn key(task, now)\n{SCRIPT}"), "2"),
+        ("a.csv", format!("Name,Script\nA,\"{SCRIPT}\nlet me know\""), "2"),
+        ("a.csv", "Name,Script\nA,\"let me explain\nby mail\"".to_owned(), ""),
+        ("a.txt", format!("x = 5;\n{SCRIPT}"), ""),
+        ("a.rhai", format!("x = 5;\n{SCRIPT}"), "0"),
+        ("a.rhai", format!("{SCRIPT}\nfun other(task) {{ 1 }}"), "0"),
+        ("a.rhai", format!("{SCRIPT}\nthis is broken("), "0"),
         ("a.txt", SCRIPT.replace('\n', "\nAnd then:\n"), "2"),
         ("a.txt", format!("Answer: {SCRIPT}"), ""),
         ("a.txt", SCRIPT.replace("true", "1 &lt; 2"), ""),

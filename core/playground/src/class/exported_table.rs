@@ -7,11 +7,11 @@
 
 use super::headings::{
     ColumnKind, asks_for_answer, canvas_id_column, classify_heading, is_canvas_question,
-    look_up_heading,
+    look_up_heading, mentions_work,
 };
 use super::pasted;
 use super::student::{IdentitySource, Student};
-use super::unread::{Unread, names_file_or_link};
+use super::unread::{Unread, is_file_name, names_file_or_link};
 use std::cmp::Reverse;
 use switchyard_base::order::Sort as _;
 use switchyard_import::table::split_records;
@@ -231,6 +231,31 @@ fn column_kinds(header: &[String], rows: &[Record]) -> Vec<(ColumnKind, usize)> 
     kinds
 }
 
+/// Returns for each column whether it asks for an address that is no answer, such as a home page.
+/// Most students who gave an answer have a link there too, so it does not stand in for one.
+fn find_unrelated_links(
+    header: &[String],
+    rows: &[Record],
+    is_answer: AnswerPredicate,
+) -> Vec<bool> {
+    let mut answer_count = 0;
+    let mut link_counts = vec![0; header.len()];
+    for (_, cells) in rows {
+        if cells.iter().any(|cell| is_answer(cell)) {
+            answer_count += 1;
+            for (count, cell) in link_counts.iter_mut().zip(cells) {
+                *count += usize::from(cell.contains("://"));
+            }
+        }
+    }
+
+    header
+        .iter()
+        .zip(link_counts)
+        .map(|(heading, count)| 2 * count > answer_count && !mentions_work(heading))
+        .collect()
+}
+
 /// Returns for each row what it hands in besides answers. A table also has scores and other
 /// questions, so a cell counts only if its column is for answers, or if it names a file or a link.
 fn find_unread(
@@ -248,14 +273,19 @@ fn find_unread(
         }
     }
     let is_column_unknown = !is_for_answers.contains(&true);
+    let is_unrelated = find_unrelated_links(header, rows, is_answer);
+    let files_column = kinds.iter().position(|(kind, _)| *kind == ColumnKind::OwnFiles);
 
-    let classify = |(column, cell): (usize, &String)| {
+    let classify = |column: usize, cell: &str, own_files: &[&str]| {
         let kind = kinds.get(column).map_or(ColumnKind::Answer, |(kind, _)| *kind);
         let is_handed_in = is_for_answers[column]
-            || names_file_or_link(cell)
+            || names_file_or_link(cell) && is_unrelated.get(column) != Some(&true)
+            || column > 0 && is_file_name(cell)
             || is_column_unknown && cell.contains(char::is_alphabetic);
-        if kind == ColumnKind::Answer && is_handed_in && !is_answer(cell) {
-            Unread::from_text(cell)
+        if kind == ColumnKind::Answer && is_answer(cell) {
+            Unread::beside_answer(cell, own_files)
+        } else if kind == ColumnKind::Answer && is_handed_in {
+            Unread::from_text(cell, own_files)
         } else if SUBMITTED_STATES.iter().any(|state| cell.starts_with(state)) {
             // The worksheet does not list uploaded files.
             Unread::Remark
@@ -263,9 +293,14 @@ fn find_unread(
             Unread::Nothing
         }
     };
-    rows.iter()
-        .map(|(_, cells)| cells.iter().enumerate().map(classify).max().unwrap_or_default())
-        .collect()
+    let classify_row = |(_, cells): &Record| {
+        let names = files_column.and_then(|column| cells.get(column));
+        let own_files: Vec<_> = names.iter().flat_map(|names| names.split('/')).collect();
+        let doubts =
+            cells.iter().enumerate().map(|(column, cell)| classify(column, cell, &own_files));
+        doubts.max().unwrap_or_default()
+    };
+    rows.iter().map(classify_row).collect()
 }
 
 fn attempts_from_rows(
@@ -365,10 +400,11 @@ fn attempts_from_rows(
                 .enumerate()
                 .filter(move |(column, text)| wanted(field(*column)) && !text.is_empty())
         };
-        let answers: Vec<_> =
-            cells_where(|field| !matches!(field, ColumnKind::Skipped | ColumnKind::ReadFailure))
-                .map(|(_, text)| text.clone())
-                .collect();
+        let answers: Vec<_> = cells_where(|field| {
+            !matches!(field, ColumnKind::Skipped | ColumnKind::ReadFailure | ColumnKind::OwnFiles)
+        })
+        .map(|(_, text)| text.clone())
+        .collect();
         let read_error = cells_where(|field| field == ColumnKind::ReadFailure)
             .next()
             .map(|(_, text)| text.clone());

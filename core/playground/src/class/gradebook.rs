@@ -58,6 +58,7 @@ impl GradedClass {
         for entry in &self.entries {
             let is_checked = entry.verdict.is_solved()
                 || entry.verdict == CodeVerdict::Unsolved
+                || entry.verdict == CodeVerdict::OtherStudent && names_known_exercise(entry)
                 || entry.verdict == CodeVerdict::NotRead && !entry.code.is_empty();
             if is_checked
                 && exercises.len() < EXERCISES_MAX

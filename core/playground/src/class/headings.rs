@@ -16,6 +16,8 @@ pub enum ColumnKind {
     CanvasId,
     /// The label of files that may be one student's.
     PossibleAuthor,
+    /// The names of all files of the row's student, separated by `/`.
+    OwnFiles,
     /// The reason why a submitted file could not be read.
     ReadFailure,
     /// A column that holds neither student details nor an answer.
@@ -26,7 +28,7 @@ pub enum ColumnKind {
 
 /// The `|`-separated headings of each column kind. If two columns are of one kind, the heading
 /// listed earlier wins.
-const HEADINGS: [(ColumnKind, &str); 12] = [
+const HEADINGS: [(ColumnKind, &str); 13] = [
     (
         ColumnKind::Id,
         "id number|student id|student number|student no|学号|matriculation number|sis id|sis user id|user id|id|identifier",
@@ -42,6 +44,7 @@ const HEADINGS: [(ColumnKind, &str); 12] = [
     (ColumnKind::MoodleParticipant, "moodle participant|moodle 参与者编号"),
     (ColumnKind::CanvasId, "canvas id|canvas user id"),
     (ColumnKind::PossibleAuthor, "possible author"),
+    (ColumnKind::OwnFiles, "files of this author"),
     (ColumnKind::ReadFailure, "not read"),
     (
         ColumnKind::Skipped,
@@ -110,9 +113,17 @@ pub fn classify_heading(heading: &str) -> (ColumnKind, usize) {
 pub fn asks_for_answer(heading: &str) -> bool {
     let text = normalise(heading);
     matches!(look_up_heading(heading), Some((ColumnKind::Answer, _)))
-        || ["upload", "online text", "completion code", "上传", "完成码"]
+        || ["upload", "attach", "online text", "completion code", "上传", "附件", "完成码"]
             .iter()
             .any(|word| text.contains(word))
+}
+
+/// Returns whether a heading may be about the student's work.
+pub fn mentions_work(heading: &str) -> bool {
+    let text = normalise(heading);
+    "answer response solution work code script file 答 作业 代码 文件"
+        .split(' ')
+        .any(|word| text.contains(word))
 }
 
 /// Returns whether a heading is a question of Canvas's quiz report, such as `4711: Your code`.

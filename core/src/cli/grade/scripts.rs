@@ -3,7 +3,8 @@
 
 use super::report::TestStatus;
 use super::script_text::{
-    has_function, has_markup, normalise_typography, remove_prose, starts_like_script,
+    SplitText, has_function, has_markup, normalise_typography, resembles_code, split_declarations,
+    starts_like_script,
 };
 use super::submissions::{ensure_no_other_link, find_run_link, is_table_cell};
 use super::{Attempt, GradedWork, Grader, NO_ANSWER, TestResult};
@@ -83,17 +84,19 @@ impl<'a> ScriptGrader<'a> {
         let Some(error) = error else { return Ok(work) };
         ensure!(!is_one_line_cell, "the script is on one line and {error}. {DAMAGED_CELL_ADVICE}");
 
+        let is_script_file = file.has_extension(&["rhai"]);
+        let SplitText { script, rest } = split_declarations(text);
         // A stray brace makes the code after it look like prose.
-        let has_stray_brace =
-            file.has_extension(&["rhai"]) && text.matches('{').count() != text.matches('}').count();
-        if has_function(text)
-            && !has_stray_brace
-            && let Some(source) = remove_prose(text)
-        {
-            // Only a full score shows that no part of the script was taken for prose.
-            let work = self.run(&source, None).work;
+        let is_broken_code = text.matches('{').count() != text.matches('}').count()
+            || rest.iter().all(|line| resembles_code(line) && !has_function(line));
+        let is_all_code = rest.is_empty() || is_script_file && is_broken_code;
+        if has_function(text) && !is_all_code {
+            // Prose is expected only in a document, and only a full score shows that no part of the
+            // script was taken for it.
+            let is_prose = !is_script_file && !rest.iter().any(|line| resembles_code(line));
+            let work = self.run(&script, None).work;
             ensure!(
-                work.has_passed(),
+                is_prose && work.has_passed(),
                 "the text holds more than a script, and {error}; the script alone seems to score {}/{}",
                 work.score(),
                 work.results.len()
@@ -101,7 +104,7 @@ impl<'a> ScriptGrader<'a> {
             return Ok(work);
         }
 
-        let is_plain_script = file.has_extension(&["rhai"]) && starts_like_script(text);
+        let is_plain_script = is_script_file && starts_like_script(text);
         let is_formatted = file.has_extension(&["html", "htm"]) || has_markup(text);
         ensure!(is_plain_script || !is_formatted, "the script is in formatted text and {error}");
         Ok(work)

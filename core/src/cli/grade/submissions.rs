@@ -213,14 +213,12 @@ fn is_single_student_folder(
         .iter()
         .partition(|group| group.files.iter().any(|file| grader.is_submission(file)));
     // Another file with the same extension as the only submission is taken to come from a classmate
-    // who gave no answer. So is any document, if no other argument could hold the class.
+    // who gave no answer. So is any other file, if no other argument could hold the class.
     let is_classmate = |other: &&StudentFiles| {
         let extension = Path::new(&other.path).extension();
         let has_same_type =
             extension.is_some() && extension == Path::new(&submissions[0].path).extension();
-        let is_document =
-            class::names_file_or_link(other.files[0].name()) && !grader.has_several_files();
-        !is_companion(other) && (has_same_type || is_only_argument && is_document)
+        !is_companion(other) && (has_same_type || is_only_argument && !grader.has_several_files())
     };
     file_groups.iter().all(StudentFiles::is_standalone_file)
         && (file_groups.len() == 1 || submissions.len() == 1 && !others.iter().any(is_classmate))
@@ -278,9 +276,10 @@ fn read_table_rows(
 /// the result of decoding it.
 pub fn find_run_link(text: &str) -> Option<(&str, Result<RunLink>)> {
     let run = run_links(text).next().map(|(address, link)| (address, Ok(link)));
-    run.or_else(|| {
-        link::is_link(text).then(|| (text.trim(), RunLink::decode(text.trim()).map_err(Into::into)))
-    })
+    // A run is stored in the fragment, so an address without one leads to something else.
+    let is_other_address = text.contains("://") && !text.contains('#');
+    let is_run = link::is_link(text) && !is_other_address;
+    run.or_else(|| is_run.then(|| (text.trim(), RunLink::decode(text.trim()).map_err(Into::into))))
 }
 
 /// Returns `work`, unless it falls short and `text` links to a run other than `graded_address`.
