@@ -19,8 +19,10 @@ mod recording_json;
 use crate::{Recording, Text, text};
 use switchyard_history::{Error, SourcePosition};
 
-/// The maximum size of a trace or log, in bytes.
+/// The maximum size of a log, a recording or a trace of Jaeger, in bytes.
 const BYTES_MAX: usize = 32_000_000;
+/// The maximum size of an OpenTelemetry trace, in bytes. A browser has less memory for it.
+const OTLP_BYTES_MAX: usize = if cfg!(target_arch = "wasm32") { BYTES_MAX } else { 100_000_000 };
 /// The maximum number of characters kept of a name or an event's text.
 const TEXT_MAX: usize = 300;
 const START_OF_FILE: SourcePosition = SourcePosition { line: 1, column: 1 };
@@ -59,7 +61,9 @@ pub fn read_with(text: &str, selection: &LogSelection) -> Result<Recording, Erro
         if is_default && recording_json::is_recording(text) {
             &recording_json::read
         } else if is_default && otlp::is_trace(text) {
-            &otlp::read
+            let advice = "export fewer traces, for example with switchyard run --set until=5s";
+            check_size(text, OTLP_BYTES_MAX, advice)?;
+            return otlp::read(text);
         } else if is_default && jaeger::is_trace(text) {
             &jaeger::read
         } else if !is_default || shiviz::is_log(text) {
@@ -73,13 +77,17 @@ pub fn read_with(text: &str, selection: &LogSelection) -> Result<Recording, Erro
                 ..Recording::default()
             });
         };
-    if text.len() > BYTES_MAX {
-        return Err(error_at(
-            START_OF_FILE,
-            format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000),
-        ));
-    }
+    check_size(text, BYTES_MAX, "record a shorter run")?;
     reader(text)
+}
+
+fn check_size(text: &str, bytes_max: usize, advice: &str) -> Result<(), Error> {
+    if text.len() > bytes_max {
+        let megabytes = bytes_max / 1_000_000;
+        let message = format!("the text is too long: expected at most {megabytes} MB; {advice}");
+        return Err(error_at(START_OF_FILE, message));
+    }
+    Ok(())
 }
 
 /// Returns a sentence about the input `lines` that were skipped, or `None` if there are none.

@@ -75,7 +75,7 @@ pub fn read_recording(source: &str) -> Result<Vec<u8>> {
         .with_context(|| format!("{} cannot be read", name()))?;
     ensure!(
         bytes.len() <= BYTES_MAX,
-        "{} is too long: expected at most {} MB",
+        "{} is too long: expected at most {} MB; record a shorter run",
         name(),
         BYTES_MAX / 1_000_000
     );
@@ -86,20 +86,7 @@ pub fn read_recording(source: &str) -> Result<Vec<u8>> {
 /// a built-in of the same name.
 pub fn open_lab_input(source: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
     if is_file(source) {
-        let bytes = read_recording(source)?;
-        // Fall back to raw UTF-8, because an event's text may contain any character. NUL and ESC
-        // are still rejected. ESC starts a terminal colour code, which would be mistaken for part
-        // of a value.
-        let raw = || {
-            str::from_utf8(&bytes)
-                .ok()
-                .filter(|text| !text.contains(['\0', '\x1b']))
-                .map(Cow::Borrowed)
-        };
-        let text = import::decode_text(&bytes)
-            .or_else(|error| raw().ok_or(error))
-            .with_context(|| input::display_name(source))?;
-        return open_text(&text, overrides).with_context(|| input::display_name(source));
+        return parse_file(source, |text| open_text(text, overrides));
     }
     let names: Vec<_> = builtins()
         .map(|experiment| experiment.name)
@@ -112,6 +99,21 @@ pub fn open_lab_input(source: &str, overrides: &[(&str, &str)]) -> Result<LabInp
         );
     }
     open_text(source, overrides)
+}
+
+/// Decodes a file or standard input, and passes its text to `parse`. Errors name the file.
+fn parse_file<T>(source: &str, parse: impl FnOnce(&str) -> Result<T>) -> Result<T> {
+    let bytes = read_recording(source)?;
+    // Fall back to raw UTF-8, because an event's text may contain any character. NUL and ESC
+    // are still rejected. ESC starts a terminal colour code, which would be mistaken for part
+    // of a value.
+    let raw = || {
+        str::from_utf8(&bytes).ok().filter(|text| !text.contains(['\0', '\x1b'])).map(Cow::Borrowed)
+    };
+    let text = import::decode_text(&bytes)
+        .or_else(|error| raw().ok_or(error))
+        .with_context(|| input::display_name(source))?;
+    parse(&text).with_context(|| input::display_name(source))
 }
 
 fn open_text(text: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {

@@ -1,7 +1,10 @@
 //! Renders an experiment, a history or a trace as a diagram (`switchyard draw`), and an experiment
 //! as text (`switchyard run`).
 
-use super::{Source, adapt_help_for_experiments, format_output, open_lab_input};
+use super::{
+    Source, adapt_help_for_experiments, format_output, is_file, open_lab_input, open_text,
+    parse_file,
+};
 use crate::cli::provenance::Provenance;
 use crate::cli::{EXIT_NEGATIVE_VERDICT, check, output};
 use anyhow::{Context as _, Error, Result};
@@ -12,7 +15,8 @@ use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::lab::LabInput;
-use switchyard_diagram::{JudgedRecording, Language, Options, Theme, View};
+use switchyard::scenario::TEXT_LIMIT;
+use switchyard_diagram::{JudgedRecording, Language, Options, Recording, Theme, View};
 use switchyard_history::{Consistency, ConsistencyCheck, Criterion, Verdict, judge};
 
 const INPUT_HELP: &str = "A history, a trace or an experiment: a file, `-` for standard input, a link, or a name from \
@@ -60,12 +64,24 @@ fn parse_variant<T: DeserializeOwned>(text: &str) -> Result<T, String> {
     serde_json::from_value(text.into()).map_err(|error| error.to_string())
 }
 
-/// Returns the recording of the input (its operations and messages) with a consistency verdict.
-fn judge_recording(input: &LabInput, consistency: Option<Criterion>) -> Result<JudgedRecording> {
+/// Returns the recording of the input: its operations and messages.
+fn recording_of(input: &LabInput) -> Result<Recording> {
     let recording = input.recording().map_err(Error::msg)?;
-    let recording = recording
-        .context("this is a scenario of the scheduler: to see it, open it with switchyard serve")?;
-    Ok(JudgedRecording::with_criterion(recording, consistency)?)
+    recording
+        .context("this is a scenario of the scheduler: to see it, open it with switchyard serve")
+}
+
+fn open_recording(source: &str, overrides: &[(&str, &str)]) -> Result<Recording> {
+    if !is_file(source) {
+        return recording_of(&open_lab_input(source, overrides)?);
+    }
+    parse_file(source, |text| {
+        // JSON of this length is no experiment, and scanning it for an experiment's keys is slow.
+        if text.len() > TEXT_LIMIT && text.starts_with('{') && overrides.is_empty() {
+            return Ok(switchyard_diagram::read(text)?);
+        }
+        recording_of(&open_text(text, overrides)?)
+    })
 }
 
 impl Draw {
@@ -75,8 +91,8 @@ impl Draw {
         overrides.extend(
             shiviz_overrides.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))),
         );
-        let judged =
-            judge_recording(&open_lab_input(&self.source.subject, &overrides)?, self.consistency)?;
+        let recording = open_recording(&self.source.subject, &overrides)?;
+        let judged = JudgedRecording::with_criterion(recording, self.consistency)?;
         if !self.source.overrides.scripts.is_empty() {
             output::print_note(
                 "--script has no effect, because a recorded history or trace has no policies",
@@ -120,7 +136,7 @@ pub fn report_experiment(
     as_json: bool,
     file: Option<&Path>,
 ) -> Result<ExitCode> {
-    let judged = judge_recording(input, None)?;
+    let judged = JudgedRecording::with_criterion(recording_of(input)?, None)?;
     let caption = judged.caption(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();
     let data = serde_json::json!({"story": caption, "verdict": verdict, "recording": judged.recording, "made_by": provenance});
