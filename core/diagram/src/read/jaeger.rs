@@ -72,8 +72,13 @@ fn record(span: &Value) -> Result<SpanRecord, Error> {
         kind: format!("SPAN_KIND_{}", str_or_empty(tag("span.kind")).to_ascii_uppercase()).into(),
         start: Time(start),
         end: nanoseconds(&span["duration"]).map(|duration| Time(start.saturating_add(duration))),
-        status: json!({"code": if is_error { otlp::STATUS_CODE_ERROR } else { 0 }}),
-        is_cut_short: false,
+        status: json!({
+            "code": if is_error { otlp::STATUS_CODE_ERROR } else { 0 },
+            "message": tag("otel.status_description"),
+        }),
+        attributes: otlp::Attributes::from_pairs(
+            items(&span["tags"]).iter().map(|tag| (str_or_empty(&tag["key"]), &tag["value"])),
+        ),
         events: items(&span["logs"]).iter().filter_map(event).collect(),
     })
 }

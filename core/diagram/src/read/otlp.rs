@@ -2,9 +2,10 @@
 //!
 //! Each service becomes a lane (a column of the sequence diagram), and each span event a mark on
 //! it. A span whose parent is in another service implies a request message. If that parent is a
-//! client span that outlasts the child, the child's end implies the reply. Several children of one
-//! client span are retries or hedges: only the first is sent at the client's start, and only one
-//! replies. Links are ignored, and so are all attributes except [`UNFINISHED_ATTRIBUTE`].
+//! client span that outlasts the child, the child's end implies the reply. Its children in one
+//! service are retries or hedges: only the first is sent at the client's start, and only one
+//! replies. A client span that failed has a reply only if [`may_have_reply`] finds a sign of one.
+//! Links are ignored, and so are all attributes except those in [`Attributes`].
 
 use super::{START_OF_FILE, error_at, json_error, sanitised};
 use crate::{Mark, Message, Recording, Severity, Span, Text, TimeScale, text};
@@ -23,6 +24,11 @@ const SPAN_KIND_PRODUCER: i64 = 4;
 
 /// The attribute with which `switchyard run` marks a span that its run's end cut short.
 const UNFINISHED_ATTRIBUTE: &str = "switchyard.unfinished";
+/// Parts of the status messages with which a client reports that it got no response.
+const NO_RESPONSE_WORDS: [&str; 6] =
+    ["timeout", "timed out", "deadline", "cancel", "unreachable", "ejected"];
+/// The gRPC codes that a client sets without a response: CANCELLED, DEADLINE_EXCEEDED, UNAVAILABLE.
+const NO_RESPONSE_GRPC_CODES: [i64; 3] = [1, 4, 14];
 
 #[derive(Deserialize)]
 struct Export {
@@ -74,21 +80,67 @@ pub(super) struct SpanRecord {
     pub status: Value,
     #[serde(default)]
     pub events: Vec<Event>,
-    /// Whether the span has [`UNFINISHED_ATTRIBUTE`].
-    #[serde(default, rename = "attributes", deserialize_with = "has_unfinished_attribute")]
-    pub is_cut_short: bool,
+    #[serde(default, deserialize_with = "deserialize_attributes")]
+    pub attributes: Attributes,
 }
 
 impl SpanRecord {
     fn is_finished(&self) -> bool {
-        self.end.is_some() && !self.is_cut_short
+        self.end.is_some() && !self.attributes.is_cut_short
+    }
+
+    fn has_failed(&self) -> bool {
+        is_enum_value(&self.status["code"], STATUS_CODE_ERROR, "STATUS_CODE_ERROR")
+    }
+
+    fn status_mentions(&self, words: &[&str]) -> bool {
+        let message = self.status["message"].as_str().unwrap_or_default().to_ascii_lowercase();
+        words.iter().any(|word| message.contains(word))
     }
 }
 
-fn has_unfinished_attribute<'de, D: Deserializer<'de>>(input: D) -> Result<bool, D::Error> {
-    let attributes = Value::deserialize(input)?;
-    let mut attributes = attributes.as_array().into_iter().flatten();
-    Ok(attributes.any(|attribute| attribute["key"] == UNFINISHED_ATTRIBUTE))
+/// The facts that are read from a span's attributes.
+#[derive(Default)]
+pub(super) struct Attributes {
+    /// Whether the span has [`UNFINISHED_ATTRIBUTE`].
+    is_cut_short: bool,
+    /// Whether a response arrived, if the span has a status code of HTTP or gRPC.
+    has_response: Option<bool>,
+}
+
+impl Attributes {
+    pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a Value)>) -> Self {
+        let mut attributes = Self::default();
+        for (key, value) in pairs {
+            match key {
+                UNFINISHED_ATTRIBUTE => attributes.is_cut_short = true,
+                "http.response.status_code" | "http.status_code" => {
+                    attributes.has_response = integer(value).map(|code| code > 0);
+                }
+                "rpc.grpc.status_code" => {
+                    attributes.has_response =
+                        integer(value).map(|code| !NO_RESPONSE_GRPC_CODES.contains(&code));
+                }
+                _ => {}
+            }
+        }
+        attributes
+    }
+}
+
+fn deserialize_attributes<'de, D: Deserializer<'de>>(input: D) -> Result<Attributes, D::Error> {
+    let list = Value::deserialize(input)?;
+    let pairs = list.as_array().into_iter().flatten().filter_map(|attribute| {
+        // A value is wrapped in an object whose only key names its type.
+        let value = attribute["value"].as_object().and_then(|typed| typed.values().next());
+        Some((attribute["key"].as_str()?, value.unwrap_or(&Value::Null)))
+    });
+    Ok(Attributes::from_pairs(pairs))
+}
+
+/// Reads an integer that is written as a number or as a string.
+fn integer(value: &Value) -> Option<i64> {
+    value.as_i64().or_else(|| value.as_str()?.parse().ok())
 }
 
 #[derive(Deserialize)]
@@ -108,8 +160,7 @@ impl TryFrom<Value> for Time {
     type Error = &'static str;
 
     fn try_from(value: Value) -> Result<Self, Self::Error> {
-        let number = value.as_i64().or_else(|| value.as_str()?.parse().ok());
-        number
+        integer(&value)
             .filter(|number| *number >= 0)
             .map(Self)
             .ok_or("expected a whole number of nanoseconds since 1970")
@@ -178,12 +229,7 @@ pub(super) fn recording_from_spans(
             recording.lanes.push(services[*service].clone());
             recording.lanes.len() - 1
         });
-        let severity =
-            if is_enum_value(&record.status["code"], STATUS_CODE_ERROR, "STATUS_CODE_ERROR") {
-                Severity::Fault
-            } else {
-                Severity::Plain
-            };
+        let severity = if record.has_failed() { Severity::Fault } else { Severity::Plain };
         let name = sanitised(&record.name);
         let mut text = if severity == Severity::Fault {
             text!("{name} (error)", "{name}（出错）")
@@ -245,28 +291,34 @@ fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
     let is_client =
         |span: usize| is_enum_value(&records[span].kind, SPAN_KIND_CLIENT, "SPAN_KIND_CLIENT");
 
-    // A client's reply comes from the last child to end in time. A hedge that is cancelled may end
-    // together with the winner, so a tie goes to a child without an error.
-    let rank = |child: usize| (spans[child].to, spans[child].tone != Severity::Fault);
-    let mut repliers = vec![None; spans.len()];
+    // The reply of each service comes from its last child to end in time. A cancelled hedge may end
+    // after the winner, so a child with the client's own outcome takes precedence.
+    let mut repliers = BTreeMap::new();
     for &(parent, child) in &links {
+        let client = &records[parent];
+        let rank =
+            |span: usize| (records[span].has_failed() == client.has_failed(), spans[span].to);
+        let replier: &mut Option<usize> = repliers.entry((parent, spans[child].lane)).or_default();
+        // A failure that was retried did not end the call.
+        replier
+            .take_if(|other| records[*other].has_failed() && spans[*other].to < spans[child].from);
         if is_client(parent)
-            && !records[parent].is_cut_short
-            && records[child].is_finished()
+            && may_have_reply(client, &records[child])
             && spans[child].to <= spans[parent].to
-            && repliers[parent].is_none_or(|other| rank(other) <= rank(child))
+            && replier.is_none_or(|other| rank(other) <= rank(child))
         {
-            repliers[parent] = Some(child);
+            *replier = Some(child);
         }
     }
 
     let mut messages = Vec::new();
     let mut replies = Vec::new();
-    let mut has_sent = vec![false; spans.len()];
+    let mut sent_calls = BTreeSet::new();
     for (parent_index, child_index) in links {
         let parent = &spans[parent_index];
         let child = &spans[child_index];
-        let is_first = !std::mem::replace(&mut has_sent[parent_index], true);
+        let call = (parent_index, child.lane);
+        let is_first = sent_calls.insert(call);
         let is_sent_at_start = (is_first && is_client(parent_index))
             || is_enum_value(&records[parent_index].kind, SPAN_KIND_PRODUCER, "SPAN_KIND_PRODUCER");
         messages.push(Message {
@@ -276,7 +328,7 @@ fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
             arrived: Some(child.from),
             label: String::new(),
         });
-        if repliers[parent_index] == Some(child_index) {
+        if repliers[&call] == Some(child_index) {
             let list = if child.from < child.to { &mut replies } else { &mut messages };
             list.push(Message {
                 from: child.lane,
@@ -292,6 +344,23 @@ fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
     let mut messages: Vec<_> = replies.into_iter().rev().chain(messages).collect();
     messages.order_by_key(|message| message.sent);
     messages
+}
+
+/// Returns whether the outcomes of two spans allow that a reply from `server` ended `client`.
+fn may_have_reply(client: &SpanRecord, server: &SpanRecord) -> bool {
+    if client.attributes.is_cut_short || !server.is_finished() {
+        return false;
+    }
+    if !client.has_failed() {
+        return true;
+    }
+
+    // A response such as HTTP's 404 is an error for the client alone.
+    client.attributes.has_response.unwrap_or_else(|| {
+        server.has_failed()
+            && !server.status_mentions(&["cancel"])
+            && !client.status_mentions(&NO_RESPONSE_WORDS)
+    })
 }
 
 /// Returns the indices of each parent and child in different services, in the children's order.

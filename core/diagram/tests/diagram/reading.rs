@@ -110,6 +110,77 @@ fn a_call_that_outlasts_its_run_has_no_reply() {
     assert_eq!(messages(&read(&text).unwrap()), ["web@0>db@1", "web@5>db@5"]);
 }
 
+/// Returns the messages of a call from 0 to 9 with the further fields `client`. Each child has a
+/// service, a start, an end and further fields.
+fn messages_of_call(client: &str, children: &[(&str, u8, u8, &str)]) -> Vec<String> {
+    let line = |service: &str, from: u8, to: u8, fields: String| {
+        format!(
+            r#"{{"resourceSpans": [{{
+              "resource": {{"attributes": [{{"key": "service.name", "value": {{"stringValue": "{service}"}}}}]}},
+              "scopeSpans": [{{"spans": [{{"startTimeUnixNano": {from}, "endTimeUnixNano": {to}, {fields}}}]}}]}}]}}"#
+        )
+    };
+    let mut text = line("web", 0, 9, format!(r#""spanId": "a", "kind": 3{client}"#));
+    for &(service, from, to, fields) in children {
+        text += &line(service, from, to, format!(r#""parentSpanId": "a"{fields}"#));
+    }
+    messages(&read(&text).unwrap())
+}
+
+const FAILED: &str = r#", "status": {"code": 2}"#;
+
+#[test]
+fn each_service_under_a_client_span_is_called_and_replies() {
+    assert_eq!(
+        messages_of_call("", &[("a", 1, 5, ""), ("b", 2, 8, "")]),
+        ["web@0>a@1", "web@0>b@2", "a@5>web@9", "b@8>web@9"]
+    );
+}
+
+#[test]
+fn a_failed_call_has_a_reply_only_with_a_sign_of_one() {
+    let with_code = |key, code| {
+        format!(r#"{FAILED}, "attributes": [{{"key": "{key}", "value": {{"intValue": {code}}}}}]"#)
+    };
+    for (client, server, count) in [
+        (FAILED, "", 1),
+        (FAILED, FAILED, 2),
+        (r#", "status": {"code": 2, "message": "Timeout"}"#, FAILED, 1),
+        (FAILED, r#", "status": {"code": 2, "message": "cancelled"}"#, 1),
+        (&with_code("http.response.status_code", 404), "", 2),
+        (&with_code("rpc.grpc.status_code", 5), "", 2),
+        (&with_code("rpc.grpc.status_code", 4), FAILED, 1),
+    ] {
+        assert_eq!(
+            messages_of_call(client, &[("db", 1, 8, server)]).len(),
+            count,
+            "{client}{server}"
+        );
+    }
+}
+
+#[test]
+fn neither_a_retried_failure_nor_a_cancelled_hedge_replies() {
+    assert_eq!(
+        messages_of_call(FAILED, &[("db", 1, 2, FAILED), ("db", 5, 12, "")]),
+        ["web@0>db@1", "web@5>db@5"]
+    );
+    assert_eq!(
+        messages_of_call("", &[("db", 1, 7, ""), ("db", 5, 9, FAILED)]),
+        ["web@0>db@1", "web@5>db@5", "db@7>web@9"]
+    );
+}
+
+#[test]
+#[cfg(not(target_arch = "wasm32"))]
+fn a_trace_may_be_longer_than_a_log_and_gets_advice_at_its_limit() {
+    let padded = |bytes| [RETRIED_CALL, &" ".repeat(bytes)].concat();
+    assert_eq!(read(&padded(32_000_000)).unwrap().spans.len(), 3);
+
+    let error = read(&padded(100_000_000)).unwrap_err().to_string();
+    assert!(error.contains("at most 100 MB; export fewer traces"), "{error}");
+}
+
 #[test]
 fn histories_are_not_taken_for_logs() {
     let json = r#"{"process":0,"type":"invoke","f":"read"} {"process":0,"type":"ok","f":"read","value":1}"#;
