@@ -196,7 +196,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 .write_history(options.watching.backfill_start_micros(run.world.now()), &mut out)?;
         }
         Format::Otlp => {
-            let mut traces = OtlpTraces::default();
+            let mut traces = OtlpTraces::new(&loaded.config.scenario);
             run.world.record_calls();
             run.run_to_end(&mut traces, |world, traces| {
                 traces.collect_ended_tasks(world);

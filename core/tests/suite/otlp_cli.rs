@@ -114,9 +114,16 @@ fn text<'a>(object: &'a Value, key: &str) -> &'a str {
 /// Returns what [`Export::tree`] should, according to a replay of `request`.
 fn replayed_tree(world: &World, request: &str) -> BTreeMap<String, Option<String>> {
     let spans = world.request_spans(request.parse().unwrap()).unwrap().spans;
+    let has_reached_tier = |attempt: usize| {
+        use SpanKind::{Admission, Connection, ControlPlane, Network};
+        spans.iter().any(|span| {
+            span.parent == Some(attempt)
+                && !matches!(span.kind, Admission | Connection | ControlPlane | Network)
+        })
+    };
     let name = |index: usize| match spans[index].kind {
         SpanKind::Request => Some(spans[index].request.to_string()),
-        SpanKind::Attempt => Some(spans[index].task?.to_string()),
+        SpanKind::Attempt if has_reached_tier(index) => Some(spans[index].task?.to_string()),
         _ => None,
     };
     (0..spans.len())
@@ -189,4 +196,115 @@ fn classes_share_a_service_within_a_tier_and_in_a_system_without_calls() {
         let json = folder.run_ok("run shop.yaml --format otlp");
         assert_eq!(switchyard_diagram::read(&json).unwrap().lanes, expected, "{calls}");
     }
+}
+
+/// One request, which works for 10 ms and then makes a call of 100 ms.
+const ONE_CALL: &str = "
+version: 1
+until: 2s
+nodes: [{name: web, cpu: 4}, {name: db}]
+workload:
+  - {class: web, nodes: [web], tasks: [{work: 10ms}], calls: [{class: db}]}
+  - {class: db, nodes: [db], timeout: 500ms, service: {fixed: 100ms}}
+";
+
+/// Exports [`ONE_CALL`] with the `overrides`, which are separated by spaces.
+fn export_one_call(folder: &TestFolder, overrides: &str) -> String {
+    folder.write("call.yaml", ONE_CALL);
+    let overrides = overrides.replace(' ', " --set ");
+    folder.run_ok(&format!("run call.yaml --format otlp --start 0 --set {overrides}"))
+}
+
+/// Describes the spans whose name has `prefix` by service, times in milliseconds and error.
+fn timeline(json: &str, prefix: &str) -> String {
+    let mut lines = Vec::new();
+    for span in Export::parse(json).0.values() {
+        if text(span, "name").starts_with(prefix) {
+            let [from, to] = ["startTimeUnixNano", "endTimeUnixNano"]
+                .map(|key| text(span, key).parse::<u64>().unwrap() / 1_000_000);
+            let error = span["status"]["message"].as_str().unwrap_or("ok");
+            lines.push(format!("{} {from}-{to} {error}", text(span, "service.name")));
+        }
+    }
+    lines.join(", ")
+}
+
+#[test]
+fn a_tier_is_charged_for_its_queue_but_not_for_the_network_or_its_callers_pool() {
+    let folder = TestFolder::new("otlp-times");
+    let json = export_one_call(&folder, "network.latency=20ms");
+    assert_eq!(timeline(&json, "call"), "web 50-190 ok");
+    assert_eq!(timeline(&json, "task"), "web 40-190 ok, db 70-170 ok");
+    assert_eq!(timeline(&json, "attempt"), "web 40-190 ok, db 70-170 ok");
+
+    for (setting, task_start, attempt_start) in [
+        ("workload.0.calls.0.connections=1", 110, 110),
+        ("workload.1.binding=early", 20, 20),
+        ("workload.1.binding=late", 20, 110),
+    ] {
+        let tasks = r#"workload.0.tasks=[{"work":10ms},{"work":20ms}]"#;
+        let json = export_one_call(&folder, &format!("{tasks} {setting}"));
+        for (prefix, start) in [("task", task_start), ("attempt", attempt_start)] {
+            let expected = format!("web 0-110 ok, web 0-210 ok, db 10-110 ok, db {start}-210 ok");
+            assert_eq!(timeline(&json, prefix), expected, "{setting}");
+        }
+    }
+}
+
+#[test]
+fn a_failed_call_fails_its_caller_and_a_timeout_has_no_reply() {
+    let folder = TestFolder::new("otlp-failures");
+    let retry = r#"workload.1.timeout=50ms workload.1.retry={"fixed":{"base":200ms,"attempts":2}}"#;
+    for (overrides, tasks, senders) in [
+        (r#"script=[{"at":5ms,"isolate":db}]"#, "web 0-510 downstream", "web"),
+        (r#"script=[{"at":5ms,"crash":db}]"#, "web 0-10 downstream", "web"),
+        (r#"script=[{"at":50ms,"isolate":db}]"#, "web 0-510 downstream, db 10-110 ok", "web"),
+        (r#"script=[{"at":50ms,"crash":db}]"#, "web 0-50 downstream, db 10-50 error", "db web"),
+        (retry, "web 0-310 downstream, db 10-110 ok, db 260-360 ok", "web"),
+        (
+            "workload.1.timeout=50ms policies.client.cancel=true",
+            "web 0-60 downstream, db 10-60 cancelled",
+            "web",
+        ),
+        (
+            "workload.1.timeout=50ms workload.0.timeout=20ms",
+            "web 0-60 downstream, db 10-110 ok",
+            "",
+        ),
+        (
+            "workload.1.timeout=50ms workload.0.calls.0.optional=true",
+            "web 0-60 ok, db 10-110 ok",
+            "web",
+        ),
+    ] {
+        let json = export_one_call(&folder, overrides);
+        assert_eq!(timeline(&json, "task"), tasks, "{overrides}");
+
+        let recording = switchyard_diagram::read(&json).unwrap();
+        let mut repliers = Vec::new();
+        for message in &recording.messages {
+            let arrow = [message.from, message.to].map(|lane| &*recording.lanes[lane]);
+            if matches!(arrow, ["db", "web"] | ["web", "switchyard"]) {
+                repliers.push(arrow[0]);
+            }
+        }
+        assert_eq!(repliers.join(" "), senders, "{overrides}");
+    }
+}
+
+#[test]
+fn a_call_that_a_full_tier_refuses_has_a_span_there() {
+    let folder = TestFolder::new("otlp-refusal");
+    let tasks = r#"workload.0.tasks=[{"work":10ms},{"work":20ms},{"work":30ms}]"#;
+    let json = export_one_call(&folder, &format!("{tasks} workload.1.queue_limit=1"));
+    assert_eq!(timeline(&json, "task db"), "db 10-110 ok, db 20-210 ok, db 30-30 rejected");
+}
+
+#[test]
+fn the_spans_of_a_system_without_calls_include_the_network() {
+    let folder = TestFolder::new("otlp-no-calls");
+    let overrides = r#"network.latency=20ms workload=[{"timeout":1s,"tasks":[{"work":10ms}]}]"#;
+    let json = export_one_call(&folder, overrides);
+    assert_eq!(timeline(&json, "task"), "switchyard 0-70 ok");
+    assert_eq!(timeline(&json, "attempt"), "switchyard 20-70 ok");
 }

@@ -2,13 +2,14 @@
 //!
 //! Each task is a span, with a child span for each attempt. A client request is the root span of
 //! the tasks sent for it. A call is a request too, and its parent is the attempt that made it. Each
-//! tier is a service.
+//! tier is a service, whose spans cover only the time that a task spends there.
 
 mod span;
+mod visits;
 
 use serde_json::json;
 use span::{CLIENT, CONSUMER, INTERNAL, PRODUCER, SERVER, Span, attributes};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 use switchyard::clock::Time;
 use switchyard::export::lives::{Attempt, LifecycleTracker, TaskLifecycle};
@@ -19,6 +20,7 @@ use switchyard::trace::{
     DecisionCandidate, Event, EventKind, Fingerprint, ResilienceEvent, Sink, Site,
 };
 use switchyard::world::{BegunCall, World};
+use visits::{Visit, VisitTracker};
 
 /// The service of the clients, and of all tasks in a system without calls.
 const DEFAULT_SERVICE: &str = "switchyard";
@@ -32,6 +34,8 @@ const FIRST_ATTEMPT_TAG: u64 = 3;
 #[derive(Default)]
 pub struct OtlpTraces {
     task_tracker: LifecycleTracker,
+    /// `None` in a system without calls, which is one service that includes its clients and network.
+    visit_tracker: Option<VisitTracker>,
     /// The tasks that have ended. [`Self::write`] adds the others, and sorts all by ID.
     tasks: Vec<TaskLifecycle>,
     requests: BTreeMap<RequestId, Request>,
@@ -39,6 +43,8 @@ pub struct OtlpTraces {
     attempts: BTreeMap<Seq, RequestId>,
     /// The request that each task was sent for.
     request_by_task: BTreeMap<TaskId, RequestId>,
+    /// The task and number of each attempt that lost a required call. [`Self::write`] fills it.
+    failed_callers: BTreeSet<(TaskId, u32)>,
 }
 
 #[derive(Clone, Copy)]
@@ -59,6 +65,10 @@ struct Service<'a> {
 impl Sink for OtlpTraces {
     fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         self.task_tracker.on_event(&event, candidates);
+        if let Some(tracker) = &mut self.visit_tracker {
+            tracker.on_event(&event);
+        }
+
         if let EventKind::TaskArrived { task, .. } = event.kind {
             self.request_by_task.extend(
                 event
@@ -104,6 +114,11 @@ impl Sink for OtlpTraces {
 }
 
 impl OtlpTraces {
+    pub fn new(scenario: &Scenario) -> Self {
+        let has_calls = scenario.workload.iter().any(|source| source.calls.is_some());
+        Self { visit_tracker: has_calls.then(VisitTracker::default), ..Self::default() }
+    }
+
     /// Collects the tasks that have ended, while `world` still retains their names.
     pub fn collect_ended_tasks(&mut self, world: &World) {
         self.tasks.extend(self.task_tracker.take_ended(world));
@@ -121,6 +136,15 @@ impl OtlpTraces {
         self.collect_ended_tasks(world);
         self.tasks.extend(self.task_tracker.take_open());
         self.tasks.sort_unstable_by_key(|history| history.task);
+        for (&id, request) in &self.requests {
+            if request.failure.is_some()
+                && let Some(call) = world.begun_call(id)
+                && !call.is_optional
+                && !call.is_async
+            {
+                self.failed_callers.insert((call.caller, call.caller_attempt));
+            }
+        }
 
         let run_attributes = [
             ("service.namespace", DEFAULT_SERVICE.into()),
@@ -135,7 +159,7 @@ impl OtlpTraces {
         let separator = |index| if index == 0 { "" } else { "," };
 
         write!(out, r#"{{"resourceSpans":["#)?;
-        for (index, (name, service)) in self.services(scenario, world).into_iter().enumerate() {
+        for (index, (name, service)) in self.services(world).into_iter().enumerate() {
             let mut resource = vec![("service.name", json!(name))];
             resource.extend_from_slice(&run_attributes);
             let resource = attributes(resource);
@@ -143,7 +167,11 @@ impl OtlpTraces {
             write!(out, r#""scopeSpans":[{{"scope":{{"name":"switchyard"}},"spans":["#)?;
 
             let requests = service.requests.iter().map(|id| self.request_span(*id, world));
-            let tasks = service.tasks.iter().flat_map(|history| self.task_spans(history, world));
+            let tasks = service
+                .tasks
+                .iter()
+                .filter_map(|history| self.task_spans(history, world))
+                .flatten();
             for (index, span) in requests.chain(tasks).enumerate() {
                 let json = span.json(trace_id_prefix, epoch, world.now());
                 write!(out, "{}{json}", separator(index))?;
@@ -154,13 +182,9 @@ impl OtlpTraces {
     }
 
     /// Groups the requests and tasks by the name of their service, in order of first use.
-    fn services<'a>(
-        &'a self,
-        scenario: &Scenario,
-        world: &'a World,
-    ) -> Vec<(&'a str, Service<'a>)> {
+    fn services<'a>(&'a self, world: &'a World) -> Vec<(&'a str, Service<'a>)> {
         let tiers = world.tier_names_by_class();
-        let has_calls = scenario.workload.iter().any(|source| source.calls.is_some());
+        let has_calls = self.visit_tracker.is_some();
         let service_of = |history: &TaskLifecycle| match tiers[history.class.index()] {
             Some(tier) if has_calls => tier,
             _ => DEFAULT_SERVICE,
@@ -218,21 +242,20 @@ impl OtlpTraces {
             from,
             to,
             attributes: vec![("switchyard.request", request.to_string().into())],
-            error: failure.map(|failure| json!(failure).as_str().unwrap_or("failed").to_owned()),
+            error: failure.map(failure_name),
         }
     }
 
-    /// Returns the span of a task, followed by those of its attempts.
-    fn task_spans(&self, history: &TaskLifecycle, world: &World) -> Vec<Span> {
+    /// Returns the span of a task, followed by those of its attempts. Returns `None` if the task
+    /// never reached its tier.
+    fn task_spans(&self, history: &TaskLifecycle, world: &World) -> Option<Vec<Span>> {
         let id = span_id(TASK_TAG, history.task.0);
         let request = self.request_by_task.get(&history.task).copied();
         let call = request.and_then(|request| world.begun_call(request));
-        let parent = request.map(|request| span_id(REQUEST_TAG, request.0));
-        let root = request.map_or(id, |request| self.root_span_id(request, world));
-        let mut spans = vec![Span {
-            root,
+        let mut task = Span {
+            root: request.map_or(id, |request| self.root_span_id(request, world)),
             id,
-            parent,
+            parent: request.map(|request| span_id(REQUEST_TAG, request.0)),
             name: format!("task {}", world.class_name(history.class)).trim_end().to_owned(),
             kind: if call.is_some_and(|call| call.is_async) { CONSUMER } else { SERVER },
             from: history.arrival,
@@ -242,36 +265,74 @@ impl OtlpTraces {
                 ("switchyard.outcome", history.outcome.into()),
             ],
             error: (history.outcome == "rejected").then(|| history.outcome.to_owned()),
-        }];
+        };
 
-        for (tag, attempt) in tagged_attempts(history) {
-            let (requeued, reason) = attempt.requeued.unzip();
-            let mut attributes = vec![
+        // A task without a request is the root of its trace, so its span covers its whole life.
+        let visit = match &self.visit_tracker {
+            Some(tracker) if request.is_some() => Some(tracker.get(history.task)?),
+            _ => None,
+        };
+        if let Some(visit) = visit {
+            let last = history.last.as_ref().filter(|attempt| attempt.requeued.is_none());
+            let finished = last.and_then(|attempt| visit.attempt(attempt.number)?.finished);
+            task.narrow(visit.start()?, finished);
+
+            // No event reports an answer that the caller has stopped waiting for.
+            let has_failed_call = finished.is_some()
+                && last
+                    .is_some_and(|last| self.failed_callers.contains(&(history.task, last.number)));
+            let failure = visit.failure.or(has_failed_call.then_some(Failure::Downstream));
+            task.error = failure.map(failure_name).or(task.error);
+        }
+
+        let mut spans = attempt_spans(history, &task, visit, world);
+        spans.insert(0, task);
+        Some(spans)
+    }
+}
+
+/// Returns the children of the span `task`. With a `visit`, they cover only the time on a node.
+fn attempt_spans(
+    history: &TaskLifecycle,
+    task: &Span,
+    visit: Option<&Visit>,
+    world: &World,
+) -> Vec<Span> {
+    let mut spans = Vec::new();
+    for (tag, attempt) in tagged_attempts(history) {
+        let (requeued, reason) = attempt.requeued.unzip();
+        let mut span = Span {
+            root: task.root,
+            id: span_id(tag, history.task.0),
+            parent: Some(task.id),
+            name: "attempt".to_owned(),
+            kind: INTERNAL,
+            from: attempt.assigned,
+            to: requeued.or(history.end),
+            attributes: vec![
                 ("switchyard.attempt", attempt.number.into()),
                 ("switchyard.node", world.node_name(attempt.node).into()),
                 // The scheduling rule that chose the node.
                 ("switchyard.rule", attempt.rule_key().into()),
-            ];
-            attributes.extend(
-                attempt
-                    .started
-                    .map(|at| ("switchyard.queued_us", at.since(attempt.assigned).0.into())),
-            );
-            attributes.extend(reason.map(|reason| ("switchyard.requeued_for", reason.into())));
-            spans.push(Span {
-                root,
-                id: span_id(tag, history.task.0),
-                parent: Some(id),
-                name: "attempt".to_owned(),
-                kind: INTERNAL,
-                from: attempt.assigned,
-                to: requeued.or(history.end),
-                attributes,
-                error: reason.filter(|reason| reason.starts_with("node_")).map(str::to_owned),
-            });
+            ],
+            error: reason.filter(|reason| reason.starts_with("node_")).map(str::to_owned),
+        };
+        if let Some(on_node) = visit.and_then(|visit| visit.attempt(attempt.number)) {
+            let Some(start) = on_node.start() else { continue };
+            span.narrow(start, on_node.finished);
         }
-        spans
+
+        if let Some(started) = attempt.started {
+            span.attributes.push(("switchyard.queued_us", started.since(span.from).0.into()));
+        }
+        span.attributes.extend(reason.map(|reason| ("switchyard.requeued_for", reason.into())));
+        spans.push(span);
     }
+    spans
+}
+
+fn failure_name(failure: Failure) -> String {
+    json!(failure).as_str().unwrap_or("failed").to_owned()
 }
 
 /// Returns the attempts of a task, each with the tag of its span.

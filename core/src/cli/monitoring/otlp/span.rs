@@ -27,6 +27,12 @@ pub struct Span {
 }
 
 impl Span {
+    /// Makes the span start at `from` and end no later than `to`, but never before its start.
+    pub fn narrow(&mut self, from: Time, to: Option<Time>) {
+        self.from = from;
+        self.to = self.to.into_iter().chain(to).min().map(|to| to.max(from));
+    }
+
     pub fn json(mut self, trace_id_prefix: u64, epoch: u64, end: Time) -> Value {
         let nanos = |at: Time| ((u128::from(epoch) + u128::from(at.0)) * 1_000).to_string();
         self.attributes.extend(self.to.is_none().then(|| ("switchyard.unfinished", true.into())));
