@@ -1,4 +1,4 @@
-//! What pictures and reports show of Paxos: the decrees in progress, and the names of values.
+//! The parts of Paxos that pictures and reports show: the open decrees, and the names of values.
 
 use super::decree::Decree;
 use crate::{AnyReplica, Entries, Index, REPLICAS_MAX, Value};

@@ -124,7 +124,7 @@ fn messages_of_call(client: &str, children: &[(&str, u8, u8, &str)]) -> Vec<Stri
     for &(service, from, to, fields) in children {
         text += &line(service, from, to, format!(r#""parentSpanId": "a"{fields}"#));
     }
-    messages(&read(&text).unwrap())
+    messages(&read(&text).expect("the trace is valid"))
 }
 
 const FAILED: &str = r#", "status": {"code": 2}"#;
