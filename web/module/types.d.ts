@@ -3099,15 +3099,15 @@ export interface Health {
 export interface HomeworkOptions {
   /** The order in which jobs enter memory under that limit. */
   admission?: AdmissionOrder;
-  /** The time that a context switch takes, in the table's unit. */
+  /** The time that a context switch takes, in the unit of the sheets. */
   contextSwitch?: number;
   /** The number of CPUs, which share one ready queue. */
   cpus?: number;
   /**
-   * Whether the times of a table with a header are converted to seconds, as in version 0.1.2 and
-   * earlier. Otherwise they keep their unit.
+   * Whether the times of a table with a header keep their unit. Otherwise they are converted to
+   * seconds.
    */
-  inSeconds?: boolean;
+  keepUnit?: boolean;
   /** The language of pages and errors. */
   lang?: Lang;
   /** Whether a larger priority number means a higher priority. */
@@ -3129,7 +3129,7 @@ export interface HomeworkOptions {
    * Whether a preempted job goes to the back of its queue, under preemptive priority, mlfq and mlq.
    */
   preemptedToBack?: boolean;
-  /** The quantum of round robin, in the table's unit. */
+  /** The quantum of round robin, in the unit of the sheets. */
   quantum?: number;
   /** The random seed. A different seed gives different sheets. */
   seed?: number;
