@@ -74,7 +74,9 @@ export function serve(tool, work) {
       if (asked === edits) [status.textContent, result.hidden] = [said, false];
     } catch (error) {
       status.className = "wrong";
-      status.textContent = `${status.dataset.failed}${error instanceof Error ? error.message : String(error)}`;
+      const [reason, ...notes] = (error instanceof Error ? error.message : String(error)).split("\n");
+      status.textContent = `${status.dataset.failed}${reason}`;
+      for (const textContent of notes) status.append(Object.assign(document.createElement("small"), { textContent }));
       // A worker whose module did not load, or broke, would fail for ever.
       worker?.terminate();
       worker = undefined;

@@ -80,11 +80,12 @@ impl PastedTable {
     pub fn homework_notes(&self) -> Vec<String> {
         let mut notes = self.notes.clone();
         if self.is_converted {
-            notes.push(localise!(
+            let advice = localise!(
                 "the times were converted to seconds: to avoid that, choose \"Keep the table's \
                  unit\" (--keep-unit)",
                 "时间已换算成秒：如不想换算，请选择“保留表中的单位”（--keep-unit）"
-            ));
+            );
+            notes.insert(0, advice);
         }
         notes
     }
@@ -161,7 +162,7 @@ fn unit_note(seconds: f64) -> String {
     localise!(
         "all times are shown in the unit {}, which also applies to the quantum and to a context switch",
         "所有时间都以 {} 为单位显示，时间片和切换开销也用这个单位",
-        unit_symbol(seconds)
+        unit_symbol(seconds).replace("us", "μs")
     )
 }
 
