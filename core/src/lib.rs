@@ -127,14 +127,14 @@
 //! Depend on this crate alone: its documented paths are stable, and those of the crates
 //! `switchyard-NAME` behind it are not.
 
-pub use switchyard_laboratory as lab;
-pub use switchyard_playground::{
+pub use switchyard_api::{
     admit, balance, batch, builtin, causality, check, class, clock, cluster, consensus, cost,
     detect, diagnosis, dist, event_queue, exercise, expect, export, failure, graph, guard, heal,
     hint, homework, ids, import, jobs, kube, ledger, link, markup, optimize, partition, place,
     policy, predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, spans,
     standby, stats, subject, swarm, system, trace, view, world,
 };
+pub use switchyard_laboratory as lab;
 pub use switchyard_solve as solve;
 
 /// The older name of [`event_queue`].
@@ -142,7 +142,7 @@ pub use event_queue as pending;
 
 /// Scripted policies. With the feature `script`, a program calls `install` once to run them.
 pub mod script {
-    pub use switchyard_playground::script::{
+    pub use switchyard_api::script::{
         Example, Fault, Halt, INDEX, KEY, Name, PrintedLine, Role, Script, ScriptError,
         ScriptFailure, ScriptIdentifier, Slider, compile_and_list_params, number, score_to_number,
         sliders,

@@ -11,7 +11,7 @@ use std::{
     path::Path,
     process::{Command, Stdio},
 };
-use switchyard_picture::embed::{
+use switchyard_view::embed::{
     EmbedOptions,
     snippet::{Snippet, SnippetForm},
 };

@@ -13,7 +13,7 @@ use std::{
 
 use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, lab::LabInput, link};
-use switchyard_picture::embed::EmbedOptions;
+use switchyard_view::embed::EmbedOptions;
 use url::Url;
 use xtask::{files::list_files, site};
 

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;
 use serde_json::json;
 use switchyard::{builtin, clock::Time, link};
-use switchyard_picture::text::{Lang, scenario_headline};
+use switchyard_view::text::{Lang, scenario_headline};
 use xtask::{files::list_files, server::Server, site};
 
 use crate::files::open_file;

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::json;
 use switchyard::{builtin, clock::Time, link, scenario::RunConfig, subject::PictureKind};
-use switchyard_picture::{player::Player, subject::Picture, text::Lang};
+use switchyard_view::{pictures::Picture, player::Player, text::Lang};
 
 /// One scenario per kind of picture, with a time in milliseconds at which its knob makes a
 /// difference.

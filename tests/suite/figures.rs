@@ -15,12 +15,12 @@ use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::{Colour, SvgBuilder};
-use switchyard_picture::player::Player;
-use switchyard_picture::still::{ColourScheme, FigureKind, FigureOptions, draw};
-use switchyard_picture::subject::{Canvas, Picture};
-use switchyard_picture::text::Lang;
 use switchyard_support::scope::quick_or_full;
 use switchyard_tests::soak::progress;
+use switchyard_view::pictures::{Canvas, Picture};
+use switchyard_view::player::Player;
+use switchyard_view::still::{ColourScheme, FigureKind, FigureOptions, draw};
+use switchyard_view::text::Lang;
 
 /// The runs to draw: scenario key, time in milliseconds, colour scheme and language.
 const RUNS: [(&str, u64, ColourScheme, Lang); 6] = [

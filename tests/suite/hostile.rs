@@ -21,9 +21,9 @@ use switchyard::clock::Time;
 use switchyard::link::{self, Link};
 use switchyard::scenario::{Input, Policies, Scenario, Step};
 use switchyard::session::Session;
-use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::host_messages::{self, HostCommand};
-use switchyard_picture::player::Player;
+use switchyard_view::embed::EmbedOptions;
+use switchyard_view::embed::host_messages::{self, HostCommand};
+use switchyard_view::player::Player;
 
 const CASES: u32 = 10_000;
 /// The latest time at which a link or an embedded figure is opened. The scenario matters most at

@@ -1,4 +1,4 @@
-//! Tests, by scanning the sources, that the modules of the web page, `switchyard-picture` and
+//! Tests, by scanning the sources, that the modules of the web page, `switchyard-view` and
 //! `switchyard-diagnosis` have no dependency cycles.
 //!
 //! At a crate's root, a module may use only those that `lib.rs` declares before it. In every folder
@@ -24,7 +24,7 @@ fn page_modules_are_layered() {
 
 #[test]
 fn picture_modules_are_layered() {
-    assert_eq!(layering_violations(&read_sources("../web/picture/src"), &["layout"]), [""; 0]);
+    assert_eq!(layering_violations(&read_sources("../web/view/src"), &["layout"]), [""; 0]);
 }
 
 #[test]

@@ -2,25 +2,25 @@
 //! figures, data exports and file imports.
 //!
 //! The worker is the program in `web/engine`, and is fetched when it is first needed.
-//! [`switchyard_picture::worker`] defines the messages. A worker runs its jobs one after another
+//! [`switchyard_view::worker`] defines the messages. A worker runs its jobs one after another
 //! and can be terminated at any time, so there is nothing to clean up and cancelling never blocks.
 
 mod search;
 
 pub use search::SearchPool;
-pub use switchyard_picture::worker::{WorkerJob, WorkerMessage, cluster};
+pub use switchyard_view::worker::{WorkerJob, WorkerMessage, cluster};
 
 use cluster::ClusterQuestion;
 use js_sys::{Array, Promise, Uint8Array};
 use std::rc::Rc;
-use switchyard::import::table::ColumnMap;
-use switchyard::race::{self, Curves};
-use switchyard::scenario::{RunConfig, from_text};
+use switchyard_api::import::table::ColumnMap;
+use switchyard_api::race::{self, Curves};
+use switchyard_api::scenario::{RunConfig, from_text};
 use switchyard_browser::Worker;
-use switchyard_picture::library::{self, OpenError, OpenResult};
-use switchyard_picture::race::{LaneChoice, lane_settings};
-use switchyard_picture::worker::{PLAYGROUND_WORKER_NAME, WorkerRequest, file};
 use switchyard_text::selected_language;
+use switchyard_view::library::{self, OpenError, OpenResult};
+use switchyard_view::race::{LaneChoice, lane_settings};
+use switchyard_view::worker::{PLAYGROUND_WORKER_NAME, WorkerRequest, file};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;

@@ -5,8 +5,8 @@
 
 use crate::browser;
 use gloo_timers::callback::Timeout;
-use switchyard::exercise::{SeedResult, SeedRun};
-use switchyard::scenario::{Problem, RunConfig};
+use switchyard_api::exercise::{SeedResult, SeedRun};
+use switchyard_api::scenario::{Problem, RunConfig};
 use yew::Callback;
 
 /// Time for which the page simulates before it yields to the browser, in milliseconds.

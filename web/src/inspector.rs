@@ -18,7 +18,7 @@ pub mod resilience;
 
 use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::icons::icon;
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Html, classes, html};
 
 /// Renders the inspector for the current selection in `scene` (the page's state).

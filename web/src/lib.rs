@@ -2,11 +2,11 @@
 //! the run and shares it.
 //!
 //! State has one owner, and data flows in one direction. [`app::App`] owns the
-//! [`Player`](switchyard_picture::player::Player), which turns real time into simulated time, and
+//! [`Player`](switchyard_view::player::Player), which turns real time into simulated time, and
 //! the UI state, [`state::Ui`]. It passes both down as an immutable [`state::Scene`], and
 //! components send [`state::Command`]s up. Components render text and controls at most 10 times per
 //! second, and [`stage::painter`] draws the picture. A paused page does not modify the DOM. Texts,
-//! layouts and still figures need no browser, and are in [`switchyard_picture`].
+//! layouts and still figures need no browser, and are in [`switchyard_view`].
 //!
 //! # Layers
 //!
@@ -26,10 +26,6 @@
 //! | [`shell`] | top bar, headline, playback controls, tooltips, keyboard, files |
 //! | [`modes`] | race of policies on the same tasks, comparison, consensus protocols, job table, Kubernetes cluster, exercise, script editor, scenario builder, design brief, presentation |
 //! | [`app`] | the root component: what each command changes |
-
-// Import the build of the library without `solve` (the exercise solvers) and `lab` (the protocol
-// experiments) under the full library's name.
-extern crate switchyard_playground as switchyard;
 
 pub mod browser;
 pub mod page_url;

@@ -3,10 +3,10 @@
 
 use crate::browser;
 use js_sys::Object;
-use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::library;
-use switchyard_picture::text::Lang;
 use switchyard_text::Message;
+use switchyard_view::embed::EmbedOptions;
+use switchyard_view::library;
+use switchyard_view::text::Lang;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
 
@@ -193,7 +193,7 @@ fn location() -> Option<Location> {
 /// Fetches the script interpreter if the run or exercise in the URL has a script, so that opening
 /// it does not block.
 pub async fn preload_interpreter() {
-    switchyard_interpreter::preload_if_needed(|| {
+    switchyard_script_loader::preload_if_needed(|| {
         if is_embedded() {
             drop(embed_options().map(|options| options.has_script()))
         } else {

@@ -19,8 +19,8 @@ pub use services::{ServiceHealth, condition_text};
 use crate::browser;
 use crate::state::{Command, Pane, Scene};
 use crate::widgets::icons::icon;
-use switchyard_picture::panel::Tab;
-use switchyard_picture::text::Text;
+use switchyard_view::panel::Tab;
+use switchyard_view::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// Renders the tab strip, the selected panel and the pinned panel, if any, from the page state in
@@ -69,7 +69,7 @@ macro_rules! bodies {
     };
 }
 
-switchyard_picture::panels!(bodies);
+switchyard_view::panels!(bodies);
 
 /// Returns the tab that is pinned next to the selected one, if it is available in this run.
 fn pinned_tab(scene: &Scene) -> Option<Tab> {

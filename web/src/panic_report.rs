@@ -7,7 +7,7 @@ use crate::{browser, page_url};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::panic::PanicHookInfo;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::text::{Lang, Text};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlTextAreaElement};

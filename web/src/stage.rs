@@ -1,6 +1,6 @@
 //! The stage, which is the page's main area: the picture of the run and its caption.
 //!
-//! [`switchyard_picture::subject`] draws the pictures. The [`painter`] writes them into the
+//! [`switchyard_view::pictures`] draws the pictures. The [`painter`] writes them into the
 //! document, and [`picture`] turns clicks, strokes and keys on them into commands. The picture of
 //! a [`system`] consists of several drawings, with controls between them.
 
@@ -21,7 +21,7 @@ mod zoom_gesture;
 use crate::boards::{batch, elastic, resilience};
 use crate::state::Scene;
 use caption::Caption;
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Renders the stage. `scene` holds the current frame of the run and the UI state.

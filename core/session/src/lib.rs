@@ -10,6 +10,7 @@ pub mod session;
 pub mod link;
 pub mod causality;
 pub mod race;
+pub mod subject;
 pub mod cost;
 pub mod exercise;
 pub mod export;

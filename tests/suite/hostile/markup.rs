@@ -8,9 +8,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
-use switchyard_picture::player::Player;
-use switchyard_picture::still::{FigureKind, FigureOptions, draw};
-use switchyard_picture::text::Lang;
+use switchyard_view::player::Player;
+use switchyard_view::still::{FigureKind, FigureOptions, draw};
+use switchyard_view::text::Lang;
 
 /// The SVG elements that a figure may contain.
 const ELEMENTS: [&str; 11] =
@@ -98,9 +98,14 @@ fn the_page_has_no_way_to_make_html_from_a_text() {
     let root =
         Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the workspace");
     let mut files = Vec::new();
-    for folder in
-        ["web/src", "web/picture/src", "web/text/src", "web/browser/src", "web/site/src", "static"]
-    {
+    for folder in [
+        "web/src",
+        "web/view/src",
+        "web/catalogue/src",
+        "web/browser/src",
+        "web/site/src",
+        "static",
+    ] {
         collect_source_files(&root.join(folder), &mut files);
     }
     assert!(files.len() > 80, "few sources were found: {}", files.len());

@@ -19,7 +19,7 @@ const WORKSPACE: [&str; 3] = ["--workspace", "--features", "switchyard-tests/soa
 /// The folders with Python: the example Maelstrom nodes, the code that `switchyard test` preloads
 /// into a node, and the nodes of its tests.
 const PYTHON_FOLDERS: [&str; 4] =
-    ["core/benches", "static/manual/nodes/python", "core/src/cli/test/preload", "core/tests/nodes"];
+    ["core/benches", "static/manual/nodes/python", "core/cli/test/preload", "core/tests/nodes"];
 /// The TypeScript projects, each with the description of its check.
 const TYPESCRIPT_PROJECTS: [(&str, &str); 3] = [
     ("static/header", "the types of the site's scripts"),

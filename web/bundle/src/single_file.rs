@@ -2,7 +2,7 @@
 //! download sizes.
 //!
 //! `embed/offline.tpl` is an HTML template with the styles, scripts and compressed program of
-//! `embed/`, and placeholders for a run, which `web/picture/src/embed/offline.rs` fills in. Its
+//! `embed/`, and placeholders for a run, which `web/view/src/embed/offline.rs` fills in. Its
 //! Content Security Policy allows scripts and styles only by hash, so that inserted content cannot
 //! execute, and forbids all connections. `embed/sizes.json` holds the download sizes that the
 //! playground (the simulator's main page) displays.

@@ -5,11 +5,11 @@
 use crate::sqlite::Value::{self, Integer, Null, Real, Text};
 use crate::sqlite::{CorruptFile, Reader};
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::export::database::{APPLICATION_ID, MIGRATIONS, SweepDesign, Table};
-use switchyard::order::CollectOrdered as _;
-use switchyard::race::Estimate;
-use switchyard::scenario::from_text;
+use switchyard_api::clock::Time;
+use switchyard_api::export::database::{APPLICATION_ID, MIGRATIONS, SweepDesign, Table};
+use switchyard_api::order::CollectOrdered as _;
+use switchyard_api::race::Estimate;
+use switchyard_api::scenario::from_text;
 
 /// The maximum number of runs to list, and also of sweeps.
 const LISTED_MAX: usize = 200;

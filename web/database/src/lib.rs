@@ -2,12 +2,8 @@
 //! for browsers, which have no SQLite.
 //!
 //! [`DatabaseContents::read`] lists the runs and parameter sweeps of a file, and [`save_run`] makes
-//! a file of one run. The tables and their rows are those of [`switchyard::export::database`];
+//! a file of one run. The tables and their rows are those of [`switchyard_api::export::database`];
 //! [`sqlite`] is the file format below them.
-
-// `switchyard_playground` is the `switchyard` library without its `solve` and `lab` modules. Import
-// it under the full library's name.
-extern crate switchyard_playground as switchyard;
 
 pub mod sqlite;
 mod contents;

@@ -2,10 +2,10 @@
 //! is the hash of its events.
 
 use crate::contents::{RunState, StoredRun};
-use switchyard::clock::Time;
-use switchyard::scenario::RunConfig;
-use switchyard::trace::{DecisionCandidate, Event, Fingerprint, Sink};
-use switchyard::world::World;
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::trace::{DecisionCandidate, Event, Fingerprint, Sink};
+use switchyard_api::world::World;
 
 /// The longest run to replay, in events. The page waits for the result, about as long as when it
 /// opens a link to a long run.

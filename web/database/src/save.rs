@@ -1,15 +1,15 @@
 //! Saves one run as a new database.
 
 use crate::sqlite::{Value, Writer};
-use switchyard::clock::Time;
-use switchyard::export::database::{
+use switchyard_api::clock::Time;
+use switchyard_api::export::database::{
     APPLICATION_ID, Batch, Cell, MIGRATIONS, Recorder, RunInputs, RunResults, Table,
 };
-use switchyard::export::document::{Document, ReportProvenance};
-use switchyard::export::{Report, summary};
-use switchyard::scenario::{Problem, RunConfig};
-use switchyard::trace::Fingerprint;
-use switchyard::world::World;
+use switchyard_api::export::document::{Document, ReportProvenance};
+use switchyard_api::export::{Report, summary};
+use switchyard_api::scenario::{Problem, RunConfig};
+use switchyard_api::trace::Fingerprint;
+use switchyard_api::world::World;
 
 /// Number of steps between two calls of `Recorder::add_pending_rows`, which must collect names
 /// before the simulation discards them.

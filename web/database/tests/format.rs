@@ -4,13 +4,11 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_playground as switchyard;
-
 use rusqlite::Connection;
 use rusqlite::types::ValueRef;
 use std::fs;
 use std::path::PathBuf;
-use switchyard::rng::Rng;
+use switchyard_api::rng::Rng;
 use switchyard_database::sqlite::{CorruptFile, Reader, Value, Writer};
 
 const PLAIN: &str = "CREATE TABLE plain (number INTEGER, text TEXT UNIQUE, real REAL)";

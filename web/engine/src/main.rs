@@ -8,8 +8,8 @@ mod lab;
 
 fn main() {
     // The interpreter for user scripts is a separate file, which is served next to the worker's.
-    switchyard_interpreter::install(switchyard_interpreter::source_beside_worker);
-    if worker_scope::name() == switchyard_picture::worker::PLAYGROUND_WORKER_NAME {
+    switchyard_script_loader::install(switchyard_script_loader::source_beside_worker);
+    if worker_scope::name() == switchyard_view::worker::PLAYGROUND_WORKER_NAME {
         playground::serve()
     } else {
         lab::serve()

@@ -7,9 +7,9 @@ use js_sys::{Array, Uint8Array};
 use switchyard::clock::Time;
 use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{RunConfig, from_text};
-use switchyard_picture::library;
-use switchyard_picture::worker::{WorkerJob, WorkerMessage, WorkerRequest, file};
 use switchyard_text::with_language;
+use switchyard_view::library;
+use switchyard_view::worker::{WorkerJob, WorkerMessage, WorkerRequest, file};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 

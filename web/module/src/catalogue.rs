@@ -4,19 +4,19 @@
 use crate::convert::to_js;
 use crate::error::{JsException, record_call_for_panic_report};
 use serde::Serialize;
-use switchyard::admit::Admit;
-use switchyard::balance::Balance;
-use switchyard::builtin;
-use switchyard::consensus::Consensus;
-use switchyard::detect::Detection;
-use switchyard::guard::Guard;
-use switchyard::heal::Heal;
-use switchyard::place::Place;
-use switchyard::policy::{Entry, Family, Value};
-use switchyard::predict::Predict;
-use switchyard::queue::Queue;
-use switchyard::retry::Retry;
-use switchyard::standby::Standby;
+use switchyard_api::admit::Admit;
+use switchyard_api::balance::Balance;
+use switchyard_api::builtin;
+use switchyard_api::consensus::Consensus;
+use switchyard_api::detect::Detection;
+use switchyard_api::guard::Guard;
+use switchyard_api::heal::Heal;
+use switchyard_api::place::Place;
+use switchyard_api::policy::{Entry, Family, Value};
+use switchyard_api::predict::Predict;
+use switchyard_api::queue::Queue;
+use switchyard_api::retry::Retry;
+use switchyard_api::standby::Standby;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -133,7 +133,7 @@ fn entries<F: Family>() -> Vec<PolicyEntry> {
 }
 
 fn entry<T: ?Sized>(entry: &Entry<T>) -> PolicyEntry {
-    let param = |param: &switchyard::policy::Param| ParamEntry {
+    let param = |param: &switchyard_api::policy::Param| ParamEntry {
         key: param.key,
         help: param.help,
         takes: param.kind.to_string(),

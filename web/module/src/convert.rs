@@ -10,13 +10,13 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_test::Configure as _;
 use std::collections::BTreeMap;
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::hint::{spelling_hint, truncate_for_message};
-use switchyard::link;
-use switchyard::link::RunLink;
-use switchyard::scenario::{Input, Intervention, RunConfig, ScenarioError, from_text};
-use switchyard::session::Session;
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::hint::{spelling_hint, truncate_for_message};
+use switchyard_api::link;
+use switchyard_api::link::RunLink;
+use switchyard_api::scenario::{Input, Intervention, RunConfig, ScenarioError, from_text};
+use switchyard_api::session::Session;
 use wasm_bindgen::JsValue;
 
 /// The largest seed, equal to JavaScript's `Number.MAX_SAFE_INTEGER`.

@@ -5,9 +5,9 @@
 use js_sys::{Error, JsString, Reflect};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
-use switchyard::link::LinkError;
-use switchyard::scenario::{Problem, ScenarioError};
-use switchyard::session::ActionRejected;
+use switchyard_api::link::LinkError;
+use switchyard_api::scenario::{Problem, ScenarioError};
+use switchyard_api::session::ActionRejected;
 use wasm_bindgen::JsValue;
 
 /// Number of recent calls to include in a panic report.
@@ -101,7 +101,7 @@ pub fn record_call_for_panic_report(call: String) -> Result<(), JsException> {
     }
     if !HOOKS_INSTALLED.replace(true) {
         throw_panics();
-        switchyard_interpreter::install(source);
+        switchyard_script_loader::install(source);
     }
     CALLS.with_borrow_mut(|calls| {
         if calls.len() == CALLS_MAX {

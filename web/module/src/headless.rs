@@ -6,14 +6,14 @@ use js_sys::JSON;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::export::Report;
-use switchyard::progress::Progress;
-use switchyard::scenario::{Note, RunConfig};
-use switchyard::spans::SpanError;
-use switchyard::trace::Fingerprint;
-use switchyard::view::{LayerView, View};
-use switchyard::world::{SpanReplay, World};
+use switchyard_api::clock::Time;
+use switchyard_api::export::Report;
+use switchyard_api::progress::Progress;
+use switchyard_api::scenario::{Note, RunConfig};
+use switchyard_api::spans::SpanError;
+use switchyard_api::trace::Fingerprint;
+use switchyard_api::view::{LayerView, View};
+use switchyard_api::world::{SpanReplay, World};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -51,7 +51,7 @@ struct RunOptions {
 #[cfg(test)]
 pub fn declare_types(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Outcome>();
-    out.declare_output::<switchyard::spans::SpanTree>();
+    out.declare_output::<switchyard_api::spans::SpanTree>();
 }
 
 /// Returns the `Outcome` for the current state of `world` as a JavaScript object. `fingerprint` is

@@ -17,10 +17,6 @@
 //! | [`mod@timestamps`] | Lamport and vector timestamps of typed events, and practice |
 //! | `typescript` | in tests: the generator of the TypeScript declarations |
 
-// Import the subset of the library that the simulator's web page (the playground) uses, under the
-// full library's name.
-extern crate switchyard_playground as switchyard;
-
 pub mod error;
 pub mod convert;
 pub mod session;

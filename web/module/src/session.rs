@@ -5,12 +5,12 @@ use crate::error::{JsException, record_call_for_panic_report};
 use crate::headless::outcome_to_js;
 use js_sys::Array;
 use serde::Serialize;
-use switchyard::causality;
-use switchyard::clock::Time;
-use switchyard::export::ndjson::Line;
-use switchyard::ids::{Seq, TaskId};
-use switchyard::link::RunLink;
-use switchyard::session::{self, BranchId};
+use switchyard_api::causality;
+use switchyard_api::clock::Time;
+use switchyard_api::export::ndjson::Line;
+use switchyard_api::ids::{Seq, TaskId};
+use switchyard_api::link::RunLink;
+use switchyard_api::session::{self, BranchId};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -4,10 +4,10 @@
 use crate::convert::{parse_options, to_js};
 use crate::error::{JsException, record_call_for_panic_report};
 use serde::{Deserialize, Serialize};
-use switchyard::class::{ClassEntry, GradedClass};
-use switchyard::exercise::Assignment;
-use switchyard::homework::{Homework, HomeworkOptions};
-use switchyard::markup::{Lang, Markup};
+use switchyard_api::class::{ClassEntry, GradedClass};
+use switchyard_api::exercise::Assignment;
+use switchyard_api::homework::{Homework, HomeworkOptions};
+use switchyard_api::markup::{Lang, Markup};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -2,8 +2,8 @@
 
 use crate::convert::{parse_options, to_js};
 use crate::error::{JsException, record_call_for_panic_report};
-use switchyard::timestamps::practice::{TimestampAttempt, TimestampPractice};
-use switchyard::timestamps::{TimestampOptions, TimestampReport};
+use switchyard_api::timestamps::practice::{TimestampAttempt, TimestampPractice};
+use switchyard_api::timestamps::{TimestampOptions, TimestampReport};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

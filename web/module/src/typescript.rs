@@ -10,12 +10,12 @@ use schemars::JsonSchema;
 use schemars::generate::{SchemaGenerator, SchemaSettings};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
-use switchyard::causality::Chain;
-use switchyard::consensus::VIEW_LOG_TERMS_MAX;
-use switchyard::export::ndjson::Line;
-use switchyard::scenario::{Input, RunConfig, Step};
-use switchyard::trace::RECORDED_CANDIDATES_MAX;
-use switchyard::view::{
+use switchyard_api::causality::Chain;
+use switchyard_api::consensus::VIEW_LOG_TERMS_MAX;
+use switchyard_api::export::ndjson::Line;
+use switchyard_api::scenario::{Input, RunConfig, Step};
+use switchyard_api::trace::RECORDED_CANDIDATES_MAX;
+use switchyard_api::view::{
     FunnelView, LATENCY_BUCKETS, MAX_ITEMS_SHOWN, SERIES_BUCKETS, Span, TaskDetail, View,
 };
 

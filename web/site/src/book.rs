@@ -24,8 +24,8 @@ use search::extract_search_sections;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::thread;
-use switchyard_picture::text::Lang;
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::text::Lang;
 use xtask::{files::content_hash, minify::minify_css};
 
 /// A translated template string: its placeholder name, English text and Chinese text.

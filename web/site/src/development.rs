@@ -5,7 +5,7 @@ use crate::{LANGUAGES, manual};
 use anyhow::Result;
 use std::fs;
 use std::path::Path;
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
 
 const SOURCE_FOLDER: &str = "development";
 

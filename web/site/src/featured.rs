@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
 use switchyard::session::Session;
 use switchyard_diagram::svg::SvgBuilder;
-use switchyard_picture::text::{Lang, scenario_title};
+use switchyard_view::text::{Lang, scenario_title};
 
 /// A built-in scenario that has a picture card.
 struct Featured {
@@ -175,10 +175,7 @@ mod tests {
     #[test]
     fn every_featured_scenario_has_written_results() {
         for Featured { key, .. } in FEATURED {
-            assert!(
-                switchyard_picture::subject::WrittenResults::for_builtin(key).is_some(),
-                "{key}"
-            );
+            assert!(switchyard_view::pictures::WrittenResults::for_builtin(key).is_some(), "{key}");
         }
     }
 

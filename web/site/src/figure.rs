@@ -11,15 +11,15 @@ use std::path::PathBuf;
 use switchyard::clock::Time;
 use switchyard::session::BranchTree;
 use switchyard::{builtin, link};
-use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::offline::{self, OfflinePage};
-use switchyard_picture::embed_layout::EmbedLayout;
-use switchyard_picture::player::Player;
-use switchyard_picture::still::{
+use switchyard_view::embed::EmbedOptions;
+use switchyard_view::embed::offline::{self, OfflinePage};
+use switchyard_view::embed_layout::EmbedLayout;
+use switchyard_view::player::Player;
+use switchyard_view::still::{
     self, ColourScheme, FigureKind, FigureOptions, STORYBOARD_FRAMES_MAX, WIDTH_RANGE,
 };
-use switchyard_picture::text::Lang;
-use switchyard_picture::theme::Theme;
+use switchyard_view::text::Lang;
+use switchyard_view::theme::Theme;
 
 #[derive(Args)]
 pub struct Options {

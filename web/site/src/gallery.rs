@@ -20,8 +20,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
-use switchyard_picture::text::Lang;
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::text::Lang;
 
 /// Search entries for tools that are not scenarios: URL, keywords, and the title and description in
 /// English and Chinese.

@@ -12,10 +12,10 @@ use mdbook_driver::book::Book as Chapters;
 use std::fs;
 use std::path::Path;
 use switchyard::exercise::{Assignment, EXERCISES};
-use switchyard_picture::actions::shortcut_label;
-use switchyard_picture::actions::{ACTIONS, ActionGroup};
-use switchyard_picture::text::{Lang, Text};
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::actions::shortcut_label;
+use switchyard_view::actions::{ACTIONS, ActionGroup};
+use switchyard_view::text::{Lang, Text};
 
 /// The guide's book.
 pub const BOOK: Book = Book {

@@ -12,7 +12,7 @@ use anyhow::{Context as _, Error, Result};
 use std::path::Path;
 use switchyard::race::{Race, combine_axes, parse_axis};
 use switchyard::{builtin, export};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::text::{Lang, Text};
 
 /// Writes `index.html` in English and `zh/index.html` into the site's folder.
 ///

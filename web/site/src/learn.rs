@@ -27,7 +27,7 @@ pub mod labels;
 
 use crate::book::{Book, read_chapters};
 use std::path::PathBuf;
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
 
 /// The lessons' book.
 pub const BOOK: Book = Book {

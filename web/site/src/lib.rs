@@ -22,7 +22,7 @@ pub mod book;
 mod csp;
 
 use std::path::{Path, PathBuf};
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// Both languages with the names of their folders.
 pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];

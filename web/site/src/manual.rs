@@ -20,8 +20,8 @@ use anyhow::Result;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
 use std::fs;
 use std::path::Path;
-use switchyard_picture::text::Lang;
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::text::Lang;
 
 const SOURCE_FOLDER: &str = "manual";
 

@@ -19,7 +19,7 @@ use switchyard::trace::EventKind;
 use switchyard_diagram::svg::{
     Area, Colour, Element, FONT_FAMILY, Style, SvgBuilder, TextStyle, escape_xml,
 };
-use switchyard_picture::drawing::draw_centred_label;
+use switchyard_view::drawing::draw_centred_label;
 
 /// The size of a miniature, in CSS pixels.
 const SIZE: [f64; 2] = [304.0, 104.0];

@@ -8,8 +8,8 @@ use crate::{book, csp};
 use anyhow::{Result, ensure};
 use std::fs;
 use std::path::Path;
-use switchyard_picture::text::Lang;
-use switchyard_places::{SiteSection, header};
+use switchyard_navigation::{SiteSection, header};
+use switchyard_view::text::Lang;
 
 /// The translations of the template's `[[name]]` placeholders.
 const TRANSLATIONS: [book::Translation; 2] = [

@@ -10,11 +10,11 @@ use std::fs;
 use std::path::Path;
 use switchyard::builtin;
 use switchyard_diagram::svg::{Colour, Element, SvgBuilder};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::library::OPENING_KEY;
-use switchyard_picture::player::Player;
-use switchyard_picture::subject::{Canvas, Picture};
-use switchyard_picture::text::Lang;
+use switchyard_view::frame::Frame;
+use switchyard_view::library::OPENING_KEY;
+use switchyard_view::pictures::{Canvas, Picture};
+use switchyard_view::player::Player;
+use switchyard_view::text::Lang;
 
 /// The widths of the picture on common screens, each with its usual heights, in CSS pixels.
 const SIZES: [(u32, &[u32]); 17] = [

@@ -18,8 +18,8 @@ use anyhow::{Context as _, Result, ensure};
 use lessons::Lessons;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
 use policy::{FAMILIES, PolicyInfo};
-use switchyard_picture::text::Lang;
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::text::Lang;
 
 /// The reference book. It has no combined print page, which would fill a hundred sheets and be by
 /// far the largest page. Each page can be printed separately, and an overview fits on two sheets.

@@ -8,8 +8,8 @@ use std::path::Path;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
-use switchyard_picture::player::Player;
-use switchyard_picture::still::{FigureKind, FigureOptions, draw};
+use switchyard_view::player::Player;
+use switchyard_view::still::{FigureKind, FigureOptions, draw};
 
 /// The latest time that is drawn. Every scenario has some activity by then.
 const LATEST_STILL_TIME: Time = Time(12_500_000);

@@ -8,9 +8,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use switchyard::clock::Duration;
-use switchyard_picture::share::open_link;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::BOOKS;
+use switchyard_view::share::open_link;
 
 /// HTML elements that have no closing tag.
 const VOID_ELEMENTS: [&str; 8] = ["meta", "link", "input", "br", "hr", "img", "!doctype", "wbr"];

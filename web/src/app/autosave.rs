@@ -15,9 +15,9 @@ use crate::{browser, page_url};
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
-use switchyard::link::{LINK_LIMIT, RunLink};
-use switchyard_picture::library;
-use switchyard_picture::text::Text;
+use switchyard_api::link::{LINK_LIMIT, RunLink};
+use switchyard_view::library;
+use switchyard_view::text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
@@ -322,8 +322,10 @@ impl App {
             emit.emit(Command::Saved(match store::load_link(&entry.id).await {
                 Ok(text) => {
                     // Load the script interpreter first if the run has a policy script.
-                    switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text))
-                        .await;
+                    switchyard_script_loader::preload_if_needed(|| {
+                        library::probe_for_script(&text)
+                    })
+                    .await;
                     SaveCommand::Open(entry, text)
                 }
                 Err(error) => SaveCommand::Fail(

@@ -1,7 +1,7 @@
 //! The web page's UI commands as the breadcrumbs of a crash report.
 
 use crate::state::{Command, SelectedItem};
-use switchyard::scenario::Input;
+use switchyard_api::scenario::Input;
 
 /// Returns a short description of `command` for the crash report. The contents of texts and files
 /// are left out.

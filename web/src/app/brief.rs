@@ -8,12 +8,12 @@ use crate::state::Banner;
 use crate::state::brief::{BriefRequest, BriefState, CheckReport, ShownFailure};
 use serde_json::Value;
 use std::rc::Rc;
-use switchyard::diagnosis::Diagnosis;
-use switchyard::exercise::Design;
-use switchyard::scenario::from_text;
-use switchyard_picture::builder::brief::{diagnosed_goal, range_ends};
-use switchyard_picture::builder::{Change, Refusal};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::diagnosis::Diagnosis;
+use switchyard_api::exercise::Design;
+use switchyard_api::scenario::from_text;
+use switchyard_view::builder::brief::{diagnosed_goal, range_ends};
+use switchyard_view::builder::{Change, Refusal};
+use switchyard_view::text::{Lang, Text};
 use yew::Context;
 
 impl App {

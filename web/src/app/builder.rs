@@ -9,11 +9,11 @@ use crate::state::builder::{
 };
 use crate::state::{Banner, Command, Dialog, Mode};
 use std::rc::Rc;
-use switchyard::race::MinimumSearchPlan;
-use switchyard::scenario::RunConfig;
-use switchyard_picture::builder::{Edit, Fault, Refusal, RunOutcome, TEMPLATES, TieredSystem};
-use switchyard_picture::library::OpenError;
-use switchyard_picture::text::Text;
+use switchyard_api::race::MinimumSearchPlan;
+use switchyard_api::scenario::RunConfig;
+use switchyard_view::builder::{Edit, Fault, Refusal, RunOutcome, TEMPLATES, TieredSystem};
+use switchyard_view::library::OpenError;
+use switchyard_view::text::Text;
 use yew::Context;
 
 impl App {

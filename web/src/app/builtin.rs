@@ -1,7 +1,7 @@
 //! Recognises a built-in scenario in a run.
 
-use switchyard_picture::library;
-use switchyard_picture::player::Player;
+use switchyard_view::library;
+use switchyard_view::player::Player;
 
 /// Returns the index of the player's scenario among the built-in ones, and its worker count if it
 /// is the (possibly scaled) default scenario.

@@ -6,11 +6,11 @@ use crate::state::column_mapping::{ColumnDialog, Origin, Request};
 use crate::state::jobs::JobsRequest;
 use crate::state::{Banner, Dialog};
 use std::rc::Rc;
-use switchyard::import::table::ColumnChooser;
-use switchyard::jobs::JOBS_MAX;
-use switchyard::jobs::table::{PastedTable, TimeUnit, normalise_exam_layout};
-use switchyard_picture::library::{OpenError, describe_error};
-use switchyard_picture::text::Text;
+use switchyard_api::import::table::ColumnChooser;
+use switchyard_api::jobs::JOBS_MAX;
+use switchyard_api::jobs::table::{PastedTable, TimeUnit, normalise_exam_layout};
+use switchyard_view::library::{OpenError, describe_error};
+use switchyard_view::text::Text;
 use yew::Context;
 
 impl App {

@@ -16,17 +16,17 @@ use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, SelectedItem, Ui
 use crate::{browser, page_url, panic_report};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
-use switchyard::clock::Time;
-use switchyard::scenario::{Input, RunConfig};
-use switchyard::{cost, link};
-use switchyard_picture::library::{self, OpenError, describe_error};
-use switchyard_picture::panel::{self, Tab};
-use switchyard_picture::player::Player;
-use switchyard_picture::share::FRAGMENT_LENGTH_MAX;
-use switchyard_picture::text::Text;
-use switchyard_picture::theme::Theme;
-use switchyard_places::BUILD_FRAGMENT;
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::{Input, RunConfig};
+use switchyard_api::{cost, link};
+use switchyard_navigation::BUILD_FRAGMENT;
 use switchyard_text::select_language;
+use switchyard_view::library::{self, OpenError, describe_error};
+use switchyard_view::panel::{self, Tab};
+use switchyard_view::player::Player;
+use switchyard_view::share::FRAGMENT_LENGTH_MAX;
+use switchyard_view::text::Text;
+use switchyard_view::theme::Theme;
 use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
@@ -286,7 +286,7 @@ impl App {
 
     /// Starts the default scenario, resized to this number of workers.
     fn begin_scaled(&mut self, workers: u16) {
-        let scenario = switchyard::builtin::default_scenario();
+        let scenario = switchyard_api::builtin::default_scenario();
         let has_same_size = cost::worker_count(&scenario) == u32::from(workers);
         self.begin_scenario(
             Ok(if has_same_size { scenario } else { cost::scale_to_workers(&scenario, workers) }),

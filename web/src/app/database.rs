@@ -5,8 +5,8 @@ use crate::dialogs::database::truncate;
 use crate::state::database::Request;
 use crate::state::{Banner, Dialog};
 use switchyard_database::ReplayOutcome;
-use switchyard_picture::library;
-use switchyard_picture::text::Text;
+use switchyard_view::library;
+use switchyard_view::text::Text;
 use yew::Context;
 
 impl App {

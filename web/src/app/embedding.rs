@@ -12,16 +12,16 @@ use crate::{browser, page_url, panic_report};
 use gloo_events::EventListener;
 use std::mem::discriminant;
 use std::rc::Rc;
-use switchyard::exercise::{Assignment, Design};
-use switchyard::ids::Seq;
-use switchyard::link::RunLink;
-use switchyard::scenario::{Input, Step};
-use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::host_messages::{HostCommand, event_lines};
-use switchyard_picture::player::Player;
-use switchyard_picture::share::ViewRequest;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::exercise::{Assignment, Design};
+use switchyard_api::ids::Seq;
+use switchyard_api::link::RunLink;
+use switchyard_api::scenario::{Input, Step};
 use switchyard_text::with_language;
+use switchyard_view::embed::EmbedOptions;
+use switchyard_view::embed::host_messages::{HostCommand, event_lines};
+use switchyard_view::player::Player;
+use switchyard_view::share::ViewRequest;
+use switchyard_view::text::{Lang, Text};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent};
 use yew::{Context, Html, MouseEvent, TargetCast, html};
@@ -176,7 +176,7 @@ impl App {
                 result = self.player.apply_input(*input).map(drop).map_err(|rejected| rejected.0)
             }
         }
-        let state = switchyard_picture::embed::host_messages::state_json(
+        let state = switchyard_view::embed::host_messages::state_json(
             &self.player.session().borrow(),
             self.player.is_playing(),
         );
@@ -307,7 +307,7 @@ impl App {
                 ("event", "ready".into()),
                 (
                     "state",
-                    switchyard_picture::embed::host_messages::state_json(
+                    switchyard_view::embed::host_messages::state_json(
                         &session,
                         self.player.is_playing(),
                     )

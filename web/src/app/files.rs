@@ -8,11 +8,11 @@ use crate::state::exercise::ActiveExercise;
 use crate::state::offer::SaveCommand;
 use crate::state::saved::file;
 use std::rc::Rc;
-use switchyard::exercise::Assignment;
-use switchyard::import::UnsupportedFormat;
-use switchyard::import::table::{ColumnChooser, ColumnMap};
-use switchyard_picture::library::{self, OpenResult};
-use switchyard_picture::text::Text;
+use switchyard_api::exercise::Assignment;
+use switchyard_api::import::UnsupportedFormat;
+use switchyard_api::import::table::{ColumnChooser, ColumnMap};
+use switchyard_view::library::{self, OpenResult};
+use switchyard_view::text::Text;
 use yew::Context;
 
 impl App {

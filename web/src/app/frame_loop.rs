@@ -4,7 +4,7 @@
 use super::App;
 use crate::browser;
 use crate::shell::playback_bar::paint_playhead;
-use switchyard::clock::Duration;
+use switchyard_api::clock::Duration;
 use yew::Context;
 
 /// Minimum interval between renderings of the panels during playback, in milliseconds.
@@ -66,7 +66,7 @@ impl App {
             // If a built-in scenario was merely watched to its end, keep its name in the URL
             // instead of writing a link.
             if !self.frame.at_end()
-                || switchyard::link::is_link(&self.last_fragment)
+                || switchyard_api::link::is_link(&self.last_fragment)
                 || self.last_fragment.is_empty()
             {
                 self.schedule_url_update(cx);

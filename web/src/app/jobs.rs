@@ -6,8 +6,8 @@ use crate::browser;
 use crate::modes::jobs::results_tsv;
 use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::{Command, Mode, SelectedItem};
-use switchyard_picture::player::Player;
-use switchyard_picture::text::Text;
+use switchyard_view::player::Player;
+use switchyard_view::text::Text;
 use wasm_bindgen_futures::spawn_local;
 
 impl App {
@@ -63,7 +63,7 @@ impl App {
         {
             self.player.replace(player);
             self.player.set_playing(false);
-            self.player.seek(switchyard::clock::Time::NEVER);
+            self.player.seek(switchyard_api::clock::Time::NEVER);
         }
         // Close the race, the side-by-side comparison of policies.
         self.set_race_open(false);

@@ -4,12 +4,12 @@
 use super::App;
 use crate::state::Ui;
 use crate::state::knob::{KnobState, is_same_run};
-use switchyard::scenario::RunConfig;
-use switchyard_picture::library::OpenError;
-use switchyard_picture::player::Player;
-use switchyard_picture::speed::Speed;
-use switchyard_picture::subject::Contrast;
-use switchyard_picture::text::Text;
+use switchyard_api::scenario::RunConfig;
+use switchyard_view::library::OpenError;
+use switchyard_view::pictures::Contrast;
+use switchyard_view::player::Player;
+use switchyard_view::speed::Speed;
+use switchyard_view::text::Text;
 
 /// Tells `player` which runs to simulate ahead: none, its own, or also a baseline.
 pub(super) fn set_up_lookahead(player: &mut Player, ui: &Ui) {

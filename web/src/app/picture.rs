@@ -5,9 +5,9 @@ use crate::browser;
 use crate::stage::focus::focus_part_soon;
 use crate::state::SelectedItem;
 use crate::state::picture::{PictureRequest, worker_of};
-use switchyard::consensus::ReplicaSet;
-use switchyard::ids::Seq;
-use switchyard_picture::subject::ClickAction;
+use switchyard_api::consensus::ReplicaSet;
+use switchyard_api::ids::Seq;
+use switchyard_view::pictures::ClickAction;
 
 impl App {
     pub(super) fn on_picture_request(&mut self, request: PictureRequest) {

@@ -6,9 +6,9 @@ use crate::browser;
 use crate::state::present::{PresentRequest, Presentation};
 use crate::state::{Command, Dialog, Direction, Pane};
 use gloo_events::EventListener;
-use switchyard::clock::Time;
-use switchyard_picture::text::Text;
-use switchyard_picture::theme::Theme;
+use switchyard_api::clock::Time;
+use switchyard_view::text::Text;
+use switchyard_view::theme::Theme;
 use yew::Context;
 
 /// Time limit for finding the next cue (a point at which the presentation pauses), in milliseconds.

@@ -7,14 +7,14 @@ use crate::background::{BackgroundWorker, SweepStatus, WorkerMessage};
 use crate::state::race::{LaneRequest, Race, SweepRequest};
 use crate::state::{Banner, SelectedItem};
 use std::rc::Rc;
-use switchyard::policy::{Family, Policy};
-use switchyard::queue::Queue;
-use switchyard::race::Curves;
-use switchyard::scenario::{Binding, Policies, Scenario};
-use switchyard_picture::library;
-use switchyard_picture::race::{LANES_MAX, LANES_MIN, LaneChoice};
-use switchyard_picture::script::{comparison, scripted_role};
-use switchyard_picture::text::Text;
+use switchyard_api::policy::{Family, Policy};
+use switchyard_api::queue::Queue;
+use switchyard_api::race::Curves;
+use switchyard_api::scenario::{Binding, Policies, Scenario};
+use switchyard_view::library;
+use switchyard_view::race::{LANES_MAX, LANES_MIN, LaneChoice};
+use switchyard_view::script::{comparison, scripted_role};
+use switchyard_view::text::Text;
 use yew::Context;
 
 /// Preset lanes for built-in scenarios: the scenario's key, and the policy overrides of each lane.
@@ -251,8 +251,8 @@ impl App {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::builtin::{self, ALL_SCENARIOS};
-    use switchyard_picture::race::LaneSessions;
+    use switchyard_api::builtin::{self, ALL_SCENARIOS};
+    use switchyard_view::race::LaneSessions;
 
     #[test]
     fn every_scenario_with_tasks_can_be_raced_and_no_two_lanes_are_alike() {
@@ -280,10 +280,11 @@ mod tests {
     #[test]
     fn initial_lanes_compare_a_script_with_builtin_policies() {
         switchyard_script::install();
-        for role in switchyard::script::Role::ALL {
-            let script = switchyard::script::Script::new(role.examples().next().unwrap().source);
+        for role in switchyard_api::script::Role::ALL {
+            let script =
+                switchyard_api::script::Script::new(role.examples().next().unwrap().source);
             let mut scenario =
-                switchyard_picture::script::sample_scenario(role).0.with_script(role, script);
+                switchyard_view::script::sample_scenario(role).0.with_script(role, script);
             scenario.lanes.clear();
             let choices = initial_lane_choices(&scenario, None);
             let scripted: Vec<_> =

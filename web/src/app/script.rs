@@ -8,14 +8,14 @@ use crate::state::script::{EditorState, ScriptRequest, ScriptStatus};
 use crate::state::{Banner, Mode, SelectedItem, Ui};
 use crate::{browser, page_url};
 use std::rc::Rc;
-use switchyard::clock::Time;
-use switchyard::interpreter::script_error;
-use switchyard::scenario::RunConfig;
-use switchyard::script::{Role, Script, ScriptError};
-use switchyard_picture::player::Player;
-use switchyard_picture::script::{compile, infer_role, sample_scenario, trial_run_error};
-use switchyard_picture::text::Text;
+use switchyard_api::clock::Time;
+use switchyard_api::interpreter::script_error;
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::script::{Role, Script, ScriptError};
 use switchyard_text::Message;
+use switchyard_view::player::Player;
+use switchyard_view::script::{compile, infer_role, sample_scenario, trial_run_error};
+use switchyard_view::text::Text;
 
 /// Returns the player for a URL with a `write` parameter, running `requested` or else the role's
 /// sample scenario. Returns `None` if `key` is not a role or the role has no effect in the

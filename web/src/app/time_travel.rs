@@ -5,12 +5,12 @@ use crate::browser;
 use crate::dialogs::branches::action_label;
 use crate::dialogs::breakpoints::category_text;
 use crate::state::{Banner, Dialog, Direction, Pane, SelectedItem};
-use switchyard::ids::Seq;
-use switchyard::predicate::EventCategory;
-use switchyard::session::{ActionRejected, BranchId};
-use switchyard::trace::Site;
-use switchyard_picture::text::Text;
-use switchyard_picture::{timeline, wording};
+use switchyard_api::ids::Seq;
+use switchyard_api::predicate::EventCategory;
+use switchyard_api::session::{ActionRejected, BranchId};
+use switchyard_api::trace::Site;
+use switchyard_view::text::Text;
+use switchyard_view::{timeline, wording};
 use yew::Context;
 
 /// Time limit for finding the target event of a jump, in milliseconds.

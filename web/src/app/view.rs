@@ -43,7 +43,7 @@ use crate::widgets::notes;
 use crate::widgets::script::halt_notice;
 use crate::widgets::stylesheet::Stylesheet;
 use std::rc::Rc;
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Callback, DragEvent, Html, classes, html};
 
 /// Renders the whole page. `announcement` is the latest message for screen readers.

@@ -2,10 +2,10 @@
 //! several web workers.
 
 use super::{BackgroundWorker, WorkerJob, WorkerMessage};
-use switchyard::race::{
+use switchyard_api::race::{
     MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial,
 };
-use switchyard::scenario::RunConfig;
+use switchyard_api::scenario::RunConfig;
 use switchyard_text::selected_language;
 use yew::Callback;
 

@@ -4,9 +4,9 @@
 use super::resilience;
 use crate::state::Scene;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
-use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
-use switchyard_picture::text::{self, Text};
+use switchyard_api::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
+use switchyard_view::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
+use switchyard_view::text::{self, Text};
 use yew::{Html, html};
 
 const STYLESHEET: &str = include_str!("batch/style.css");

@@ -5,12 +5,12 @@ use super::resilience;
 use crate::state::Scene;
 use crate::widgets::plot::plot;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::clock::Time;
-use switchyard::view::{ElasticView, Health};
-use switchyard_picture::chart::metrics::{MetricChart, MetricLine};
-use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
-use switchyard_picture::text::Text;
-use switchyard_picture::ticks;
+use switchyard_api::clock::Time;
+use switchyard_api::view::{ElasticView, Health};
+use switchyard_view::chart::metrics::{MetricChart, MetricLine};
+use switchyard_view::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
+use switchyard_view::text::Text;
+use switchyard_view::ticks;
 use yew::{Html, html};
 
 const STYLESHEET: &str = include_str!("elastic/style.css");

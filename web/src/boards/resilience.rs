@@ -17,11 +17,11 @@ use crate::state::Scene;
 use crate::widgets::glossary::glossary_term;
 use crate::widgets::plot::plot;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::clock::Time;
-use switchyard::view::{Metrics, ResilienceView};
-use switchyard_picture::chart::metrics::{MetricChart, requests_chart};
-use switchyard_picture::text::Text;
-use switchyard_picture::ticks;
+use switchyard_api::clock::Time;
+use switchyard_api::view::{Metrics, ResilienceView};
+use switchyard_view::chart::metrics::{MetricChart, requests_chart};
+use switchyard_view::text::Text;
+use switchyard_view::ticks;
 use yew::{Html, html};
 
 const STYLESHEET: &str = include_str!("resilience/style.css");

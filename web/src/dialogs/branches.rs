@@ -7,13 +7,13 @@ use crate::state::{self, Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::draft_input::DraftInput;
 use crate::widgets::icons::icon;
-use switchyard::clock::Time;
-use switchyard::scenario::{Input, Step};
-use switchyard::session::{BRANCH_NAME_MAX, BranchId, BranchView, UserAction};
-use switchyard_picture::actions;
-use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::{Input, Step};
+use switchyard_api::session::{BRANCH_NAME_MAX, BranchId, BranchView, UserAction};
+use switchyard_view::actions;
+use switchyard_view::frame::Frame;
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::{Lang, Text};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, PointerEvent, TargetCast, classes, component, html};
 
@@ -310,14 +310,14 @@ fn compare_controls(scene: &Scene) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::session::Session;
-    use switchyard_picture::library;
+    use switchyard_api::session::Session;
+    use switchyard_view::library;
 
     #[test]
     fn input_labels_use_scenario_keys() {
         assert_eq!(input_label(&Input::Crash("w1".to_owned())), "crash w1");
         assert_eq!(
-            input_label(&Input::SplitVote(switchyard::scenario::All::All)),
+            input_label(&Input::SplitVote(switchyard_api::scenario::All::All)),
             "split vote all"
         );
         assert_eq!(input_label(&Input::Drift { node: "n2".to_owned(), rate: 1.5 }), "drift n2");

@@ -4,8 +4,8 @@
 use crate::state::{Command, Direction, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::icons::icon;
-use switchyard::predicate::EventCategory;
-use switchyard_picture::text::Text;
+use switchyard_api::predicate::EventCategory;
+use switchyard_view::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, SubmitEvent, component, html, use_node_ref};
 

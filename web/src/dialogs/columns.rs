@@ -4,7 +4,7 @@ use crate::state::column_mapping::{Origin, Request};
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::form::labelled_select;
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// The selectable columns, each with its key, label and test ID. The page's editable table of jobs,

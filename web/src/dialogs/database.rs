@@ -8,7 +8,7 @@ mod runs;
 mod dialog;
 
 use crate::state::{Command, Dialog, Scene};
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Maximum number of characters shown of a title, a name or a value.

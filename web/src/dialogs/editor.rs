@@ -5,10 +5,10 @@ use crate::state::draft::Draft;
 use crate::state::{Command, Scene};
 use crate::widgets::field_link::field_link;
 use crate::widgets::notes;
-use switchyard::scenario::RunConfig;
-use switchyard_picture::caret::field_at;
-use switchyard_picture::library::{self, describe_error};
-use switchyard_picture::text::Text;
+use switchyard_api::scenario::RunConfig;
+use switchyard_view::caret::field_at;
+use switchyard_view::library::{self, describe_error};
+use switchyard_view::text::Text;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
 
@@ -48,14 +48,14 @@ impl Component for ScenarioEditor {
     fn create(cx: &Context<Self>) -> Self {
         // Preload the interpreter: the text may come to contain a script, and is parsed on every
         // keystroke.
-        wasm_bindgen_futures::spawn_local(switchyard_interpreter::preload());
+        wasm_bindgen_futures::spawn_local(switchyard_script_loader::preload());
         let session = cx.props().frame.session();
         let base = session.config().to_yaml();
         let original =
             if session.inputs().is_empty() { base.clone() } else { session.to_config().to_yaml() };
         let draft_key = format!(
             "scenario.{}",
-            switchyard::hint::truncate_for_message(&session.scenario().title)
+            switchyard_api::hint::truncate_for_message(&session.scenario().title)
         );
         let draft = Draft::find(&draft_key, |draft| draft.base == base);
         let text = draft.map_or_else(|| original.clone(), |draft| draft.text);

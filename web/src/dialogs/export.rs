@@ -15,12 +15,10 @@ use crate::widgets::form::{checkbox, labelled_select};
 use clip::ClipExport;
 use std::collections::VecDeque;
 use std::rc::Rc;
-use switchyard::link::RunLink;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::still::{
-    ColourScheme, DataExport, ExportRequest, FigureKind, FigureOptions,
-};
-use switchyard_picture::text::Text;
+use switchyard_api::link::RunLink;
+use switchyard_view::numbers::format_time;
+use switchyard_view::still::{ColourScheme, DataExport, ExportRequest, FigureKind, FigureOptions};
+use switchyard_view::text::Text;
 use yew::{Component, Context, Html, html};
 
 /// The selectable scale factors of a PNG relative to its SVG.

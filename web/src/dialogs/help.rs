@@ -2,8 +2,8 @@
 
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
-use switchyard_picture::actions::{ACTIONS, ActionGroup, shortcut_label};
-use switchyard_picture::text::Text;
+use switchyard_view::actions::{ACTIONS, ActionGroup, shortcut_label};
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Renders the help dialog from `scene`, the page's state.

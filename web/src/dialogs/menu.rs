@@ -6,9 +6,9 @@ use crate::widgets::dialog::Modal;
 use crate::widgets::headline::related_links;
 use crate::widgets::icons::icon;
 use crate::widgets::speed::speed_slider;
-use switchyard_picture::actions::{self, shortcut_label};
-use switchyard_picture::text::Text;
-use switchyard_places::header;
+use switchyard_navigation::header;
+use switchyard_view::actions::{self, shortcut_label};
+use switchyard_view::text::Text;
 use yew::{Callback, Html, html};
 
 /// The menu's entries in groups. Each entry is a key in the table of actions and a test ID.

@@ -15,7 +15,7 @@ use crate::widgets::icons::icon;
 use crate::{browser, page_url};
 use pictures::{ThumbnailMsg, Thumbnails};
 use std::future::Future;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::text::{Lang, Text};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::{Component, Context, Event, Html, NodeRef, SubmitEvent, TargetCast, html};

@@ -8,9 +8,9 @@ use crate::state::jobs::JobsRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::{browser, page_url};
-use switchyard_picture::library;
-use switchyard_picture::text::{Lang, Text, scenario_group, scenario_headline, scenario_title};
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::library;
+use switchyard_view::text::{Lang, Text, scenario_group, scenario_headline, scenario_title};
 use web_sys::{Element, HtmlInputElement};
 use yew::{
     Callback, Component, Context, Event, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast,

@@ -6,9 +6,9 @@ use crate::state::builder::BuildRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use std::sync::LazyLock;
-use switchyard::exercise::{BRIEFS, ExerciseFile, LocalisedText};
-use switchyard_picture::builder::TEMPLATES;
-use switchyard_picture::text::Text;
+use switchyard_api::exercise::{BRIEFS, ExerciseFile, LocalisedText};
+use switchyard_view::builder::TEMPLATES;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// The titles of the built-in briefs, which are read once because the dialog follows a playing run.

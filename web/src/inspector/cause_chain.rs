@@ -5,12 +5,12 @@
 
 use super::decision_card;
 use crate::state::{Command, Scene};
-use switchyard::causality::{Chain, EdgeKind, Link, Origin, chain};
-use switchyard::ids::Seq;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording::vocabulary::injected_bug_description;
-use switchyard_picture::{violation_causes, wording};
+use switchyard_api::causality::{Chain, EdgeKind, Link, Origin, chain};
+use switchyard_api::ids::Seq;
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::wording::vocabulary::injected_bug_description;
+use switchyard_view::{violation_causes, wording};
 use yew::{Html, Properties, classes, component, html, use_memo};
 
 /// Number of steps shown at the start of a long chain, whose middle is collapsed.

@@ -3,13 +3,13 @@
 use super::parts::{heading, property_row, verdict_list};
 use super::task::{event_history, recent_decision_cards};
 use crate::state::{Command, Scene, SelectedItem};
-use switchyard::ids::{ContainerId, Seq};
-use switchyard::view::ContainerView;
-use switchyard_picture::layout::card;
-use switchyard_picture::numbers::{format_duration, format_time, format_trimmed};
-use switchyard_picture::scan::EventScan;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::container::{status_text, stop_reason_text};
+use switchyard_api::ids::{ContainerId, Seq};
+use switchyard_api::view::ContainerView;
+use switchyard_view::layout::card;
+use switchyard_view::numbers::{format_duration, format_time, format_trimmed};
+use switchyard_view::scan::EventScan;
+use switchyard_view::text::Text;
+use switchyard_view::wording::container::{status_text, stop_reason_text};
 use yew::{Html, Properties, component, html, use_mut_ref};
 
 /// Maximum number of containers in a list.

@@ -3,15 +3,15 @@
 
 use super::funnel::FunnelCard;
 use crate::state::{Command, Scene};
-use switchyard::ids::Seq;
-use switchyard::trace::{CandidateId, CandidateVerdict, DecisionCandidate, Event, EventKind};
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording::container::verdict_text;
-use switchyard_picture::wording::decision::{
+use switchyard_api::ids::Seq;
+use switchyard_api::trace::{CandidateId, CandidateVerdict, DecisionCandidate, Event, EventKind};
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::wording::container::verdict_text;
+use switchyard_view::wording::decision::{
     RuleText, ScoreKind, candidate_count_suffix, candidate_name, decision_reason, decision_title,
 };
-use switchyard_picture::wording::{incident, raft};
+use switchyard_view::wording::{incident, raft};
 use yew::{Html, classes, html};
 
 /// Maximum number of candidates on a card.

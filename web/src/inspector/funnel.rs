@@ -5,12 +5,12 @@
 
 use crate::state::Scene;
 use std::rc::Rc;
-use switchyard::ids::{NodeId, Seq, TaskId};
-use switchyard::kube::{Filter, Outcome, Plugin, PluginScore};
-use switchyard::order::Sort as _;
-use switchyard::view::FunnelView;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::funnel::{describe_rejection, filter_text, plugin_text};
+use switchyard_api::ids::{NodeId, Seq, TaskId};
+use switchyard_api::kube::{Filter, Outcome, Plugin, PluginScore};
+use switchyard_api::order::Sort as _;
+use switchyard_api::view::FunnelView;
+use switchyard_view::text::Text;
+use switchyard_view::wording::funnel::{describe_rejection, filter_text, plugin_text};
 use yew::{Classes, Html, Properties, classes, component, html, use_mut_ref};
 
 /// Maximum number of nodes shown in a table or list.

@@ -3,13 +3,13 @@
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene, SelectedItem};
-use switchyard::trace::CandidateVerdict;
-use switchyard::view::TaskView;
-use switchyard_picture::actions::{self, shortcut_label};
-use switchyard_picture::layout::card::TaskChip;
-use switchyard_picture::numbers::format_duration;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording::container::verdict_text;
+use switchyard_api::trace::CandidateVerdict;
+use switchyard_api::view::TaskView;
+use switchyard_view::actions::{self, shortcut_label};
+use switchyard_view::layout::card::TaskChip;
+use switchyard_view::numbers::format_duration;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::wording::container::verdict_text;
 use yew::{Callback, Html, html};
 
 /// Maximum number of tasks in a list.

@@ -4,13 +4,13 @@
 use super::decision_card;
 use super::parts::{action_buttons, heading, node_actions, property_row};
 use crate::state::Scene;
-use switchyard::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
-use switchyard::ids::{ReplicaId, Seq};
-use switchyard::trace::{EventKind, Site};
-use switchyard::view::{ControlView, Health};
-use switchyard_picture::numbers::format_duration;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::vocabulary::format_datum;
+use switchyard_api::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
+use switchyard_api::ids::{ReplicaId, Seq};
+use switchyard_api::trace::{EventKind, Site};
+use switchyard_api::view::{ControlView, Health};
+use switchyard_view::numbers::format_duration;
+use switchyard_view::text::Text;
+use switchyard_view::wording::vocabulary::format_datum;
 use yew::{Html, html};
 
 /// Number of recent events that are searched for the node's decisions.

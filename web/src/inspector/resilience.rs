@@ -7,13 +7,13 @@ use crate::boards::resilience;
 use crate::browser;
 use crate::state::{Command, Scene, filter_callback};
 use std::rc::Rc;
-use switchyard::clock::Duration;
-use switchyard::policy::{Family, Param, ParamKind, Policy, STACK_MAX, Stack, Value};
-use switchyard::scenario::{Client, Errors, Input, Policies};
-use switchyard::script::Role;
-use switchyard::view::PolicyView;
-use switchyard_picture::policy_table::PolicyTable;
-use switchyard_picture::text::{Lang, Text, param_help, param_name};
+use switchyard_api::clock::Duration;
+use switchyard_api::policy::{Family, Param, ParamKind, Policy, STACK_MAX, Stack, Value};
+use switchyard_api::scenario::{Client, Errors, Input, Policies};
+use switchyard_api::script::Role;
+use switchyard_api::view::PolicyView;
+use switchyard_view::policy_table::PolicyTable;
+use switchyard_view::text::{Lang, Text, param_help, param_name};
 use yew::{Callback, Event, Html, html};
 
 /// Renders the resilience section of the inspector (the details panel), which is collapsed if the

@@ -4,11 +4,11 @@ use super::container::container_rows;
 use super::parts::{action_buttons, heading, property_row, verdict_list};
 use crate::panels::{ServiceHealth, condition_text};
 use crate::state::{Command, Scene, SelectedItem};
-use switchyard::ids::ServiceId;
-use switchyard::scenario::ServiceKind;
-use switchyard::view::ServiceView;
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::Text;
+use switchyard_api::ids::ServiceId;
+use switchyard_api::scenario::ServiceKind;
+use switchyard_api::view::ServiceView;
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::text::Text;
 use yew::{Html, classes, html};
 
 /// Renders the inspector for the service `id`.

@@ -2,8 +2,8 @@
 //! task.
 
 use crate::state::Command;
-use switchyard::scenario::{Input, Submit};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::scenario::{Input, Submit};
+use switchyard_view::text::{Lang, Text};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Html, NodeRef, Properties, SubmitEvent, component, html, use_node_ref};
 

@@ -10,18 +10,18 @@ use crate::state::{Command, Scene};
 use crate::widgets::glossary::glossary_term;
 use crate::widgets::headline::full_scenario_summary;
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::scenario::Input;
-use switchyard::subject::PictureKind;
-use switchyard::trace::{Invariant, Site};
-use switchyard::view::{ClassView, MessageView};
-use switchyard_picture::text::{Text, scenario_title};
-use switchyard_picture::wording::message::message_name_from;
-use switchyard_picture::wording::vocabulary::protocol_profile;
-use switchyard_picture::wording::{
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::Input;
+use switchyard_api::subject::PictureKind;
+use switchyard_api::trace::{Invariant, Site};
+use switchyard_api::view::{ClassView, MessageView};
+use switchyard_view::text::{Text, scenario_title};
+use switchyard_view::wording::message::message_name_from;
+use switchyard_view::wording::vocabulary::protocol_profile;
+use switchyard_view::wording::{
     describe_disk_faults, describe_violation, invariant_text, site_name,
 };
-use switchyard_picture::{library, numbers};
+use switchyard_view::{library, numbers};
 use yew::{Html, html};
 
 /// Renders the inspector when nothing is selected: the scenario, the task counts, the policies and

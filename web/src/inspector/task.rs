@@ -4,14 +4,14 @@ use super::decision_card;
 use super::funnel::placement_preview;
 use super::parts::{heading, property_row};
 use crate::state::{Command, Scene};
-use switchyard::clock::Time;
-use switchyard::ids::{Seq, TaskId};
-use switchyard::view::{TaskDetail, TaskStatus};
-use switchyard_picture::numbers::{format_duration, format_time, format_trimmed};
-use switchyard_picture::scan::EventScan;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording;
-use switchyard_picture::wording::decision;
+use switchyard_api::clock::Time;
+use switchyard_api::ids::{Seq, TaskId};
+use switchyard_api::view::{TaskDetail, TaskStatus};
+use switchyard_view::numbers::{format_duration, format_time, format_trimmed};
+use switchyard_view::scan::EventScan;
+use switchyard_view::text::Text;
+use switchyard_view::wording;
+use switchyard_view::wording::decision;
 use yew::{Html, Properties, classes, component, html, use_mut_ref};
 
 /// Maximum number of decisions shown.

@@ -4,12 +4,12 @@ use super::container::container_rows;
 use super::decision_card;
 use super::parts::{action_buttons, heading, node_actions, property_row, task_list};
 use crate::state::Scene;
-use switchyard::ids::{NodeId, Seq};
-use switchyard::trace::EventKind;
-use switchyard::view::{Health, TaskView, WorkerView};
-use switchyard_picture::layout::card::health_names;
-use switchyard_picture::numbers::{format_percent, format_trimmed};
-use switchyard_picture::text::Text;
+use switchyard_api::ids::{NodeId, Seq};
+use switchyard_api::trace::EventKind;
+use switchyard_api::view::{Health, TaskView, WorkerView};
+use switchyard_view::layout::card::health_names;
+use switchyard_view::numbers::{format_percent, format_trimmed};
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Number of recent events that are searched for decisions about the worker.

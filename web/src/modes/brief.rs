@@ -11,8 +11,8 @@ use crate::state::brief::{BriefRequest, BriefState};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::setting::select;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::exercise::{BRIEFS, DesignBrief};
-use switchyard_picture::text::Text;
+use switchyard_api::exercise::{BRIEFS, DesignBrief};
+use switchyard_view::text::Text;
 use yew::{Callback, Html, MouseEvent, html};
 
 /// Renders the open brief.

@@ -20,8 +20,8 @@ use crate::state::builder::{BuildRequest, BuilderState, SystemPart};
 use crate::state::{Command, Scene};
 use crate::widgets::stylesheet::Stylesheet;
 use controls::Form;
-use switchyard_picture::builder::{Edit, NEW_TIERS};
-use switchyard_picture::text::Text;
+use switchyard_view::builder::{Edit, NEW_TIERS};
+use switchyard_view::text::Text;
 use yew::{Html, component, html, use_memo};
 
 /// Renders the system builder. `scene` holds the current frame of the run and the UI state.

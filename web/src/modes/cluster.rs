@@ -25,7 +25,7 @@ mod view;
 use crate::browser;
 use crate::state::Scene;
 use crate::state::cluster::ClusterDump;
-use switchyard_picture::actions::Action;
+use switchyard_view::actions::Action;
 use yew::{Html, html};
 
 /// Renders the cluster view, which replaces the animated picture of the run. `scene` is the page's

@@ -12,14 +12,14 @@ use crate::state::{Command, Scene, SelectedItem, data_about_token};
 use crate::widgets::icons::icon;
 use crate::widgets::plot;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::clock::Time;
-use switchyard::session::{BranchPoint, MetricDiff, ViewDiff};
-use switchyard::trace::Event;
-use switchyard_picture::chart::gantt::Window;
-use switchyard_picture::frame::{ComparedBranch, StageSide};
-use switchyard_picture::numbers::{format_decimal, format_time};
-use switchyard_picture::text::Text;
-use switchyard_picture::wording;
+use switchyard_api::clock::Time;
+use switchyard_api::session::{BranchPoint, MetricDiff, ViewDiff};
+use switchyard_api::trace::Event;
+use switchyard_view::chart::gantt::Window;
+use switchyard_view::frame::{ComparedBranch, StageSide};
+use switchyard_view::numbers::{format_decimal, format_time};
+use switchyard_view::text::Text;
+use switchyard_view::wording;
 use yew::{Html, html};
 
 /// Maximum number of names in a list.

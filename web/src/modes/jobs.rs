@@ -18,13 +18,13 @@ use crate::widgets::icons::icon;
 use crate::widgets::stylesheet;
 use chart::Axis;
 use metrics::Metric;
-use switchyard::jobs::table::{self, CellError, format_micros};
-use switchyard::jobs::{
+use switchyard_api::jobs::table::{self, CellError, format_micros};
+use switchyard_api::jobs::{
     Discipline, FeedbackLevel, JobSet, SchedulingMethod, SchedulingRules, Settings, Solution,
 };
-use switchyard_picture::numbers::NO_VALUE;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::numbers::NO_VALUE;
+use switchyard_view::text::{Lang, Text};
 use yew::{Html, classes, html};
 
 /// Returns the textbook's short name for `method`, followed by its full name.

@@ -20,22 +20,20 @@ use crate::widgets::icons::icon;
 use crate::widgets::knob::parameter_knob;
 use crate::widgets::stylesheet::Stylesheet;
 use std::collections::BTreeSet;
-use switchyard::clock::Time;
-use switchyard::ids::Seq;
-use switchyard::order::CollectOrdered as _;
-use switchyard::trace::{CandidateId, Event, EventKind};
-use switchyard_picture::actions::{self, shortcut_label};
-use switchyard_picture::cue::CueTopic;
-use switchyard_picture::frame::Frame;
-use switchyard_picture::layout::protocols;
-use switchyard_picture::numbers::format_decimal;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::theme::term_css_class;
-use switchyard_picture::wording;
-use switchyard_picture::wording::caption::{
-    StageCaption, caption, election_caption, format_voters,
-};
-use switchyard_picture::wording::decision;
+use switchyard_api::clock::Time;
+use switchyard_api::ids::Seq;
+use switchyard_api::order::CollectOrdered as _;
+use switchyard_api::trace::{CandidateId, Event, EventKind};
+use switchyard_view::actions::{self, shortcut_label};
+use switchyard_view::cue::CueTopic;
+use switchyard_view::frame::Frame;
+use switchyard_view::layout::protocols;
+use switchyard_view::numbers::format_decimal;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::theme::term_css_class;
+use switchyard_view::wording;
+use switchyard_view::wording::caption::{StageCaption, caption, election_caption, format_voters};
+use switchyard_view::wording::decision;
 use yew::{Callback, Html, html};
 
 /// Width at which the Gantt chart is laid out, in CSS pixels. The chart is then scaled to the

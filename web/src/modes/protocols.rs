@@ -2,7 +2,7 @@
 //! terminology and costs.
 //!
 //! The view replaces the stage (the animated picture of the run) if the scenario has
-//! `compare.with`. The `protocols` module of `switchyard_picture` computes the content, for both
+//! `compare.with`. The `protocols` module of `switchyard_view` computes the content, for both
 //! the page and still figures. `chooser` selects the protocols and deliberate bugs, `lane` renders
 //! one protocol's column, and `notice` warns that a protocol rule is deliberately broken.
 
@@ -17,12 +17,12 @@ use crate::state::action::input_command;
 use crate::state::{Command, Dialog, Scene, SelectedItem};
 use crate::widgets::headline;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::clock::Time;
-use switchyard::scenario::{Input, LEADER};
-use switchyard::view::{ControlView, Health};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::layout::protocols::{self, Cell, Row};
-use switchyard_picture::text::Text;
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::{Input, LEADER};
+use switchyard_api::view::{ControlView, Health};
+use switchyard_view::frame::Frame;
+use switchyard_view::layout::protocols::{self, Cell, Row};
+use switchyard_view::text::Text;
 use yew::{Html, classes, html};
 
 const STYLESHEET: &str = include_str!("protocols/style.css");

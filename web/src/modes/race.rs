@@ -18,13 +18,13 @@ use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
 use crate::widgets::{notes, plot};
 use std::rc::Rc;
-use switchyard::clock::Time;
-use switchyard::race::{WorkCounts, shortfalls};
-use switchyard_picture::chart::gantt::{Row, Window, rows};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::race::{LANES_MAX, LANES_MIN, LaneSnapshot};
-use switchyard_picture::text::Text;
-use switchyard_picture::ticks;
+use switchyard_api::clock::Time;
+use switchyard_api::race::{WorkCounts, shortfalls};
+use switchyard_view::chart::gantt::{Row, Window, rows};
+use switchyard_view::frame::Frame;
+use switchyard_view::race::{LANES_MAX, LANES_MIN, LaneSnapshot};
+use switchyard_view::text::Text;
+use switchyard_view::ticks;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 /// Renders the race view from `scene`, the page's shared render state.

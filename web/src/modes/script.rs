@@ -16,10 +16,10 @@ use crate::widgets::stylesheet::Stylesheet;
 use code::CodeField;
 use comparison::Comparison;
 use std::rc::Rc;
-use switchyard::script::{self, Role, Script, Slider};
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::script::role_texts;
-use switchyard_picture::text::{Text, example_title};
+use switchyard_api::script::{self, Role, Script, Slider};
+use switchyard_view::numbers::format_time;
+use switchyard_view::script::role_texts;
+use switchyard_view::text::{Text, example_title};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with, use_memo};
@@ -154,7 +154,7 @@ fn Loading(Props { scene, state }: &Props) -> Html {
         let alive = Rc::new(());
         let weak_alive = Rc::downgrade(&alive);
         spawn_local(async move {
-            switchyard_interpreter::preload().await;
+            switchyard_script_loader::preload().await;
             if weak_alive.upgrade().is_some() {
                 emit.emit(Command::Script(ScriptRequest::TrySource(source)));
             }

@@ -6,13 +6,13 @@
 
 use crate::browser;
 use crate::state::{Command, Scene, Selection, data_about_for_event};
-use switchyard::ids::Seq;
-use switchyard::trace::{DiskEvent, Event, EventKind, ResilienceEvent, ScalingEvent, Site};
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::scan::EventScan;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::container::service_of;
-use switchyard_picture::{timeline, wording};
+use switchyard_api::ids::Seq;
+use switchyard_api::trace::{DiskEvent, Event, EventKind, ResilienceEvent, ScalingEvent, Site};
+use switchyard_view::numbers::format_time;
+use switchyard_view::scan::EventScan;
+use switchyard_view::text::Text;
+use switchyard_view::wording::container::service_of;
+use switchyard_view::{timeline, wording};
 use web_sys::{Element, HtmlInputElement};
 use yew::{Component, Context, Html, InputEvent, NodeRef, TargetCast, classes, html};
 

@@ -8,15 +8,15 @@ use crate::state::{Command, Scene, SelectedItem, data_about_token, filter_callba
 use crate::widgets::drawing::drawing;
 use crate::widgets::focus_move::FocusMove;
 use std::cmp::Reverse;
-use switchyard::clock::Time;
-use switchyard::ids::Seq;
-use switchyard::view::{Span, TaskPhase};
+use switchyard_api::clock::Time;
+use switchyard_api::ids::Seq;
+use switchyard_api::view::{Span, TaskPhase};
 use switchyard_diagram::svg::{self, Area};
-use switchyard_picture::chart::Scale;
-use switchyard_picture::chart::gantt::{self, Row, Window, lane_count, rows, visible_spans};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::Text;
+use switchyard_view::chart::Scale;
+use switchyard_view::chart::gantt::{self, Row, Window, lane_count, rows, visible_spans};
+use switchyard_view::frame::Frame;
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::Text;
 use web_sys::Element;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetCast, html};
 
@@ -247,16 +247,16 @@ fn label(scene: &Scene, span: &Span) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::ids::NodeId;
-    use switchyard::view::Outcome;
+    use switchyard_api::ids::NodeId;
+    use switchyard_api::view::Outcome;
 
     #[test]
     fn arrow_keys_move_along_a_row_and_to_adjacent_rows() {
         let span = |node, start, seq| Span {
             node: NodeId(node),
-            task: switchyard::ids::TaskId(seq as u32),
+            task: switchyard_api::ids::TaskId(seq as u32),
             stretch: TaskPhase::Run,
-            class: switchyard::ids::ClassId(0),
+            class: switchyard_api::ids::ClassId(0),
             attempt: 1,
             start: Time(start),
             end: Some(Time(start + 5)),

@@ -14,12 +14,12 @@ use crate::widgets::stylesheet::Stylesheet;
 use boxes::Boxes;
 use squares::Squares;
 use std::rc::Rc;
-use switchyard::clock::Duration;
-use switchyard::ids::{NodeId, TaskId};
-use switchyard::view::{TaskStatus, VertexProgress, VertexView};
-use switchyard_picture::layout::layers::{GraphItem, LayeredLayout};
-use switchyard_picture::numbers::format_duration;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::clock::Duration;
+use switchyard_api::ids::{NodeId, TaskId};
+use switchyard_api::view::{TaskStatus, VertexProgress, VertexView};
+use switchyard_view::layout::layers::{GraphItem, LayeredLayout};
+use switchyard_view::numbers::format_duration;
+use switchyard_view::text::{Lang, Text};
 use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 
 /// Maximum number of tasks in a graph that is drawn with edges.

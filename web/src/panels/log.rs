@@ -10,11 +10,11 @@ use crate::state::{
     Command, Scene, SelectedItem, data_about_for_log_entry, data_about_token, filter_callback,
     parse_data_about_token,
 };
-use switchyard::view::{ControlView, Health};
-use switchyard_picture::layout::log::{LogCell, log_cell_at};
-use switchyard_picture::text::Text;
-use switchyard_picture::theme::term_css_class;
-use switchyard_picture::wording::vocabulary::Vocabulary;
+use switchyard_api::view::{ControlView, Health};
+use switchyard_view::layout::log::{LogCell, log_cell_at};
+use switchyard_view::text::Text;
+use switchyard_view::theme::term_css_class;
+use switchyard_view::wording::vocabulary::Vocabulary;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
 

@@ -10,13 +10,13 @@ use crate::state::{Command, Scene};
 use crate::widgets::glossary::glossary_term;
 use crate::widgets::plot::plot;
 use std::rc::Rc;
-use switchyard::clock::Time;
-use switchyard::session::BranchId;
-use switchyard::view::{Health, Series, TaskSummary};
-use switchyard_picture::chart::metrics::metrics_charts;
-use switchyard_picture::numbers::{format_decimal, format_percent, format_rate, format_seconds};
-use switchyard_picture::text::Text;
-use switchyard_picture::ticks;
+use switchyard_api::clock::Time;
+use switchyard_api::session::BranchId;
+use switchyard_api::view::{Health, Series, TaskSummary};
+use switchyard_view::chart::metrics::metrics_charts;
+use switchyard_view::numbers::{format_decimal, format_percent, format_rate, format_seconds};
+use switchyard_view::text::Text;
+use switchyard_view::ticks;
 use yew::{Component, Context, Html, html};
 
 /// Maximum number of nodes that get a utilisation bar.

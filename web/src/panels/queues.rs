@@ -1,11 +1,11 @@
 //! The queues panel: waiting tasks, in the order in which they would run.
 
 use crate::state::{Command, Scene, SelectedItem, data_about_token};
-use switchyard::scenario::Binding;
-use switchyard::view::{Health, QueueView};
-use switchyard_picture::layout::card::TaskChip;
-use switchyard_picture::numbers::format_duration;
-use switchyard_picture::text::Text;
+use switchyard_api::scenario::Binding;
+use switchyard_api::view::{Health, QueueView};
+use switchyard_view::layout::card::TaskChip;
+use switchyard_view::numbers::format_duration;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Maximum number of worker rows.

@@ -2,7 +2,7 @@
 
 use crate::boards::resilience::{clients, dashboard_content, styles};
 use crate::state::Scene;
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Renders the resilience panel. `scene` holds the current frame of the run and the UI state.

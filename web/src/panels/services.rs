@@ -6,14 +6,14 @@
 
 use crate::browser;
 use crate::state::{Command, Scene, SelectedItem};
-use switchyard::ids::ServiceId;
-use switchyard::scenario::{Condition, ServiceKind};
-use switchyard::view::{ContainerStatus, ServiceView};
-use switchyard_picture::layout::card::container_css_class;
-use switchyard_picture::layout::layers::{
+use switchyard_api::ids::ServiceId;
+use switchyard_api::scenario::{Condition, ServiceKind};
+use switchyard_api::view::{ContainerStatus, ServiceView};
+use switchyard_view::layout::card::container_css_class;
+use switchyard_view::layout::layers::{
     GraphEdge, GraphItem, LayerSizes, LayeredLayout, Position, truncate,
 };
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// The width and height of a box.

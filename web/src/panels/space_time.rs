@@ -15,18 +15,18 @@ use crate::widgets::animation_frame::AnimationFrame;
 use crate::widgets::colour::Colours;
 use hit_test::ArrowTarget;
 use paint::{AXIS_HEIGHT, Canvas, Picture};
-use switchyard::causality::{Chain, Cone, chain, cone};
-use switchyard::clock::{Duration, Time};
-use switchyard::ids::Seq;
-use switchyard_picture::layout::space_time::axes::{
+use switchyard_api::causality::{Chain, Cone, chain, cone};
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::ids::Seq;
+use switchyard_view::layout::space_time::axes::{
     self, Participant, ParticipantRows, WINDOW_LENGTHS_US, Window,
 };
-use switchyard_picture::layout::space_time::backdrop::{self, Interval, TaskClasses};
-use switchyard_picture::layout::space_time::marks::DiagramContents;
-use switchyard_picture::numbers::{format_duration, format_time};
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::theme::Theme;
-use switchyard_picture::wording;
+use switchyard_view::layout::space_time::backdrop::{self, Interval, TaskClasses};
+use switchyard_view::layout::space_time::marks::DiagramContents;
+use switchyard_view::numbers::{format_duration, format_time};
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::theme::Theme;
+use switchyard_view::wording;
 use web_sys::HtmlCanvasElement;
 use yew::{Component, Context, Html, KeyboardEvent, NodeRef, PointerEvent, classes, html};
 

@@ -3,7 +3,7 @@
 
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::{Html, KeyboardEvent, MouseEvent, PointerEvent, html};

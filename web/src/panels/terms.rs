@@ -3,14 +3,14 @@
 
 use crate::state::{Command, Scene, SelectedItem, data_about_token};
 use crate::widgets::plot;
-use switchyard::clock::Time;
-use switchyard::consensus::Role;
-use switchyard::view::ControlView;
-use switchyard_picture::numbers::{format_decimal, format_time};
-use switchyard_picture::term_history::RoleSpan;
-use switchyard_picture::text::Text;
-use switchyard_picture::theme::term_css_class;
-use switchyard_picture::ticks;
+use switchyard_api::clock::Time;
+use switchyard_api::consensus::Role;
+use switchyard_api::view::ControlView;
+use switchyard_view::numbers::{format_decimal, format_time};
+use switchyard_view::term_history::RoleSpan;
+use switchyard_view::text::Text;
+use switchyard_view::theme::term_css_class;
+use switchyard_view::ticks;
 use yew::{Html, classes, html};
 
 /// Renders the terms panel.

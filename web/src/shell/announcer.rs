@@ -4,12 +4,12 @@
 //! announcement is announced, with ties going to the newest; the others remain in the event list. A
 //! manual step is announced immediately. While no event waits, a new caption is announced instead.
 
-use switchyard::ids::Seq;
-use switchyard::session::BranchId;
-use switchyard::trace::{DropReason, Event, EventKind};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording;
+use switchyard_api::ids::Seq;
+use switchyard_api::session::BranchId;
+use switchyard_api::trace::{DropReason, Event, EventKind};
+use switchyard_view::frame::Frame;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::wording;
 
 /// Minimum interval between announcements during playback, in milliseconds.
 const PAUSE_MS: f64 = 2_500.0;
@@ -150,9 +150,9 @@ fn priority(kind: &EventKind) -> u8 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::clock::Time;
-    use switchyard::ids::{NodeId, ReplicaId, TaskId};
-    use switchyard::trace::{MessageKind, Site};
+    use switchyard_api::clock::Time;
+    use switchyard_api::ids::{NodeId, ReplicaId, TaskId};
+    use switchyard_api::trace::{MessageKind, Site};
 
     /// Feeds an announcer the events of frames 100 ms apart, as the page does. Returns the time in
     /// milliseconds and the sequence number of each announcement.
@@ -211,7 +211,7 @@ mod tests {
         let lost = dropped_message(DropReason::Lost);
         let rejected = EventKind::TaskRejected {
             task: TaskId(0),
-            reason: switchyard::trace::RejectReason::QueueFull,
+            reason: switchyard_api::trace::RejectReason::QueueFull,
         };
         // The first frame is announced at once. A crash, an election and lost messages follow
         // during the pause.

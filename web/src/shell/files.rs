@@ -13,14 +13,14 @@ use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::database::{OpenedDatabase, Refusal, Request, WAL_SUFFIX};
 use js_sys::{Array, Function, Reflect};
 use std::rc::Rc;
-use switchyard::cluster::{is_dump, is_manifest_name};
-use switchyard::import::UnsupportedFormat;
-use switchyard::order::Sort as _;
+use switchyard_api::cluster::{is_dump, is_manifest_name};
+use switchyard_api::import::UnsupportedFormat;
+use switchyard_api::order::Sort as _;
 use switchyard_browser::workbook;
 use switchyard_database::DatabaseContents;
 use switchyard_database::sqlite::{is_database, is_wal};
-use switchyard_picture::library;
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::library;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DragEvent, Event, File, FileList, HtmlInputElement};
@@ -176,7 +176,7 @@ pub fn open_as_run(file: File, emit: Callback<Command>) {
 async fn preload_interpreter(bytes: &[u8]) {
     if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD_BYTES as usize)
     {
-        switchyard_interpreter::preload_if_needed(|| library::probe_for_script(text)).await;
+        switchyard_script_loader::preload_if_needed(|| library::probe_for_script(text)).await;
     }
 }
 

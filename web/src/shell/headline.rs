@@ -11,14 +11,14 @@ use crate::state::{Command, Scene};
 use crate::widgets::headline::{
     action_buttons, headline_bar, race_suggestion, scenario_headline_text,
 };
-use switchyard::ids::Seq;
-use switchyard::scenario::Input;
-use switchyard::trace::Violation;
-use switchyard::view::{Health, WorkerView};
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::describe_violation;
-use switchyard_picture::wording::headline::cluster_headline;
-use switchyard_picture::wording::vocabulary::injected_bug_description;
+use switchyard_api::ids::Seq;
+use switchyard_api::scenario::Input;
+use switchyard_api::trace::Violation;
+use switchyard_api::view::{Health, WorkerView};
+use switchyard_view::text::Text;
+use switchyard_view::wording::describe_violation;
+use switchyard_view::wording::headline::cluster_headline;
+use switchyard_view::wording::vocabulary::injected_bug_description;
 use yew::Html;
 
 /// A headline's text and suggested action.

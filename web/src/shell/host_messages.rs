@@ -1,9 +1,9 @@
-//! The browser side of [`switchyard_picture::embed::host_messages`]: messages exchanged with the
+//! The browser side of [`switchyard_view::embed::host_messages`]: messages exchanged with the
 //! host page that embeds this one as a figure.
 
 use crate::browser;
 use js_sys::{Object, Reflect};
-use switchyard_picture::embed::host_messages::{HostCommand, parse_command};
+use switchyard_view::embed::host_messages::{HostCommand, parse_command};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 

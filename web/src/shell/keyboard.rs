@@ -6,7 +6,7 @@
 use super::host_messages;
 use crate::browser;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use switchyard_picture::actions::{ACTIONS, Action, find_action};
+use switchyard_view::actions::{ACTIONS, Action, find_action};
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, KeyboardEvent};
 
@@ -116,7 +116,7 @@ fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_picture::actions::shortcut_label;
+    use switchyard_view::actions::shortcut_label;
 
     #[test]
     fn keys_are_spelled_as_in_the_table() {

@@ -3,9 +3,9 @@
 use crate::state::offer::{Offer, SaveCommand, Takeover};
 use crate::state::{Command, Mode, Scene};
 use crate::widgets::icons::icon;
-use switchyard::scenario::Intervention;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::headline::describe_pending_faults;
+use switchyard_api::scenario::Intervention;
+use switchyard_view::text::Text;
+use switchyard_view::wording::headline::describe_pending_faults;
 use yew::{Html, html};
 
 /// Renders the notice bar from `scene`, the page's shared render state, or nothing if there is no

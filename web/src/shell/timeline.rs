@@ -7,12 +7,12 @@ use crate::state::Scene;
 use crate::state::action::ActionContext;
 use crate::widgets::plot::left_style;
 use crate::widgets::width::use_width;
-use switchyard::clock::Time;
-use switchyard_picture::actions::{ACTIONS, ActionGroup};
-use switchyard_picture::chart::gantt::Window;
-use switchyard_picture::numbers::{format_decimal, format_time};
-use switchyard_picture::text::Text;
-use switchyard_picture::theme::term_css_class;
+use switchyard_api::clock::Time;
+use switchyard_view::actions::{ACTIONS, ActionGroup};
+use switchyard_view::chart::gantt::Window;
+use switchyard_view::numbers::{format_decimal, format_time};
+use switchyard_view::text::Text;
+use switchyard_view::theme::term_css_class;
 use yew::{Callback, Html, KeyboardEvent, classes, component, html};
 
 /// Number of columns in the event density graph.

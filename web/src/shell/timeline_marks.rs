@@ -2,16 +2,16 @@
 
 use crate::state::Scene;
 use crate::widgets::plot::left_style;
-use switchyard::clock::Time;
-use switchyard::trace::Site;
+use switchyard_api::clock::Time;
+use switchyard_api::trace::Site;
 use switchyard_diagram::svg::Font;
-use switchyard_picture::chart::gantt::Window;
-use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::timeline::labels::{LabelRow, round_times, time_label};
-use switchyard_picture::timeline::{MarkKind, TimelineMark};
-use switchyard_picture::wording;
+use switchyard_view::chart::gantt::Window;
+use switchyard_view::frame::Frame;
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::timeline::labels::{LabelRow, round_times, time_label};
+use switchyard_view::timeline::{MarkKind, TimelineMark};
+use switchyard_view::wording;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, PointerEvent, TargetCast, classes, html};
 
@@ -181,7 +181,7 @@ fn describe(scene: &Scene, listed: &[TimelineMark], count: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::ids::Seq;
+    use switchyard_api::ids::Seq;
 
     #[test]
     fn nearby_marks_are_grouped() {

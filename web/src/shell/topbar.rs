@@ -5,8 +5,8 @@ use crate::browser;
 use crate::dialogs::menu;
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::icons::icon;
-use switchyard_picture::text::Text;
-use switchyard_places::{Place, header};
+use switchyard_navigation::{Place, header};
+use switchyard_view::text::Text;
 use yew::{Event, Html, html};
 
 /// Renders the page header from `scene`, the page's current state. Its first link skips to the

@@ -2,8 +2,8 @@
 
 use crate::state::{SelectedItem, data_about_token};
 use switchyard_diagram::svg::Element;
-use switchyard_picture::frame::Frame;
-use switchyard_picture::subject::ClickAction;
+use switchyard_view::frame::Frame;
+use switchyard_view::pictures::ClickAction;
 
 /// The groups of a picture's parts, as values of `data-member`. Each is one tab stop.
 const GROUPS: [&str; 3] = ["nodes", "messages", "wires"];

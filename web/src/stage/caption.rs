@@ -10,12 +10,12 @@ use crate::widgets::headline::scenario_headline_text;
 use crate::widgets::icons::icon;
 use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::script::editor_button;
-use switchyard::subject::PictureKind;
-use switchyard_picture::frame::SystemRun;
-use switchyard_picture::script::role_for_picture;
-use switchyard_picture::subject::{Picture, run_summary};
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::caption::StageCaption;
+use switchyard_api::subject::PictureKind;
+use switchyard_view::frame::SystemRun;
+use switchyard_view::pictures::{Picture, run_summary};
+use switchyard_view::script::role_for_picture;
+use switchyard_view::text::Text;
+use switchyard_view::wording::caption::StageCaption;
 use yew::{Component, Context, Html, html};
 
 /// Minimum time that a sentence is shown during playback, in milliseconds.

@@ -7,14 +7,14 @@ use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::icons::icon;
 use crate::widgets::summary::item_summary;
 use std::cell::OnceCell;
-use switchyard::clock::Duration;
-use switchyard::consensus::Role;
-use switchyard::scenario::{Input, Intervention};
-use switchyard::view::{Health, MessageView};
-use switchyard_picture::actions::find_action;
-use switchyard_picture::subject::ClickAction;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::card::{CardText, message_card, node_card};
+use switchyard_api::clock::Duration;
+use switchyard_api::consensus::Role;
+use switchyard_api::scenario::{Input, Intervention};
+use switchyard_api::view::{Health, MessageView};
+use switchyard_view::actions::find_action;
+use switchyard_view::pictures::ClickAction;
+use switchyard_view::text::Text;
+use switchyard_view::wording::card::{CardText, message_card, node_card};
 use yew::{Html, html};
 
 /// A button of a card.

@@ -4,7 +4,7 @@
 use super::hit_test::{GRID, NODES, bounds, find_all, find_bounds, selector_of};
 use crate::browser;
 use switchyard_diagram::svg::{Area, svg_number};
-use switchyard_picture::subject::{ClickAction, distance_to_area};
+use switchyard_view::pictures::{ClickAction, distance_to_area};
 use wasm_bindgen::JsCast;
 use web_sys::{Document, HtmlElement};
 

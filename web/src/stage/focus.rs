@@ -3,7 +3,7 @@
 use super::hit_test::{self, GRID, WORKERS};
 use crate::browser;
 use gloo_timers::callback::Timeout;
-use switchyard_picture::subject::ClickAction;
+use switchyard_view::pictures::ClickAction;
 
 /// Moves the focus to `part` after the pending render, or to the nodes if the part is not drawn.
 pub fn focus_part_soon(part: Option<ClickAction>) {

@@ -2,12 +2,12 @@
 
 use crate::state::Scene;
 use crate::state::picture::worker_of;
-use switchyard::ids::{NodeId, ReplicaId};
-use switchyard::view::View;
+use switchyard_api::ids::{NodeId, ReplicaId};
+use switchyard_api::view::View;
 use switchyard_diagram::svg::Area;
-use switchyard_picture::drawing::Point;
-use switchyard_picture::layout::heat_map::MapLayout;
-use switchyard_picture::subject::{ClickAction, distance_to_area, distance_to_segment};
+use switchyard_view::drawing::Point;
+use switchyard_view::layout::heat_map::MapLayout;
+use switchyard_view::pictures::{ClickAction, distance_to_area, distance_to_segment};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 

@@ -8,8 +8,8 @@ use crate::state::action::{part_command, picture_offers};
 use crate::state::picture::{PictureRequest, worker_of};
 use crate::state::{Command, Scene};
 use crate::widgets::focus_move::FocusMove;
-use switchyard_picture::layout::map_zoom::ZoomStep;
-use switchyard_picture::subject::ClickAction;
+use switchyard_view::layout::map_zoom::ZoomStep;
+use switchyard_view::pictures::ClickAction;
 use web_sys::KeyboardEvent;
 
 /// Handles a key that is pressed on a part of the picture.

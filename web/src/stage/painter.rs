@@ -8,10 +8,10 @@ use crate::state::Ui;
 use crate::state::action::{part_command, picture_offers};
 use crate::state::knob::KnobComparison;
 use crate::widgets::reconcile::{RenderedElement, reconcile_children};
-use switchyard::subject::PictureKind;
+use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, svg_number};
-use switchyard_picture::frame::{Frame, StageSide};
-use switchyard_picture::subject::{Canvas, ClickAction, Interaction, Picture};
+use switchyard_view::frame::{Frame, StageSide};
+use switchyard_view::pictures::{Canvas, ClickAction, Interaction, Picture};
 use web_sys::{Document, Element};
 use yew::Callback;
 

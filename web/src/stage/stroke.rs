@@ -1,9 +1,9 @@
 //! The geometry of a stroke that partitions the ring of control nodes.
 
-use switchyard::consensus::ReplicaSet;
-use switchyard::ids::ReplicaId;
-use switchyard_picture::drawing::Point;
-use switchyard_picture::subject::distance;
+use switchyard_api::consensus::ReplicaSet;
+use switchyard_api::ids::ReplicaId;
+use switchyard_view::drawing::Point;
+use switchyard_view::pictures::distance;
 
 /// A stroke is a loop if the gap between its ends is less than this share of its length.
 const LOOP_GAP_MAX: f64 = 0.25;

@@ -15,12 +15,12 @@ use crate::widgets::drawing::scrolling_drawing;
 use crate::widgets::headline::{button, headline_row};
 use crate::widgets::knob::parameter_knob;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::diagnosis::{ChainStep, Role};
-use switchyard::view::Health;
+use switchyard_api::diagnosis::{ChainStep, Role};
+use switchyard_api::view::Health;
 use switchyard_diagram::svg::{Area, Element, SvgBuilder};
-use switchyard_picture::frame::SystemFrame;
-use switchyard_picture::subject::{Canvas, ClickAction, Interaction, SystemDiagram, headline_text};
-use switchyard_picture::text::Text;
+use switchyard_view::frame::SystemFrame;
+use switchyard_view::pictures::{Canvas, ClickAction, Interaction, SystemDiagram, headline_text};
+use switchyard_view::text::Text;
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
 const STYLESHEET: &str = include_str!("system/style.css");

@@ -3,11 +3,11 @@
 
 use super::hit_test::{ZOOMABLE, enclosing, nearest_worker, position};
 use crate::state::picture::PictureRequest;
-use switchyard::ids::NodeId;
-use switchyard::view::View;
-use switchyard_picture::drawing::{Point, lerp};
-use switchyard_picture::layout::map_zoom::ZoomStep;
-use switchyard_picture::subject::distance;
+use switchyard_api::ids::NodeId;
+use switchyard_api::view::View;
+use switchyard_view::drawing::{Point, lerp};
+use switchyard_view::layout::map_zoom::ZoomStep;
+use switchyard_view::pictures::distance;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, PointerEvent, WheelEvent};
 

@@ -1,4 +1,4 @@
-//! Maps each action in [`switchyard_picture::actions`] to a command, and decides when the action is
+//! Maps each action in [`switchyard_view::actions`] to a command, and decides when the action is
 //! available.
 //!
 //! An action that would have no effect is disabled: it yields a localised reason instead of a
@@ -29,16 +29,16 @@ use node::{
     isolate, joint_change, lying_disk, partition_halves, restore_full_speed, slow_down_selected,
 };
 use service::{roll_out, scale};
-use switchyard::clock::Time;
-use switchyard::ids::Seq;
-use switchyard::predicate::EventCategory;
-use switchyard::scenario::{All, ControlReadMode, Input};
-use switchyard::script::Role;
-use switchyard_picture::actions::Action;
-use switchyard_picture::actions::Verb;
-use switchyard_picture::frame::Frame;
-use switchyard_picture::script::{role_for_picture, scripted_role};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::clock::Time;
+use switchyard_api::ids::Seq;
+use switchyard_api::predicate::EventCategory;
+use switchyard_api::scenario::{All, ControlReadMode, Input};
+use switchyard_api::script::Role;
+use switchyard_view::actions::Action;
+use switchyard_view::actions::Verb;
+use switchyard_view::frame::Frame;
+use switchyard_view::script::{role_for_picture, scripted_role};
+use switchyard_view::text::{Lang, Text};
 
 /// The page state that determines an action's availability and effect.
 pub struct ActionContext<'a> {

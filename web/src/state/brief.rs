@@ -1,11 +1,11 @@
 //! The state of a design brief: the student's design, its last check, and the failure on show.
 
 use std::rc::Rc;
-use switchyard::diagnosis::Diagnosis;
-use switchyard::exercise::{Assignment, Design, DesignBrief, SeedResult};
-use switchyard::scenario::RunConfig;
-use switchyard_picture::builder::{Change, Refusal, TieredSystem};
-use switchyard_picture::subject::ClickAction;
+use switchyard_api::diagnosis::Diagnosis;
+use switchyard_api::exercise::{Assignment, Design, DesignBrief, SeedResult};
+use switchyard_api::scenario::RunConfig;
+use switchyard_view::builder::{Change, Refusal, TieredSystem};
+use switchyard_view::pictures::ClickAction;
 
 /// A request about the open brief.
 #[derive(Clone, PartialEq)]

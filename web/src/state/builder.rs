@@ -2,11 +2,11 @@
 //! capacity search.
 
 use std::rc::Rc;
-use switchyard::race::MinimumSearchResults;
-use switchyard::scenario::Step;
-use switchyard::session::Session;
-use switchyard_picture::builder::{CapacityVariable, Edit, Refusal, RunOutcome, TieredSystem};
-use switchyard_picture::frame::Frame;
+use switchyard_api::race::MinimumSearchResults;
+use switchyard_api::scenario::Step;
+use switchyard_api::session::Session;
+use switchyard_view::builder::{CapacityVariable, Edit, Refusal, RunOutcome, TieredSystem};
+use switchyard_view::frame::Frame;
 
 /// Number of seeds with which the search evaluates each value.
 pub const SEARCH_SEED_COUNT: u32 = 5;

@@ -1,7 +1,7 @@
 //! The source of the Kubernetes cluster that is shown.
 
 use std::rc::Rc;
-use switchyard::cluster::LINK_PREFIX;
+use switchyard_api::cluster::LINK_PREFIX;
 use web_sys::File;
 
 /// The URL fragment that opens the example cluster.

@@ -1,7 +1,7 @@
 //! The state of the dialog in which the user maps an imported table's headings to known columns.
 
 use std::rc::Rc;
-use switchyard::import::table::ColumnChooser;
+use switchyard_api::import::table::ColumnChooser;
 
 /// An imported table and the column mapping chosen so far.
 #[derive(Clone, Debug, PartialEq, Eq)]

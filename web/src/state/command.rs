@@ -15,14 +15,14 @@ use super::race::{LaneRequest, RaceTab, SweepRequest};
 use super::script::ScriptRequest;
 use super::selection::SelectedItem;
 use super::ui::{Dialog, Pane};
-use switchyard::clock::Time;
-use switchyard::ids::Seq;
-use switchyard::predicate::EventCategory;
-use switchyard::scenario::{Input, RunConfig};
-use switchyard::session::BranchId;
-use switchyard_picture::panel::Tab;
-use switchyard_picture::speed::Speed;
-use switchyard_picture::theme::Theme;
+use switchyard_api::clock::Time;
+use switchyard_api::ids::Seq;
+use switchyard_api::predicate::EventCategory;
+use switchyard_api::scenario::{Input, RunConfig};
+use switchyard_api::session::BranchId;
+use switchyard_view::panel::Tab;
+use switchyard_view::speed::Speed;
+use switchyard_view::theme::Theme;
 use web_sys::Element;
 
 /// A request from a component to the root of the application.

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::rc::Rc;
 use switchyard_database::{DatabaseContents, ReadFailure};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::text::{Lang, Text};
 
 /// The suffix that SQLite appends to a database's file name for its write-ahead log.
 pub(crate) const WAL_SUFFIX: &str = "-wal";

@@ -4,11 +4,13 @@ use super::draft::Draft;
 use crate::{browser, page_url};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use switchyard::builtin::current_title;
-use switchyard::clock::Time;
-use switchyard::exercise::{Assignment, Design, Exercise, Grade, RuleViolation, design_in_code};
-use switchyard::scenario::{RunConfig, Scenario, Step, from_text};
-use switchyard_picture::text::Lang;
+use switchyard_api::builtin::current_title;
+use switchyard_api::clock::Time;
+use switchyard_api::exercise::{
+    Assignment, Design, Exercise, Grade, RuleViolation, design_in_code,
+};
+use switchyard_api::scenario::{RunConfig, Scenario, Step, from_text};
+use switchyard_view::text::Lang;
 
 /// Local storage key for the completion codes (proofs of solved exercises) and the answers to
 /// prediction questions that the lesson pages read.

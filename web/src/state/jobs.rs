@@ -2,12 +2,12 @@
 //! change it.
 
 use super::practice::{Practice, PracticeRequest};
-use switchyard::clock::Duration;
-use switchyard::jobs::table::{self, Column, PastedTable, Row, TimeUnit};
-use switchyard::jobs::{
+use switchyard_api::clock::Duration;
+use switchyard_api::jobs::table::{self, Column, PastedTable, Row, TimeUnit};
+use switchyard_api::jobs::{
     Discipline, FeedbackLevel, JobSet, SchedulingMethod, SchedulingRules, Settings, practice,
 };
-use switchyard::scenario::{AdmissionOrder, Multiprogramming, RunConfig};
+use switchyard_api::scenario::{AdmissionOrder, Multiprogramming, RunConfig};
 
 /// The editable job table and its scheduling settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -229,7 +229,7 @@ impl JobTable {
         if rules_changed && let Some(Practice { seed, has_io, .. }) = self.practice {
             self.begin_practice(seed, has_io);
         }
-        self.rows.truncate(switchyard::jobs::JOBS_MAX);
+        self.rows.truncate(switchyard_api::jobs::JOBS_MAX);
         while self.rows.last().is_some_and(|row| row.iter().all(String::is_empty)) {
             self.rows.pop();
         }

@@ -2,13 +2,13 @@
 //! compare outcomes.
 
 use std::rc::Rc;
-use switchyard::scenario::{RunConfig, ScenarioError};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::library;
-use switchyard_picture::subject::{
+use switchyard_api::scenario::{RunConfig, ScenarioError};
+use switchyard_view::frame::Frame;
+use switchyard_view::library;
+use switchyard_view::pictures::{
     Comparison, Contrast, FinalMetrics, Knob, Picture, WrittenResults,
 };
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// A knob setting chosen by the user. The available values always come from the original scenario.
 #[derive(Clone, Debug)]

@@ -2,8 +2,8 @@
 //! storage.
 
 use crate::browser;
-use switchyard_picture::numbers;
-use switchyard_picture::panel::Tab;
+use switchyard_view::numbers;
+use switchyard_view::panel::Tab;
 
 /// Minimum height of the panels, in CSS pixels.
 const PANEL_HEIGHT_MIN: u32 = 150;

@@ -10,7 +10,7 @@ use super::race::Race;
 use super::script::EditorState;
 use std::mem;
 use std::rc::Rc;
-use switchyard_picture::frame::ComparedBranch;
+use switchyard_view::frame::ComparedBranch;
 
 /// The view that fills the page, with its state.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -132,7 +132,7 @@ impl Mode {
 mod tests {
     use super::*;
     use crate::state::cluster::DumpSource;
-    use switchyard::script::Role;
+    use switchyard_api::script::Role;
 
     fn example_cluster() -> ClusterDump {
         ClusterDump::new(DumpSource::Example)

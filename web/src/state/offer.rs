@@ -2,8 +2,8 @@
 //! from its script.
 
 use super::saved::{SavedRun, store};
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::{Lang, Text};
 
 /// A request about saved runs.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,10 +1,10 @@
 //! The user's interaction with the picture: the open card, the targeted part and the marked nodes.
 
 use super::selection::SelectedItem;
-use switchyard::consensus::ReplicaSet;
-use switchyard::ids::{NodeId, ReplicaId};
-use switchyard_picture::layout::map_zoom::{MapZoom, ZoomStep};
-use switchyard_picture::subject::ClickAction;
+use switchyard_api::consensus::ReplicaSet;
+use switchyard_api::ids::{NodeId, ReplicaId};
+use switchyard_view::layout::map_zoom::{MapZoom, ZoomStep};
+use switchyard_view::pictures::ClickAction;
 
 /// The state of the interaction. A part of the picture is identified by its [`ClickAction`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! A Gantt chart that a student draws.
 
-use switchyard::jobs::practice::GanttSlots;
+use switchyard_api::jobs::practice::GanttSlots;
 
 /// A practice problem and the student's answer so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The state of the presenting mode, and the requests that change it.
 
 use super::direction::Direction;
-use switchyard_picture::theme::Theme;
+use switchyard_view::theme::Theme;
 
 /// The display settings of presentation mode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 //! requests that change it.
 
 use crate::background::{SweepPlan, SweepStatus};
-use switchyard::scenario::{Binding, Input};
-use switchyard_picture::race::LaneChoice;
-use switchyard_picture::text::Text;
+use switchyard_api::scenario::{Binding, Input};
+use switchyard_view::race::LaneChoice;
+use switchyard_view::text::Text;
 
 /// The state of the open race.
 #[derive(Clone, Debug, PartialEq)]

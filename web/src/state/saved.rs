@@ -1,7 +1,7 @@
 //! Saved runs in the browser's storage: those saved under a name, and the autosaved state of a
 //! closed tab.
 //!
-//! A run is stored as the text of a link ([`switchyard::link`]): the scenario, the branches
+//! A run is stored as the text of a link ([`switchyard_api::link`]): the scenario, the branches
 //! (alternative timelines) with their inputs, the time, the view and hashes. A [`SavedRun`] stored
 //! with it describes the run without decoding it. Anything read from browser storage or a file is
 //! untrusted and is validated like any link.
@@ -24,14 +24,14 @@ pub mod store;
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::link::RunLink;
-use switchyard::order::Sort as _;
-use switchyard::scenario::RunConfig;
-use switchyard::session::BranchTree;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::{Lang, Text, scenario_title};
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::link::RunLink;
+use switchyard_api::order::Sort as _;
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::session::BranchTree;
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::{Lang, Text, scenario_title};
 
 /// Maximum number of saved runs.
 pub const RUNS_MAX: usize = 500;
@@ -272,9 +272,9 @@ fn truncate(text: &str, max_chars: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::scenario::Input;
-    use switchyard::session::Session;
-    use switchyard_picture::library;
+    use switchyard_api::scenario::Input;
+    use switchyard_api::session::Session;
+    use switchyard_view::library;
 
     fn entry(id: &str, name: &str, saved_at_ms: u64) -> SavedRun {
         SavedRun::new(

@@ -3,9 +3,9 @@
 use super::command::Command;
 use super::ui::Ui;
 use std::rc::Rc;
-use switchyard_picture::frame::Frame;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::vocabulary::Vocabulary;
+use switchyard_view::frame::Frame;
+use switchyard_view::text::Text;
+use switchyard_view::wording::vocabulary::Vocabulary;
 use yew::{Callback, Properties};
 
 /// The state from which components render, and the callback that receives their commands.

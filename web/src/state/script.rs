@@ -8,9 +8,9 @@ use super::draft::Draft;
 use super::exercise::ActiveExercise;
 use crate::{browser, page_url};
 use std::rc::Rc;
-use switchyard::scenario::Scenario;
-use switchyard::script::{Role, ScriptError};
-use switchyard_picture::script::scripted_role;
+use switchyard_api::scenario::Scenario;
+use switchyard_api::script::{Role, ScriptError};
+use switchyard_view::script::scripted_role;
 
 /// The state of the open script editor.
 #[derive(Clone, Debug, PartialEq)]

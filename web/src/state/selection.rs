@@ -5,11 +5,11 @@
 //! selection is applied as CSS rules that match these tokens. Views therefore highlight it without
 //! re-rendering, and a new view only needs to set the attribute.
 
-use switchyard::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
-use switchyard::trace::{Event, Site};
-use switchyard::view::EntryView;
-use switchyard_picture::timeline;
-use switchyard_picture::wording::container::service_of;
+use switchyard_api::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
+use switchyard_api::trace::{Event, Site};
+use switchyard_api::view::EntryView;
+use switchyard_view::timeline;
+use switchyard_view::wording::container::service_of;
 
 /// The selected item and the selected event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -156,7 +156,7 @@ pub enum SelectedItem {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::ids::{NodeId, TaskId};
+    use switchyard_api::ids::{NodeId, TaskId};
 
     #[test]
     fn about_tokens_round_trip() {

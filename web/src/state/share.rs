@@ -8,15 +8,15 @@ use super::present::Presentation;
 use super::race::Race;
 use super::selection::{data_about_token, parse_data_about_token};
 use super::ui::{Banner, Ui};
-use switchyard::ids::Seq;
-use switchyard::link::RunLink;
-use switchyard::order::CollectOrdered as _;
-use switchyard::session::{ReplayDivergence, Session};
-use switchyard::subject::PictureKind;
-use switchyard_picture::panel::{self, Tab};
-use switchyard_picture::player::Player;
-use switchyard_picture::share::{OpenedLink, ViewRequest, encode, open_link};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::ids::Seq;
+use switchyard_api::link::RunLink;
+use switchyard_api::order::CollectOrdered as _;
+use switchyard_api::session::{ReplayDivergence, Session};
+use switchyard_api::subject::PictureKind;
+use switchyard_view::panel::{self, Tab};
+use switchyard_view::player::Player;
+use switchyard_view::share::{OpenedLink, ViewRequest, encode, open_link};
+use switchyard_view::text::{Lang, Text};
 
 /// Returns the URL fragment that reproduces the run with its branches (alternative timelines),
 /// current time, view and race (variants of the scenario that run side by side, one per lane).
@@ -142,14 +142,14 @@ mod tests {
     use super::*;
     use crate::state::jobs;
     use crate::state::selection::SelectedItem;
-    use switchyard::clock::Time;
-    use switchyard::ids::NodeId;
-    use switchyard::link;
-    use switchyard::scenario::Input;
-    use switchyard_picture::embed;
-    use switchyard_picture::library;
-    use switchyard_picture::race::LaneChoice;
-    use switchyard_picture::speed::Speed;
+    use switchyard_api::clock::Time;
+    use switchyard_api::ids::NodeId;
+    use switchyard_api::link;
+    use switchyard_api::scenario::Input;
+    use switchyard_view::embed;
+    use switchyard_view::library;
+    use switchyard_view::race::LaneChoice;
+    use switchyard_view::speed::Speed;
 
     #[test]
     fn link_restores_the_run_and_its_time() {
@@ -228,7 +228,7 @@ mod tests {
         let player = Player::new(library::builtin_config(0).unwrap()).unwrap();
         let original = LaneChoice::from_scenario(player.session().borrow().scenario());
         let mut other = original.clone();
-        other.policies.queue = switchyard::policy::Policy::new("sjf").unwrap();
+        other.policies.queue = switchyard_api::policy::Policy::new("sjf").unwrap();
         let race = Race::new(vec![original, other]);
         let race_fragment =
             |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
@@ -241,7 +241,7 @@ mod tests {
 
     #[test]
     fn link_restores_lane_overrides() {
-        let scenario = switchyard::builtin::scenario("node-pools").unwrap();
+        let scenario = switchyard_api::builtin::scenario("node-pools").unwrap();
         let mut choices = LaneChoice::declared_in(&scenario);
         choices.remove(1);
         let player = Player::new(scenario).unwrap();
@@ -249,7 +249,7 @@ mod tests {
         let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
         assert_eq!(open_fragment(&fragment).unwrap().ui.race, race);
         let link = link::decode(&fragment).unwrap();
-        let names: Vec<_> = switchyard::race::settings_from_link(&link.lanes, &link.lane_sets)
+        let names: Vec<_> = switchyard_api::race::settings_from_link(&link.lanes, &link.lane_sets)
             .into_iter()
             .map(|lane| lane.name)
             .collect();

@@ -15,17 +15,17 @@ use super::script::EditorState;
 use super::selection::{SelectedItem, Selection};
 use std::ops::Range;
 use std::rc::Rc;
-use switchyard::ids::Seq;
-use switchyard::predicate::EventCategory;
-use switchyard::scenario::RunConfig;
-use switchyard::subject::PictureKind;
-use switchyard_picture::embed_layout::EmbedLayout;
-use switchyard_picture::frame::{Frame, StageSide};
-use switchyard_picture::library;
-use switchyard_picture::panel::Tab;
-use switchyard_picture::subject::ClickAction;
-use switchyard_picture::text::{Lang, Text, scenario_title};
-use switchyard_picture::theme::Theme;
+use switchyard_api::ids::Seq;
+use switchyard_api::predicate::EventCategory;
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::subject::PictureKind;
+use switchyard_view::embed_layout::EmbedLayout;
+use switchyard_view::frame::{Frame, StageSide};
+use switchyard_view::library;
+use switchyard_view::panel::Tab;
+use switchyard_view::pictures::ClickAction;
+use switchyard_view::text::{Lang, Text, scenario_title};
+use switchyard_view::theme::Theme;
 
 /// The part of the page shown on a phone, which fits only one at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

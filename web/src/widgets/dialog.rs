@@ -2,7 +2,7 @@
 
 use super::icons::icon;
 use crate::state::{Command, Dialog, Scene};
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use web_sys::HtmlDialogElement;
 use yew::{Children, Event, Html, Properties, component, html, use_effect_with, use_node_ref};
 

@@ -2,7 +2,7 @@
 
 use crate::page_url;
 use crate::state::Scene;
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Renders a link for a field `path` such as `nodes.0.cpu`, which the manual's page resolves. The

@@ -2,7 +2,7 @@
 
 use crate::browser;
 use crate::state::{Scene, filter_callback};
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use web_sys::HtmlInputElement;
 use yew::TargetCast;
 use yew::{AttrValue, Callback, Event, Html, html};

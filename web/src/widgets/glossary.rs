@@ -2,7 +2,7 @@
 //! hover. A metric's definition is its formula.
 
 use crate::state::Scene;
-use switchyard_picture::text::{Text, glossary_definition};
+use switchyard_view::text::{Text, glossary_definition};
 use yew::{Html, html};
 
 /// Renders `label` in the language of `scene` (the page's state), with its glossary definition as a

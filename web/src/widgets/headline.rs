@@ -3,8 +3,8 @@
 use super::knob::{has_manual_policy_change, parameter_knob};
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene};
-use switchyard_picture::text::{Lang, Text, scenario_headline, scenario_summary};
-use switchyard_picture::{actions, library};
+use switchyard_view::text::{Lang, Text, scenario_headline, scenario_summary};
+use switchyard_view::{actions, library};
 use yew::{Callback, Html, html};
 
 /// Renders the headline: `message`, an optional button, and the picture's parameter control (knob).

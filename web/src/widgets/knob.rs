@@ -2,10 +2,10 @@
 //! segments for named alternatives.
 
 use crate::state::{Command, Scene, filter_callback};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::format_decimal;
-use switchyard_picture::subject::Knob;
-use switchyard_picture::text::Text;
+use switchyard_view::frame::Frame;
+use switchyard_view::numbers::format_decimal;
+use switchyard_view::pictures::Knob;
+use switchyard_view::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 

@@ -2,9 +2,9 @@
 //! else the next scenario.
 
 use crate::state::{Command, Scene};
-use switchyard_picture::library;
-use switchyard_picture::subject::WrittenResults;
-use switchyard_picture::text::{Text, scenario_title};
+use switchyard_view::library;
+use switchyard_view::pictures::WrittenResults;
+use switchyard_view::text::{Text, scenario_title};
 use yew::{Html, html};
 
 /// Renders the button for the suggestion, if there is one.

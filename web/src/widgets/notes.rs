@@ -2,9 +2,9 @@
 //! the page that unfolds to that list.
 
 use crate::state::Scene;
-use switchyard::scenario::Note;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::scenario::Note;
 use switchyard_text::capitalised;
+use switchyard_view::text::{Lang, Text};
 use yew::{Html, html};
 
 /// Renders the notes bar for `scene` (the page's state). The bar is hidden in a side-by-side

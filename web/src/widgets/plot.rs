@@ -2,12 +2,12 @@
 
 use super::drawing::drawing;
 use crate::state::Scene;
-use switchyard::clock::Time;
+use switchyard_api::clock::Time;
 use switchyard_diagram::svg::{Colour, Element, Style};
-use switchyard_picture::chart::bars::bar_area;
-use switchyard_picture::chart::metrics::MetricChart;
-use switchyard_picture::numbers::format_decimal;
-use switchyard_picture::ticks;
+use switchyard_view::chart::bars::bar_area;
+use switchyard_view::chart::metrics::MetricChart;
+use switchyard_view::numbers::format_decimal;
+use switchyard_view::ticks;
 use yew::{Html, html};
 
 /// Renders `chart`. If `playhead` (the current playback time) is given, the part after it is

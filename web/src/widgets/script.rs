@@ -4,9 +4,9 @@
 use super::icons::icon;
 use crate::state::script::ScriptRequest;
 use crate::state::{Command, Mode, Scene};
-use switchyard::script::Role;
-use switchyard_picture::script::{describe_script_halt, role_texts};
-use switchyard_picture::text::Text;
+use switchyard_api::script::Role;
+use switchyard_view::script::{describe_script_halt, role_texts};
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Renders the button that opens the editor for `role`, the kind of decision that the script makes.

@@ -4,9 +4,9 @@ use super::draft_input::DraftInput;
 use super::stylesheet::Stylesheet;
 use crate::browser;
 use crate::state::filter_callback;
-use switchyard_picture::builder::{Change, Control, Refusal, Setting};
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::builder::{Change, Control, Refusal, Setting};
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::text::{Lang, Text};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, InputEvent, TargetCast, html};
 

@@ -1,8 +1,8 @@
 //! The slider of the playback speed, for the playback bar and the menus.
 
 use crate::state::{Command, Scene};
-use switchyard_picture::speed::Speed;
-use switchyard_picture::text::Text;
+use switchyard_view::speed::Speed;
+use switchyard_view::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 

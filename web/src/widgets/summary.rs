@@ -1,13 +1,13 @@
 //! The name and state of an item in one line, for tooltips and cards.
 
 use crate::state::{Scene, SelectedItem};
-use switchyard::ids::TaskId;
-use switchyard::view::{TaskStatus, WorkerView};
-use switchyard_picture::frame::StageSide;
-use switchyard_picture::layout::card::health_names;
-use switchyard_picture::text::{Text, glossary_definition};
-use switchyard_picture::wording::card::describe_role;
-use switchyard_picture::wording::container::status_text;
+use switchyard_api::ids::TaskId;
+use switchyard_api::view::{TaskStatus, WorkerView};
+use switchyard_view::frame::StageSide;
+use switchyard_view::layout::card::health_names;
+use switchyard_view::text::{Text, glossary_definition};
+use switchyard_view::wording::card::describe_role;
+use switchyard_view::wording::container::status_text;
 
 /// A short description of an item.
 pub struct Summary {

@@ -6,7 +6,7 @@ use super::{
     APPLICATION_ID_OFFSET, CHANGE_COUNTER_OFFSET, FILE_HEADER_LEN, MAGIC, PAGE_COUNT_OFFSET,
     PAGE_SIZE_OFFSET, TreeKind, USER_VERSION_OFFSET, VERSION_VALID_FOR_OFFSET, page_header_len,
 };
-use switchyard::order::Sort as _;
+use switchyard_api::order::Sort as _;
 
 const PAGE_SIZE: usize = 4_096;
 /// The limit on the file's size. SQLite reserves the page at this offset for locking.

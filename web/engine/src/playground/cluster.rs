@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use switchyard::cluster::{self, ClusterError, DUMP_LIMIT, File, Snapshot};
 use switchyard_browser::read;
-use switchyard_picture::worker::cluster::{ClusterAnswer, ClusterQuestion, QueryFailure};
+use switchyard_view::worker::cluster::{ClusterAnswer, ClusterQuestion, QueryFailure};
 
 thread_local! {
     static LAST_SNAPSHOT: RefCell<Option<(Vec<File>, Snapshot)>> = const { RefCell::new(None) };

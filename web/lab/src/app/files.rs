@@ -7,7 +7,7 @@ use crate::protocol::{DrawOptions, Request};
 use js_sys::{Array, Uint8Array};
 use switchyard_browser::workbook;
 use switchyard_diagram::{Language, Theme};
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
 use switchyard_text::translate;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

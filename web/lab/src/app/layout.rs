@@ -11,7 +11,7 @@ use crate::futures::Futures;
 use crate::hunt::Hunt;
 use crate::share::Share;
 use switchyard_diagram::Text;
-use switchyard_places::{SiteSection, header};
+use switchyard_navigation::{SiteSection, header};
 use switchyard_text::translate;
 use web_sys::HtmlInputElement;
 use yew::{Context, Event, Html, MouseEvent, TargetCast, html};

@@ -8,10 +8,10 @@ use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
 use switchyard::builtin::{self, ALL_TITLES};
 use switchyard::lab::{Builtin, Group, builtins};
-use switchyard_picture::text::{
+use switchyard_navigation::SiteSection;
+use switchyard_view::text::{
     Lang, SCENARIO_GROUPS, scenario_group, scenario_headline, scenario_summary, scenario_title,
 };
-use switchyard_places::SiteSection;
 
 /// A group of cards, matching a group in the scenario selector of the playground or the laboratory.
 pub struct Topic {

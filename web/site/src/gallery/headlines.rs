@@ -9,8 +9,8 @@ use switchyard::builtin::{self, ALL_TITLES};
 use switchyard::race::settings_from_protocols;
 use switchyard::subject::PictureKind;
 use switchyard::world::World;
-use switchyard_picture::library::{OPENING_KEY, builtin_index, is_introduction};
-use switchyard_picture::text::{Lang, Text, scenario_headline};
+use switchyard_view::library::{OPENING_KEY, builtin_index, is_introduction};
+use switchyard_view::text::{Lang, Text, scenario_headline};
 
 /// Returns the key of the opening scenario, the sizes of its posters, and each scenario's headline
 /// with the test IDs and labels of its buttons.

@@ -12,8 +12,8 @@ use switchyard::builtin;
 use switchyard::lab::Group;
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
-use switchyard_picture::text::{Lang, scenario_group};
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::text::{Lang, scenario_group};
 
 /// A scenario that has the default policy of every family (queueing, balancing and so on).
 const DEFAULT_SCENARIO: &str = "version: 1\nnodes: [{count: 1}]";

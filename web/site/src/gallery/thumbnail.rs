@@ -11,9 +11,9 @@ use switchyard::lab::{LabInput, builtins};
 use switchyard::scenario::RunConfig;
 use switchyard::subject::PictureKind;
 use switchyard_diagram::{JudgedRecording, Options, View};
-use switchyard_picture::player::Player;
-use switchyard_picture::still::{FigureKind, FigureOptions, draw};
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
+use switchyard_view::player::Player;
+use switchyard_view::still::{FigureKind, FigureOptions, draw};
 
 /// Drawing width of a scenario's picture, in CSS pixels.
 const WIDTH: u32 = 760;

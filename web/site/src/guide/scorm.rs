@@ -5,7 +5,7 @@ use crate::book::read_chapters;
 use crate::learn::{self, element::escape_xml};
 use anyhow::Result;
 use switchyard::exercise::{Assignment, BRIEFS, CODE_EXERCISES};
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// Returns the form's HTML, hidden until its script runs. The HTML is a single line, so that
 /// Markdown leaves it unchanged.

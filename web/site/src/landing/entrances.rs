@@ -5,7 +5,7 @@ use crate::miniature::{card_html, miniature, schedules, tools};
 use crate::{book, learn};
 use anyhow::Result;
 use mdbook_driver::book::BookItem;
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// Returns the entrances as a list of picture cards.
 pub fn html(lang: Lang) -> Result<String> {

@@ -9,12 +9,12 @@ use anyhow::{Context as _, Result, ensure};
 use switchyard::clock::{Duration, Time};
 use switchyard::trace::MessageKind;
 use switchyard::view::MessageView;
-use switchyard_picture::embed_layout::HEADLINE_PICTURE_HEIGHT;
-use switchyard_picture::follow::is_followed;
-use switchyard_picture::frame::Frame;
-use switchyard_picture::library::OPENING_KEY;
-use switchyard_picture::subject::Picture;
-use switchyard_picture::text::{Lang, Text, scenario_headline};
+use switchyard_view::embed_layout::HEADLINE_PICTURE_HEIGHT;
+use switchyard_view::follow::is_followed;
+use switchyard_view::frame::Frame;
+use switchyard_view::library::OPENING_KEY;
+use switchyard_view::pictures::Picture;
+use switchyard_view::text::{Lang, Text, scenario_headline};
 
 /// The minimum width of the window and the width of the picture in it, in ascending order. The
 /// figure changes from the layout for phones at the same width as the window does.

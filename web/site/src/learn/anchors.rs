@@ -2,7 +2,7 @@
 //! another lesson, leaves its anchor in `learn/anchors.txt`.
 
 use super::labels::UiText;
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// Path of the list of old anchors, relative to the `static` folder.
 pub const OLD_ANCHORS_PATH: &str = "learn/anchors.txt";

@@ -9,7 +9,7 @@ use super::question::Question;
 use super::run_cache::RunCache;
 use super::{curve, figure, history, marker};
 use anyhow::Result;
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// The tag name of the figure element.
 pub const FIGURE_TAG: &str = "switchyard-figure";

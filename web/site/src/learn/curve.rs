@@ -15,7 +15,7 @@ use super::run_cache::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use chart::{Axis, Chart, Series};
 use exmex::Express as _;
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// The name of the element.
 pub const TAG_NAME: &str = "curve-figure";

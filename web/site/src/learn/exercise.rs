@@ -9,8 +9,8 @@ use serde::Deserialize;
 use std::fs;
 use switchyard::exercise::{Assignment, BRIEFS};
 use switchyard::scenario::{Step, from_text};
-use switchyard_picture::builder::brief::goal_label;
-use switchyard_picture::text::Lang;
+use switchyard_view::builder::brief::goal_label;
+use switchyard_view::text::Lang;
 
 /// The contents of an `exercise` block in a chapter.
 #[derive(Clone, Debug, PartialEq, Deserialize)]

@@ -21,13 +21,13 @@ use anyhow::{Context as _, Result, ensure};
 use switchyard::clock::Time;
 use switchyard::link;
 use switchyard::session::Session;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::player::Player;
-use switchyard_picture::share::run_until_params;
-use switchyard_picture::speed::Speed;
-use switchyard_picture::still::{FigureKind, FigureOptions, draw};
-use switchyard_picture::text::Lang;
-use switchyard_picture::wording;
+use switchyard_view::numbers::format_time;
+use switchyard_view::player::Player;
+use switchyard_view::share::run_until_params;
+use switchyard_view::speed::Speed;
+use switchyard_view::still::{FigureKind, FigureOptions, draw};
+use switchyard_view::text::Lang;
+use switchyard_view::wording;
 
 /// The attributes that a figure accepts.
 const ATTRIBUTES: [&str; 15] = [

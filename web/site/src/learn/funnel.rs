@@ -4,10 +4,10 @@
 use super::element::escape_xml;
 use switchyard::kube::Outcome;
 use switchyard::view::FunnelView;
-use switchyard_picture::frame::Frame;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording;
-use switchyard_picture::wording::funnel::{describe_rejection, filter_text};
+use switchyard_view::frame::Frame;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::wording;
+use switchyard_view::wording::funnel::{describe_rejection, filter_text};
 
 /// Renders the funnel as HTML. Returns an empty string if nothing has been placed yet.
 pub fn html(frame: &Frame, lang: Lang) -> String {

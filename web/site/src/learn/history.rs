@@ -19,7 +19,7 @@ use super::figure::{VARIANTS_MAX, WIDE_WIDTH, split_list, variant_radio_button, 
 use super::labels::UiText;
 use anyhow::{Context as _, Result, ensure};
 use case::{CaseSpec, CheckedCase};
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// The name of the element.
 pub const TAG_NAME: &str = "history-figure";

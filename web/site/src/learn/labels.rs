@@ -7,7 +7,7 @@ use switchyard::balance::Balance;
 use switchyard::place::Place;
 use switchyard::policy::Family;
 use switchyard::queue::Queue;
-use switchyard_picture::text::{Lang, policy_name};
+use switchyard_view::text::{Lang, policy_name};
 
 /// A fixed label used in figures, questions and exercises.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

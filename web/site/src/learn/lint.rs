@@ -11,7 +11,7 @@ use crate::LANGUAGES;
 use anyhow::{Context as _, Result};
 use std::collections::BTreeSet;
 use std::fs;
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// The figure attributes that hold prose and so differ between languages.
 const TRANSLATED_ATTRIBUTES: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];

@@ -16,8 +16,8 @@
 
 use super::run_cache::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
-use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
-use switchyard_picture::text::Lang;
+use switchyard_view::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
+use switchyard_view::text::Lang;
 
 /// Returns `text` with every marker expanded. The caller must mask any code samples first.
 ///

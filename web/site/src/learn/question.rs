@@ -24,11 +24,11 @@ use switchyard::link::RunLink;
 use switchyard::predicate::EventCategories;
 use switchyard::scenario::from_text;
 use switchyard::session::{AdvanceOutcome, BreakpointHit, Session, Watch};
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::player::Player;
-use switchyard_picture::share::{STOP_CONDITION_BYTES_MAX, run_until_params};
-use switchyard_picture::speed::Speed;
-use switchyard_picture::text::Lang;
+use switchyard_view::numbers::format_time;
+use switchyard_view::player::Player;
+use switchyard_view::share::{STOP_CONDITION_BYTES_MAX, run_until_params};
+use switchyard_view::speed::Speed;
+use switchyard_view::text::Lang;
 
 /// The contents of a `question` block in a chapter.
 #[derive(Clone, Debug, PartialEq, Deserialize)]

@@ -17,7 +17,7 @@ use mdbook_driver::book::Chapter;
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard::scenario::to_inline_yaml;
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// Reads the Chinese field descriptions, by key.
 ///

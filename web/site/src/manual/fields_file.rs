@@ -11,7 +11,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
 use switchyard::scenario::to_inline_yaml;
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 fn generate_markdown() -> String {
     let mut text = format!(

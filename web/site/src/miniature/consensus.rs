@@ -10,8 +10,8 @@ use switchyard::session::Session;
 use switchyard::trace::{EventKind, Site};
 use switchyard::view::ControlView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
-use switchyard_picture::drawing::draw_straight_arrow;
-use switchyard_picture::text::Lang;
+use switchyard_view::drawing::draw_straight_arrow;
+use switchyard_view::text::Lang;
 
 /// Draws the logs just before the leader crashes, and marks the entry that its successor replaces.
 pub fn replaced_entry(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Result<()> {

@@ -8,9 +8,9 @@ use switchyard::ids::NodeId;
 use switchyard::session::Session;
 use switchyard::trace::{EventKind, MessageKind, ResilienceEvent, ResilienceMessage, Site};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
-use switchyard_picture::drawing::{draw_centred_label, draw_straight_arrow};
-use switchyard_picture::text::Lang;
-use switchyard_picture::wording::incident::circuit_text;
+use switchyard_view::drawing::{draw_centred_label, draw_straight_arrow};
+use switchyard_view::text::Lang;
+use switchyard_view::wording::incident::circuit_text;
 
 /// Draws the indirect probes that lead to the first suspicion.
 pub fn indirect_probes(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Result<()> {

@@ -6,12 +6,12 @@ use std::f64::consts::TAU;
 use switchyard::session::Session;
 use switchyard::trace::EventKind;
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
-use switchyard_picture::drawing::{name_style, small_style};
-use switchyard_picture::numbers::format_percent;
-use switchyard_picture::player::Player;
-use switchyard_picture::subject::ring_items;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording::funnel::filter_text;
+use switchyard_view::drawing::{name_style, small_style};
+use switchyard_view::numbers::format_percent;
+use switchyard_view::pictures::ring_items;
+use switchyard_view::player::Player;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::wording::funnel::filter_text;
 
 /// Draws keys on their ring just after a worker has left. The keys that moved stand out.
 pub fn moved_keys(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Result<()> {

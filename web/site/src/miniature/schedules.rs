@@ -7,9 +7,9 @@ use switchyard::session::Session;
 use switchyard::trace::{JobEvent, ResilienceEvent};
 use switchyard::view::Span;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
-use switchyard_picture::drawing::{name_style, small_style};
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::{Lang, class_name};
+use switchyard_view::drawing::{name_style, small_style};
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::text::{Lang, class_name};
 
 /// The colours of tasks, in the order of their arrival.
 const TASK_COLOURS: [Colour; 3] = [Colour::Indigo, Colour::Orange, Colour::Teal];

@@ -7,12 +7,12 @@ use std::f64::consts::TAU;
 use switchyard::consensus::Role;
 use switchyard::scenario::{Step, from_text};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
-use switchyard_picture::builder::{TEMPLATES, TieredSystem};
-use switchyard_picture::drawing::{
+use switchyard_view::builder::{TEMPLATES, TieredSystem};
+use switchyard_view::drawing::{
     draw_card_background, draw_centred_label, draw_label, draw_progress_bar, small_style,
 };
-use switchyard_picture::numbers::{format_flow, format_percent};
-use switchyard_picture::text::Lang;
+use switchyard_view::numbers::{format_flow, format_percent};
+use switchyard_view::text::Lang;
 
 /// Draws a numbered tile for each lesson. `parts` has each part's title and number of lessons.
 pub fn lessons(svg: &mut SvgBuilder, parts: &[(String, usize)]) -> Result<()> {

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard::builtin::shown::PolicySlot as _;
 use switchyard::consensus::Consensus;
 use switchyard::subject::PictureKind;
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// The information about a lesson that the policy reference needs.
 pub struct Lesson {

@@ -3,8 +3,8 @@
 
 use crate::book::Translation;
 use switchyard::scenario::Bounds;
-use switchyard_picture::numbers::{format_seconds, format_trimmed};
-use switchyard_picture::text::Lang;
+use switchyard_view::numbers::{format_seconds, format_trimmed};
+use switchyard_view::text::Lang;
 
 // `control.refused` counts the orders of deposed leaders that workers refused.
 /// The display names of all metrics, as (key, English, Chinese, whether the unit is seconds).

@@ -20,8 +20,8 @@ use switchyard::policy::{Param, ParamKind};
 use switchyard::race::{self, Setting};
 use switchyard::scenario::Scenario;
 use switchyard::session::Session;
-use switchyard_picture::numbers::NO_VALUE;
-use switchyard_picture::text::{Lang, param_help, param_name, scenario_summary, scenario_title};
+use switchyard_view::numbers::NO_VALUE;
+use switchyard_view::text::{Lang, param_help, param_name, scenario_summary, scenario_title};
 
 /// The family that a policy belongs to.
 pub struct FamilyInfo<'a> {

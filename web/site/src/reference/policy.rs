@@ -19,7 +19,7 @@ use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
 use switchyard::standby::Standby;
-use switchyard_picture::text::{Lang, policy_name, policy_summary};
+use switchyard_view::text::{Lang, policy_name, policy_summary};
 
 /// A family of policies.
 pub struct Family {

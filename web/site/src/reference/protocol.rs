@@ -8,7 +8,7 @@ use switchyard::clock::Time;
 use switchyard::consensus::{BrokenRule, COMPARISON_ROWS, profile};
 use switchyard::link;
 use switchyard::scenario::Scenario;
-use switchyard_picture::text::{Lang, Text, translate_protocol_phrase};
+use switchyard_view::text::{Lang, Text, translate_protocol_phrase};
 
 /// Returns the sections as Markdown, or an empty string if `key` is not a protocol.
 ///

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use switchyard::lab::LabInput;
 use switchyard::{cluster, import};
-use switchyard_places::SiteSection;
+use switchyard_navigation::SiteSection;
 use switchyard_site::static_folder;
 
 fn files(folder: &Path) -> Vec<PathBuf> {
@@ -28,7 +28,7 @@ fn file_is_routed_to_the_only_page_that_can_read_it() {
         }
         // A dump is an export of a Kubernetes cluster's objects.
         let on_playground = cluster::is_dump(text.as_bytes())
-            || switchyard_picture::library::parse(&text).is_ok()
+            || switchyard_view::library::parse(&text).is_ok()
             || import::open(&name, text.as_bytes()).is_ok();
         let expected = match (on_playground, LabInput::open(&text).is_ok()) {
             (true, false) => Some(SiteSection::Playground),

@@ -4,14 +4,14 @@
 use std::collections::BTreeSet;
 use std::fs;
 use switchyard::exercise::EXERCISES;
-use switchyard_picture::embed::host_messages::parse_command;
-use switchyard_picture::panel::Tab;
-use switchyard_picture::text::Lang;
 use switchyard_site::learn::chapter::{FIGURE_TAG, expand_chapter};
 use switchyard_site::learn::element::replace_elements;
 use switchyard_site::learn::lint::unmarked_number;
 use switchyard_site::learn::marker;
 use switchyard_site::{LANGUAGES, guide, reference, static_folder};
+use switchyard_view::embed::host_messages::parse_command;
+use switchyard_view::panel::Tab;
+use switchyard_view::text::Lang;
 
 fn read_source(path: &str) -> String {
     fs::read_to_string(static_folder().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
@@ -90,7 +90,7 @@ fn guide_tables_match_the_element_api() {
 
 #[test]
 fn every_iframe_parameter_is_documented() {
-    let embed = read_source("../web/picture/src/embed.rs");
+    let embed = read_source("../web/view/src/embed.rs");
     let (parser_source, _) =
         embed.split_once("pub fn open").expect("it is read before it is opened");
     let parameters: BTreeSet<_> = ["value(\"", "flag(\"", "one_of(\""]
@@ -162,10 +162,10 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
 #[test]
 fn documented_views_and_limits_match_the_code() {
     let script = read_source("scripts/figure.js");
-    let host_messages = read_source("../web/picture/src/embed/host_messages.rs");
+    let host_messages = read_source("../web/view/src/embed/host_messages.rs");
     assert!(script.contains("120), 4000)"));
     assert!(host_messages.contains("const EVENTS_MAX: u64 = 200;"));
-    let layout = read_source("../web/picture/src/subject/cluster/layout.rs");
+    let layout = read_source("../web/view/src/pictures/cluster/layout.rs");
     assert!(layout.contains("const CLIENTS_FROM_WIDTH: f64 = 1_050.0;"));
     assert!(layout.contains("const COLUMNS_WIDTH_MIN: f64 = 850.0;"));
     for (_, folder) in LANGUAGES {

@@ -5,13 +5,13 @@
 //! is built, which `pages.rs` does.
 
 use switchyard::exercise::{CODE_EXERCISES, EXERCISES};
-use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::read_chapters;
 use switchyard_site::learn::lint::{lint_lesson, read_lesson};
 use switchyard_site::learn::question::Question;
 use switchyard_site::learn::run_cache::RunCache;
 use switchyard_site::learn::{exercise, lessons_folder};
+use switchyard_view::text::Lang;
 
 /// The lessons of released versions, whose URLs must not change.
 const RELEASED_LESSONS: [&str; 9] = [

@@ -21,11 +21,11 @@ use switchyard::race;
 use switchyard::retry::Retry;
 use switchyard::scenario::Scenario;
 use switchyard::standby::Standby;
-use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
 use switchyard_site::learn::chapter::expand_chapter;
 use switchyard_site::reference::policy::PolicyInfo;
 use switchyard_site::reference::{BOOK, all_policies, page};
+use switchyard_view::text::Lang;
 
 /// Returns the expanded Markdown of every page, by file stem. The pages are built once for all
 /// tests.

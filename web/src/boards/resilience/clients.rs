@@ -3,14 +3,14 @@
 use super::{metric_tiles, table, time_axis_end};
 use crate::state::{Command, Scene};
 use crate::widgets::plot::plot;
-use switchyard::clock::MICROS_PER_SECOND;
-use switchyard::view::{ClientMetrics, ClientView, FailureCount, TierMetrics, Trend};
-use switchyard_picture::chart::metrics::requests_chart;
-use switchyard_picture::numbers::{
+use switchyard_api::clock::MICROS_PER_SECOND;
+use switchyard_api::view::{ClientMetrics, ClientView, FailureCount, TierMetrics, Trend};
+use switchyard_view::chart::metrics::requests_chart;
+use switchyard_view::numbers::{
     NO_VALUE, format_client_p99, format_decimal, format_percent, format_trimmed,
 };
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::incident::{circuit_text, failure_label_and_explanation};
+use switchyard_view::text::Text;
+use switchyard_view::wording::incident::{circuit_text, failure_label_and_explanation};
 use yew::{Html, html};
 
 /// Maximum number of rows in the table of clients.

@@ -5,14 +5,14 @@ use super::clients::{Rates, recent_rates};
 use crate::state::action::input_command;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::{self, scenario_headline_text};
-use switchyard::clock::Duration;
-use switchyard::ids::Seq;
-use switchyard::scenario::{Input, Scenario, TimedCondition};
-use switchyard::view::Health;
-use switchyard_picture::numbers::{format_duration, format_seconds};
-use switchyard_picture::race::LaneChoice;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::policy::policy_name_of_input;
+use switchyard_api::clock::Duration;
+use switchyard_api::ids::Seq;
+use switchyard_api::scenario::{Input, Scenario, TimedCondition};
+use switchyard_api::view::Health;
+use switchyard_view::numbers::{format_duration, format_seconds};
+use switchyard_view::race::LaneChoice;
+use switchyard_view::text::Text;
+use switchyard_view::wording::policy::policy_name_of_input;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, component, html, use_memo, use_state};
 
@@ -200,11 +200,11 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_picture::text::Lang;
+    use switchyard_view::text::Lang;
 
     #[test]
     fn retry_storm_lanes_are_reversible_remedies() {
-        let scenario = switchyard::builtin::scenario("retry-storm").unwrap();
+        let scenario = switchyard_api::builtin::scenario("retry-storm").unwrap();
         let names: Vec<_> = remedies(&scenario)
             .iter()
             .map(|remedy| policy_name_of_input(Lang::En, &remedy.apply))

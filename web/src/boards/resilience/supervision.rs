@@ -4,17 +4,17 @@
 use super::{metric_tiles, table, time_axis_end};
 use crate::state::Scene;
 use crate::widgets::plot::axis;
-use switchyard::clock::Time;
-use switchyard::ids::NodeId;
-use switchyard::view::{
+use switchyard_api::clock::Time;
+use switchyard_api::ids::NodeId;
+use switchyard_api::view::{
     AlarmView, AvailabilityMetrics, DetectorMetrics, HealingMetrics, SpareOption, Trend,
 };
 use switchyard_diagram::svg::{Area, Style};
-use switchyard_picture::chart::Scale;
-use switchyard_picture::chart::line::Series;
-use switchyard_picture::chart::metrics::bucket_points;
-use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_seconds, format_trimmed};
-use switchyard_picture::text::Text;
+use switchyard_view::chart::Scale;
+use switchyard_view::chart::line::Series;
+use switchyard_view::chart::metrics::bucket_points;
+use switchyard_view::numbers::{NO_VALUE, format_decimal, format_seconds, format_trimmed};
+use switchyard_view::text::Text;
 use yew::{Html, classes, html};
 
 pub(super) fn detection_section(scene: &Scene, metrics: &DetectorMetrics) -> Html {

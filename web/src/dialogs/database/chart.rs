@@ -7,12 +7,12 @@
 
 use super::truncate;
 use crate::state::Scene;
-use switchyard::export::database::interval::{Axis, format_estimate, mean_and_bounds};
-use switchyard::race::{BetterDirection, RACE_METRICS, Unit};
+use switchyard_api::export::database::interval::{Axis, format_estimate, mean_and_bounds};
+use switchyard_api::race::{BetterDirection, RACE_METRICS, Unit};
 use switchyard_database::{Comparison, EstimateRow, Sweep};
-use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_trimmed};
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::metrics::metric_label;
+use switchyard_view::numbers::{NO_VALUE, format_decimal, format_trimmed};
+use switchyard_view::text::Text;
+use switchyard_view::wording::metrics::metric_label;
 use yew::{Html, classes, html};
 
 /// Renders the comparison in the language of `scene`, the page's state.

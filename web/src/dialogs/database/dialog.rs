@@ -8,7 +8,7 @@ use crate::widgets::form::labelled_select;
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard_database::{RunState, Sweep};
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Component, Context, Html, html};
 
 /// The total number of chart rows above which a sweep shows one metric at a time.

@@ -5,14 +5,14 @@ use super::truncate;
 use crate::state::database::Request;
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
-use switchyard::balance::Balance;
-use switchyard::builtin::{ALL_TITLES, current_title};
-use switchyard::place::Place;
-use switchyard::queue::Queue;
-use switchyard::scenario::{Policies, from_text};
+use switchyard_api::balance::Balance;
+use switchyard_api::builtin::{ALL_TITLES, current_title};
+use switchyard_api::place::Place;
+use switchyard_api::queue::Queue;
+use switchyard_api::scenario::{Policies, from_text};
 use switchyard_database::{RunState, StoredRun};
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::{Lang, Text, policy_name, scenario_title};
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::{Lang, Text, policy_name, scenario_title};
 use yew::{Html, html};
 
 /// Maximum number of overridden scenario fields, and of unmet expectations, shown for a run.

@@ -7,12 +7,12 @@ use crate::state::{Scene, filter_callback};
 use crate::widgets::draft_input::DraftInput;
 use crate::widgets::form::{checkbox, labelled_select};
 use crate::{page_url, panels};
-use switchyard_picture::embed::snippet::{SnippetForm, data_url, is_local_host};
-use switchyard_picture::numbers::{format_bytes, format_time};
-use switchyard_picture::panel::Tab;
-use switchyard_picture::share;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::theme::Theme;
+use switchyard_view::embed::snippet::{SnippetForm, data_url, is_local_host};
+use switchyard_view::numbers::{format_bytes, format_time};
+use switchyard_view::panel::Tab;
+use switchyard_view::share;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::theme::Theme;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement, Url};
 use yew::{Context, Event, FocusEvent, Html, TargetCast, classes, html};
 

@@ -2,8 +2,8 @@
 //! own language.
 
 use serde_json::json;
-use switchyard::exercise::LocalisedText;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::exercise::LocalisedText;
+use switchyard_view::text::{Lang, Text};
 
 /// Returns `text` in both languages, with `name` substituted for its placeholder.
 pub fn fill_bilingual(text: Text, name: &str) -> LocalisedText {

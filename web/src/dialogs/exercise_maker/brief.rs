@@ -1,11 +1,11 @@
 //! The rules that a teacher gives a design brief. The captured run is its starting design.
 
 use serde::{Deserialize, Serialize};
-use switchyard::exercise::{AllowedChange, Assignment, DesignBrief, ExerciseFile, Test};
-use switchyard_picture::builder::TieredSystem;
-use switchyard_picture::builder::brief::{offered_change, offered_goals};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::exercise::{AllowedChange, Assignment, DesignBrief, ExerciseFile, Test};
 use switchyard_text::with_language;
+use switchyard_view::builder::TieredSystem;
+use switchyard_view::builder::brief::{offered_change, offered_goals};
+use switchyard_view::text::{Lang, Text};
 
 /// Maximum number of changes that a new brief allows, which is enough for 8 tiers.
 const FIRST_CHANGES_MAX: usize = 16;
@@ -72,7 +72,7 @@ impl BriefDraft {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_picture::builder::TEMPLATES;
+    use switchyard_view::builder::TEMPLATES;
 
     #[test]
     fn every_offered_goal_and_change_of_every_template_makes_a_brief() {

@@ -7,13 +7,13 @@ use super::{Edit, ExerciseMaker, Msg};
 use crate::widgets::draft_input::DraftInput;
 use crate::widgets::form::named_checkbox;
 use crate::widgets::setting::{self, SettingControl};
-use switchyard::exercise::{DesignBrief, Test};
-use switchyard_picture::builder::brief::{
+use switchyard_api::exercise::{DesignBrief, Test};
+use switchyard_view::builder::brief::{
     entered_number, goal_label, goal_limit, offered_change, offered_goals, range_ends,
     set_goal_limit,
 };
-use switchyard_picture::builder::{Change, Refusal, Setting, TieredSystem};
-use switchyard_picture::text::Text;
+use switchyard_view::builder::{Change, Refusal, Setting, TieredSystem};
+use switchyard_view::text::Text;
 use yew::{Context, Html, html};
 
 /// The fields of a brief about `system`.

@@ -7,13 +7,13 @@
 use super::bilingual::bilingual;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use switchyard::exercise::{ExerciseFile, Test};
-use switchyard::scenario::Scenario;
-use switchyard::script::Role;
-use switchyard_picture::script::comparison::{
+use switchyard_api::exercise::{ExerciseFile, Test};
+use switchyard_api::scenario::Scenario;
+use switchyard_api::script::Role;
+use switchyard_view::script::comparison::{
     ComparedPolicy, builtin_policy_keys, comparison_metrics,
 };
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::text::{Lang, Text};
 
 /// Maximum number of seeds in the form, which is limited because every change runs them all.
 pub const SEEDS_MAX: u32 = 10;

@@ -8,10 +8,10 @@ use super::form::{edit_callback, text_callback};
 use crate::browser;
 use crate::widgets::form::labelled_select;
 use crate::widgets::icons::icon;
-use switchyard::script::Role;
-use switchyard_picture::script::comparison::{ComparedPolicy, comparison_metrics};
-use switchyard_picture::script::role_texts;
-use switchyard_picture::text::Text;
+use switchyard_api::script::Role;
+use switchyard_view::script::comparison::{ComparedPolicy, comparison_metrics};
+use switchyard_view::script::role_texts;
+use switchyard_view::text::Text;
 use yew::{Context, Html, html};
 
 /// Returns an edit of the draft that applies `edit` to its code exercise, if it still has one.

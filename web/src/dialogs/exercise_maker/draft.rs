@@ -9,14 +9,14 @@ use super::brief::BriefDraft;
 use super::code::CodeExercise;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use switchyard::clock::Time;
-use switchyard::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedText};
-use switchyard::scenario::{RunConfig, Scenario, Step, from_text};
-use switchyard::script::Script;
-use switchyard::session::Session;
-use switchyard_picture::builder::TieredSystem;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::clock::Time;
+use switchyard_api::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedText};
+use switchyard_api::scenario::{RunConfig, Scenario, Step, from_text};
+use switchyard_api::script::Script;
+use switchyard_api::session::Session;
 use switchyard_text::with_language;
+use switchyard_view::builder::TieredSystem;
+use switchyard_view::text::{Lang, Text};
 
 /// Time for which a run without an end time continues after it is captured, in microseconds.
 const EXTRA_RUN_US: u64 = 60_000_000;
@@ -316,8 +316,8 @@ impl ExerciseDraft {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::builtin;
-    use switchyard::scenario::{Input, from_text, to_yaml};
+    use switchyard_api::builtin;
+    use switchyard_api::scenario::{Input, from_text, to_yaml};
 
     fn goal_row(when: &str) -> GoalRow {
         GoalRow { kind: GoalKind::Reach, goal: Goal::new(when, "") }
@@ -402,11 +402,11 @@ mod tests {
     #[test]
     fn code_exercise_tests_the_teachers_script_but_omits_it() {
         switchyard_script::install();
-        let role = switchyard::script::Role::Queue;
+        let role = switchyard_api::script::Role::Queue;
         let build = |key: &str, max: f64| {
             let script = Script::new(&format!("fn key(task, now) {{ {key} }}"));
             let session = Session::new(
-                switchyard_picture::script::sample_scenario(role).0.with_script(role, script),
+                switchyard_view::script::sample_scenario(role).0.with_script(role, script),
             )
             .unwrap();
             let mut code = CodeExercise::new(role);
@@ -432,7 +432,7 @@ mod tests {
     #[test]
     fn trivial_passing_script_is_reported() {
         switchyard_script::install();
-        let role = switchyard::script::Role::Queue;
+        let role = switchyard_api::script::Role::Queue;
         let mut code = CodeExercise {
             starter_code: "fn key(task, now) { -task.work }".to_owned(),
             ..CodeExercise::new(role)
@@ -440,7 +440,7 @@ mod tests {
         code.bounds[0].reference_policy_index = Some(0);
         code.bounds[0].max = 1.0;
         let run = CapturedRun::from_session(
-            &Session::new(switchyard_picture::script::sample_scenario(role).0).unwrap(),
+            &Session::new(switchyard_view::script::sample_scenario(role).0).unwrap(),
             String::new(),
         );
         let (_, solvability) =

@@ -7,11 +7,11 @@ use crate::browser;
 use crate::widgets::draft_input::DraftInput;
 use crate::widgets::form::{checkbox, labelled_select};
 use crate::widgets::icons::icon;
-use switchyard::clock::Time;
-use switchyard::script::Role;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::exercise::allowed_input_label;
+use switchyard_api::clock::Time;
+use switchyard_api::script::Role;
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::Text;
+use switchyard_view::wording::exercise::allowed_input_label;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Callback, Context, Event, Html, MouseEvent, TargetCast, html};
 

@@ -3,9 +3,9 @@
 
 use super::bilingual::fill_bilingual;
 use super::draft::{GoalKind, GoalRow};
-use switchyard::exercise::{Goal, SUPPORTED_INPUTS};
-use switchyard::predicate::ValidNames;
-use switchyard_picture::text::Text;
+use switchyard_api::exercise::{Goal, SUPPORTED_INPUTS};
+use switchyard_api::predicate::ValidNames;
+use switchyard_view::text::Text;
 
 /// Maximum number of control nodes for which a "leads" condition is offered.
 const LEADERS_MAX: usize = 5;
@@ -90,8 +90,8 @@ fn quote_if_needed(name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::builtin;
-    use switchyard::predicate::Predicate;
+    use switchyard_api::builtin;
+    use switchyard_api::predicate::Predicate;
 
     #[test]
     fn offered_conditions_are_valid_for_every_builtin_scenario() {

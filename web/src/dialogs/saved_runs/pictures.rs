@@ -8,8 +8,8 @@ use crate::browser::save;
 use crate::state::Scene;
 use crate::state::saved::{SavedRun, store};
 use std::collections::{BTreeMap, VecDeque};
-use switchyard_picture::still::{ExportRequest, FigureKind};
-use switchyard_picture::theme::Theme;
+use switchyard_view::still::{ExportRequest, FigureKind};
+use switchyard_view::theme::Theme;
 use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Callback, Html, html};
 

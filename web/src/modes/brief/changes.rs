@@ -4,11 +4,11 @@ use super::{on_click, with_numbers};
 use crate::state::brief::{BriefRequest, BriefState};
 use crate::state::{Command, Scene};
 use crate::widgets::setting::{self, SettingControl};
-use switchyard::exercise::DesignBrief;
-use switchyard_picture::builder::brief::{Cell, ChangeRow, ChangeTable};
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::subject::ClickAction;
-use switchyard_picture::text::Text;
+use switchyard_api::exercise::DesignBrief;
+use switchyard_view::builder::brief::{Cell, ChangeRow, ChangeTable};
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::pictures::ClickAction;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Maximum number of cells in the budget's meter. Beyond it, a cell stands for several cores.

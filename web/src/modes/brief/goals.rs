@@ -5,10 +5,10 @@ use crate::browser;
 use crate::state::Scene;
 use crate::state::brief::{BriefRequest, BriefState, ShownFailure};
 use crate::widgets::icons::icon;
-use switchyard::exercise::SeedResult;
-use switchyard_picture::builder::brief::{format_result, goal_label};
-use switchyard_picture::numbers::format_seconds;
-use switchyard_picture::text::Text;
+use switchyard_api::exercise::SeedResult;
+use switchyard_view::builder::brief::{format_result, goal_label};
+use switchyard_view::numbers::format_seconds;
+use switchyard_view::text::Text;
 use yew::{Callback, Html, MouseEvent, html};
 
 /// Renders the goals. The results of an earlier design are grey, and lead nowhere.

@@ -3,8 +3,8 @@
 use crate::state::builder::BuildRequest;
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::setting::{select, text_field};
-use switchyard_picture::builder::{Edit, TieredSystem};
-use switchyard_picture::text::Text;
+use switchyard_view::builder::{Edit, TieredSystem};
+use switchyard_view::text::Text;
 use yew::{Callback, Html, html};
 
 /// The shared context for rendering a panel's rows.

@@ -5,11 +5,11 @@ use crate::state::builder::{BuildRequest, SystemPart};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::stylesheet::Stylesheet;
 use crate::widgets::width::use_width;
-use switchyard::clock::Time;
+use switchyard_api::clock::Time;
 use switchyard_diagram::svg::Font;
-use switchyard_picture::builder::{Edit, Fault};
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::timeline::labels::LabelRow;
+use switchyard_view::builder::{Edit, Fault};
+use switchyard_view::numbers::format_time;
+use switchyard_view::timeline::labels::LabelRow;
 use web_sys::Element;
 use yew::{
     Callback, Html, KeyboardEvent, PointerEvent, Properties, TargetCast, UseStateHandle, component,

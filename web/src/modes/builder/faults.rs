@@ -4,11 +4,11 @@ use super::controls::{Form, SelectOption};
 use super::menu::edit_menu;
 use crate::state::Scene;
 use crate::state::builder::BuilderState;
-use switchyard::clock::{Duration, Time};
-use switchyard_picture::builder::{Edit, Fault, FaultKind, with_unit};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::Text;
+use switchyard_api::clock::{Duration, Time};
+use switchyard_view::builder::{Edit, Fault, FaultKind, with_unit};
+use switchyard_view::frame::Frame;
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Returns the step to which fault times snap, in microseconds: a power of 10 that is at most a

@@ -4,11 +4,11 @@ use super::controls::{Form, SelectOption};
 use crate::state::builder::BuilderState;
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
-use switchyard_picture::builder::{
+use switchyard_view::builder::{
     Edit, GoalResult, LatencyGoal, STATISTICS, format_latency, with_unit,
 };
-use switchyard_picture::numbers::{format_bounded_share, format_seconds, format_trimmed};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::numbers::{format_bounded_share, format_seconds, format_trimmed};
+use switchyard_view::text::{Lang, Text};
 use yew::{Html, html};
 
 /// The bound of a goal whose statistic is chosen first. Bare numbers take its unit.

@@ -1,7 +1,7 @@
 //! The menus that add a tier or a fault.
 
 use super::controls::{Form, SelectOption};
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Renders a button that offers those of the `choices` that have an edit.

@@ -10,9 +10,9 @@ use crate::widgets::icons::icon;
 use crate::widgets::setting;
 use crate::widgets::stylesheet::Stylesheet;
 use std::rc::Rc;
-use switchyard::diagnosis::ArithmeticLine;
-use switchyard_picture::builder::FaultKind;
-use switchyard_picture::text::Text;
+use switchyard_api::diagnosis::ArithmeticLine;
+use switchyard_view::builder::FaultKind;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Maximum number of paths listed for scenario settings that the builder preserves but has no

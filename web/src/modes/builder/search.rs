@@ -5,11 +5,11 @@ use crate::state::builder::{BuildRequest, BuilderState, CapacitySearch};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::drawing::drawing;
 use std::rc::Rc;
-use switchyard_picture::builder::{
+use switchyard_view::builder::{
     CapacityVariable, LatencyGoal, draw_capacity_curve, format_latency,
 };
-use switchyard_picture::numbers::format_seconds;
-use switchyard_picture::text::Text;
+use switchyard_view::numbers::format_seconds;
+use switchyard_view::text::Text;
 use yew::{Event, Html, html};
 
 /// Renders the button that starts, cancels or closes the search, if anything can vary.

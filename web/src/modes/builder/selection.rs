@@ -5,9 +5,9 @@ use crate::browser;
 use crate::state::builder::{BuildRequest, BuilderState, SystemPart};
 use crate::state::{Command, Scene, filter_callback};
 use std::rc::Rc;
-use switchyard::system::Topology;
-use switchyard_picture::builder::TieredSystem;
-use switchyard_picture::subject::ClickAction;
+use switchyard_api::system::Topology;
+use switchyard_view::builder::TieredSystem;
+use switchyard_view::pictures::ClickAction;
 use yew::Callback;
 
 /// Returns the callback that opens the controls of a card, an edge or a step of the chain.

@@ -5,8 +5,8 @@ use crate::state::Command;
 use crate::state::builder::{BuildRequest, SystemPart};
 use crate::widgets::setting::SettingControl;
 use std::rc::Rc;
-use switchyard_picture::builder::{Change, Outline, PanelItem, Refusal, Setting, TieredSystem};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::builder::{Change, Outline, PanelItem, Refusal, Setting, TieredSystem};
+use switchyard_view::text::{Lang, Text};
 use yew::{Callback, Html, Properties, component, html};
 
 /// Properties of [`PartSettings`].

@@ -5,10 +5,10 @@ use super::choices::Choice;
 use super::parts::{ViewContext, css_percent, option, short_hostname, without_namespace};
 use crate::state::filter_callback;
 use std::collections::BTreeMap;
-use switchyard::cluster::{
+use switchyard_api::cluster::{
     CapacityReport, NamedCount, Repack, Usage, format_amount, format_name_list,
 };
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use web_sys::HtmlTextAreaElement;
 use yew::{Html, InputEvent, TargetCast, html};
 

@@ -1,7 +1,7 @@
 //! Chinese translations of the answers about a Kubernetes cluster. Each [`Phrase`] is the key of a
 //! sentence template, whose original is [`Phrase::english`].
 
-use switchyard::cluster::{Detail, Phrase, Sentence, fill_template};
+use switchyard_api::cluster::{Detail, Phrase, Sentence, fill_template};
 
 /// The phrases that mention a topology, each with the index of the topology among its values.
 const TOPOLOGIES: [(Phrase, usize); 8] = [

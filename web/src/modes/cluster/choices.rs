@@ -2,8 +2,8 @@
 //! them.
 
 use crate::background::cluster::ClusterQuestion;
-use switchyard::cluster::{Change, NameHandling, Overview};
-use switchyard_picture::text::Text;
+use switchyard_api::cluster::{Change, NameHandling, Overview};
+use switchyard_view::text::Text;
 
 /// Number of rows that a long list shows initially.
 pub const INITIAL_ROWS: usize = 20;

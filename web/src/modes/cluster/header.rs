@@ -9,7 +9,7 @@ use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::focus_move::FocusMove;
 use crate::widgets::icons::icon;
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use yew::{Event, Html, KeyboardEvent, classes, html};
 
 /// The command that dumps all the resources that the analysis reads.

@@ -6,8 +6,8 @@ use super::choices::{Choice, Choices, ROWS_MAX};
 use crate::background::cluster::QueryFailure;
 use crate::browser;
 use crate::state::{Scene, filter_callback};
-use switchyard::cluster::{Move, Overview, Sentence, format_duration};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::cluster::{Move, Overview, Sentence, format_duration};
+use switchyard_view::text::{Lang, Text};
 use yew::{Callback, Event, Html, html};
 
 /// The data from which every part of the cluster view is rendered, and the callback for the user's

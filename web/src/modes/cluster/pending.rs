@@ -6,8 +6,8 @@
 
 use super::choices::Choice;
 use super::parts::{ViewContext, css_percent, option, option_group, short_hostname};
-use switchyard::cluster::{Bar, Explanation, Remedy, Row, Zone, format_name_list};
-use switchyard_picture::text::Text;
+use switchyard_api::cluster::{Bar, Explanation, Remedy, Row, Zone, format_name_list};
+use switchyard_view::text::Text;
 use yew::{Html, classes, html};
 
 /// Maximum number of bars. With more, they would be too thin for their labels, so none are drawn.

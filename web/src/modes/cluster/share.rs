@@ -6,9 +6,9 @@ use super::parts::{ViewContext, format_refusal};
 use crate::background::cluster::ClusterAnswer;
 use crate::page_url;
 use crate::widgets::dialog::Modal;
-use switchyard::cluster::NameHandling;
-use switchyard_picture::share::FRAGMENT_LENGTH_MAX;
-use switchyard_picture::text::Text;
+use switchyard_api::cluster::NameHandling;
+use switchyard_view::share::FRAGMENT_LENGTH_MAX;
+use switchyard_view::text::Text;
 use yew::{Callback, Html, html};
 
 /// The action of a button in the dialog.

@@ -17,8 +17,8 @@ use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::stylesheet::Stylesheet;
 use std::collections::VecDeque;
-use switchyard::cluster::{Overview, Phrase, Sentence};
-use switchyard_picture::text::Text;
+use switchyard_api::cluster::{Overview, Phrase, Sentence};
+use switchyard_view::text::Text;
 use yew::{Component, Context, Html, Properties, html};
 
 /// Maximum number of cached answers.

@@ -4,10 +4,10 @@
 use super::choices::{CHANGE_KINDS, ChangeKind, Choice};
 use super::parts::{ViewContext, option, option_group};
 use crate::state::filter_callback;
-use switchyard::cluster::{
+use switchyard_api::cluster::{
     NamedCount, Setback, SetbackKind, WhatIf, format_duration, format_name_list,
 };
-use switchyard_picture::text::Text;
+use switchyard_view::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
 

@@ -7,13 +7,13 @@ use crate::inspector::policies::{PolicyChooser, input_policy_view};
 use crate::state::action::{ActionContext, input_command};
 use crate::state::exercise::ActiveExercise;
 use crate::state::{Command, Scene, SelectedItem, filter_callback};
-use switchyard::scenario::{All, Input};
-use switchyard::subject::PictureKind;
-use switchyard::trace::PolicyFamily;
-use switchyard::view::PolicyView;
-use switchyard_picture::actions;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::exercise::allowed_input_label;
+use switchyard_api::scenario::{All, Input};
+use switchyard_api::subject::PictureKind;
+use switchyard_api::trace::PolicyFamily;
+use switchyard_api::view::PolicyView;
+use switchyard_view::actions;
+use switchyard_view::text::Text;
+use switchyard_view::wording::exercise::allowed_input_label;
 use yew::{Callback, Component, Context, Event, Html, Properties, html};
 
 /// Maximum number of nodes in the node selector.
@@ -207,7 +207,7 @@ impl Component for PolicyForm {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::exercise::SUPPORTED_INPUTS;
+    use switchyard_api::exercise::SUPPORTED_INPUTS;
 
     #[test]
     fn every_allowed_input_has_a_control_and_a_label() {

@@ -2,9 +2,9 @@
 //! answer is revealed.
 
 use crate::state::{Command, Scene};
-use switchyard::clock::Time;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::Text;
+use switchyard_api::clock::Time;
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::Text;
 use yew::{Component, Context, Html, classes, html};
 
 /// The question, its choices, and the answer once the run has shown it.

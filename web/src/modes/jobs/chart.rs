@@ -6,15 +6,15 @@ use super::{setting_summary, short_and_full_name};
 use crate::state::Scene;
 use crate::widgets::drawing::drawing;
 use crate::widgets::glossary::glossary_term;
-use switchyard::clock::{Duration, Time};
-use switchyard::jobs::table::format_micros;
-use switchyard::jobs::{GanttBar, JobSet, JobTimes, Schedule, SchedulingMethod, Solution};
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::jobs::table::format_micros;
+use switchyard_api::jobs::{GanttBar, JobSet, JobTimes, Schedule, SchedulingMethod, Solution};
 use switchyard_diagram::svg::{Area, Colour, Style, TextStyle};
-use switchyard_picture::chart::Scale;
-use switchyard_picture::chart::bars::{BarRenderer, bar_area, caption_bar};
-use switchyard_picture::drawing::{draw_centred_label, small_style};
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::Text;
+use switchyard_view::chart::Scale;
+use switchyard_view::chart::bars::{BarRenderer, bar_area, caption_bar};
+use switchyard_view::drawing::{draw_centred_label, small_style};
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::text::Text;
 use yew::{Html, classes, html};
 
 /// The time axis that all charts share.
@@ -34,7 +34,7 @@ impl Axis {
     }
 
     fn ticks(self, area: Area) -> Vec<(Time, String)> {
-        switchyard_picture::ticks::time_ticks(
+        switchyard_view::ticks::time_ticks(
             self.start,
             self.end,
             (area.width / 40.0).clamp(2.0, 8.0) as u64,
@@ -193,7 +193,7 @@ fn bars(
         .filter(|(bar, _)| bar.job == index)
         .map(|(bar, is_io)| (bar.start, bar.end, is_io))
         .collect();
-    switchyard::order::sort_by_key(&mut runs, |(start, ..)| (start.0, 0));
+    switchyard_api::order::sort_by_key(&mut runs, |(start, ..)| (start.0, 0));
     drawing(None, Some(40.0), move |svg, area| {
         let scale = axis.scale(area);
         let mut bars = BarRenderer::default();

@@ -1,11 +1,11 @@
 //! The reply of practice mode to a wrong slot.
 
 use crate::state::Scene;
-use switchyard::jobs::practice::{GanttSlots, JobState, QueueSnapshot, RankedJob};
-use switchyard::jobs::table::format_micros;
-use switchyard::jobs::{Discipline, JobSet, SchedulingMethod};
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::Text;
+use switchyard_api::jobs::practice::{GanttSlots, JobState, QueueSnapshot, RankedJob};
+use switchyard_api::jobs::table::format_micros;
+use switchyard_api::jobs::{Discipline, JobSet, SchedulingMethod};
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Explains `slot`: which jobs run, why the `answered` job does not, the ready queue, and the

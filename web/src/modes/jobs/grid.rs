@@ -5,9 +5,9 @@ use crate::browser;
 use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
-use switchyard::jobs::table::{self, Column, Row};
-use switchyard::jobs::{JOBS_MAX, SchedulingMethod};
-use switchyard_picture::text::Text;
+use switchyard_api::jobs::table::{self, Column, Row};
+use switchyard_api::jobs::{JOBS_MAX, SchedulingMethod};
+use switchyard_view::text::Text;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::{Callback, Event, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};
 

@@ -1,10 +1,10 @@
 //! The columns of results, which the chart, the comparison and the copied table share.
 
-use switchyard::clock::Duration;
-use switchyard::jobs::table::format_micros;
-use switchyard::jobs::{Job, JobSet, JobTimes, Schedule};
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::Text;
+use switchyard_api::clock::Duration;
+use switchyard_api::jobs::table::format_micros;
+use switchyard_api::jobs::{Job, JobSet, JobTimes, Schedule};
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::text::Text;
 
 /// The number of decimals of a result, and of significant digits of a small mean.
 const DECIMALS: u32 = 3;

@@ -7,10 +7,10 @@ use crate::browser;
 use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::practice::{Practice, PracticeRequest};
 use crate::state::{Command, Scene, filter_callback};
-use switchyard::jobs::practice::{GanttSlots, JOB_COUNT};
-use switchyard::jobs::table::{Column, format_micros};
-use switchyard::jobs::{JobSet, SchedulingMethod};
-use switchyard_picture::text::Text;
+use switchyard_api::jobs::practice::{GanttSlots, JOB_COUNT};
+use switchyard_api::jobs::table::{Column, format_micros};
+use switchyard_api::jobs::{JobSet, SchedulingMethod};
+use switchyard_view::text::Text;
 use yew::{Event, Html, KeyboardEvent, classes, html};
 
 fn command(request: PracticeRequest) -> Command {

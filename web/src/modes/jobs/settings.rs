@@ -4,9 +4,9 @@ use super::short_and_full_name;
 use crate::state::jobs::{JobTable, JobsRequest, SettingField};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::setting::select;
-use switchyard::jobs::{Discipline, JobSet, SchedulingMethod};
-use switchyard::scenario::AdmissionOrder;
-use switchyard_picture::text::Text;
+use switchyard_api::jobs::{Discipline, JobSet, SchedulingMethod};
+use switchyard_api::scenario::AdmissionOrder;
+use switchyard_view::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 

@@ -4,15 +4,13 @@
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::consensus::{
+use switchyard_api::consensus::{
     BrokenRule, Consensus, ControlPlaneConfig, ControlPolicy, MISTAKE_PARAM_KEY, profile,
 };
-use switchyard::policy::{Entry, Family as _, Value};
-use switchyard::scenario::Scenario;
-use switchyard_picture::race::LANES_MAX;
-use switchyard_picture::text::{
-    Lang, Text, policy_name, policy_summary, translate_protocol_phrase,
-};
+use switchyard_api::policy::{Entry, Family as _, Value};
+use switchyard_api::scenario::Scenario;
+use switchyard_view::race::LANES_MAX;
+use switchyard_view::text::{Lang, Text, policy_name, policy_summary, translate_protocol_phrase};
 use yew::{Component, Context, Html, html};
 
 /// The protocol selection dialog.

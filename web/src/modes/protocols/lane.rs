@@ -3,13 +3,13 @@
 
 use crate::stage::picture::picture;
 use crate::state::{Command, Scene};
-use switchyard::view::{ControlView, EntryView};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::layout::protocols::{self, FailoverPhase};
-use switchyard_picture::numbers::format_decimal;
-use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::theme::term_css_class;
-use switchyard_picture::wording::vocabulary::{Vocabulary, injected_bug_description};
+use switchyard_api::view::{ControlView, EntryView};
+use switchyard_view::frame::Frame;
+use switchyard_view::layout::protocols::{self, FailoverPhase};
+use switchyard_view::numbers::format_decimal;
+use switchyard_view::text::{Lang, Text};
+use switchyard_view::theme::term_css_class;
+use switchyard_view::wording::vocabulary::{Vocabulary, injected_bug_description};
 use yew::{Html, classes, html};
 
 pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> Html {

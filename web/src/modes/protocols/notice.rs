@@ -2,10 +2,10 @@
 //! cannot be dismissed.
 
 use crate::state::{Command, Scene};
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::invariant_text;
-use switchyard_picture::wording::vocabulary::injected_bug_description;
+use switchyard_view::numbers::format_time;
+use switchyard_view::text::Text;
+use switchyard_view::wording::invariant_text;
+use switchyard_view::wording::vocabulary::injected_bug_description;
 use yew::{Html, html};
 
 /// Renders the notice, or nothing if no rule is broken.

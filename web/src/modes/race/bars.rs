@@ -3,13 +3,13 @@
 
 use super::SharedAxes;
 use crate::widgets::drawing::drawing;
-use switchyard::view::{Span, TaskPhase};
+use switchyard_api::view::{Span, TaskPhase};
 use switchyard_diagram::svg::{Colour, Style};
-use switchyard_picture::chart::Scale;
-use switchyard_picture::chart::gantt::{Gantt, Window, lane_count};
-use switchyard_picture::chart::line::Series;
-use switchyard_picture::chart::metrics::bucket_points;
-use switchyard_picture::race::LaneSnapshot;
+use switchyard_view::chart::Scale;
+use switchyard_view::chart::gantt::{Gantt, Window, lane_count};
+use switchyard_view::chart::line::Series;
+use switchyard_view::chart::metrics::bucket_points;
+use switchyard_view::race::LaneSnapshot;
 use yew::Html;
 
 /// The height of a row in pixels, while all rows fit.

@@ -5,14 +5,16 @@
 use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::drawing::drawing;
-use switchyard::race::{Crossing, Curves, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic};
+use switchyard_api::race::{
+    Crossing, Curves, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic,
+};
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
-use switchyard_picture::chart::Scale;
-use switchyard_picture::chart::line::{LineChart, Series};
-use switchyard_picture::numbers::{NO_VALUE, format_percent, format_seconds, format_trimmed};
-use switchyard_picture::race::lane_letter;
-use switchyard_picture::text::Text;
-use switchyard_picture::ticks;
+use switchyard_view::chart::Scale;
+use switchyard_view::chart::line::{LineChart, Series};
+use switchyard_view::numbers::{NO_VALUE, format_percent, format_seconds, format_trimmed};
+use switchyard_view::race::lane_letter;
+use switchyard_view::text::Text;
+use switchyard_view::ticks;
 use yew::{Html, classes, html};
 
 /// Renders both charts, their summaries and the table.

@@ -5,10 +5,10 @@
 use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::race::{WorkCounts, frontier_without_shortfalls};
-use switchyard_picture::numbers::{format_decimal, format_seconds, format_trimmed};
-use switchyard_picture::race::{LaneSnapshot, lane_letter};
-use switchyard_picture::text::Text;
+use switchyard_api::race::{WorkCounts, frontier_without_shortfalls};
+use switchyard_view::numbers::{format_decimal, format_seconds, format_trimmed};
+use switchyard_view::race::{LaneSnapshot, lane_letter};
+use switchyard_view::text::Text;
 use yew::{Html, classes, html};
 
 const STYLESHEET: &str = include_str!("../../boards/elastic/style.css");

@@ -4,11 +4,11 @@
 use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::glossary::glossary_term;
-use switchyard::race::{self, BetterDirection, Estimate, RACE_METRICS, Unit, WorkCounts};
-use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
-use switchyard_picture::race::{LaneSnapshot, lane_letter};
-use switchyard_picture::text::Text;
-use switchyard_picture::wording::metrics::{
+use switchyard_api::race::{self, BetterDirection, Estimate, RACE_METRICS, Unit, WorkCounts};
+use switchyard_view::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
+use switchyard_view::race::{LaneSnapshot, lane_letter};
+use switchyard_view::text::Text;
+use switchyard_view::wording::metrics::{
     BATCH_METRICS, DEFAULT_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS,
     TURNAROUND_MEAN_KEY, format_value,
 };

@@ -6,9 +6,9 @@ use crate::background::{SweepPlan, SweepStatus};
 use crate::state::race::{Race, SweepRequest};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::draft_input::DraftInput;
-use switchyard::race::offered_load;
-use switchyard_picture::numbers::{format_percent, format_trimmed};
-use switchyard_picture::text::Text;
+use switchyard_api::race::offered_load;
+use switchyard_view::numbers::{format_percent, format_trimmed};
+use switchyard_view::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
 

@@ -5,14 +5,14 @@ use crate::browser;
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
 use gloo_timers::callback::Timeout;
-use switchyard::clock::Time;
-use switchyard::script::Role;
-use switchyard_picture::numbers::{NO_VALUE, format_decimal, format_trimmed};
-use switchyard_picture::script::comparison::{
+use switchyard_api::clock::Time;
+use switchyard_api::script::Role;
+use switchyard_view::numbers::{NO_VALUE, format_decimal, format_trimmed};
+use switchyard_view::script::comparison::{
     Bar, ComparedPolicy, ComparisonMetric, Outcome, PolicyComparison, Row, comparison_metrics,
 };
-use switchyard_picture::script::comparison_text::format_value;
-use switchyard_picture::text::Text;
+use switchyard_view::script::comparison_text::format_value;
+use switchyard_view::text::Text;
 use yew::{Component, Context, Html, Properties, classes, html};
 
 /// Length of one slice of computation, in milliseconds.
@@ -148,7 +148,7 @@ fn table(scene: &Scene, rivals: &PolicyComparison) -> Html {
 fn strip(bars: &[Bar], end: Time) -> Html {
     let percent = |micros: u64| format_decimal(100.0 * micros as f64 / end.0.max(1) as f64, 2);
     let mut sorted: Vec<_> = bars.iter().collect();
-    switchyard::order::sort_by_key(&mut sorted, |bar| (bar.start.0, 0));
+    switchyard_api::order::sort_by_key(&mut sorted, |bar| (bar.start.0, 0));
     let render_bar = |bar: &Bar| {
         let style = format!(
             "left:{}%;width:{}%",

@@ -9,10 +9,10 @@ use crate::state::script::ScriptRequest;
 use crate::state::{Command, Scene};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
-use switchyard::exercise::{GradingState, Judge, Test, TestVerdict};
-use switchyard::script::Script;
-use switchyard_picture::script::comparison_text::describe_test_result;
-use switchyard_picture::text::Text;
+use switchyard_api::exercise::{GradingState, Judge, Test, TestVerdict};
+use switchyard_api::script::Script;
+use switchyard_view::script::comparison_text::describe_test_result;
+use switchyard_view::text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Component, Context, Html, Properties, html};
 

@@ -3,9 +3,9 @@
 
 use crate::state::script::ScriptRequest;
 use crate::state::{Command, Scene, filter_callback};
-use switchyard::script::{Role, Slider};
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::{Text, script_name_help};
+use switchyard_api::script::{Role, Slider};
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::text::{Text, script_name_help};
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 

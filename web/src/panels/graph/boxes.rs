@@ -2,10 +2,10 @@
 
 use super::{Props, State, VertexStatus, available_size, truncate_middle};
 use crate::browser;
-use switchyard::order::Sort as _;
-use switchyard::view::VertexView;
-use switchyard_picture::layout::layers::{GraphItem, LayerSizes, LayeredLayout, Position};
-use switchyard_picture::text;
+use switchyard_api::order::Sort as _;
+use switchyard_api::view::VertexView;
+use switchyard_view::layout::layers::{GraphItem, LayerSizes, LayeredLayout, Position};
+use switchyard_view::text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// Sizes for a horizontal layout of boxes with task and node names. `cell` is the size of a box,
@@ -174,8 +174,8 @@ fn vertex_id(index: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::scenario::Scenario;
-    use switchyard::world::World;
+    use switchyard_api::scenario::Scenario;
+    use switchyard_api::world::World;
 
     /// Returns the vertices and the layout for a YAML list of tasks.
     fn lay_out(tasks: &str, narrow: bool) -> (Vec<VertexView>, Boxes) {

@@ -6,9 +6,9 @@ use super::{Props, State, VertexStatus, available_size};
 use crate::state::{Command, SelectedItem};
 use std::collections::BTreeMap;
 use std::ops::Range;
-use switchyard::order::Sort as _;
-use switchyard::view::VertexView;
-use switchyard_picture::text::Text;
+use switchyard_api::order::Sort as _;
+use switchyard_api::view::VertexView;
+use switchyard_view::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::{Html, MouseEvent, classes, html};
@@ -191,8 +191,8 @@ fn running(props: &Props) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::clock::Duration;
-    use switchyard::ids::ClassId;
+    use switchyard_api::clock::Duration;
+    use switchyard_api::ids::ClassId;
 
     fn vertices(levels: &[u32]) -> Vec<VertexView> {
         let vertex = |level: &u32| VertexView {

@@ -2,9 +2,9 @@
 
 use crate::state::Scene;
 use crate::widgets::plot::left_style;
-use switchyard::view::Stat;
-use switchyard_picture::numbers::{format_decimal, format_seconds};
-use switchyard_picture::text::Text;
+use switchyard_api::view::Stat;
+use switchyard_view::numbers::{format_decimal, format_seconds};
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Renders the histogram with markers at the median and 99th percentile. Each bar is an upper bound
@@ -107,10 +107,11 @@ mod tests {
 
     #[test]
     fn bars_of_a_run_fall_into_distinct_buckets() {
-        let mut session =
-            switchyard::session::Session::new(switchyard::builtin::scenario("playground").unwrap())
-                .unwrap();
-        session.seek(switchyard::clock::Time(60_000_000));
+        let mut session = switchyard_api::session::Session::new(
+            switchyard_api::builtin::scenario("playground").unwrap(),
+        )
+        .unwrap();
+        session.seek(switchyard_api::clock::Time(60_000_000));
         let bars = session.view().metrics.series.latency.bars;
         let buckets: Vec<_> = bars.iter().map(|(upper, _)| bucket(*upper)).collect();
         assert!(buckets.len() > 5, "{bars:?}");

@@ -5,9 +5,9 @@
 use super::SpaceTime;
 use super::paint::Canvas;
 use std::cmp::Reverse;
-use switchyard::ids::Seq;
-use switchyard::trace::Event;
-use switchyard_picture::subject::project_onto_segment;
+use switchyard_api::ids::Seq;
+use switchyard_api::trace::Event;
+use switchyard_view::pictures::project_onto_segment;
 use web_sys::HtmlCanvasElement;
 use yew::Context;
 

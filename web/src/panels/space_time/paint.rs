@@ -7,17 +7,17 @@
 
 use crate::widgets::colour::Colours;
 use std::collections::BTreeMap;
-use switchyard::causality::Cone;
-use switchyard::clock::Time;
-use switchyard::consensus::Role;
-use switchyard::ids::{ClassId, Seq, TaskId};
-use switchyard::trace::{MessageKind, Trace};
-use switchyard_picture::layout::space_time::axes::{ParticipantRows, Window};
-use switchyard_picture::layout::space_time::backdrop::{Interval, NodeActivity, sender_term};
-use switchyard_picture::layout::space_time::marks::{
+use switchyard_api::causality::Cone;
+use switchyard_api::clock::Time;
+use switchyard_api::consensus::Role;
+use switchyard_api::ids::{ClassId, Seq, TaskId};
+use switchyard_api::trace::{MessageKind, Trace};
+use switchyard_view::layout::space_time::axes::{ParticipantRows, Window};
+use switchyard_view::layout::space_time::backdrop::{Interval, NodeActivity, sender_term};
+use switchyard_view::layout::space_time::marks::{
     DiagramContents, EventDot, EventEmphasis, MessageLine,
 };
-use switchyard_picture::ticks;
+use switchyard_view::ticks;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 

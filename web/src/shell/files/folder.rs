@@ -2,7 +2,7 @@
 
 use super::{FILES_MAX, call_js_method, js_property};
 use js_sys::{Array, Promise};
-use switchyard::cluster::is_manifest_name;
+use switchyard_api::cluster::is_manifest_name;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, File};

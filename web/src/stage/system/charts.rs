@@ -6,12 +6,12 @@ use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::drawing::{drawing, scrolling_drawing};
 use crate::widgets::stylesheet::Stylesheet;
 use std::rc::Rc;
-use switchyard::clock::Duration;
-use switchyard::system::{ClientWindow, RequestSample};
-use switchyard_picture::frame::SystemFrame;
-use switchyard_picture::numbers::{format_duration, format_seconds};
-use switchyard_picture::subject::{Phase, TimeChart, Waterfall};
-use switchyard_picture::text::Text;
+use switchyard_api::clock::Duration;
+use switchyard_api::system::{ClientWindow, RequestSample};
+use switchyard_view::frame::SystemFrame;
+use switchyard_view::numbers::{format_duration, format_seconds};
+use switchyard_view::pictures::{Phase, TimeChart, Waterfall};
+use switchyard_view::text::Text;
 use yew::{Component, Context, Html, KeyboardEvent, MouseEvent, Properties, html};
 
 const STYLESHEET: &str = include_str!("charts.css");

@@ -4,8 +4,8 @@
 use super::ActionContext;
 use crate::state::command::Command;
 use crate::state::direction::Direction;
-use switchyard::session::BranchId;
-use switchyard_picture::text::Text;
+use switchyard_api::session::BranchId;
+use switchyard_view::text::Text;
 
 pub(super) fn undo(context: &ActionContext) -> Result<Command, String> {
     let [action_to_undo, _] = &context.frame.undo_redo;

@@ -6,15 +6,15 @@ use super::picture::partition_input;
 use super::{ActionContext, unavailable};
 use crate::state::command::Command;
 use crate::state::selection::SelectedItem;
-use switchyard::clock::Duration;
-use switchyard::consensus::ReplicaSet;
-use switchyard::scenario::{
+use switchyard_api::clock::Duration;
+use switchyard_api::consensus::ReplicaSet;
+use switchyard_api::scenario::{
     ALL_PEERS, GATEWAY, Impair, Input, LEADER, MembershipMethod, NodeSpec, Slow,
 };
-use switchyard::view::{ControlView, Health, WorkerView};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::view::{ControlView, Health, WorkerView};
 use switchyard_text::with_language;
+use switchyard_view::frame::Frame;
+use switchyard_view::text::{Lang, Text};
 
 /// Returns the command that applies `input` to the selected worker, if the session allows it.
 pub(super) fn apply_to_selected_worker(

@@ -4,13 +4,13 @@ use crate::state::command::Command;
 use crate::state::picture::PictureRequest;
 use crate::state::selection::SelectedItem;
 use crate::state::ui::Ui;
-use switchyard::consensus::ReplicaSet;
-use switchyard::ids::ReplicaId;
-use switchyard::scenario::{All, Input, Intervention};
-use switchyard::trace::Site;
-use switchyard_picture::frame::Frame;
-use switchyard_picture::quorum::is_cut;
-use switchyard_picture::subject::ClickAction;
+use switchyard_api::consensus::ReplicaSet;
+use switchyard_api::ids::ReplicaId;
+use switchyard_api::scenario::{All, Input, Intervention};
+use switchyard_api::trace::Site;
+use switchyard_view::frame::Frame;
+use switchyard_view::pictures::ClickAction;
+use switchyard_view::quorum::is_cut;
 
 /// Returns the command for a click on `part`, or `None` if the part is disabled.
 pub fn part_command(frame: &Frame, ui: &Ui, part: ClickAction) -> Option<Command> {

@@ -5,9 +5,9 @@ use super::node::command_if_allowed;
 use super::{ActionContext, unavailable};
 use crate::state::command::Command;
 use crate::state::selection::SelectedItem;
-use switchyard::scenario::{Image, Input, Rollout};
-use switchyard::view::ServiceView;
-use switchyard_picture::text::Text;
+use switchyard_api::scenario::{Image, Input, Rollout};
+use switchyard_api::view::ServiceView;
+use switchyard_view::text::Text;
 
 fn selected_service<'a>(context: &ActionContext<'a>) -> Result<&'a ServiceView, String> {
     let service = match context.selected {

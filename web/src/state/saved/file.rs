@@ -4,10 +4,10 @@
 
 use super::{NAME_MAX, RUNS_MAX, SavedRun, truncate};
 use serde::{Deserialize, Serialize};
-use switchyard::import;
-use switchyard::link::RunLink;
-use switchyard_picture::library::{self, OpenError, OpenResult};
+use switchyard_api::import;
+use switchyard_api::link::RunLink;
 use switchyard_text::localise;
+use switchyard_view::library::{self, OpenError, OpenResult};
 
 /// The file extension of both formats.
 const EXTENSION: &str = ".switchyard";
@@ -138,7 +138,7 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
             Err(problem) => problems.push(localise!(
                 "{:?}: {problem}",
                 "“{}”：{problem}",
-                switchyard::hint::truncate_for_message(&run.name)
+                switchyard_api::hint::truncate_for_message(&run.name)
             )),
         }
     }
@@ -162,7 +162,7 @@ fn decode_run(name: &str, saved_ms: Option<u64>, text: &str) -> Result<ImportedR
 mod tests {
     use super::*;
     use proptest::prelude::*;
-    use switchyard::clock::Time;
+    use switchyard_api::clock::Time;
 
     fn read(name: &str, bytes: &[u8]) -> ImportResult {
         read_links(name, bytes)

@@ -4,7 +4,7 @@ use super::file;
 use super::store::{self, StorageError};
 use crate::background;
 use crate::browser::read;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_view::text::{Lang, Text};
 use web_sys::File;
 
 /// Reads the chosen files and saves their runs. Returns a localised summary.

@@ -12,9 +12,9 @@ use idb::{
 };
 use js_sys::{Date, Math};
 use std::future::IntoFuture;
-use switchyard::link::{LINK_LIMIT, RunLink};
-use switchyard::order::Sort as _;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_api::link::{LINK_LIMIT, RunLink};
+use switchyard_api::order::Sort as _;
+use switchyard_view::text::{Lang, Text};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::DomException;
 

@@ -4,7 +4,7 @@
 
 use js_sys::{Array, Function, Promise, Reflect};
 use std::collections::BTreeSet;
-use switchyard::order::CollectOrdered as _;
+use switchyard_api::order::CollectOrdered as _;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};

@@ -1,9 +1,9 @@
 //! Draws a curve figure: two axes, a legend, dots and lines. The y axis always includes zero.
 
 use switchyard_diagram::svg::{Area, Colour, ColourScheme, Style, SvgBuilder};
-use switchyard_picture::chart::line::{self, LineChart};
-use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::text::Lang;
+use switchyard_view::chart::line::{self, LineChart};
+use switchyard_view::numbers::format_trimmed;
+use switchyard_view::text::Lang;
 
 /// Dash patterns that distinguish formulas without relying on colour.
 const DASHES: [&str; 3] = ["", "7 4", "2 4"];
@@ -40,7 +40,7 @@ impl Axis<'_> {
     fn ticks(&self, values: impl Iterator<Item = f64>) -> Vec<(f64, String)> {
         let (min, max) =
             values.fold((f64::MAX, 1e-9), |(min, max), value| (value.min(min), value.max(max)));
-        let step = switchyard_picture::ticks::axis_max((max - min) / 6.0);
+        let step = switchyard_view::ticks::axis_max((max - min) / 6.0);
         // The tolerance keeps a rounding error from adding a tick.
         let [first, last] =
             [(min / step).floor(), (max / step - 1e-6).ceil().max(1.0)].map(|steps| steps as i32);

@@ -18,7 +18,7 @@ use std::fs;
 use switchyard::lab::LabInput;
 use switchyard_diagram::{Drawing, JudgedRecording, Options, Recording, Severity, Text, View};
 use switchyard_history::{Consistency, Outcome};
-use switchyard_picture::text::Lang;
+use switchyard_view::text::Lang;
 
 /// A map from each claim about a case to whether it is true.
 pub(super) type ClaimResults = BTreeMap<String, bool>;

@@ -17,9 +17,9 @@ use std::fs;
 use switchyard::exercise::{Goal, LocalisedText, puzzle};
 use switchyard::scenario::from_text;
 use switchyard::session::Session;
-use switchyard_picture::player::Player;
-use switchyard_picture::still::{FigureKind, FigureOptions, draw};
-use switchyard_picture::text::Lang;
+use switchyard_view::player::Player;
+use switchyard_view::still::{FigureKind, FigureOptions, draw};
+use switchyard_view::text::Lang;
 
 /// The placeholder for the chosen run in the goals of a puzzle about a scenario.
 const RUN_PLACEHOLDER: &str = "$run";

@@ -8,13 +8,13 @@ use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
 use switchyard::trace::{Event, EventKind, ResilienceEvent};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::format_time;
-use switchyard_picture::subject::Picture;
-use switchyard_picture::text::Lang;
-use switchyard_picture::timeline::timeline_mark_kind;
-use switchyard_picture::wording;
-use switchyard_picture::wording::decision::{brief_explanation, decision_reason};
+use switchyard_view::frame::Frame;
+use switchyard_view::numbers::format_time;
+use switchyard_view::pictures::Picture;
+use switchyard_view::text::Lang;
+use switchyard_view::timeline::timeline_mark_kind;
+use switchyard_view::wording;
+use switchyard_view::wording::decision::{brief_explanation, decision_reason};
 
 /// Maximum number of events listed from the causal chain.
 const CAUSES_MAX: usize = 5;

@@ -1,0 +1,415 @@
+//! `switchyard run`: runs a scenario and writes its summary, metrics or trace.
+
+mod causes;
+mod driver;
+
+use super::input::{self, Overrides};
+use super::monitoring::otlp::OtlpTraces;
+use super::monitoring::{self, Monitor};
+use super::provenance::Provenance;
+use super::store::StoreWriter;
+use super::{lab, notes, output, progress, scripts};
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
+use clap::{Args, ValueEnum};
+use driver::RunDriver;
+use std::io::Write;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use switchyard::clock::Time;
+use switchyard::expect::ExpectationResult;
+use switchyard::export::database::{RunInputs, RunResults};
+use switchyard::export::document::Document;
+use switchyard::export::funnels::FunnelWriter;
+use switchyard::export::gantt::Bars;
+use switchyard::export::ndjson::NdjsonWriter;
+use switchyard::export::shiviz::VectorClockLog;
+use switchyard::export::tasks::Table;
+use switchyard::export::{Report, alert_rules, metrics, summary};
+use switchyard::predicate::{Predicate, canonical_metric_key};
+use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
+use switchyard::trace::Fingerprint;
+use switchyard::world::World;
+use switchyard_api::internal::invariant_name;
+
+#[derive(Args)]
+pub struct Options {
+    /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), `-` for standard input,
+    /// the name of a built-in scenario or experiment, or a shared link. Kubernetes manifests and
+    /// Compose files may also be given as a folder or as several files. A later Compose file
+    /// overrides an earlier one
+    #[arg(required = true, value_name = "SCENARIO")]
+    sources: Vec<String>,
+    #[command(flatten)]
+    overrides: Overrides,
+    #[command(flatten)]
+    columns: input::Columns,
+    /// Stop as soon as this condition holds, such as 'two leaders', 'queue of w3 > 10' or 'on
+    /// leader change'. The scenario's expectations then do not affect the exit code, but a safety
+    /// violation does
+    #[arg(long, value_name = "CONDITION")]
+    stop_when: Option<String>,
+    /// The output format
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    format: Format,
+    /// Write to this file [default: standard output]
+    #[arg(short, long, value_name = "FILE")]
+    output: Option<PathBuf>,
+    /// Add the run to this SQLite database, which is created if it is missing
+    #[arg(long, value_name = "FILE")]
+    store: Option<PathBuf>,
+    /// With --store: also store the events of each task and message, which is many times larger and
+    /// slower
+    #[arg(long, requires = "store")]
+    all_events: bool,
+    #[command(flatten)]
+    // The options for serving and exporting metrics and traces.
+    watching: monitoring::Options,
+}
+
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+enum Format {
+    /// A summary for the terminal
+    Text,
+    /// The summary's metrics as JSON
+    Json,
+    /// The trace: one JSON event per line
+    Ndjson,
+    /// CSV with a row for each task
+    Csv,
+    /// CSV with a row for each interval in which a task ran
+    GanttCsv,
+    /// For each placement by the kube-scheduler's rules, how the nodes were filtered and scored
+    Funnels,
+    /// The trace with vector clocks, as ShiViz reads it
+    Shiviz,
+    /// Metrics over time as CSV
+    Metrics,
+    /// The scenario's alarms as Prometheus alerting rules; nothing is run
+    AlertRules,
+    /// Metrics with timestamps, for promtool tsdb create-blocks-from openmetrics
+    Openmetrics,
+    /// Traces of tasks and requests, as OpenTelemetry's JSON
+    Otlp,
+    /// Experimental: the steps of a Raft experiment, as input for etcd's TLA+ trace validation
+    EtcdTrace,
+}
+
+/// Runs a protocol experiment, as opposed to a scheduler scenario, and writes its result.
+fn run_experiment(options: &Options, source: &str) -> Result<ExitCode> {
+    ensure!(
+        options.has_only_output(),
+        "--store, --metrics and --stop-when are for scenarios of the scheduler"
+    );
+    let lab_input = lab::open_lab_input(source, &options.overrides.pairs())?;
+    let file = options.output.as_deref();
+    match options.format {
+        Format::Text | Format::Json => {
+            // A record of how the output was produced, which is written along with it.
+            let provenance = Provenance::new(source, &options.overrides, None);
+            lab::report_experiment(&lab_input, &provenance, options.format == Format::Json, file)
+        }
+        Format::EtcdTrace => {
+            let switchyard::lab::EtcdTrace { text: trace, warning, .. } =
+                lab_input.try_etcd_trace().map_err(anyhow::Error::msg)?;
+            warning.iter().for_each(output::print_note);
+            output::write(file, &trace).map(|()| ExitCode::SUCCESS)
+        }
+        _ => bail!("an experiment is printed as text or JSON: for a diagram, use switchyard draw"),
+    }
+}
+
+pub fn run(options: &Options) -> Result<ExitCode> {
+    output::warn_if_extension_differs(options.output.as_deref(), &options.format);
+    let sources = input::expand_patterns(&options.sources);
+    let source = &sources.join(" ");
+    if options.format == Format::EtcdTrace || (sources.len() == 1 && lab::is_experiment(source)) {
+        ensure!(options.columns.is_empty(), "--column applies to a table, not to an experiment");
+        return run_experiment(options, source);
+    }
+    let mut loaded =
+        options.columns.load_combined_scenario(&sources, &options.overrides.pairs())?;
+    loaded.notes.extend(scripts::unused_script_notes(
+        &options.overrides.scripts,
+        std::iter::once(&loaded.config.scenario),
+    ));
+    // Notes are warnings, such as about settings that have no effect.
+    let notes = notes::report_run_notes(&loaded.notes, loaded.config.notes());
+    let world = World::from_config(&loaded.config).with_context(|| input::display_name(source))?;
+    if options.stop_when.is_none() {
+        super::backlog::check_offered_load(&loaded.config.scenario)
+            .with_context(|| input::display_name(source))?;
+    }
+    let progress_bar = match world.end_time() {
+        Time::NEVER => progress::spinner(),
+        until => progress::bar(until.0),
+    };
+    let stop_condition = options
+        .stop_when
+        .as_deref()
+        .map(|text| parse_condition(text, &loaded.config.scenario))
+        .transpose()?;
+    let mut out = output::open(options.output.as_deref())?;
+    let monitor = Monitor::new(&options.watching, &loaded.config.scenario, source, &world)?;
+    let store_writer = options.store_writer(source, &loaded.config)?;
+    loaded.config.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // The world has its own copy.
+    let provenance = Provenance::new(source, &options.overrides, Some(&loaded.config.scenario))
+        .with_columns(&options.columns);
+    // A hash of the run's events.
+    let fingerprint = Fingerprint::default();
+    let has_injected_bug = loaded
+        .config
+        .scenario
+        .control
+        .as_ref()
+        .is_some_and(|control| control.injected_bug().is_some());
+    let is_only_output =
+        loaded.config.scenario.expect.is_empty() && options.has_only_output() && !has_injected_bug;
+    // The run that a share link recorded, to compare this one against.
+    let shared_run = loaded.shared_run;
+    let initial_world = causes::has_goals(&loaded.config.scenario).then(|| world.clone());
+    let mut run = RunDriver {
+        world,
+        fingerprint,
+        progress_bar,
+        shared_run,
+        stop_condition,
+        stopped: false,
+        stops_on_closed_pipe: is_only_output,
+        store_writer,
+        monitor,
+    };
+    match options.format {
+        Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => {
+            run.run_to_end(&mut (), |_, ()| Ok(()))?
+        }
+        Format::AlertRules => {
+            out.write_all(alert_rules::text(&loaded.config.scenario.alarms).as_bytes())?;
+            writeln!(out, "# {provenance}")?;
+            out.flush()?;
+            return Ok(ExitCode::SUCCESS);
+        }
+        Format::Openmetrics => {
+            run.monitor.keep_history(&options.watching);
+            run.run_to_end(&mut (), |_, ()| Ok(()))?;
+            run.monitor
+                .write_history(options.watching.backfill_start_micros(run.world.now()), &mut out)?;
+        }
+        Format::Otlp => {
+            let mut traces = OtlpTraces::new(&loaded.config.scenario);
+            run.world.record_calls();
+            run.run_to_end(&mut traces, |world, traces| {
+                traces.collect_ended_tasks(world);
+                Ok(())
+            })?;
+            let epoch = options.watching.trace_start_micros(run.world.now());
+            traces.write(
+                (&loaded.config.scenario, &run.world, run.fingerprint),
+                epoch,
+                &mut out,
+            )?;
+        }
+        Format::Ndjson => {
+            let mut lines = NdjsonWriter::new(provenance.wrap_ndjson_writer(&mut out)?);
+            run.run_to_end(&mut lines, |_, lines| lines.check())?;
+        }
+        Format::Csv => {
+            let mut table = Table::default();
+            run.run_to_end(&mut table, |world, table| {
+                table.record_task_names(world);
+                Ok(())
+            })?;
+            table.write(&run.world, provenance.wrap_csv_writer(&mut out)?)?;
+        }
+        Format::GanttCsv => {
+            let mut bars = Bars::default();
+            run.run_to_end(&mut bars, |world, bars| {
+                bars.record_task_names(world);
+                Ok(())
+            })?;
+            bars.write(&run.world, provenance.wrap_csv_writer(&mut out)?)?;
+        }
+        Format::Funnels => {
+            let mut placement_log = FunnelWriter::default();
+            run.run_to_end(&mut placement_log, |world, placement_log| {
+                placement_log.write_pending(world, &mut out)
+            })?;
+            placement_log.finish(&mut out)?;
+            writeln!(out, "{provenance}")?;
+        }
+        Format::Shiviz => {
+            let mut clocks = VectorClockLog::default();
+            run.run_to_end(&mut clocks, |_, _| Ok(()))?;
+            clocks.write(&run.world, &mut out)?;
+            // ShiViz ignores a line that is not followed by a vector clock.
+            writeln!(out, "{provenance}")?;
+            if clocks.dropped_count() > 0 {
+                output::print_note(format_args!(
+                    "the last {} events are left out: too many clocks",
+                    clocks.dropped_count()
+                ));
+            }
+        }
+    }
+    // The run is abandoned if only its output matters and the reader has closed the pipe.
+    if run.is_abandoned() {
+        return Ok(if run.world.violation().is_some() {
+            ExitCode::from(super::EXIT_NEGATIVE_VERDICT)
+        } else {
+            ExitCode::SUCCESS
+        });
+    }
+    run.world.skipped_steps().iter().for_each(output::print_note);
+    let notes = run.world.append_skipped_step_notes(notes);
+    let view = run.world.view();
+    let report = Report::new(&loaded.config.scenario, &view, &run.world, run.fingerprint);
+    let run_progress = run.world.progress();
+    let layers = run.world.layers();
+    let text = || {
+        format!(
+            "{}{provenance}\n",
+            summary::text_with_layers(
+                &loaded.config.scenario,
+                &view,
+                &report,
+                &run_progress,
+                &layers
+            )
+        )
+    };
+    let json = || {
+        Document::new(&report, &view, &provenance.full, run.stopped)
+            .with_progress(&run_progress)
+            .with_layers(&layers)
+            .with_notes(&notes)
+            .to_json()
+    };
+    if let Some((store_writer, file)) = run.store_writer.take().zip(options.store.as_ref()) {
+        let end = RunResults { report: &report, text: text(), json: json(), is_early: run.stopped };
+        let number = store_writer.finish(&run.world, run.fingerprint, &end)?;
+        output::eprint_line(format_args!("stored as run {number} of {}", file.display()));
+    }
+    match options.format {
+        Format::Text => out.write_all(text().as_bytes())?,
+        Format::Json => out.write_all(json().as_bytes())?,
+        Format::Metrics => metrics::write_with_layers(
+            &view.metrics.series,
+            &layers,
+            view.now,
+            provenance.wrap_csv_writer(&mut out)?,
+        )?,
+        Format::Ndjson
+        | Format::Csv
+        | Format::GanttCsv
+        | Format::Funnels
+        | Format::Shiviz
+        | Format::AlertRules
+        | Format::Openmetrics
+        | Format::Otlp
+        | Format::EtcdTrace => {}
+    }
+    out.flush()?;
+    // Keep serving the final metrics for a while, so that they can be scraped.
+    run.monitor.linger();
+    if let Some(condition) = &run.stop_condition {
+        let now = run.world.now();
+        let next_seq = run.world.next_seq().0;
+        if !run.stopped {
+            output::eprint_line(format_args!(
+                "condition never met: {}, until {now}",
+                condition.text()
+            ));
+            return Ok(ExitCode::FAILURE);
+        }
+        output::eprint_line(format_args!(
+            "stopped at {now}, after event #{}: {}",
+            next_seq.saturating_sub(1),
+            condition.text()
+        ));
+    }
+    let violates_liveness =
+        run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken);
+    // Expectations apply to the end of a run, so they are not checked after an early stop.
+    let checked = if run.stopped { &[] } else { report.claims.as_slice() };
+    let code = exit_code(options, &report, checked, violates_liveness);
+    if let Some(world) = initial_world {
+        causes::print_causes(world, checked);
+    }
+    Ok(code)
+}
+
+impl Options {
+    /// Returns whether the run neither is stored, nor serves metrics, nor has a stop condition.
+    fn has_only_output(&self) -> bool {
+        self.store.is_none() && self.watching.metrics.is_none() && self.stop_when.is_none()
+    }
+
+    fn store_writer(&self, source: &str, config: &RunConfig) -> Result<Option<StoreWriter>> {
+        let Some(file) = &self.store else { return Ok(None) };
+        ensure!(
+            self.format != Format::AlertRules,
+            "--format alert-rules runs nothing that --store could save"
+        );
+        let overrides = &self.overrides.pairs();
+        let origin = RunInputs {
+            source,
+            overrides,
+            scenario: &config.scenario,
+            all_events: self.all_events,
+        };
+        // The `additions` are the scenario keys added after the first release.
+        StoreWriter::begin(file, &origin, &config.additions).map(Some)
+    }
+}
+
+/// Parses the `--stop-when` condition. An error quotes `text` and underlines the faulty part.
+fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
+    let parsed = Predicate::parse(text).and_then(|condition| {
+        condition.check_names(&scenario.condition_names()).map(|()| condition)
+    });
+    parsed.map_err(|error| {
+        // Quote at most 120 characters, starting up to 60 before the error. `error.at` counts
+        // from 1.
+        let before = (error.at - 1).min(60);
+        let quoted: String = text.chars().skip(error.at - 1 - before).take(120).collect();
+        let underline = format!("{}{}", " ".repeat(before), "^".repeat(error.length.clamp(1, 60)));
+        anyhow!("--stop-when: {error}\n  {quoted}\n  {underline}")
+    })
+}
+
+/// Returns the exit code: 1 if one of the `checked` expectations is unmet, 3 if safety or liveness
+/// was violated unexpectedly, and otherwise 0. Failures are also printed to standard error unless
+/// the text summary goes to standard output.
+fn exit_code(
+    options: &Options,
+    report: &Report,
+    checked: &[ExpectationResult],
+    is_stalled: bool,
+) -> ExitCode {
+    // `claims` has the results of the scenario's expectations, and `broken` its safety violation,
+    // if any.
+    let mut violation_expectations = report
+        .claims
+        .iter()
+        .filter(|expectation| canonical_metric_key(&expectation.name) == "control.broken");
+    let is_expected = violation_expectations.any(|expectation| expectation.bounds.min > Some(0.0));
+    let is_violated = (report.broken.is_some() || is_stalled) && !is_expected;
+    if options.format != Format::Text || options.output.is_some() {
+        for expectation in checked.iter().filter(|expectation| !expectation.is_met()) {
+            output::eprint_line(format_args!("unmet: {expectation}"));
+        }
+        match report.broken {
+            _ if !is_violated => {}
+            Some(violation) => output::eprint_line(format_args!(
+                "safety violated: {}",
+                invariant_name(violation.invariant)
+            )),
+            None => output::eprint_line("liveness violated: no progress"),
+        }
+    }
+    match (checked.iter().all(ExpectationResult::is_met), is_violated) {
+        (false, _) => ExitCode::FAILURE,
+        (true, true) => ExitCode::from(super::EXIT_NEGATIVE_VERDICT),
+        (true, false) => ExitCode::SUCCESS,
+    }
+}

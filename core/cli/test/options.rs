@@ -1,0 +1,273 @@
+//! The flags of `switchyard test`, which are Maelstrom's and a few more, and the tests that they
+//! describe.
+
+use super::cluster::Clock;
+use crate::input;
+use anyhow::{Error, Result};
+use clap::Args;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use std::ffi::OsString;
+use std::num::NonZero;
+use std::path::PathBuf;
+use switchyard::clock::Duration;
+use switchyard::lab::workbench::{
+    Challenge, LatencyDistribution, NODES_MAX, Nemesis, TestSettings, Topology,
+};
+use switchyard_history::Criterion;
+use switchyard_history::workload::{self, Workload};
+
+#[derive(Args)]
+#[command(args_override_self = true)]
+pub struct Options {
+    /// The program that each node runs: an executable file, a WASI module or an interpreter on the
+    /// PATH. It reads messages from standard input and writes messages to standard output
+    #[arg(long, value_name = "PROGRAM")]
+    pub bin: PathBuf,
+    /// Arguments for the program; those that begin with a hyphen go after `--`
+    pub arguments: Vec<OsString>,
+    /// The service that your nodes offer to the clients [default: lin-kv]
+    #[arg(short, long, value_parser = name_parser(&Workload::ALL), conflicts_with = "challenge")]
+    workload: Option<Workload>,
+    /// A challenge of Gossip Glomers, such as 3c, which sets the flags and the thresholds for
+    /// passing. Flags that you give take precedence
+    #[arg(long, value_name = "NAME", value_parser = Challenge::from_name)]
+    challenge: Option<Challenge>,
+    /// The number of nodes. They are named n0, n1 and so on. Without this flag there are 5, named
+    /// n1 to n5
+    #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u64).range(1..=NODES_MAX as u64), help_heading = "Nodes")]
+    node_count: Option<u64>,
+    /// The names of the nodes, separated by commas; `--node` is the same
+    #[arg(
+        long,
+        short = 'n',
+        alias = "node",
+        value_name = "NAMES",
+        value_delimiter = ',',
+        help_heading = "Nodes"
+    )]
+    nodes: Vec<String>,
+    /// A file with the name of a node in each line
+    #[arg(long, value_name = "FILE", help_heading = "Nodes")]
+    nodes_file: Option<String>,
+    /// The number of clients, such as 10, or 2n for 2 per node [default: 1n; 2n for lin-kv]
+    #[arg(long, value_name = "COUNT", value_parser = parse_concurrency, help_heading = "Clients")]
+    concurrency: Option<Concurrency>,
+    /// How long operations are issued, such as 20 or 2m [default: 60]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds, help_heading = "Clients")]
+    time_limit: Option<Duration>,
+    /// The number of operations per second [default: 5]
+    #[arg(long, help_heading = "Clients")]
+    rate: Option<f64>,
+    /// The mean latency between servers [default: 0]
+    #[arg(long, value_name = "MILLISECONDS", value_parser = parse_milliseconds, help_heading = "Network and faults")]
+    latency: Option<Duration>,
+    /// The distribution of latencies [default: constant]
+    #[arg(long, value_name = "NAME", value_parser = name_parser(&LatencyDistribution::ALL), help_heading = "Network and faults")]
+    latency_dist: Option<LatencyDistribution>,
+    /// The kinds of faults to inject, separated by commas
+    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = name_parser(&Nemesis::ALL), help_heading = "Network and faults")]
+    nemesis: Vec<Nemesis>,
+    /// The mean length of a fault, and the mean time between faults of one kind [default: 10]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds, help_heading = "Network and faults")]
+    nemesis_interval: Option<Duration>,
+    /// The share of messages that are affected during a `loss` or `duplicate` fault [default: 0.2]
+    #[arg(long, value_name = "SHARE", help_heading = "Network and faults")]
+    nemesis_probability: Option<f64>,
+    /// The network topology that the broadcast workload suggests to the nodes [default: grid]
+    #[arg(long, value_name = "NAME", value_parser = name_parser(&Topology::ALL), help_heading = "Clients")]
+    topology: Option<Topology>,
+    /// The minimum share of operations that must succeed: total, or 0 to 1
+    #[arg(long, value_name = "SHARE", value_parser = parse_availability, help_heading = "Verdict")]
+    availability: Option<f64>,
+    /// The isolation levels of transactions, separated by commas [default: strict-serializable]
+    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = parse_consistency_model, help_heading = "Verdict")]
+    consistency_models: Vec<Criterion>,
+    /// How many keys transactions and kafka use at a time [default: 10]
+    #[arg(long, value_name = "COUNT", help_heading = "Clients")]
+    key_count: Option<usize>,
+    /// The maximum number of steps in a transaction [default: 4]
+    #[arg(long, value_name = "COUNT", help_heading = "Clients")]
+    max_txn_length: Option<usize>,
+    /// The number of writes after which a key is replaced by a new one [default: 16]
+    #[arg(long, value_name = "COUNT", help_heading = "Clients")]
+    max_writes_per_key: Option<u64>,
+    // The strict verdict adds checks that Maelstrom lacks.
+    /// Let Switchyard's stricter checks decide the exit code, instead of those that Maelstrom makes
+    #[arg(long, help_heading = "Verdict")]
+    pub strict: bool,
+    /// The seed of the first run
+    #[arg(long, default_value_t = 0, help_heading = "Seeds")]
+    pub seed: u64,
+    /// Run COUNT seeds, and stop at the first that is not valid
+    #[arg(
+        long,
+        visible_alias = "seeds",
+        value_name = "COUNT",
+        default_value = "1",
+        help_heading = "Seeds"
+    )]
+    pub test_count: NonZero<u64>,
+    /// Try COUNT seeds, and cut the first failing run to a few faults and operations
+    #[arg(long, value_name = "COUNT", conflicts_with = "test_count", help_heading = "Seeds")]
+    pub hunt: Option<NonZero<u64>>,
+    /// Replay the script.json of an earlier run. Give the same flags as in that run
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["hunt", "test_count", "seed"], help_heading = "Seeds")]
+    pub replay: Option<String>,
+    /// Virtual or real time
+    #[arg(long, value_enum, default_value_t = Clock::Auto, help_heading = "Nodes")]
+    pub clock: Clock,
+    /// How long a node may take to answer init, or in virtual time to become idle [default: 10]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds, help_heading = "Nodes")]
+    hang_timeout: Option<Duration>,
+    /// The folder for the results
+    #[arg(
+        long = "store-dir",
+        visible_alias = "store",
+        value_name = "FOLDER",
+        default_value = "store",
+        help_heading = "Logs"
+    )]
+    pub store: PathBuf,
+    /// Copy the nodes' logs to standard error
+    #[arg(long, help_heading = "Logs")]
+    pub log_stderr: bool,
+    /// After the run, list every message and whether it arrived on standard error; `--log-net-recv`
+    /// is the same
+    #[arg(long, alias = "log-net-recv", help_heading = "Logs")]
+    pub log_net_send: bool,
+    /// Print the verdicts as JSON, and their explanation on standard error
+    #[arg(long)]
+    pub json: bool,
+    /// Jepsen's flags for SSH, its logs and its databases, which change no verdict
+    #[arg(long, hide = true, aliases = ["password", "ssh-private-key"])]
+    username: Option<String>,
+    #[arg(long, hide = true, aliases = ["strict-host-key-checking", "leave-db-running", "logging-json"])]
+    no_ssh: bool,
+}
+
+#[derive(Clone, Copy)]
+enum Concurrency {
+    Total(usize),
+    PerNode(usize),
+}
+
+impl Options {
+    /// Returns the tests that must pass: those of `--challenge`, or else a single test.
+    pub fn tests(&self) -> Result<Vec<TestSettings>> {
+        let single_test = || vec![TestSettings::new(self.workload.unwrap_or(Workload::LinKv))];
+        let mut tests = self.challenge.map_or_else(single_test, Challenge::tests);
+        let listed =
+            self.nodes_file.as_deref().map(input::read_utf8).transpose()?.unwrap_or_default();
+        let names: Vec<_> =
+            listed.split_whitespace().map(str::to_owned).chain(self.nodes.clone()).collect();
+        let names = self.node_count.map_or(names, |count| TestSettings::node_names(count as usize));
+        for test in &mut tests {
+            self.apply(test, &names);
+            test.check().map_err(Error::msg)?;
+        }
+        tests.dedup();
+        Ok(tests)
+    }
+
+    /// Returns a note if an argument for the tested program was probably meant as a flag, such as
+    /// one with an en dash.
+    pub fn misplaced_flag_note(&self) -> Option<String> {
+        // Unicode's hyphens and dashes, and the minus sign.
+        let is_dash = |ch| ('\u{2010}'..='\u{2015}').contains(&ch) || ch == '\u{2212}';
+        let is_stray = |argument: &&str| {
+            argument.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == argument)
+        };
+        let argument =
+            self.arguments.iter().filter_map(|argument| argument.to_str()).find(is_stray)?;
+        Some(format!(
+            "{argument:?} is passed to the program, and does not change the test: a flag begins with 2 hyphens (--)"
+        ))
+    }
+
+    fn apply(&self, test: &mut TestSettings, names: &[String]) {
+        fn set<T>(field: &mut T, flag_value: Option<T>) {
+            flag_value.into_iter().for_each(|value| *field = value);
+        }
+        fn list<T: Clone>(values: &[T]) -> Option<Vec<T>> {
+            (!values.is_empty()).then(|| values.to_vec())
+        }
+        // Maelstrom's default of one client per node is too few for its own default workload,
+        // `lin-kv`.
+        let min_per_node = if test.workload == Workload::LinKv { 2 } else { 1 };
+        let default_concurrency =
+            Concurrency::PerNode((test.concurrency / test.nodes.len()).max(min_per_node));
+        set(&mut test.nodes, list(names));
+        test.concurrency = match self.concurrency.unwrap_or(default_concurrency) {
+            Concurrency::Total(count) => count,
+            Concurrency::PerNode(count) => count.saturating_mul(test.nodes.len()),
+        };
+        set(&mut test.time_limit, self.time_limit);
+        set(&mut test.rate, self.rate);
+        set(&mut test.latency, self.latency);
+        set(&mut test.latency_distribution, self.latency_dist);
+        set(&mut test.nemeses, list(&self.nemesis));
+        set(&mut test.nemesis_interval, self.nemesis_interval);
+        set(&mut test.nemesis_probability, self.nemesis_probability);
+        set(&mut test.topology, self.topology);
+        set(&mut test.checks.availability, self.availability.map(Some));
+        set(&mut test.checks.consistency_models, list(&self.consistency_models));
+        set(&mut test.key_count, self.key_count);
+        set(&mut test.max_txn_length, self.max_txn_length);
+        set(&mut test.max_writes_per_key, self.max_writes_per_key);
+        set(&mut test.init_timeout, self.hang_timeout);
+        // A challenge's performance thresholds are for a network without faults.
+        test.thresholds = test.thresholds.filter(|_| test.nemeses.is_empty());
+    }
+}
+
+fn name_parser<T: Copy + Send + Sync>(
+    table: &'static [(&'static str, T)],
+) -> impl TypedValueParser<Value = T> {
+    let names = PossibleValuesParser::new(table.iter().map(|(name, _)| *name));
+    names.map(|name| {
+        let (_, value) = table
+            .iter()
+            .find(|(candidate, _)| *candidate == name)
+            .expect("clap has checked the name");
+        *value
+    })
+}
+
+fn parse_seconds(text: &str) -> Result<Duration, &'static str> {
+    let seconds = text.parse().ok().and_then(Duration::from_secs_f64);
+    seconds
+        .or_else(|| text.parse().ok())
+        .ok_or("expected a number of seconds, or a time such as 500ms or 2m")
+}
+
+fn parse_milliseconds(text: &str) -> Result<Duration, &'static str> {
+    let has_unit = text.ends_with(char::is_alphabetic);
+    let time = if has_unit {
+        text.parse().ok()
+    } else {
+        text.parse().ok().map(|millis: u32| Duration::from_millis(millis.into()))
+    };
+    time.ok_or("expected whole milliseconds, or a time such as 500us or 1s")
+}
+
+fn parse_concurrency(text: &str) -> Result<Concurrency, &'static str> {
+    let parsed = match text.strip_suffix('n') {
+        Some(count) => count.parse().map(Concurrency::PerNode),
+        None => text.parse().map(Concurrency::Total),
+    };
+    parsed.map_err(|_| "expected a number, such as 10, or a number for each node, such as 2n")
+}
+
+fn parse_availability(text: &str) -> Result<f64, &'static str> {
+    if text == "total" {
+        Ok(1.0)
+    } else {
+        text.parse().map_err(|_| "expected total, or a share from 0 to 1")
+    }
+}
+
+fn parse_consistency_model(name: &str) -> Result<Criterion, String> {
+    let error_message =
+        || format!("expected one of {}", workload::Options::CONSISTENCY_MODELS.join(", "));
+    workload::Options::consistency_model(name.trim()).ok_or_else(error_message)
+}

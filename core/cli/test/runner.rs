@@ -1,0 +1,177 @@
+//! Runs the program under test: chooses virtual or real time, checks that runs are deterministic,
+//! and describes crashes.
+
+use super::cluster::{Clock, Cluster, ClusterSetup};
+use super::log::NodeLog;
+use super::preload::scratch_folder;
+use super::process::{Process, poll};
+use super::program::Program;
+use super::progress::Progress;
+use crate::wall_clock::Stopwatch;
+use anyhow::{Context as _, Result};
+use serde_json::json;
+use std::fs::File;
+use std::path::Path;
+use std::time::Duration;
+use switchyard::lab::workbench::{Abort, Run, Script, TestSettings};
+
+pub struct ProgramRunner {
+    pub program: Program,
+    /// The clock mode. `Auto` changes permanently to `Real` if virtual time fails.
+    pub clock: Clock,
+    pub copies_logs_to_console: bool,
+    pub progress: Option<Progress>,
+}
+
+/// A test run, with diagnostics from its node processes.
+pub struct ProcessRun {
+    pub run: Run,
+    /// The reason why the run was aborted, with the node, the offending line and the tail of the
+    /// node's log.
+    pub crash: Option<String>,
+    /// Notes about nodes that stopped answering and logs that were truncated.
+    pub notes: Vec<String>,
+    /// The reason why the program cannot run in virtual time, if this run revealed one.
+    real_time_reason: Option<String>,
+    /// A description of where a second run of the same script diverged from this one.
+    pub divergence: Option<String>,
+}
+
+impl ProgramRunner {
+    /// Runs `script` (the client operations, faults and seed), in virtual time if that is allowed
+    /// and works. Before falling back to real time, calls `on_fallback` with the reason. If
+    /// `check_determinism` is set, a second, concurrent run checks that the seed reproduces the
+    /// run. The nodes' logs are written to the folder `logs`.
+    pub fn run_with_fallback(
+        &mut self,
+        (test, script): (&TestSettings, &Script),
+        logs: Option<&Path>,
+        check_determinism: bool,
+        on_fallback: &mut dyn FnMut(&str),
+    ) -> Result<ProcessRun> {
+        let (outcome, second) = std::thread::scope(|threads| {
+            let second = (check_determinism && self.clock != Clock::Real)
+                .then(|| threads.spawn(|| self.run_once(test, script, None)));
+            (
+                self.run_once(test, script, logs),
+                second.map(|second| second.join().expect("a run ends without a panic")),
+            )
+        });
+        let mut outcome = outcome?;
+        if let Some(second) = second.transpose()?.filter(|_| outcome.real_time_reason.is_none()) {
+            outcome.divergence =
+                second.real_time_reason.or_else(|| outcome.run.divergence_from(&second.run));
+        }
+        match outcome.real_time_reason.as_ref().or(outcome.divergence.as_ref()) {
+            Some(reason) if self.clock == Clock::Auto => {
+                on_fallback(reason);
+                self.clock = Clock::Real;
+                self.run_once(test, script, logs)
+            }
+            _ => Ok(outcome),
+        }
+    }
+
+    /// Returns a note if the program cannot handle two lines that arrive in one read. That happens
+    /// in real time, but never in virtual time.
+    pub fn check_line_splitting(&self, test: &TestSettings) -> Result<Option<String>> {
+        if self.clock == Clock::Real || test.concurrency == 1 && test.nodes.len() == 1 {
+            return Ok(None);
+        }
+        let folder = scratch_folder()?;
+        let name = &test.nodes[0];
+        let mut log = NodeLog::default();
+        let Ok(mut process) = Process::start(self.program.command(folder.path(), None)) else {
+            return Ok(None);
+        };
+        let init = |id| json!({"src": "c0", "dest": name, "body": {"type": "init", "msg_id": id, "node_id": name, "node_ids": test.nodes}});
+        let stopwatch = Stopwatch::start();
+        let timeout = Duration::from_micros(test.init_timeout.0);
+        let mut is_healthy = process.write_line(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
+        while is_healthy && process.lines.is_empty() {
+            let ready = poll([&process].into_iter(), Duration::from_millis(100))[0];
+            is_healthy = process.service_pipes(ready, &mut log).is_ok()
+                && !process.is_output_drained()
+                && stopwatch.elapsed() < timeout;
+        }
+        process.stop(&mut log);
+        Ok((!is_healthy).then(|| {
+            format!(
+                "in real time {name} does not answer when 2 lines arrive in one read: input has to be split at line breaks{}",
+                log.tail_section()
+            )
+        }))
+    }
+
+    /// Runs `script` once with the current clock mode, giving the nodes a fresh working folder.
+    pub fn run_once(
+        &self,
+        test: &TestSettings,
+        script: &Script,
+        logs: Option<&Path>,
+    ) -> Result<ProcessRun> {
+        let log = |name: &String| {
+            let path = logs.map(|folder| folder.join(format!("{name}.log")));
+            let file = path.map(|path| {
+                File::create(&path).with_context(|| format!("{} cannot be written", path.display()))
+            });
+            Ok(NodeLog::new(
+                file.transpose()?,
+                (self.copies_logs_to_console && logs.is_some()).then(|| name.clone()),
+            ))
+        };
+        let program = &self.program;
+        let folder = scratch_folder()?;
+        let clock = self.clock;
+        let progress = self.progress.as_ref();
+        let setup = ClusterSetup {
+            program,
+            folder: folder.path(),
+            clock,
+            hang_timeout: test.init_timeout,
+            seed: script.seed,
+            progress,
+        };
+        let logs = test.nodes.iter().map(log).collect::<Result<_>>()?;
+        let mut cluster = Cluster::new(setup, logs);
+        let mut run = test.run(script, &mut cluster);
+        run.abort = run.abort.or_else(|| cluster.unnoticed_exit());
+        run.machine_lag = cluster.lag();
+        cluster.stop();
+        let describe_abort = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.reason);
+        let crash =
+            run.abort.as_ref().map(|abort| {
+                let mut message = describe_abort(abort);
+                let member = &cluster.nodes[abort.node];
+                message.extend(abort.line.iter().map(|line| format!("\n  the line: {line}")));
+                message.extend(member.last_input.iter().map(|line| {
+                    format!("\n  its last input: {line}{}", member.log.tail_section())
+                }));
+                message
+            });
+        // If a node started but initialisation failed, the preloaded virtual-time shim may be the
+        // cause.
+        let needs_real_time = |abort: &&Abort| {
+            cluster.needs_real_time
+                || run.initialised_at.is_none() && cluster.nodes[abort.node].last_input.is_some()
+        };
+        let real_time_reason = run
+            .abort
+            .as_ref()
+            .filter(|_| clock != Clock::Real)
+            .filter(needs_real_time)
+            .map(describe_abort);
+        // Report at most three silent nodes, because each note quotes a log.
+        let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
+            let name = &test.nodes[node];
+            let log = cluster.nodes[node].log.tail_section();
+            format!("{name} has hung or fallen silent: it has sent nothing since this request\n  {request}{log}")
+        });
+        let flooded =
+            cluster.nodes.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_truncated());
+        let notes = silent
+            .chain(flooded.map(|(_, name)| format!("{name} floods its log, which is cut off")))
+            .collect();
+        Ok(ProcessRun { run, crash, notes, real_time_reason, divergence: None })
+    }
+}

@@ -1,0 +1,207 @@
+//! Tests of remaining capacity and repacking: fixed examples, and properties of seeded random
+//! clusters.
+
+use super::{Edit, ZONE, budget, cluster, file, node, object, pod};
+use serde_json::{Value, json};
+use switchyard_base::rng::Rng;
+use switchyard_kubernetes::Phrase;
+
+#[test]
+fn cpu_is_stranded_where_memory_runs_out() {
+    let snapshot = cluster(&[node("n1", 8, 4), node("n2", 2, 16), pod("db-1", "n1", 1_000, 1_024)]);
+    let capacity = snapshot.capacity_for_manifest(&file(pod("new-1", "", 1_000, 1_024))).unwrap();
+    assert_eq!(capacity.summary.text, "5 more fit, on 2 nodes.");
+    let stranded: Vec<_> =
+        capacity.stranded.iter().map(|entry| entry.summary.text.as_str()).collect();
+    assert_eq!(
+        stranded,
+        ["4 cpu on 1 node without enough memory", "14Gi memory on 1 node without enough cpu"]
+    );
+}
+
+#[test]
+fn limit_ranges_and_quotas_apply_to_a_new_pod() {
+    let items = [
+        node("n1", 8, 8),
+        object("LimitRange", "usual").spec("limits", json!([{"defaultRequest": {"cpu": "500m"}}])),
+        object("ResourceQuota", "team").spec("hard", json!({"requests.cpu": 3})),
+    ];
+    let capacity = cluster(&items)
+        .capacity_for_manifest(&file("kind: Pod\nmetadata: {name: bare}\nspec: {containers: [{}]}"))
+        .unwrap();
+    assert_eq!(capacity.count, 6);
+    let count_ignoring_quotas = capacity.room;
+    assert_eq!(count_ignoring_quotas, 16);
+}
+
+#[test]
+fn repack_frees_the_least_used_drainable_node() {
+    let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
+    let pods =
+        [pod("web-1", "n1", 2_000, 64), pod("web-2", "n2", 1_000, 64), pod("db-1", "n3", 500, 64)];
+    let repack =
+        cluster(&[&nodes[..], &pods, &[budget("db", "minAvailable", json!(1))]].concat()).repack();
+    let summary =
+        "1 move frees 1 of 3 nodes, with 4 cpu and 8Gi memory. One by one that takes 40 s.";
+    assert_eq!(repack.summary.text, summary);
+    assert_eq!(repack.freed[0].node.as_str(), "n2");
+    assert_eq!(repack.freed[0].moves[0].to.as_str(), "n1");
+    // `kept` lists the nodes that could not be emptied.
+    assert_eq!(repack.kept[0].node.as_str(), "n3");
+    assert_eq!(repack.kept[0].cause.phrase, Phrase::BudgetBlocks);
+}
+
+/// A random cluster, with the data that the property tests need. Nodes are named `n0`, `n1`, ...,
+/// and apps `app0`, `app1`, ...
+struct RandomCluster {
+    /// The Kubernetes objects of the dump.
+    items: Vec<Value>,
+    /// The millicores and mebibytes that each node has free.
+    free: Vec<[i64; 2]>,
+    pods: Vec<PlacedPod>,
+    /// Number of pods of each app that must stay ready.
+    min_ready: Vec<usize>,
+}
+
+struct PlacedPod {
+    app: usize,
+    node: usize,
+    /// The requested millicores and mebibytes.
+    requests: [i64; 2],
+    is_ready: bool,
+}
+
+/// Generates a random cluster. The pods of app 0 have an anti-affinity to each other.
+fn random_cluster(rng: &mut Rng) -> RandomCluster {
+    let mut generated = RandomCluster {
+        items: Vec::new(),
+        free: Vec::new(),
+        pods: Vec::new(),
+        min_ready: Vec::new(),
+    };
+    for index in 0..3 + rng.below(5) {
+        let cores = 2 + rng.below(6);
+        let gibibytes = 2 + rng.below(10);
+        let node =
+            node(&format!("n{index}"), cores, gibibytes).label(ZONE, &format!("z{}", rng.below(3)));
+        generated.items.push(node.spec("unschedulable", json!(rng.below(10) == 0)));
+        generated.free.push([cores as i64 * 1_000, gibibytes as i64 * 1_024]);
+    }
+    for app in 0..4 {
+        let name = format!("app{app}");
+        let requests = [100 + rng.below(1_200), 64 + rng.below(1_500)];
+        for _ in 0..1 + rng.below(5) {
+            let node = rng.below(generated.free.len() as u64) as usize;
+            let is_ready = rng.below(8) > 0;
+            let is_avoided = app == 0 && generated.pods.iter().any(|other| other.node == node);
+            if is_avoided
+                || (0..2).any(|resource| generated.free[node][resource] < requests[resource] as i64)
+            {
+                continue;
+            }
+            let ready =
+                json!([{"type": "Ready", "status": if is_ready { "True" } else { "False" }}]);
+            let pod = pod(
+                &format!("{name}-{}", generated.pods.len()),
+                &format!("n{node}"),
+                requests[0],
+                requests[1],
+            );
+            let pod = pod.with_field(&["status", "conditions"], ready);
+            generated.items.push(if app == 0 { pod.with_anti_affinity(&name) } else { pod });
+            (0..2).for_each(|resource| generated.free[node][resource] -= requests[resource] as i64);
+            generated.pods.push(PlacedPod {
+                app,
+                node,
+                requests: requests.map(|amount| amount as i64),
+                is_ready,
+            });
+        }
+        let replicas = generated.pods.iter().filter(|pod| pod.app == app).count();
+        let slack = rng.below(3) as usize;
+        generated.min_ready.push(replicas.saturating_sub(slack));
+        generated.items.push(match rng.below(2) {
+            0 => budget(&name, "maxUnavailable", json!(slack)),
+            _ => budget(&name, "minAvailable", json!(generated.min_ready[app])),
+        });
+    }
+    generated
+}
+
+#[test]
+fn fits_count_equals_repeated_placement() {
+    let mut total = 0;
+    for seed in 0..48 {
+        let mut rng = Rng::stream(seed, "fits");
+        let mut items = random_cluster(&mut rng).items;
+        let requests = [700 + rng.below(1_500), 500 + rng.below(2_500)];
+        let new_pod = |number: usize, node_name: &str| match (
+            seed % 4,
+            pod(&format!("new-{number}"), node_name, requests[0], requests[1]),
+        ) {
+            (0, pod) => pod,
+            (1, pod) => pod.with_anti_affinity("new"),
+            (2, pod) => pod.spread_by_zone("new"),
+            (_, pod) => pod.spec("nodeSelector", json!({ZONE: "z1"})),
+        };
+        let capacity = cluster(&items).capacity_for_manifest(&file(new_pod(0, ""))).unwrap();
+        // Each placement is written into the dump, which is read anew.
+        let mut placed = 0;
+        while let Some(node_name) = cluster(&[&items[..], &[new_pod(999, "")]].concat())
+            .explain_pod("new-999")
+            .unwrap()
+            .node
+        {
+            items.push(new_pod(placed, &node_name));
+            placed += 1;
+        }
+        assert_eq!(capacity.count, placed, "seed {seed}");
+        total += placed;
+    }
+    assert!(total > 150, "{total}");
+}
+
+#[test]
+fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
+    let number = |name: &str| name.rsplit(['-', 'n']).next().unwrap().parse::<usize>().unwrap();
+    let mut moves = 0;
+    let mut blocked = 0;
+    for seed in 0..500 {
+        let RandomCluster { items, mut free, mut pods, min_ready } =
+            random_cluster(&mut Rng::stream(seed, "repack"));
+        let repack = cluster(&items).repack();
+        let mut now = 0;
+        // A moved pod stops serving at the time `down`, and serves again at `ready`.
+        for step in repack.freed.iter().flat_map(|freed| &freed.moves) {
+            let index = number(&step.pod);
+            let to = number(&step.to);
+            let PlacedPod { app, requests, is_ready, .. } = pods[index];
+            assert!(step.down >= now, "seed {seed}: two pods are away at once");
+            pods[index].is_ready = false;
+            let ready = pods.iter().filter(|pod| pod.app == app && pod.is_ready).count();
+            assert!(
+                ready >= min_ready[app],
+                "seed {seed}: {step:?} leaves {ready} of {}",
+                min_ready[app]
+            );
+            assert!(
+                app != 0 || !pods.iter().any(|pod| pod.app == 0 && pod.node == to),
+                "seed {seed}: {step:?}"
+            );
+            (0..2).for_each(|resource| free[to][resource] -= requests[resource]);
+            assert!(free[to].iter().all(|left| *left >= 0), "seed {seed}: {step:?}");
+            // An unready pod does not necessarily become ready on another node.
+            pods[index] = PlacedPod { app, node: to, requests, is_ready };
+            now = step.ready;
+            moves += 1;
+        }
+        assert!(
+            repack.freed.iter().all(|freed| pods.iter().all(|pod| pod.node != number(&freed.node))),
+            "seed {seed}"
+        );
+        blocked +=
+            repack.kept.iter().filter(|kept| kept.cause.phrase == Phrase::BudgetBlocks).count();
+    }
+    assert!(moves > 300, "{moves} moves, {blocked} nodes kept by budgets");
+    assert!(blocked > 300, "{moves} moves, {blocked} nodes kept by budgets");
+}

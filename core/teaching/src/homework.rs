@@ -1,0 +1,516 @@
+//! Homework: from one table of jobs, a sheet with other numbers of the same difficulty for each
+//! student, and its answers. `timestamps.rs` makes sheets on logical clocks instead.
+//!
+//! `difficulty.rs` defines "the same difficulty", `variant_search.rs` searches for such numbers,
+//! and `pages.rs` lays out the pages. The simulator schedules the jobs, as for [`crate::jobs`]. The
+//! same table, policies, rules and seed give the same sheets in every version, and more students
+//! only add sheets, because a teacher may print the answers weeks after the sheets.
+//!
+//! ```
+//! # mod switchyard { pub use switchyard_teaching::homework; }
+//! use switchyard::homework::{Homework, HomeworkOptions};
+//!
+//! let mut options = HomeworkOptions::default();
+//! options.table = "P1 0 8, P2 1 4, P3 2 9, P4 3 5".to_owned();
+//! options.sheets = 2;
+//! assert_eq!(Homework::new(&options).unwrap().answers().len(), 2);
+//! ```
+
+mod decisions;
+mod difficulty;
+mod pages;
+mod timestamps;
+mod rules;
+mod variant_search;
+
+use crate::jobs::table::{self, CellError, Column, PastedTable, Row, TimeUnit};
+use crate::jobs::{
+    FeedbackLevel, Job, JobSet, JobTimes, SchedulingMethod, SchedulingRules, Settings, Solution,
+};
+use crate::markup::{Lang, Markup};
+use serde::Deserialize;
+use serde_json::{Value, json};
+use switchyard_base::clock::Duration;
+use switchyard_base::hint::truncate_for_message;
+use switchyard_scenario::{AdmissionOrder, IoBurst, Multiprogramming};
+use timestamps::TimestampSheet;
+use variant_search::VariantSearch;
+
+/// The style sheet of the pages.
+pub const STYLE_SHEET: &str = include_str!("homework/paper.css");
+
+/// The older name of [`STYLE_SHEET`].
+pub use self::STYLE_SHEET as STYLE;
+
+/// The maximum number of jobs, so that a sheet can be solved by hand.
+const JOBS_MAX: usize = 12;
+/// The maximum number of sheets.
+const SHEETS_MAX: usize = 500;
+/// The maximum number of bars in one Gantt chart, so that it can be drawn by hand.
+const BARS_MAX: usize = 60;
+/// The maximum size of the job table, in bytes.
+const TABLE_BYTES_MAX: usize = 20_000;
+/// The maximum length of a printed title or name, in characters.
+const NAME_MAX: usize = 80;
+
+/// The teacher's options for generating homework sheets.
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct HomeworkOptions {
+    /// The jobs, one in each line: name, arrival, burst, and optionally priority and deadline. A
+    /// burst such as `3 (2) 2` has I/O.
+    pub table: String,
+    /// Whether the times of a table with a header keep their unit. Otherwise they are converted to
+    /// seconds.
+    pub keep_unit: bool,
+    /// Whether the sheets ask for Lamport and vector timestamps. `table` then has events such as
+    /// `P1: a b c` and messages such as `a -> d`, and the policies and their rules are not read.
+    pub timestamps: bool,
+    /// The policies to ask about, chosen from fcfs, sjf, srtf, hrrn, rr, priority,
+    /// priority-preemptive, edf, mlfq, mlq and lrtf. Under mlq, a job's priority is its level.
+    pub policies: Vec<String>,
+    /// The quantum of round robin, in the unit of the sheets.
+    pub quantum: f64,
+    /// Whether, in round robin and mlq, a preempted job queues before one that arrives just then.
+    pub preempted_first: bool,
+    /// Whether a larger priority number means a higher priority.
+    pub larger_first: bool,
+    /// The time that a context switch takes, in the unit of the sheets.
+    pub context_switch: f64,
+    /// Whether SJF and SRTF compare the next CPU burst instead of the whole job.
+    pub next_burst: bool,
+    /// Whether a preempted job goes to the back of its queue, under preemptive priority, mlfq and
+    /// mlq.
+    pub preempted_to_back: bool,
+    /// The levels of mlfq and mlq, the highest first: each a quantum, fcfs or sjf.
+    pub levels: String,
+    /// The number of CPUs, which share one ready queue.
+    pub cpus: u32,
+    /// The maximum number of jobs in memory. Default: no limit.
+    pub memory_limit: Option<u32>,
+    /// The order in which jobs enter memory under that limit.
+    pub admission: AdmissionOrder,
+    /// The students' names, one in each line; each gets a sheet.
+    pub students: String,
+    /// The number of sheets when there are no names.
+    pub sheets: usize,
+    /// The random seed. A different seed gives different sheets.
+    pub seed: u32,
+    /// The heading of each page.
+    pub title: String,
+    /// The language of pages and errors.
+    pub lang: Lang,
+}
+
+impl Default for HomeworkOptions {
+    fn default() -> Self {
+        Self {
+            table: String::new(),
+            keep_unit: false,
+            timestamps: false,
+            policies: ["fcfs", "sjf", "rr"].map(str::to_owned).into(),
+            quantum: 2.0,
+            preempted_first: false,
+            larger_first: false,
+            context_switch: 0.0,
+            next_burst: false,
+            preempted_to_back: false,
+            levels: "1 2 4".to_owned(),
+            cpus: 1,
+            memory_limit: None,
+            admission: AdmissionOrder::Fcfs,
+            students: String::new(),
+            sheets: 30,
+            seed: 1,
+            title: String::new(),
+            lang: Lang::En,
+        }
+    }
+}
+
+/// The homework sheets of a class, with their solutions.
+#[derive(Clone, Debug)]
+pub struct Homework {
+    title: String,
+    lang: Lang,
+    seed: u32,
+    questions: Questions,
+    /// The guesses and omissions made when reading the table.
+    notes: Vec<String>,
+}
+
+/// The sheets of a class, by subject.
+#[derive(Clone, Debug)]
+enum Questions {
+    Scheduling {
+        /// Invariant: not empty, and in the order of [`SchedulingMethod::ALL`].
+        methods: Vec<SchedulingMethod>,
+        sheets: Vec<Sheet>,
+    },
+    Timestamps(Vec<TimestampSheet>),
+}
+
+/// One student's variant of the job table, with its solutions.
+#[derive(Clone, Debug)]
+struct Sheet {
+    /// The sheet number, counted from 1.
+    number: usize,
+    /// The student's name, or empty if students fill it in themselves.
+    student: String,
+    job_set: JobSet,
+    /// One solution per scheduling method.
+    solutions: Vec<Solution>,
+}
+
+impl Homework {
+    /// Returns notes, in the homework's language, on the guesses and omissions made when reading
+    /// the table. The answers are based on that interpretation.
+    pub fn notes(&self) -> &[String] {
+        &self.notes
+    }
+
+    /// Returns which of the options `next_burst`, `preempted_to_back` and `levels` of
+    /// [`HomeworkOptions`] were changed although no chosen policy uses them.
+    #[doc(hidden)]
+    pub fn unused_options(&self) -> Vec<&'static str> {
+        let Questions::Scheduling { methods, sheets } = &self.questions else { return Vec::new() };
+        let Some(Sheet { job_set, .. }) = sheets.first() else { return Vec::new() };
+        let current = &job_set.settings;
+        let defaults = Settings::from(current.rules);
+        let reverted = [
+            ("next_burst", Settings { next_burst: defaults.next_burst, ..current.clone() }),
+            (
+                "preempted_to_back",
+                Settings { preempted_to_back: defaults.preempted_to_back, ..current.clone() },
+            ),
+            ("levels", Settings { levels: defaults.levels, ..current.clone() }),
+        ];
+        let methods: Vec<_> = methods
+            .iter()
+            .map(|method| (method, job_set.config(*method).unread_queue_params()))
+            .collect();
+        let is_unused = |(name, other): &(_, Settings)| {
+            other != current
+                && methods.iter().all(|(method, ignored_params)| {
+                    ignored_params.contains(name) || method.policy(other) == method.policy(current)
+                })
+        };
+        reverted.into_iter().filter(is_unused).map(|(name, _)| name).collect()
+    }
+
+    /// Generates the sheets.
+    ///
+    /// # Errors
+    /// Returns an error if the options are invalid or the table has too few variants. The message
+    /// is in `options.lang`. Each note on the table follows on a line of its own, because a
+    /// misread table may be the cause.
+    pub fn new(options: &HomeworkOptions) -> Result<Self, String> {
+        let mut notes = Vec::new();
+        let generated = if options.timestamps {
+            timestamps::generate(options, &mut notes)
+        } else {
+            Self::generate(options, &mut notes)
+        };
+
+        generated.map_err(|error| {
+            notes.insert(0, error);
+            notes.join(options.lang.pick("\nnote: ", "\n提示："))
+        })
+    }
+
+    /// Generates sheets on scheduling, and adds the notes on the table to `notes`.
+    fn generate(options: &HomeworkOptions, notes: &mut Vec<String>) -> Result<Self, String> {
+        let HomeworkOptions { lang, seed, .. } = *options;
+        let text = if options.table.len() <= TABLE_BYTES_MAX { options.table.as_str() } else { "" };
+        let rows = switchyard_text::with_language(lang, || {
+            let table = PastedTable::read(text, options.time_unit());
+            notes.extend(table.homework_notes());
+            table.rows
+        });
+
+        let (jobs, io) = read_jobs(&rows, lang)?;
+        let methods = options.methods(&jobs)?;
+        let settings = options.settings()?;
+        let set = JobSet { jobs, io, settings };
+        if let Some(conflict) = methods.iter().find_map(|method| set.conflict(*method, lang)) {
+            return Err(conflict.to_owned());
+        }
+        let mut search =
+            VariantSearch::new(set, &methods, seed)
+                .ok_or_else(|| {
+                    lang.pick(
+                        format!(
+                            "a Gantt chart has more than {BARS_MAX} bars: choose a larger quantum or shorter jobs"
+                        ),
+                        format!("甘特图超过 {BARS_MAX} 段，请加大时间片或缩短作业"),
+                    )
+                })?;
+        let mut sheets = Vec::new();
+        let names = options.names()?;
+        let has_header = options.has_header(&names);
+        for (found, student) in names.into_iter().enumerate() {
+            let (set, solutions) = search.next_variant().ok_or_else(|| {
+                lang.pick(
+                    format!("only {found} sheets of this difficulty were found: add a job, or use larger numbers"),
+                    format!("只找到 {found} 份难度相同的题目，请增加一个作业，或改用较大的数"),
+                )
+            })?;
+            // A header line in the student list still uses up a variant and a number, so that
+            // answers match the sheets that an earlier version printed.
+            sheets.extend((found > 0 || !has_header).then_some(Sheet {
+                number: found + 1,
+                student,
+                job_set: set,
+                solutions,
+            }));
+        }
+        let title = options.title_or(lang.pick("CPU scheduling", "处理机调度"));
+        let questions = Questions::Scheduling { methods, sheets };
+        Ok(Self { title, lang, seed, questions, notes: notes.clone() })
+    }
+
+    /// Returns one page per student, with blanks to fill in.
+    pub fn sheets(&self) -> Vec<Markup> {
+        match &self.questions {
+            Questions::Scheduling { methods, sheets } => {
+                sheets.iter().map(|sheet| pages::question_page(self, methods, sheet)).collect()
+            }
+            Questions::Timestamps(sheets) => {
+                sheets.iter().map(|sheet| sheet.question_page(self)).collect()
+            }
+        }
+    }
+
+    /// Returns one page per sheet, with the worked answers.
+    pub fn answers(&self) -> Vec<Markup> {
+        match &self.questions {
+            Questions::Scheduling { methods, sheets } => {
+                sheets.iter().map(|sheet| pages::answer_page(self, methods, sheet)).collect()
+            }
+            Questions::Timestamps(sheets) => {
+                sheets.iter().map(|sheet| sheet.answer_page(self)).collect()
+            }
+        }
+    }
+
+    /// Returns `pages` as one HTML document for printing from a browser.
+    pub fn html(&self, pages: &[Markup]) -> String {
+        let tag = self.lang.pick("en", "zh-CN");
+        let title = Markup::Text(self.title.clone());
+        let pages: String = pages.iter().map(|page| format!("{page}\n")).collect();
+        format!(
+            "<!doctype html>\n<html lang=\"{tag}\">\n<meta charset=\"utf-8\">\n\
+             <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+             <title>{title}</title>\n<style>\n{STYLE_SHEET}</style>\n<main>\n{pages}</main>\n</html>\n"
+        )
+    }
+
+    /// Returns the questions and answers of all sheets as JSON.
+    pub fn json(&self) -> Value {
+        match &self.questions {
+            Questions::Scheduling { methods, sheets } => {
+                sheets.iter().map(|sheet| sheet_json(methods, sheet)).collect()
+            }
+            Questions::Timestamps(sheets) => sheets.iter().map(TimestampSheet::json).collect(),
+        }
+    }
+}
+
+fn sheet_json(methods: &[SchedulingMethod], sheet: &Sheet) -> Value {
+    let job = |job: &Job| {
+        json!({
+            "name": job.name, "arrival": job.arrival.as_secs_f64(), "burst": job.burst.as_secs_f64(),
+            "priority": job.priority, "deadline": job.deadline.map(|deadline| deadline.as_secs_f64()),
+        })
+    };
+    let answer = |(method, solution): (&SchedulingMethod, &Solution)| {
+        answer_json(*method, &sheet.job_set, solution)
+    };
+    let answers: Value = methods.iter().zip(&sheet.solutions).map(answer).collect();
+    let mut jobs: Vec<_> = sheet.job_set.jobs.iter().map(job).collect();
+    for (job, row) in
+        jobs.iter_mut().zip(table::job_set_rows(&sheet.job_set)).filter(|_| sheet.job_set.has_io())
+    {
+        job["bursts"] = row[Column::Burst.index()].as_str().into();
+    }
+    json!({ "sheet": sheet.number, "student": sheet.student, "jobs": jobs, "answers": answers })
+}
+
+fn answer_json(method: SchedulingMethod, set: &JobSet, solution: &Solution) -> Value {
+    let jobs = &set.jobs;
+    let schedule = &solution.schedule;
+    let job_json = |(job, times): (&Job, &JobTimes)| {
+        json!({
+            "completion": times.end.as_secs_f64(), "turnaround": times.turnaround.as_secs_f64(),
+            "weighted_turnaround": times.weighted_turnaround(job), "wait": times.waiting.as_secs_f64(),
+        })
+    };
+    let bars = schedule.bars.iter();
+    let gantt: Value = bars
+        .map(|bar| json!([bar.start.as_secs_f64(), bar.end.as_secs_f64(), jobs[bar.job].name]))
+        .collect();
+    let mean = json!({
+        "turnaround": schedule.mean(|times| times.turnaround), "weighted_turnaround": schedule.mean_weighted_turnaround(jobs),
+        "wait": schedule.mean(|times| times.waiting),
+    });
+    let per_job: Value = jobs.iter().zip(&schedule.times).map(job_json).collect();
+    let mut answer =
+        json!({ "policy": method.key(), "gantt": gantt, "per_job": per_job, "mean": mean });
+    if set.settings.memory_limit.is_some() {
+        answer["admitted"] = solution.admitted.iter().map(|at| at.as_secs_f64()).collect();
+    }
+    answer
+}
+
+impl HomeworkOptions {
+    /// Returns the unit in which the table is read.
+    #[doc(hidden)]
+    pub fn time_unit(&self) -> TimeUnit {
+        if self.keep_unit { TimeUnit::AsWritten } else { TimeUnit::Seconds }
+    }
+
+    /// Returns the chosen methods in the order of `SchedulingMethod::ALL`, so that the order of
+    /// `policies` does not change the sheets.
+    fn methods(&self, jobs: &[Job]) -> Result<Vec<SchedulingMethod>, String> {
+        if let Some(unknown) =
+            self.policies.iter().find(|key| SchedulingMethod::from_key(key).is_none())
+        {
+            let unknown = truncate_for_message(unknown);
+            let keys = SchedulingMethod::ALL.map(SchedulingMethod::key).join(", ");
+            return Err(self.lang.pick(
+                format!("there is no policy {unknown:?}: expected {keys}"),
+                format!("没有调度算法 {unknown:?}，应为 {keys}"),
+            ));
+        }
+        let is_chosen = |method: &SchedulingMethod| {
+            self.policies.iter().any(|key| SchedulingMethod::from_key(key) == Some(*method))
+        };
+        let methods: Vec<_> = SchedulingMethod::ALL.into_iter().filter(is_chosen).collect();
+        // A method needs the same table columns as the basic queue discipline closest to it.
+        if let Some(method) =
+            methods.iter().find(|method| !method.closest_discipline().applies_to(jobs))
+        {
+            let column = if method.has_priorities() { Column::Priority } else { Column::Deadline };
+            let name = method.name(self.lang);
+            let column = pages::column_heading(column, self.lang);
+            return Err(self.lang.pick(
+                format!("{name} needs the column {column}"),
+                format!("{name}需要“{column}”一列"),
+            ));
+        }
+        if methods.is_empty() {
+            Err(self.lang.pick("choose at least one policy", "请至少选择一种调度算法").to_owned())
+        } else {
+            Ok(methods)
+        }
+    }
+
+    fn settings(&self) -> Result<Settings, String> {
+        let quantum = table::parse_micros(&self.quantum.to_string()).filter(|quantum| *quantum > 0);
+        let quantum = quantum.ok_or(
+            self.lang.pick("the quantum must be a number above 0", "时间片必须是大于 0 的数"),
+        )?;
+        let switch = table::parse_micros(&self.context_switch.to_string());
+        let switch = switch
+            .ok_or(self.lang.pick("a context switch takes 0 or more", "切换开销不能小于 0"))?;
+        let levels = FeedbackLevel::parse_all(&self.levels).ok_or(self.lang.pick(
+            "expected 1 to 8 levels, each a quantum, fcfs or sjf, such as 1 2 fcfs",
+            "应有 1 到 8 级，每级写时间片、fcfs 或 sjf，例如 1 2 fcfs",
+        ))?;
+        if !Settings::CPU_COUNTS.contains(&self.cpus) {
+            return Err(self.lang.pick("expected 1 to 8 CPUs", "CPU 个数应为 1 到 8").to_owned());
+        }
+        if !self.memory_limit.is_none_or(Multiprogramming::is_valid_limit) {
+            return Err(self
+                .lang
+                .pick("expected 1 to 1000 jobs in memory", "内存中的作业数应为 1 到 1000")
+                .to_owned());
+        }
+        let Self { preempted_first, larger_first, next_burst, preempted_to_back, .. } = *self;
+        let rules = SchedulingRules {
+            quantum: Duration(quantum),
+            arrival_first: !preempted_first,
+            larger_first,
+        };
+        Ok(Settings {
+            rules,
+            context_switch: Duration(switch),
+            next_burst,
+            preempted_to_back,
+            levels,
+            cpus: self.cpus,
+            memory_limit: self.memory_limit,
+            admission: self.admission,
+        })
+    }
+
+    fn title_or(&self, default: &str) -> String {
+        match self.title.trim() {
+            "" => default.to_owned(),
+            title => title.chars().take(NAME_MAX).collect(),
+        }
+    }
+
+    /// Returns whether the first of `names` is the header line of the student list.
+    fn has_header(&self, names: &[String]) -> bool {
+        names.len() > 1 && crate::class::starts_with_header(&self.students)
+    }
+
+    fn names(&self) -> Result<Vec<String>, String> {
+        let lines = self
+            .students
+            .lines()
+            .map(str::trim)
+            .filter(|line| !line.is_empty())
+            .take(SHEETS_MAX + 1);
+        let mut names: Vec<String> =
+            lines.map(|line| line.replace('\t', " ").chars().take(NAME_MAX).collect()).collect();
+        if names.is_empty() {
+            names.resize(self.sheets.min(SHEETS_MAX + 1), String::new());
+        }
+        if (1..=SHEETS_MAX).contains(&names.len()) {
+            Ok(names)
+        } else {
+            Err(self.lang.pick(
+                format!("expected 1 to {SHEETS_MAX} sheets"),
+                format!("份数应为 1 到 {SHEETS_MAX}"),
+            ))
+        }
+    }
+}
+
+/// Reads the job table. A row that the interactive page would skip is an error here, since nobody
+/// would notice before printing.
+fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), String> {
+    let (parsed, io) = table::parse_jobs_with_io(rows);
+    let skipped_row = (0..rows.len()).find(|row| parsed.jobs.iter().all(|(index, _)| index != row));
+    if let Some((row, column, cell_error)) = parsed
+        .faults
+        .first()
+        .copied()
+        .or(skipped_row.map(|row| (row, Column::Burst, CellError::NoBurst)))
+    {
+        let expected = match cell_error {
+            CellError::NoNumber => lang.pick("a number such as 3 or 2.5", "数字，例如 3 或 2.5"),
+            CellError::NoBurst => lang.pick("a number above 0", "大于 0 的数"),
+            CellError::NotWhole => lang.pick("a whole number", "整数"),
+            CellError::TooEarly => lang.pick("a time after the arrival", "晚于到达时间的时刻"),
+        };
+        let row = row + 1;
+        let column = pages::column_heading(column, lang);
+        return Err(lang.pick(
+            format!("row {row}, {column}: expected {expected}"),
+            format!("第 {row} 行，{column}：应为{expected}"),
+        ));
+    }
+    if (2..=JOBS_MAX).contains(&rows.len()) {
+        Ok((parsed.jobs.into_iter().map(|(_, job)| job).collect(), io))
+    } else {
+        Err(lang.pick(
+            format!("expected a table of 2 to {JOBS_MAX} jobs"),
+            format!("表中应有 2 到 {JOBS_MAX} 个作业"),
+        ))
+    }
+}

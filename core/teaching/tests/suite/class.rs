@@ -1,0 +1,332 @@
+//! Grading a class of students: pasted names and completion codes (strings that prove that an
+//! exercise was solved), their verdicts, and the CSV output.
+
+use switchyard_scenario::{Step, from_text};
+use switchyard_session::exercise::{Assignment, puzzle};
+use switchyard_teaching::class::{CodeVerdict, GradedClass};
+use switchyard_teaching::markup::Lang;
+
+const LOG_CODE: &str =
+    "SY1.log.dI16pi3JIQoAIAwF0Lv8vCKCwauIYYhgMmxr4t11sPh47YANFUlBGMK6PnbGpYjiIVONxaL6A7WnBnk";
+const ELECTION_CODE: &str =
+    "SY1.election.THGV5nXJKxIAEBRA0b3crPgkWzGCIAgISObt3VjAi2dOupRNxC4Mu_U6z-dwiFHK6xWQ_AC8ehjH";
+
+/// Grades `text` after replacing `@L` with the code of the exercise `log`, `@E` with that of
+/// `election`, and `@1` and `@2` with the two parts of the former.
+fn grade_class(text: &str, custom_exercises: &[Assignment]) -> GradedClass {
+    let text = text
+        .replace("@L", LOG_CODE)
+        .replace("@E", ELECTION_CODE)
+        .replace("@1", &LOG_CODE[..60])
+        .replace("@2", &LOG_CODE[60..]);
+    GradedClass::new(&text, custom_exercises, Lang::En).unwrap()
+}
+
+#[test]
+fn names_and_codes_are_found_as_they_are_pasted() {
+    for (text, expected) in [
+        (
+            "Name\tCode\r\n7\tA B\t@L\t@E\r\n8\tC\t\r\n\t\t@E",
+            "7 A B/log/Solved 7 A B/election/Solved 8 C//NoCode line 4/election/Solved",
+        ),
+        ("\"2027-03-01 10:15:00\",\"B, A\",\"@L\"", "B A/log/Solved"),
+        ("学号，姓名，完成码\n01，学生甲：@L。", "学生甲/log/Solved"),
+        ("s1,\n,@L", "s1//NoCode line 2/log/Solved"),
+        ("s1,student,\ns2,student,@L", "s1 student//NoCode s2 student/log/Solved"),
+        ("Name,Code\nStudent 1,\nStudent 2,@L", "Student 1//NoCode Student 2/log/Solved"),
+        ("sep=;\nWeek 3;;\n\nSection;Code;Name\nMon;@L;A\nMon;;B", "A/log/Solved B//NoCode"),
+        (
+            "A,\"@L\n@E\"\nB,\"Here:\n@1\n@2\nThanks\"",
+            "A/log/Solved A/election/Solved B/log/Solved",
+        ),
+        ("Name,Code\nA,\"none\nB,@L", "A//NotRead B/log/Solved"),
+        ("Name,Code (begins with SY1.)\nA,@L\nCode,Name\n@E,B", "A/log/Solved B/election/Solved"),
+        (
+            "Timestamp,Wer,Was\n1.3.2027 10:00,A,@L\n2.3.2027 10:00,A,@E",
+            "A/log/Solved A/election/Solved",
+        ),
+        ("- A: @L.\n@E (B)", "A/log/Solved (B)/election/Solved"),
+        ("A\n@L\nelection: @E\n\nB:\n@E", "A/log/Solved A/election/Solved B/election/Solved"),
+        (
+            "From: A <a@example.org>\nSubject: x\n\nHi, my code: @1\n@2 Thanks\n> @L\nFROM: B\nLater!",
+            "A <a@example.org>/log/Solved B//NotRead",
+        ),
+        ("发件人：学生乙\n> @1=\n> @2", "学生乙/log/Solved"),
+        ("A @1\u{200b}@2\nB @1\nC @E", "A/log/Solved B/log/Damaged C/election/Solved"),
+    ] {
+        let class = grade_class(text, &[]);
+        let entries = class.entries().iter().map(|entry| {
+            format!("{}/{}/{:?}", entry.name, entry.exercise, entry.verdict).replace("Earlier", "")
+        });
+        assert_eq!(entries.collect::<Vec<_>>().join(" "), expected, "{text}");
+    }
+}
+
+#[test]
+fn each_export_format_gives_one_row_per_student_with_id_and_email() {
+    for (head, row, expected) in [
+        (
+            "Last name,First name,ID number,Email address,State,Started on,Grade/10.00,Question 1,Response 1",
+            "L#,F#,70#,s#@example.org,Finished,% March 2027  1:00 PM,Not yet graded,Paste SY1.log.xyz,$",
+            "F# L#,70#,s#@example.org",
+        ),
+        (
+            "姓,名,学号,电子邮件地址,状态,作答1",
+            "学,生#,70#,s#@example.org,完成,$",
+            "学生#,70#,s#@example.org",
+        ),
+        (
+            "name,id,sis_id,section,section_id,submitted,attempt,\"4711: Your code, please\",1.0,score",
+            "\"L#, F#\",#,70#,A,9,2027-03-0% 10:00:00 UTC,%,$,0.0,0.0",
+            "L# F#,70#,",
+        ),
+        (
+            "Timestamp,Username,Your answer",
+            "2027/03/0% 7:05:40 PM GMT+8,s#@example.org,$",
+            "s#@example.org,,s#@example.org",
+        ),
+        (
+            "ID,Start time,Completion time,Email,Name,What is your student ID?,Code",
+            "%,3/%/27 12:51:45,3/%/27 12:54:25,anonymous,,70#,$",
+            "70#,70#,",
+        ),
+    ] {
+        let attempts =
+            [("1", ""), ("2", "@L"), ("1", "@L"), ("3", ""), ("1", "@E")].into_iter().zip(1..);
+        let rows = attempts.map(|((student, code), time)| {
+            row.replace('#', student).replace('%', &time.to_string()).replace('$', code)
+        });
+        let class = grade_class(&format!("{head}\n{}", rows.collect::<Vec<_>>().join("\n")), &[]);
+        let found = class
+            .entries()
+            .iter()
+            .map(|entry| format!("{},{},{} {}", entry.name, entry.id, entry.mail, entry.exercise));
+        let expected_entries = [("2", "log"), ("1", "log"), ("3", ""), ("1", "election")];
+        assert_eq!(
+            found.collect::<Vec<_>>(),
+            expected_entries
+                .map(|(student, key)| format!("{} {key}", expected.replace('#', student))),
+            "{head}"
+        );
+        assert_eq!(class.gradebook().lines().count(), 4, "{head}");
+    }
+}
+
+#[test]
+fn namesakes_stay_separate_and_unread_submissions_have_no_score() {
+    let class = grade_class("Name,ID,Code,Not read\nA,1,@L,\nA,2,,\nB,3,@1,\nC,4,,a PDF", &[]);
+    assert_eq!(class.gradebook(), "Student,log,Solved,ID\nA,1,1,1\nA,0,0,2\nB,,,3\nC,,,4\n");
+    assert!(class.summary().ends_with(" Not read: 2."));
+}
+
+#[test]
+fn a_code_with_the_id_of_a_classmate_does_not_count() {
+    let inputs =
+        from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
+    let [valid, typo] = ["007", "70"].map(|id| {
+        Assignment::builtin("queues").unwrap().for_student(id).completion_code(&inputs).unwrap()
+    });
+    let class = grade_class(&format!("ID,Code\n8,{valid}\n7,{valid}\n9,{typo}"), &[]);
+    // `given_to` is the student ID inside the code.
+    let found: Vec<_> =
+        class.entries().iter().map(|entry| (entry.verdict, &*entry.given_to)).collect();
+    assert_eq!(
+        found,
+        [
+            (CodeVerdict::OtherStudent, "007"),
+            (CodeVerdict::Solved, "007"),
+            (CodeVerdict::Solved, "70")
+        ]
+    );
+}
+
+#[test]
+fn identical_codes_are_grouped_and_no_cell_is_a_formula() {
+    let class = grade_class("=1+1\t@L\t@E\nB\t@L\nB\t@L\nC\n", &[]);
+    assert_eq!(class.summary(), "Students: 3. Valid codes: 3 of 3. Identical to another's: 2.");
+    assert_eq!(class.gradebook(), "Student,log,election,Solved\n'=1+1,1,1,2\nB,1,0,1\nC,0,0,0\n");
+    let rows = format!(
+        "'=1+1,log,solved,group 1,1,{LOG_CODE}\n'=1+1,election,solved,,1,{ELECTION_CODE}\nB,log,solved,group 1,2,{LOG_CODE}\nC,,no code,,4,\n"
+    );
+    assert_eq!(
+        class.csv().replace(" (earlier version)", ""),
+        format!("Student,Exercise,Result,Identical,Line,Code\n{rows}")
+    );
+    assert!(class.table().to_string().contains("Group 1, the same code for log: =1+1, B"));
+}
+
+#[test]
+fn a_custom_exercise_counts_once_it_is_supplied() {
+    let file = "title: Mine\ntask: Fill the queue.\nscenario: single-queue\nset: [until=60s, 'expect={}']\n\
+                may: [pause]\ninputs_max: 1\nreach: [{when: queue of server >= 10, say: Full}]";
+    let custom = [Assignment::parse(file).unwrap()];
+    let code = custom[0]
+        .completion_code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]").unwrap())
+        .unwrap();
+    let verdict = |custom: &[Assignment]| {
+        let entry = grade_class(&format!("A {code}"), custom).entries()[0].clone();
+        (entry.verdict, entry.title)
+    };
+    assert_eq!(verdict(&[]), (CodeVerdict::UnknownExercise, String::new()));
+    assert_eq!(verdict(&custom), (CodeVerdict::Solved, "Mine".to_owned()));
+}
+
+#[test]
+fn codes_of_puzzles_count_and_are_not_grouped() {
+    let code = puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
+    let class = grade_class(&format!("A {code}\nB {code}"), &[]);
+    assert_eq!(class.summary(), "Students: 2. Valid codes: 2 of 2. Identical to another's: 0.");
+}
+
+#[test]
+fn a_text_without_a_code_or_with_too_many_is_refused() {
+    let error = |text: &str| GradedClass::new(text, &[], Lang::En).unwrap_err();
+    assert!(error("A\nB").starts_with("the text holds no completion code"));
+    assert!(error(&"A SY1.x.y\n".repeat(10_001)).starts_with("expected at most 10000 entries"));
+}
+
+/// Returns the rows of the gradebook below its header, with a blank between them.
+fn gradebook_rows(class: &GradedClass) -> String {
+    class.gradebook().lines().skip(1).collect::<Vec<_>>().join(" ")
+}
+
+fn code_for(id: &str) -> String {
+    let inputs =
+        from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
+    Assignment::builtin("queues").unwrap().for_student(id).completion_code(&inputs).unwrap()
+}
+
+#[test]
+fn rounded_and_placeholder_ids_do_not_merge_students() {
+    let rounded = ["2.02701E+11", "2,02701E+11", "2E+11", "202701000000", "202701123456789000"]
+        .map(|id| (id, "rounded"));
+    let placeholders = ["n/a", "None", "#N/A", "?", "0", "无"].map(|id| (id, "placeholders"));
+    for (id, note) in rounded.into_iter().chain(placeholders) {
+        let named = grade_class(&format!("Name;ID;Code\nA;{id};@L\nB;{id};@E\nC;{id};"), &[]);
+        assert_eq!(gradebook_rows(&named), "A,1,0,1 B,0,1,1 C,0,0,0", "{id}");
+        assert!(named.table().to_string().contains(note), "{id}");
+        let unnamed = grade_class(&format!("ID;Code\n{id};@L\n{id};"), &[]);
+        assert_eq!(gradebook_rows(&unnamed), "line 2,1,1 line 3,0,0", "{id}");
+    }
+}
+
+#[test]
+fn each_guess_about_a_row_is_reported_to_the_teacher() {
+    for (rows, expected, note) in [
+        ("A,7,,@L\nB,7,,@E\nA,7,,@E", "A,1,1,2 B,0,1,1", "A (7), B (7)"),
+        ("A,,x@example.org,@L\nB,,x@example.org,", "A,1,1 B,0,0", "share an id or a mail"),
+        (
+            "A,7,a@example.org,@L\nA,7,b@example.org,",
+            "A,1,1,a@example.org A,,,b@example.org",
+            "one student or several",
+        ),
+        (",7,,@L\nA,7,,\nB,7,,", "7,1,1 A,, B,,", "one student or several"),
+        ("A,n/a,,@L\nA,n/a,,@E", "A,1,,1 A,,1,1", "one student or several"),
+        ("A,7,,\nA,,,@L", "A,,,7 A,1,1,", "one student or several"),
+        ("A,,,@L\nA,,,@E", "A,1,1,2", "the same name"),
+        ("A B,7.0,,@L\nb a,007,,@E", "A B,1,1,2,7", "7.0 → 7"),
+        (
+            "A,7,,@L\nMax,,,\nTotal,2,,1\nMin,,,0\n2,合计,,",
+            "A,1,1,7 Max,0,0,",
+            "skipped: Total, Min, 合计",
+        ),
+    ] {
+        let class = grade_class(&format!("Name,ID,Email,Code\n{rows}"), &[]);
+        assert_eq!(gradebook_rows(&class), expected, "{rows}");
+        assert!(class.notes().concat().contains(note), "{rows}: {:?}", class.notes());
+    }
+}
+
+#[test]
+fn a_sound_table_keeps_its_students_and_ids_and_has_no_note() {
+    let rows = "Na,21E004,Student,Submitted,@L\nSum,007,Student,Submitted,\nTotal,2027.001,Student,Submitted,@L";
+    let class = grade_class(&format!("Name,ID,Role,Status,Code\n{rows}"), &[]);
+    assert_eq!(gradebook_rows(&class), "Na,1,1,21E004 Sum,0,0,007 Total,1,1,2027.001");
+    assert_eq!(class.notes().concat(), "");
+}
+
+#[test]
+fn a_copied_code_does_not_count_however_the_ids_are_formatted() {
+    let code = code_for("2027001");
+    for id in [
+        "202700#.0",
+        "2,027,00#",
+        "2.027.00#,00",
+        "2 027 00#",
+        "2'027'00#",
+        "2.02700#E+06",
+        "'202700#",
+        "２０２７００#",
+    ] {
+        for header in ["Name\tID\tCode\n", ""] {
+            let text = format!(
+                "{header}A\t{}\t{code}\nB\t{}\t{code}",
+                id.replace('#', "1"),
+                id.replace('#', "2")
+            );
+            let verdicts: Vec<_> =
+                grade_class(&text, &[]).entries().iter().map(|entry| entry.verdict).collect();
+            assert_eq!(verdicts, [CodeVerdict::Solved, CodeVerdict::OtherStudent], "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_code_has_no_score_if_its_id_may_be_a_classmates() {
+    let code = code_for("202700600123");
+    for (rows, expected) in [
+        ("A,2.02701E+11,$\nB,2.02701E+11,", "A,, B,0,0"),
+        ("A,2.02701E+11,$\nB,2.02702E+11,", "A,1,1 B,0,0"),
+        ("A,202700600123,\nB,202700600123,$", "A,0,0 B,,"),
+        ("A,,\nB,202700600124,$", "A,0,0, B,,,202700600124"),
+        ("A,,$\nB,,$", "A,, B,,"),
+        ("A,,$\nB,,", "A,1,1 B,0,0"),
+    ] {
+        let class = grade_class(&format!("Name,ID,Code\n{}", rows.replace('$', &code)), &[]);
+        assert_eq!(gradebook_rows(&class), expected, "{rows}");
+    }
+}
+
+#[test]
+fn headings_without_blanks_name_the_students_id() {
+    let code = code_for("2027001");
+    for heading in ["SISID", "SISUserID", "StudentID", "idnumber"] {
+        let text = format!("Name,ID,{heading},Code\nA,501,2027001,{code}\nB,502,2027002,{code}");
+        assert_eq!(gradebook_rows(&grade_class(&text, &[])), "A,1,1,2027001 B,0,0,2027002");
+    }
+}
+
+#[test]
+fn an_id_that_equals_a_classmates_canvas_number_is_no_proof_of_copying() {
+    let text = format!("name,id,sis_id,Code\nA,501,,{}\nB,502,,", code_for("502"));
+    assert_eq!(gradebook_rows(&grade_class(&text, &[])), "A,,,501 B,0,0,502");
+}
+
+#[test]
+fn a_code_with_a_damaged_exercise_name_has_no_score() {
+    let text =
+        format!("A @L\nB {}\nC {}", LOG_CODE.replace(".log.", ".Log."), &ELECTION_CODE[..40]);
+    assert_eq!(gradebook_rows(&grade_class(&text, &[])), "A,1,1 B,, C,0,0");
+}
+
+#[test]
+fn the_gradebook_for_canvas_neither_erases_a_grade_nor_credits_another_user() {
+    let header = "Student,ID,SIS User ID,SIS Login ID,Section,log\nPoints Possible,,,,,1\n";
+    for (text, rows, note) in [
+        (
+            "name,id,sis_id,Code\nA,501,7,@L\nB,502,,\nC,503,9,@1",
+            "A,501,7,,,1\nB,502,,,,0\n",
+            "erase a grade: C.",
+        ),
+        (
+            "Name,ID,Email,Code\nA,7,a@example.org,@L\nA,8,,",
+            "A #1,,7,a@example.org,,1\nA #2,,8,,,0\n",
+            "no Canvas id: A #1, A #2.",
+        ),
+        ("=Points Possible\t@L", "'=points possible,,,,,1\n", "no Canvas id"),
+    ] {
+        let gradebook = grade_class(text, &[]).canvas_gradebook();
+        assert_eq!(gradebook.csv, format!("{header}{rows}"));
+        assert!(gradebook.notes.concat().contains(note), "{:?}", gradebook.notes);
+    }
+}

@@ -1,0 +1,108 @@
+//! Time units and I/O devices in a pasted table of jobs.
+
+use switchyard_teaching::jobs::table::{self, PastedTable, TimeUnit};
+
+#[test]
+fn times_in_one_unit_keep_their_numbers() {
+    for text in [
+        "P0 0 ms 9 ms\nP1 1 ms 4 ms (2 ms) 1.5 ms",
+        "P0\t0 ms\t9 ms\nP1\t1 ms\t4 ms (2) 1.5 ms",
+        "Process,Arrival (ms),Burst (ms)\nP0,0,9\nP1,1,4 (2) 1.5",
+    ] {
+        let pasted = PastedTable::read(text, TimeUnit::AsWritten);
+        assert_eq!(pasted.to_text(), "P0\t0\t9\t\t\nP1\t1\t4 (2) 1.5\t\t\n", "{text}");
+        // The notes tell the user what was guessed or left out.
+        assert!(pasted.notes[0].contains("the unit ms"), "{text}");
+    }
+}
+
+#[test]
+fn different_units_are_never_dropped() {
+    assert_eq!(
+        PastedTable::read("Process Arrival Burst\nP0 1 s 9 ms", TimeUnit::AsWritten).rows[0][2],
+        "0.009"
+    );
+    let cell_errors = table::parse_jobs(&table::split_pasted_rows("P0 1 s 9 ms")).faults;
+    assert_eq!(cell_errors.len(), 2);
+}
+
+#[test]
+fn split_pasted_rows_converts_times_to_seconds() {
+    assert_eq!(table::split_pasted_rows("Process,Burst (ms)\nP0,9")[0][2], "0.009");
+}
+
+#[test]
+fn the_word_io_in_a_burst_is_not_a_device_name() {
+    let (_, io) = table::parse_jobs_with_io(&table::split_pasted_rows("P1 0 1 (I/O 10) 1"));
+    assert_eq!(io[0][0].device, "");
+}
+
+#[test]
+fn the_layouts_of_exam_papers_give_the_same_rows() {
+    for text in [
+        "Processes\tA\tB\nArrival\t0\t20\nBurst (in ms)\t30\t5\nPriority\t2\t1",
+        "Process,Arrival (in ms),Burst,Priority\nA,0,30,2\nB,20,5,1",
+        "Process,Arrival,Burst,Level\nA,0,30,2\nB,20,5,1",
+        "作业,到达时间,运行时间,优先数\nA,9:00,30分钟,2\nB,9:20,5分钟,1",
+    ] {
+        let normalised = table::normalise_exam_layout(text);
+        let pasted = PastedTable::read(normalised.as_deref().unwrap_or(text), TimeUnit::AsWritten);
+        assert_eq!(pasted.to_text(), "A\t0\t30\t2\t\nB\t20\t5\t1\t\n", "{text}");
+    }
+}
+
+#[test]
+fn ordinary_tables_keep_their_layout_and_numbers() {
+    for text in
+        ["A 0 60\nB 60 120", "Job,Arrival,Burst\nA,0,60", "Job,Arrival (ms),Burst (s)\nA,5,60"]
+    {
+        assert_eq!(table::normalise_exam_layout(text), None, "{text}");
+        assert_eq!(PastedTable::read(text, TimeUnit::AsWritten).rows[0][2], "60", "{text}");
+    }
+}
+
+#[test]
+fn every_unit_keeps_its_numbers() {
+    for unit in ["ns", "μs", "us", "ms", "min", "分钟", "h"] {
+        for text in [
+            "Job,Arrival,Burst,Absolute deadline\nA,0,12@,40@\nB,3@,2.5@ (1@) 4@,50@",
+            "Job,Arrival (@),Burst (@),Absolute deadline (@)\nA,0,12,40\nB,3,2.5 (1) 4,50",
+        ] {
+            let text = text.replace('@', unit);
+            let pasted = PastedTable::read(&text, TimeUnit::AsWritten);
+            assert_eq!(pasted.to_text(), "A\t0\t12\t\t40\nB\t3\t2.5 (1) 4\t\t50\n", "{text}");
+            assert_eq!(pasted.notes.len(), 1, "{text}: {:?}", pasted.notes);
+        }
+    }
+}
+
+#[test]
+fn clock_times_and_mixed_units_get_one_unit() {
+    for (rows, unit, expected) in [
+        ("9:00,5min\n9:10,2.5min", "min", ["10", "2.5"]),
+        ("9:00,2h\n9:50,0.5h", "min", ["50", "30"]),
+        ("23:50,0:20\n0:10,1:05", "min", ["20", "65"]),
+        ("9:00:00,1min\n9:00:20,2min", "s", ["20", "120"]),
+        ("0,1h\n20min,2h", "min", ["20", "120"]),
+        ("0,1ms\n500us,2ms", "ms", ["0.5", "2"]),
+        ("0,1000ns\n0,20000000000ns", "s", ["0", "20"]),
+    ] {
+        let pasted = PastedTable::read(&format!("Arrival,Burst\n{rows}"), TimeUnit::AsWritten);
+        assert_eq!(pasted.rows[1][1..3], expected, "{rows}");
+        assert!(pasted.notes[0].contains(&format!("the unit {unit},")), "{rows}");
+    }
+}
+
+#[test]
+fn whatever_is_left_out_gets_a_note() {
+    for (text, expected) in [
+        ("Task,Period,WCET\nT1,5,2", "\"Period\" is not used, so each task runs only once"),
+        ("Task,T,C\nT1,5,2", "\"T\" is not used, so each task runs only once"),
+        ("A 0 3 1 9 77", "such as \"77\", are not used"),
+        ("Job,Burst,Arrival\nA,3,0\nB,soon,1", "the headings are ignored"),
+        ("Job,Arrival,Burst\nA,1s,1500ns", "such as \"1500ns\" are too fine"),
+    ] {
+        let notes = PastedTable::read(text, TimeUnit::AsWritten).notes.join("\n");
+        assert!(notes.contains(expected), "{text}: {notes}");
+    }
+}

@@ -1,0 +1,455 @@
+//! The playground (the simulator's page) embedded as a figure in another page: its URL parameters,
+//! and its exchange with the host page.
+//!
+//! The URL of `embed/` carries the options in its query string, or in its fragment if they are long
+//! or should not reach the server. The host page sends commands and receives events
+//! ([`host_messages`]). Options and commands are untrusted input: they can only do what a visitor
+//! could do anyway, their size is bounded, and they never become markup.
+
+pub mod host_messages;
+pub mod snippet;
+pub mod offline;
+
+use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT, PHONE_WIDTH_MAX};
+use crate::panel::Tab;
+use crate::player::Player;
+use crate::share::{self, ViewRequest};
+use crate::speed::Speed;
+use crate::text::Lang;
+use crate::theme::Theme;
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::exercise::Assignment;
+use switchyard_api::link::{self, RunLink};
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::subject::PictureKind;
+use switchyard_api::{builtin, hint};
+use switchyard_text::{Message, message, suggestion_suffix, with_bilingual_error};
+
+/// The maximum length of a parameter's value, in bytes.
+pub const VALUE_BYTES_MAX: usize = 200_000;
+
+/// The height of the screen that an exercise shares with its figure, in CSS pixels.
+const EXERCISE_SCREEN_HEIGHT: u32 = 600;
+/// The height of the row that the timeline of an exercise has to itself on a phone, in CSS pixels.
+const TIMELINE_ROW_HEIGHT: u32 = 44;
+
+/// The options of an embedded figure, as given in its URL.
+#[derive(Clone, Debug, PartialEq)]
+pub struct EmbedOptions {
+    /// The views and controls to show.
+    pub layout: EmbedLayout,
+    /// The scenario to run: a built-in key, scenario text, or the text of a share link. Empty
+    /// selects the default scenario.
+    pub scenario: String,
+    /// The exercise to show: a built-in key, a link, or the text of an exercise file.
+    pub exercise: Option<String>,
+    /// The student ID that the exercise's completion codes (proofs of a solution) carry. Empty if
+    /// the student types it.
+    pub student: Option<String>,
+    /// The simulated time at which the figure starts.
+    pub at: Option<Time>,
+    /// Whether playback starts automatically.
+    pub autoplay: bool,
+    /// A playback speed that overrides the automatic one, or that of a link.
+    pub speed: Option<Speed>,
+    /// A theme that overrides the reader's preference.
+    pub theme: Option<Theme>,
+    /// A language that overrides the reader's preference.
+    pub lang: Option<Lang>,
+}
+
+impl EmbedOptions {
+    /// Parses the options, looking up each URL parameter with `value`.
+    ///
+    /// # Errors
+    /// Returns an error that describes the first invalid parameter.
+    pub fn read(value: impl Fn(&str) -> Option<String>) -> Result<Self, Message> {
+        let value = |key: &str| match value(key) {
+            Some(text) if text.len() > VALUE_BYTES_MAX => Err(message!(
+                "{key} has more than {VALUE_BYTES_MAX} bytes",
+                "{key} 超过 {VALUE_BYTES_MAX} 字节"
+            )),
+            other => Ok(other),
+        };
+        let flag = |key: &str, default: bool| match value(key)?.as_deref() {
+            None => Ok(default),
+            Some("" | "true" | "1" | "yes") => Ok(true),
+            Some("false" | "0" | "no" | "none") => Ok(false),
+            Some(other) => Err(message!(
+                "{key} is {:?}: expected true or false",
+                "{key} 为“{}”：应为 true 或 false",
+                hint::truncate_for_message(other)
+            )),
+        };
+        let one_of = |key: &str, allowed: &[&str]| match value(key)? {
+            None => Ok(None),
+            Some(text) => match allowed.iter().position(|candidate| *candidate == text) {
+                Some(index) => Ok(Some(index)),
+                None => Err(message!(
+                    "{key} is {:?}: expected one of {}",
+                    "{key} 为“{}”：可用的有 {}",
+                    hint::truncate_for_message(&text),
+                    allowed.join(", ")
+                )),
+            },
+        };
+        // The knob adjusts one parameter of the scenario. `transport` asks for the playback
+        // controls only.
+        let shows_knob = value("controls")?.as_deref() != Some("transport");
+        let controls = !shows_knob || flag("controls", true)?;
+        let views = parse_views(value("views")?.as_deref().unwrap_or("stage"))?;
+        let exercise = value("exercise")?;
+        // An exercise has its own task and buttons.
+        let headline = views.headline && exercise.is_none();
+        let at = match value("at")? {
+            None => None,
+            Some(text) => {
+                let at = text
+                    .parse::<Duration>()
+                    .map_err(|error| message!("at: {error}", "at：{error}"))?;
+                Some(Time(at.0))
+            }
+        };
+        let theme =
+            one_of("theme", &["light", "dark"])?.map(|index| [Theme::Light, Theme::Dark][index]);
+        let lang = one_of("language", &["en", "zh", "zh-CN"])?
+            .map(|index| [Lang::En, Lang::Zh, Lang::Zh][index]);
+        Ok(Self {
+            layout: EmbedLayout { headline, controls, knob: shows_knob, ..views },
+            scenario: value("scenario")?.unwrap_or_default(),
+            exercise,
+            student: value("student")?,
+            at,
+            autoplay: flag("autoplay", false)?,
+            speed: value("speed")?.as_deref().map(parse_speed).transpose()?,
+            theme,
+            lang,
+        })
+    }
+
+    /// Returns the URL parameters for these options, omitting defaults. This is the inverse of
+    /// [`EmbedOptions::read`].
+    pub fn params(&self) -> Vec<(&'static str, String)> {
+        let stage = match self.layout {
+            EmbedLayout { main_only: true, .. } => "main",
+            EmbedLayout { starts_with_picture: true, .. } => "subject",
+            _ => "stage",
+        };
+        let views = [
+            self.layout.headline.then_some("headline"),
+            self.layout.stage.then_some(stage),
+            self.layout.panel.map(Tab::key),
+        ];
+        let views = views.into_iter().flatten().collect::<Vec<_>>().join(",");
+        let params = [
+            ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
+            ("exercise", self.exercise.clone()),
+            ("student", self.student.clone()),
+            ("views", (views != "stage").then_some(views)),
+            ("at", self.at.map(|at| at.to_string())),
+            ("autoplay", self.autoplay.then(|| "true".to_owned())),
+            ("speed", self.speed.map(Speed::ratio)),
+            (
+                "controls",
+                (!self.layout.controls)
+                    .then_some("false")
+                    .or((!self.layout.knob).then_some("transport"))
+                    .map(str::to_owned),
+            ),
+            ("theme", self.theme.map(|theme| theme.key().to_owned())),
+            ("language", self.lang.map(|lang| lang.tag().to_owned())),
+        ];
+        params.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
+    }
+
+    /// Returns the figure's preferred height at `width`, in CSS pixels. On a phone the exercise is
+    /// below the figure, and `exercise_height` is its measured height, if it has been rendered.
+    pub fn height(
+        &self,
+        width: f64,
+        exercise_height: Option<u32>,
+        topic: Option<PictureKind>,
+    ) -> u32 {
+        match self.exercise {
+            None => self.layout.height(width, topic),
+            Some(_) if width < PHONE_WIDTH_MAX => {
+                self.layout.height(width, topic)
+                    + TIMELINE_ROW_HEIGHT
+                    + exercise_height.unwrap_or(420)
+            }
+            Some(_) => {
+                EXERCISE_SCREEN_HEIGHT
+                    + EmbedLayout { stage: false, controls: false, ..self.layout }
+                        .height(width, topic)
+                    - FOOTER_HEIGHT
+            }
+        }
+    }
+
+    /// Returns [`Self::params`] as a URL query string.
+    pub fn query(&self) -> String {
+        form_urlencoded::Serializer::new(String::new()).extend_pairs(self.params()).finish()
+    }
+
+    /// Opens the requested run, and returns its player (playing or paused) and the views to show.
+    ///
+    /// # Errors
+    /// Returns an error if the link, exercise or scenario is invalid.
+    pub fn open(&self) -> Result<(Player, ViewRequest), Message> {
+        let (mut player, view_request) = if link::is_link(&self.scenario) {
+            let opened = share::open_link(&self.scenario)?;
+            (opened.player, opened.view_request)
+        } else {
+            (self.open_scenario()?, ViewRequest::default())
+        };
+        if self.exercise.is_some() {
+            player.speed_up_for_exercise();
+        }
+        self.apply_playback(&mut player);
+        Ok((player, ViewRequest { embed: Some(self.layout), ..view_request }))
+    }
+
+    /// Applies `speed` and `autoplay` to `player`.
+    pub fn apply_playback(&self, player: &mut Player) {
+        if let Some(speed) = self.speed {
+            player.set_speed(speed);
+        }
+        player.set_playing(self.autoplay);
+    }
+
+    /// Returns whether the figure needs the script interpreter, for a coding exercise or a scripted
+    /// policy.
+    pub fn has_script(&self) -> bool {
+        let exercise = self.exercise.as_deref().and_then(|text| Assignment::parse(text).ok());
+        exercise.is_some_and(|assignment| {
+            assignment.coding().is_some() || assignment.config().has_script()
+        }) || RunLink::decode(&self.scenario).is_ok_and(|run_link| run_link.has_script())
+            || self.config().is_ok_and(|config| config.has_script())
+    }
+
+    /// Opens the scenario, or that of the exercise, at its starting time.
+    fn open_scenario(&self) -> Result<Player, Message> {
+        let (config, exercise_start) = match &self.exercise {
+            Some(text) => {
+                let assignment = with_bilingual_error(|| Assignment::parse(text))?
+                    .for_student(self.student.as_deref().unwrap_or_default());
+                (assignment.config(), Some(assignment.file().at))
+            }
+            None => (self.config()?, None),
+        };
+        if let Some(at) = self.at.or(exercise_start) {
+            let mut run_link = RunLink::from_config(config);
+            run_link.link.at = at;
+            return Player::open(run_link).map_err(Message::verbatim);
+        }
+        let mut player = Player::new(config).map_err(Message::verbatim)?;
+        // Seeking includes the events at the opening time, so a paused figure is not empty.
+        player.seek(player.target_time());
+        Ok(player)
+    }
+
+    fn config(&self) -> Result<RunConfig, Message> {
+        let text = self.scenario.trim();
+        let key = if text.is_empty() { builtin::ALL_TITLES[0].0 } else { text };
+        if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
+            let keys: Vec<_> = builtin::ALL_TITLES.iter().map(|(key, _)| *key).collect();
+            let suggestion = suggestion_suffix(hint::nearest_word(key, &keys));
+            return builtin::config(key).ok_or_else(|| {
+                message!(
+                    "there is no built-in scenario {:?}{suggestion}",
+                    "没有内置场景“{}”{suggestion}",
+                    hint::truncate_for_message(key)
+                )
+            });
+        }
+        with_bilingual_error(|| RunConfig::parse(text))
+    }
+}
+
+/// Parses the `speed` parameter: a ratio such as `1/20`, which may end in `x` or `×`.
+fn parse_speed(text: &str) -> Result<Speed, Message> {
+    let ratio = text.trim_end_matches(['x', '×']);
+    Speed::from_label(&format!("{ratio}×")).ok_or_else(|| {
+        let ratios: Vec<_> =
+            (0..=Speed::FASTEST_INDEX).map(|index| Speed::from_index(index).ratio()).collect();
+        message!(
+            "speed is {:?}: expected one of {}",
+            "speed 为“{}”：可用的有 {}",
+            hint::truncate_for_message(text),
+            ratios.join(", ")
+        )
+    })
+}
+
+/// Parses the `views` parameter. The stage shows the whole cluster, the scenario's topic-specific
+/// picture (`subject`), or only that picture's main part (`main`).
+fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
+    let mut layout = EmbedLayout { stage: false, ..EmbedLayout::WHOLE_CLUSTER };
+    for view in views.split([',', ' ']).filter(|view| !view.is_empty()) {
+        match Tab::from_key(view) {
+            Some(tab) if layout.panel.is_none() => layout.panel = Some(tab),
+            Some(_) => {
+                return Err(message!(
+                    "views has more than one panel: {}",
+                    "views 中有多个面板：{}",
+                    hint::truncate_for_message(view)
+                ));
+            }
+            None if view == "stage" => layout.stage = true,
+            None if view == "headline" => layout.headline = true,
+            None if view == "subject" || view == "main" => {
+                layout.stage = true;
+                layout.starts_with_picture = true;
+                layout.main_only = view == "main";
+            }
+            None => {
+                let tabs = Tab::ALL.map(Tab::key).join(", ");
+                return Err(message!(
+                    "views names {:?}: expected subject, main, stage, headline, {tabs}",
+                    "views 中有“{}”：应为 subject、main、stage、headline、{tabs}",
+                    hint::truncate_for_message(view)
+                ));
+            }
+        }
+    }
+    // The headline is about the scenario's own picture, which also draws the run that it compares.
+    if layout.headline && !layout.stage {
+        layout.stage = true;
+        layout.starts_with_picture = true;
+    }
+    if !layout.stage && layout.panel.is_none() {
+        return Err(message!("views is empty", "views 是空的"));
+    }
+    Ok(layout)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::still::FigureKind;
+
+    fn read(pairs: &[(&str, &str)]) -> Result<EmbedOptions, Message> {
+        EmbedOptions::read(|key| {
+            pairs.iter().find(|pair| pair.0 == key).map(|pair| pair.1.to_owned())
+        })
+    }
+
+    #[test]
+    fn url_parameters_select_the_run_and_its_views() {
+        let defaults = read(&[]).unwrap();
+        assert_eq!(defaults.layout, EmbedLayout::WHOLE_CLUSTER);
+        assert_eq!(
+            defaults.open().unwrap().0.session().borrow().scenario().title,
+            builtin::scenario("playground").unwrap().title
+        );
+        // `lanes` is the panel with the space-time diagram.
+        let pairs = [
+            ("scenario", "leader-crash"),
+            ("views", "stage,lanes"),
+            ("controls", "no"),
+            ("at", "2500ms"),
+            ("autoplay", ""),
+            ("theme", "dark"),
+            ("language", "zh"),
+        ];
+        let options = read(&pairs).unwrap();
+        assert_eq!(options.theme, Some(Theme::Dark));
+        assert_eq!(options.lang, Some(Lang::Zh));
+        assert!(options.autoplay);
+        let (player, view_request) = options.open().unwrap();
+        assert_eq!(
+            view_request.embed,
+            Some(EmbedLayout {
+                panel: Some(Tab::Lanes),
+                controls: false,
+                ..EmbedLayout::WHOLE_CLUSTER
+            })
+        );
+        assert_eq!(player.session().borrow().now(), Time(2_500_000));
+        assert!(player.is_playing());
+        let inline = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
+        assert_eq!(inline.open().unwrap().0.view().workers.len(), 3);
+    }
+
+    #[test]
+    fn the_speed_option_sets_the_playback_speed() {
+        for text in ["1/20", "1/20x", "1/20×"] {
+            let options = read(&[("speed", text)]).unwrap();
+            let (player, _) = options.open().unwrap();
+            assert_eq!(player.speed_override().unwrap().label(), "1/20×");
+            assert_eq!(options.query(), "speed=1%2F20");
+        }
+    }
+
+    #[test]
+    fn the_headline_implies_the_picture_and_yields_to_an_exercise() {
+        let options = read(&[("views", "headline")]).unwrap();
+        let picture = EmbedLayout { starts_with_picture: true, ..EmbedLayout::WHOLE_CLUSTER };
+        assert_eq!(options.layout, EmbedLayout { headline: true, ..picture });
+        assert_eq!(options.query(), "views=headline%2Csubject");
+        let exercise = read(&[("views", "headline"), ("exercise", "election")]).unwrap();
+        assert_eq!(exercise.layout, picture);
+    }
+
+    #[test]
+    fn a_figure_without_a_time_shows_the_opening_of_its_scenario() {
+        let frame = |key| read(&[("scenario", key)]).unwrap().open().unwrap().0.frame();
+        assert!(frame("raft-sandbox").leader().is_some());
+        let convoy = frame("convoy-fcfs");
+        assert_eq!(convoy.view.now, Time::ZERO);
+        assert!(convoy.view.tally.arrived > 0);
+    }
+
+    #[test]
+    fn static_and_live_figures_have_the_same_kind() {
+        for kind in FigureKind::ALL {
+            let live_kind = EmbedLayout::from_figure_kind(kind).figure_kind();
+            assert!(
+                live_kind == kind
+                    || (kind == FigureKind::Storyboard && live_kind == FigureKind::Stage),
+                "{kind:?}: {live_kind:?}"
+            );
+        }
+    }
+
+    fn error_of(pairs: &[(&str, &str)]) -> Message {
+        read(pairs).and_then(|options| options.open().map(drop)).unwrap_err()
+    }
+
+    #[test]
+    fn errors_are_in_both_languages() {
+        for (pair, english, chinese) in [
+            (("views", ""), "is empty", "是空的"),
+            (("speed", "slow"), "one of 1/1000, 1/500", "可用的有"),
+            (("at", "soon"), "is not a time", "不是时间"),
+            (("scenario", "leader-crush"), "did you mean", "是否应为"),
+            (("scenario", "version: 1\nnodes: 3\n"), "line 2", "第 2 行"),
+            (("scenario", "v2.9.abc"), "cut", "链接"),
+            (("exercise", "none"), "no exercise", "没有练习"),
+        ] {
+            let error = error_of(&[pair]);
+            assert!(error.english().contains(english), "{error:?}");
+            assert!(error.get(Lang::Zh).contains(chinese), "{error:?}");
+        }
+    }
+
+    #[test]
+    fn invalid_options_have_helpful_errors() {
+        let error_for = |pairs: &[(&str, &str)]| error_of(pairs).to_string();
+        assert_eq!(
+            error_for(&[("views", "stage,stag")]),
+            "views names \"stag\": expected subject, main, stage, headline, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
+        );
+        assert_eq!(error_for(&[("views", "gantt,log")]), "views has more than one panel: log");
+        assert_eq!(
+            error_for(&[("theme", "pink")]),
+            "theme is \"pink\": expected one of light, dark"
+        );
+        assert_eq!(
+            error_for(&[("controls", "maybe")]),
+            "controls is \"maybe\": expected true or false"
+        );
+        assert!(error_for(&[("scenario", "leader-crush")]).contains("leader-crash"));
+        assert!(error_for(&[("at", "soon")]).starts_with("at: "));
+    }
+}

@@ -1,0 +1,60 @@
+//! The content of the web playground as plain data: texts, formatted numbers, frames, layouts and
+//! static figures.
+//!
+//! This crate must not depend on Yew or a browser. Each picture is drawn once, here, as SVG
+//! elements. The live page puts them into its DOM, and [`still`] writes them out for exports and
+//! lessons.
+//!
+//! # Modules
+//!
+//! A module uses only the modules listed before it; `tests/suite/layers.rs` enforces this.
+//!
+//! | modules | contents |
+//! | --- | --- |
+//! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
+//! | [`theme`], [`actions`], [`library`], [`policy_table`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the policies of a family; the YAML field at the caret |
+//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
+//! | [`frame`], [`scan`], [`follow`], [`player`] | an immutable snapshot of a run; searches in its trace; the task that is followed; playback of the session, which produces frames |
+//! | [`wording`] | events and states as sentences |
+//! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
+//! | [`drawing`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
+//! | [`layout`] | positions and labels for the space-time diagram, dependency graphs, the grid of workers and the table of protocols |
+//! | [`builder`] | a scenario as tiers, with its edits, its load and the plot of a capacity search |
+//! | [`pictures`] | a picture for the whole cluster and for each scenario topic, with its caption and its main adjustable setting |
+//! | [`still`] | figures as SVG |
+//! | [`panel`], [`embed_layout`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
+//! | [`worker`] | the messages between the page and its background worker |
+
+pub mod numbers;
+pub mod ticks;
+pub mod theme;
+pub mod actions;
+pub mod library;
+pub mod policy_table;
+pub mod caret;
+pub mod quorum;
+pub mod speed;
+pub mod term_history;
+pub mod timeline;
+pub mod cue;
+pub mod violation_causes;
+pub mod race;
+pub mod frame;
+pub mod scan;
+pub mod follow;
+pub mod player;
+pub mod wording;
+pub mod script;
+pub mod drawing;
+pub mod chart;
+pub mod layout;
+pub mod builder;
+pub mod pictures;
+pub mod still;
+pub mod panel;
+pub mod embed_layout;
+pub mod share;
+pub mod embed;
+pub mod worker;
+
+pub use switchyard_catalogue as text;

@@ -1,0 +1,146 @@
+use super::PICTURE;
+use crate::frame::Frame;
+use crate::pictures::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
+use crate::player::Player;
+use crate::text::Lang;
+use switchyard_api::builtin;
+use switchyard_api::clock::{MICROS_PER_SECOND, Time};
+use switchyard_api::subject::PictureKind;
+use switchyard_api::trace::EventKind;
+
+fn frame_at(scenario: &str, seconds: u64) -> Frame {
+    let mut player = player(scenario);
+    player.seek(Time(seconds * MICROS_PER_SECOND));
+    player.frame()
+}
+
+#[test]
+fn picture_is_legible_for_every_scenario() {
+    let tasks = "workload: [{arrivals: {poisson: {rate: 40}}, service: {fixed: 1s}, region: a}]";
+    let long =
+        "<b>a name that goes on and on, well beyond the room of any column & any caption</b>";
+    let edge_cases = [
+        format!(
+            "nodes: [{{count: 1000, region: a}}]\npolicies: {{balance: least_connections}}\nuntil: 1s\nversion: 1\n{tasks}"
+        ),
+        format!(
+            "nodes: [{{name: '{long}', count: 3, region: a}}]\npolicies: {{balance: greedy}}\nuntil: 9s\nversion: 1\n{tasks}"
+        ),
+        format!(
+            "nodes: [{{region: a}}, {{region: b}}]\nscript: [{{at: 1s, crash: w1}}, {{at: 1s, remove_node: w2}}]\n\
+             until: 3s\nversion: 1\n{tasks}"
+        ),
+    ];
+    assert_picture_invariants(PictureKind::Balance, &edge_cases.each_ref().map(String::as_str));
+}
+
+#[test]
+fn queue_lengths_match_the_trace() {
+    let mut max_count = 0;
+    for_each_frame(&mut player("fast-and-slow-round-robin"), 6, |frame| {
+        let mut waiting = [0; 6];
+        // `view.next` is the sequence number of the first event that has not happened yet.
+        for event in frame.trace().until(frame.view.next) {
+            match event.kind {
+                EventKind::TaskAssigned { node, .. } => waiting[node.index()] += 1,
+                EventKind::TaskStarted { node, .. } => waiting[node.index()] -= 1,
+                _ => {}
+            }
+        }
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
+        assert!(drawn.items_with_prefix("worker-").is_sorted_by_key(|(_, position)| position.0));
+        for (node, count) in waiting.into_iter().enumerate() {
+            let shown =
+                drawn.texts_of(&format!("worker-{node}")).iter().find_map(|text| text.parse().ok());
+            assert_eq!(shown.unwrap_or(0), count, "{node} at {}", frame.view.now);
+            max_count = max_count.max(count);
+        }
+    });
+    assert!(max_count > 30);
+}
+
+#[test]
+fn two_choices_caption_reports_the_task_counts() {
+    let text = "version: 1\nuntil: 60s\nnodes: [{count: 8}]\npolicies: {balance: power_of_d_choices}\n\
+                workload: [{arrivals: {poisson: {rate: 7}}, service: {exponential: {mean: 1s}}}]";
+    for_each_frame(&mut player(text), 6, |frame| {
+        let mut held = [0; 8];
+        let mut last = None;
+        for event in frame.trace().until(frame.view.next) {
+            match event.kind {
+                EventKind::TaskAssigned { node, .. } => {
+                    last = Some((node, held[node.index()]));
+                    held[node.index()] += 1;
+                }
+                EventKind::TaskCompleted { node, .. } => held[node.index()] -= 1,
+                _ => {}
+            }
+        }
+        let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
+        let caption = (PICTURE.caption)(frame, Lang::En).text;
+        assert_eq!(drawn.texts_of("score-0"), vec![&*format!("{count} active ✓")]);
+        assert_eq!(drawn.items_with_prefix("score-").len(), 2);
+        let has = |part: String| caption.contains(&part);
+        assert!(has(format!("went to {}, ", frame.node_name(node))), "{caption}");
+        assert!(
+            has(format!("{count} active, and not")) || has(format!("({count} active)")),
+            "{caption}"
+        );
+    });
+}
+
+#[test]
+fn central_queue_counts_all_waiting_tasks() {
+    for_each_frame(&mut player("bursts"), 5, |frame| {
+        let title = format!("Central queue: {}", frame.view.tally.waiting);
+        assert_eq!(
+            RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE).texts_of("central"),
+            [title]
+        );
+    });
+}
+
+#[test]
+fn worker_faults_appear_in_picture_and_caption() {
+    for (scenario, seconds, drawn, caption) in [
+        ("slow-node", 60, "speed 0.2×", "w4 runs at 20 % of its speed"),
+        ("grey-node", 15, "ejected", "Ejected: w2."),
+        ("region-failover", 110, "2 of 5 workers up", "Down: east1, east2 and east3."),
+    ] {
+        let frame = frame_at(scenario, seconds);
+        assert!(
+            RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE)
+                .texts
+                .iter()
+                .any(|text| text.0 == drawn),
+            "{scenario}"
+        );
+        assert!((PICTURE.caption)(&frame, Lang::En).detail.starts_with(caption), "{scenario}");
+    }
+}
+
+#[test]
+fn every_kind_of_knob_changes_the_result() {
+    for key in [
+        "two-choices",
+        "one-queue-for-sixteen",
+        "bursts",
+        "half-ejected",
+        "migration",
+        "canary",
+        "by-distance",
+    ] {
+        let config = builtin::config(key).unwrap().into_overridden(&[("until", "20s")]).unwrap();
+        // The knob is the one scenario setting that the user can adjust from the picture.
+        let knob = (PICTURE.knob)(&config, Lang::En).unwrap();
+        let [original, last] = [knob.chosen, knob.choices.len() - 1].map(|index| {
+            let mut player = Player::new(knob.choices[index].apply_to(&config).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            (PICTURE.caption)(&player.frame(), Lang::En).text
+        });
+        assert_ne!(original, last, "{key}");
+    }
+}

@@ -1,0 +1,180 @@
+//! The areas of the cluster picture's parts. They depend only on the size of the canvas and the
+//! numbers of nodes, so nothing moves while a run plays.
+
+use super::ring::Ring;
+use super::{HEADING_HEIGHT, logs, workers};
+use crate::drawing::GAP;
+use crate::pictures::Canvas;
+use switchyard_diagram::svg::Area;
+
+/// The space between the ring's area and the workers, in which their wires branch.
+pub const BUS_GAP: f64 = 18.0;
+/// The distance by which the ring is off centre, so that a node's card fits before the workers.
+const CARD_SHIFT: f64 = 54.0;
+const CLIENTS_WIDTH: f64 = 88.0;
+const GATEWAY_WIDTH: f64 = 164.0;
+const GATEWAY_STRIP_HEIGHT: f64 = 36.0;
+const WORKER_STRIP_HEIGHT_MIN: f64 = 56.0;
+/// The smallest width and height of a ring that shares the canvas with the gateway and the workers.
+const RING_SIZE_MIN: [f64; 2] = [300.0, 130.0];
+/// The height beyond its minimum that the ring gets before the logs get their full height.
+const RING_SPARE_HEIGHT: f64 = 56.0;
+/// The counterpart of `RING_SIZE_MIN` for an unreplicated control plane.
+const LEDGER_SIZE_MIN: [f64; 2] = [180.0, 84.0];
+/// The smallest height of gateway, ring and workers side by side.
+const COLUMNS_HEIGHT_MIN: f64 = 190.0;
+/// The smallest width of gateway, ring and workers side by side.
+const COLUMNS_WIDTH_MIN: f64 = 850.0;
+/// The smallest width that also has the clients.
+const CLIENTS_FROM_WIDTH: f64 = 1_050.0;
+/// The counterpart of `CLIENTS_FROM_WIDTH` for an unreplicated control plane.
+const LEDGER_CLIENTS_FROM_WIDTH: f64 = 860.0;
+/// The smallest width at which the logs fit beside all the columns.
+const SINGLE_ROW_WIDTH_MIN: f64 = 960.0;
+/// The share of the width that the logs get beside the stacked parts.
+const LOGS_SHARE_BESIDE_ROWS: f64 = 0.48;
+/// The share of the height that a strip of workers gets at least, if the ring above it allows.
+const WORKER_STRIP_SHARE_MIN: f64 = 0.22;
+
+/// The areas of the parts. A part without an area is not drawn.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Layout {
+    /// Whether tasks flow from left to right, under headings. Otherwise they flow downwards.
+    pub has_columns: bool,
+    pub clients: Option<Area>,
+    pub gateway: Option<Area>,
+    pub ring: Area,
+    pub workers: Option<Area>,
+    pub logs: Option<Area>,
+}
+
+impl Layout {
+    /// Lays out all the parts that the run has and that fit.
+    pub fn all_parts(canvas: &Canvas) -> Self {
+        let (view, area) = (&canvas.frame.view, canvas.area);
+        if view.control.is_empty() {
+            let arrange = if canvas.is_narrow() { Self::rows } else { Self::columns };
+            return arrange(canvas, area, LEDGER_SIZE_MIN);
+        }
+        if view.workers.is_empty() && view.classes.is_empty() {
+            return Self::ring_and_logs(canvas);
+        }
+        let keeps_workers = canvas.interaction.keeps_workers;
+        let rows_height =
+            GATEWAY_STRIP_HEIGHT + RING_SIZE_MIN[1] + BUS_GAP + WORKER_STRIP_HEIGHT_MIN;
+        let columns =
+            |(rest, logs)| Self { logs: Some(logs), ..Self::columns(canvas, rest, RING_SIZE_MIN) };
+        let rows =
+            |(rest, logs)| Self { logs: Some(logs), ..Self::rows(canvas, rest, RING_SIZE_MIN) };
+        if area.width >= COLUMNS_WIDTH_MIN
+            && let Some(areas) = logs_below(canvas, COLUMNS_HEIGHT_MIN)
+        {
+            columns(areas)
+        } else if area.width >= SINGLE_ROW_WIDTH_MIN {
+            columns(logs_beside(canvas, 0.31))
+        } else if let Some(areas) = logs_below(canvas, rows_height) {
+            rows(areas)
+        } else if canvas.is_narrow() {
+            Self::ring_and_logs(canvas)
+        } else if area.height >= rows_height
+            && (keeps_workers || !canvas.is_short() || view.control.len() <= 3)
+        {
+            rows(logs_beside(canvas, LOGS_SHARE_BESIDE_ROWS))
+        } else if keeps_workers {
+            let (rest, logs) = logs_beside(canvas, LOGS_SHARE_BESIDE_ROWS);
+            Self { logs: Some(logs), ..Self::ring_above_workers(canvas, rest, RING_SIZE_MIN) }
+        } else {
+            Self::ring_and_logs(canvas)
+        }
+    }
+
+    /// Lays out the ring and, if they fit, the logs.
+    pub fn ring_and_logs(canvas: &Canvas) -> Self {
+        if canvas.frame.view.control.is_empty() {
+            return Self::all_parts(canvas);
+        }
+        let areas = if canvas.is_narrow() {
+            logs_below(canvas, RING_SIZE_MIN[1])
+        } else {
+            logs_below(canvas, COLUMNS_HEIGHT_MIN).or_else(|| Some(logs_beside(canvas, 0.45)))
+        };
+        let (ring, logs) = areas.unzip();
+        Self { logs, ..Self::ring_only(ring.unwrap_or(canvas.area)) }
+    }
+
+    pub fn ring_only(ring: Area) -> Self {
+        Self { ring, ..Self::default() }
+    }
+
+    /// Arranges `count` control nodes in the ring's area.
+    pub fn arrange_ring(&self, count: usize) -> Ring {
+        let ring = Ring::new(self.ring, count);
+        if self.has_columns { ring.shifted_left(CARD_SHIFT) } else { ring }
+    }
+
+    fn columns(canvas: &Canvas, area: Area, [ring_width_min, _]: [f64; 2]) -> Self {
+        let view = &canvas.frame.view;
+        let under_heading = |column: Area| column.split_top(HEADING_HEIGHT, 0.0).1;
+        let clients_from_width =
+            if view.control.is_empty() { LEDGER_CLIENTS_FROM_WIDTH } else { CLIENTS_FROM_WIDTH };
+        let has_clients = area.width >= clients_from_width && !view.classes.is_empty();
+        let (clients, rest) = area.split_left(if has_clients { CLIENTS_WIDTH } else { 0.0 }, 0.0);
+        let (gateway, rest) = rest.split_left(GATEWAY_WIDTH, 0.0);
+        let shared = rest.width - BUS_GAP;
+        // A single disc needs little width, so the workers get more.
+        let spare = if view.control.is_empty() { 0.55 * shared } else { 0.0 };
+        let ring_width = (shared - workers::width(view).max(spare)).max(ring_width_min);
+        let (ring, workers) = rest.split_left(ring_width, BUS_GAP);
+        Self {
+            has_columns: true,
+            clients: has_clients.then(|| under_heading(clients)),
+            gateway: Some(under_heading(gateway)),
+            ring,
+            workers: (!view.workers.is_empty()).then(|| under_heading(workers)),
+            logs: None,
+        }
+    }
+
+    fn rows(canvas: &Canvas, area: Area, ring_size_min: [f64; 2]) -> Self {
+        let (gateway, rest) = area.split_top(GATEWAY_STRIP_HEIGHT, 0.0);
+        Self { gateway: Some(gateway), ..Self::ring_above_workers(canvas, rest, ring_size_min) }
+    }
+
+    fn ring_above_workers(canvas: &Canvas, area: Area, [_, ring_height_min]: [f64; 2]) -> Self {
+        let view = &canvas.frame.view;
+        let mut layout = Self::ring_only(area);
+        if !view.workers.is_empty() {
+            let shared = area.height - BUS_GAP;
+            let spare =
+                if view.control.is_empty() { shared } else { WORKER_STRIP_SHARE_MIN * shared };
+            let ring_height =
+                (shared - workers::strip_height(view).max(spare)).max(ring_height_min);
+            let (ring, workers) = area.split_top(ring_height, BUS_GAP);
+            layout.ring = ring;
+            layout.workers = Some(workers);
+        }
+        layout
+    }
+}
+
+/// Splits the canvas into an upper part of at least `height_min` and the logs, which may shrink by
+/// a fifth. Returns `None` if the canvas is too short for that.
+fn logs_below(canvas: &Canvas, height_min: f64) -> Option<(Area, Area)> {
+    let area = canvas.area;
+    let gap = if canvas.is_narrow() { 8.0 } else { GAP };
+    let wanted = logs::height(canvas.frame, area.width);
+    let shared = area.height - gap;
+    let height = (shared - height_min - RING_SPARE_HEIGHT)
+        .min(wanted)
+        .max(0.84 * wanted)
+        .min(shared - height_min);
+    (height >= 0.8 * wanted).then(|| area.split_top((shared - height).floor(), gap))
+}
+
+/// Splits the canvas into a left part and the logs, which get this `share` of the width.
+fn logs_beside(canvas: &Canvas, share: f64) -> (Area, Area) {
+    let (rest, column) =
+        canvas.area.split_left(((1.0 - share) * canvas.area.width - GAP).floor(), GAP);
+    let height = (1.3 * logs::height(canvas.frame, column.width)).min(column.height);
+    (rest, Area::centred_at(column.middle(), column.width, height))
+}

@@ -1,0 +1,154 @@
+//! Compares the sentence on a message's card with what happens when the run continues.
+
+use super::Check;
+use crate::player::Player;
+use crate::text::Lang;
+use crate::wording::message_name;
+use switchyard_api::clock::Time;
+use switchyard_api::consensus::{Index, Role};
+use switchyard_api::trace::{EventKind, MessageKind, Site};
+use switchyard_api::view::{ControlView, Health, MessageView, View};
+
+/// The observed effects of a message.
+pub(super) struct Outcome {
+    message: MessageView,
+    is_delivered: bool,
+    /// The states just before and just after the message was due.
+    views: [View; 2],
+}
+
+/// Returns the words of `verdict` that name the kind of decision, without names and numbers.
+pub(super) fn decision(verdict: &str) -> &str {
+    let rest = verdict.split_once(" will ").map_or(verdict, |(_, rest)| rest);
+    let words = rest.split(|it: char| it.is_ascii_digit() || ".:".contains(it)).next().unwrap();
+    words.trim_end_matches(" n").trim_end()
+}
+
+impl Outcome {
+    /// Continues the run until `message` is due. Returns `None` if another message reaches the same
+    /// receiver in the same microsecond, so that their effects cannot be told apart.
+    pub fn observe(player: &mut Player, message: &MessageView) -> Option<Self> {
+        let views = [Time(message.due.0 - 1), message.due].map(|at| {
+            player.seek(at);
+            player.view()
+        });
+        let session = player.session().borrow();
+        let events =
+            session.trace().until(views[1].next).rev().take_while(|it| it.at == message.due);
+        let mut is_delivered = false;
+        for event in events.filter(|event| event.site == message.to) {
+            match event.kind {
+                EventKind::MessageDelivered { message: id, .. } if id == message.id => {
+                    is_delivered = true
+                }
+                EventKind::MessageDelivered { .. } => return None,
+                _ => {}
+            }
+        }
+        Some(Self { message: message.clone(), is_delivered, views })
+    }
+
+    pub fn check(&self, verdict: &str) -> Check {
+        let is_true = match decision(verdict) {
+            "not receive it" => !self.is_delivered,
+            _ => self.is_delivered && self.is_true_of_delivery(verdict),
+        };
+        ensure!(
+            is_true,
+            "{verdict:?} is untrue of {:?}, answered by {:?}",
+            self.message,
+            self.reply()
+        );
+        Ok(())
+    }
+
+    /// Returns the messages that the receiver sent at once.
+    fn sent(&self) -> impl Iterator<Item = &MessageView> {
+        self.views[1]
+            .messages
+            .iter()
+            .filter(|it| it.from == self.message.to && it.sent == self.message.due)
+    }
+
+    fn reply(&self) -> Option<&MessageView> {
+        self.sent().find(|it| it.to == self.message.from)
+    }
+
+    fn is_true_of_delivery(&self, verdict: &str) -> bool {
+        let task = self.message.task;
+        let holds_task = |worker: usize| {
+            let worker = &self.views[1].workers[worker];
+            worker
+                .running
+                .iter()
+                .chain(&worker.queue.tasks)
+                .any(|it| Some((it.id, it.class)) == task)
+        };
+        let refusals = |view: &View| view.control_tally.refused + view.tally.fenced;
+        match (decision(verdict), self.message.to) {
+            ("answer", _) => {
+                self.reply().is_some_and(|it| verdict.contains(message_name(Lang::En, it.what)))
+            }
+            ("forward the task", _) => self.sent().any(|it| it.what == MessageKind::Submit),
+            ("reject it", _) => {
+                self.reply()
+                    .is_some_and(|it| it.granted == Some(false) || it.what == MessageKind::Redirect)
+                    || refusals(&self.views[1]) > refusals(&self.views[0])
+            }
+            ("accept it", Site::Worker(id)) => holds_task(id.index()),
+            (_, Site::Control(id)) => self.is_true_of_node(
+                verdict,
+                self.views.each_ref().map(|view| &view.control[id.index()]),
+            ),
+            ("take note of it", _) => self.reply().is_none(),
+            _ => false,
+        }
+    }
+
+    fn is_true_of_node(&self, verdict: &str, [earlier, node]: [&ControlView; 2]) -> bool {
+        let (before, after) = (&earlier.replica, &node.replica);
+        let index = verdict.rsplit([' ', '.']).find_map(|word| word.parse().ok()).map(Index);
+        let granted = self.reply().and_then(|reply| reply.granted);
+        let peer = after.peers.iter().find(|peer| Site::Control(peer.id) == self.message.from);
+        let leads = [before.role, after.role].map(|role| role == Role::Leader);
+        let term_at_index = |node: &ControlView| {
+            node.log.iter().find(|it| Some(it.index) == index).map(|it| it.term)
+        };
+        match decision(verdict) {
+            "not read it yet" => node.health == Health::Paused && before == after,
+            "grant its vote" | "accept it" => granted == Some(true),
+            "refuse its vote" => granted == Some(false),
+            "take the lead" => leads == [false, true],
+            "step down" => leads == [true, false],
+            "start an election" => {
+                after.role == Role::Candidate && before.current_term < after.current_term
+            }
+            "count this answer" => {
+                (before.role, before.votes) != (after.role, after.votes) && !leads[1]
+            }
+            "ignore it" => {
+                (before.role, &before.log_terms, before.commit_index)
+                    == (after.role, &after.log_terms, after.commit_index)
+            }
+            "extend its log to entry" => {
+                Some(after.last_index) == index && before.last_index < after.last_index
+            }
+            "replace its entries from" => term_at_index(earlier) != term_at_index(node),
+            "commit up to entry" => {
+                Some(after.commit_index) == index && before.commit_index < after.commit_index
+            }
+            "not commit yet" => before.commit_index == after.commit_index,
+            "retry from entry" => peer.map(|peer| peer.next_index) == index,
+            "note that" => peer.map(|peer| peer.match_index) == index,
+            "restart its election timer" => {
+                node.election.is_some_and(|timer| timer.set == self.message.due)
+            }
+            "take note of it" => {
+                self.reply().is_none()
+                    && leads[0] == leads[1]
+                    && before.commit_index == after.commit_index
+            }
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! Tests of the picture that shows failure detectors and redundant workers (units).
+use super::PICTURE;
+use super::model::DetectorModel;
+use crate::frame::Frame;
+use crate::pictures::KnobChoice;
+use crate::pictures::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
+use crate::player::Player;
+use crate::text::Lang;
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::ids::NodeId;
+use switchyard_api::subject::PictureKind;
+use switchyard_api::view::Health;
+
+const MANY_MEMBERS: &str = "version: 1
+title: Many members
+until: 12s
+nodes: [{name: '<b>&a-member-with-a-very-long-name', count: 200}]
+policies: {detect: swim}
+script: [{at: 2s, crash: '<b>&a-member-with-a-very-long-name150'}]";
+const SINGLE_WORKER: &str = "version: 1
+title: One worker that comes back, and no latency
+until: 30s
+nodes: [{count: 1}]
+policies: {detect: phi_accrual}
+script: [{at: 3s, crash: w1}, {at: 20s, restart: w1}]";
+const FLEET: &str = "version: 1
+title: A fleet without a standby policy
+until: 20h
+nodes: [{count: 300, labels: {zone: a-zone-with-a-very-long-name}}, {count: 1}]
+redundancy: {needed: 280, mttf: 100h, repair: 1h, zone_mttf: 10h}";
+
+fn frame_at(player: &mut Player, millis: u64) -> Frame {
+    player.seek(Time(millis * 1_000));
+    player.frame()
+}
+
+#[test]
+fn picture_is_legible_for_every_scenario() {
+    assert_picture_invariants(PictureKind::Detector, &[MANY_MEMBERS, SINGLE_WORKER, FLEET]);
+}
+
+#[test]
+fn declared_deaths_match_the_detector_metrics() {
+    for key in ["detect-timeout", "detect-chen", "detect-swim", "detect-gossip", SINGLE_WORKER] {
+        for_each_frame(&mut player(key), 9, |frame| {
+            let model = DetectorModel::from_frame(frame).unwrap();
+            let metrics = frame.view.metrics.detector().unwrap();
+            let false_alarms =
+                model.death_verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count()
+                    as u64;
+            assert_eq!(
+                [false_alarms, model.death_verdicts.len() as u64 - false_alarms],
+                [metrics.false_alarms, metrics.detected],
+                "{key}"
+            );
+            let caption = (PICTURE.caption)(frame, Lang::En).text;
+            let focus = model.focused_worker;
+            assert!(
+                !caption.contains("has not declared")
+                    || focus.health == Health::Crashed && !focus.suspected
+            );
+            assert!(
+                !caption.starts_with("The monitor declared")
+                    || focus.health == Health::Crashed && focus.suspected
+            );
+        });
+    }
+}
+
+#[test]
+fn monitor_label_matches_the_workers_suspected_flag() {
+    for key in ["detect-swim", "detect-gossip"] {
+        let mut player = player(key);
+        for millis in [44_000, 30_000, 24_000, 20_500] {
+            let frame = frame_at(&mut player, millis);
+            let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
+            assert_eq!(
+                drawn.texts_of("member-0")[1] == "w3: dead",
+                frame.view.workers[2].suspected,
+                "{key} at {millis}"
+            );
+            assert_eq!(drawn.texts_of("member-3"), ["w3", "down"]);
+        }
+    }
+}
+
+#[test]
+fn an_unanswered_ping_is_drawn_with_its_three_steps() {
+    let drawn = RenderedPicture::render(
+        &frame_at(&mut player("detect-swim"), 21_990),
+        Lang::En,
+        DESKTOP_SIZE,
+    );
+    let steps: Vec<_> =
+        drawn.texts_of("").into_iter().filter(|text| text.contains("ping")).collect();
+    assert_eq!(steps, ["1. ping: no answer", "2. “ping w3 for me”", "3. ping"]);
+}
+
+#[test]
+fn suspicion_meets_the_threshold_when_a_worker_is_declared_dead() {
+    for key in ["detect-timeout", "detect-phi", "detect-chen"] {
+        let frame = frame_at(&mut player(key), 30_000);
+        let declared_dead_at =
+            DetectorModel::from_frame(&frame).unwrap().focused_verdict().unwrap().from;
+        let silences = frame.world().heartbeat_gaps(NodeId(2));
+        let (_, suspicion) =
+            silences.last().unwrap().iter().find(|point| point.0 == declared_dead_at).unwrap();
+        assert!((suspicion - 1.0).abs() < 1e-3, "{key}: {suspicion}");
+    }
+}
+
+#[test]
+fn unit_labels_match_the_view() {
+    for key in ["cold-standby", "common-cause", "shared-spares", "three-zones"] {
+        for_each_frame(&mut player(key), 24, |frame| {
+            let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
+            let view = frame.view.metrics.resilience.as_ref().unwrap();
+            for worker in &frame.view.workers {
+                let serves = worker.health == Health::Up && !view.spares.contains(&worker.id);
+                assert_eq!(
+                    drawn.texts_of(&format!("unit-{}", worker.id.0))[1] == "serving",
+                    serves,
+                    "{key}"
+                );
+            }
+            let is_up = view.availability.as_ref().unwrap().up;
+            assert_eq!(drawn.texts_of("service")[0] == "Service up", is_up);
+            assert!(
+                frame.view.over
+                    || (PICTURE.caption)(frame, Lang::En).text.contains("is down") != is_up
+            );
+        });
+    }
+}
+
+/// A knob is the scenario parameter that the picture lets the user adjust.
+#[test]
+fn each_knob_changes_the_result() {
+    let scenarios =
+        builtin::ALL_SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
+    for (key, config) in scenarios
+        .filter(|(_, it)| PictureKind::from_scenario(&it.scenario) == PictureKind::Detector)
+    {
+        let result = |choice: &KnobChoice| {
+            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            (PICTURE.caption)(&player.frame(), Lang::En)
+        };
+        let knob = (PICTURE.knob)(&config, Lang::En).unwrap();
+        let original = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().any(|choice| result(choice) != original), "{key}");
+    }
+}

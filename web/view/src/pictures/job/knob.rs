@@ -1,0 +1,58 @@
+//! The knob (adjustable setting) of the job picture. It controls whatever decides the makespan:
+//! speculation, placement, the order of tasks, or the speed of a node.
+
+use crate::numbers::format_trimmed;
+use crate::pictures::gantt_helpers::{policy_knob, truncate_name};
+use crate::pictures::knob::{Knob, KnobChoice};
+use crate::text::{Lang, Text};
+use switchyard_api::place::Place;
+use switchyard_api::queue::Queue;
+use switchyard_api::scenario::{Binding, Scenario};
+
+pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    // Speculative execution requires the scenario to have an end time.
+    if let Some(batch) = scenario.batch.as_ref().filter(|_| scenario.until.is_some()) {
+        let choice_label = |key: &str| {
+            lang.translate(if key == "true" { Text::JobKnobSpeculate } else { Text::JobKnobNever })
+        };
+        let choice = |key: &str| KnobChoice::new(choice_label(key), "batch.speculate", key);
+        return Some(Knob::categorical(
+            lang.translate(Text::JobKnobCopies),
+            &batch.speculate.to_string(),
+            &["false", "true"],
+            choice,
+        ));
+    }
+    let policies = &scenario.policies;
+    let first = scenario.nodes.first()?;
+    let tasks = || scenario.workload.iter().flat_map(|source| &source.tasks);
+    let nodes: usize = scenario.nodes.iter().map(|node| usize::from(node.count)).sum();
+    let placement_knob = |presets: &[&str]| {
+        policy_knob::<Place>(lang, Text::PlacementRule, policies.place.key(), presets)
+    };
+    Some(if policies.binding != Binding::Late || tasks().nth(nodes).is_none() {
+        let label = lang.translate_with(
+            Text::JobKnobSpeed,
+            &[&truncate_name(first.name.as_deref().unwrap_or("w1"))],
+        );
+        let choice = |speed: f64| {
+            KnobChoice::new(
+                format!("×{}", format_trimmed(speed, 3)),
+                "nodes.0.speed",
+                format_trimmed(speed, 3),
+            )
+        };
+        Knob::numeric(&label, first.speed, &[0.25, 0.5, 1.0, 2.0, 4.0], choice)
+    } else if tasks().any(|task| !task.after.is_empty()) {
+        placement_knob(&["first_fit", "heft", "cpop"])
+    } else if scenario.nodes.iter().any(|node| node.speed != first.speed) {
+        placement_knob(&["balancer", "assignment", "min_min", "max_min", "sufferage"])
+    } else {
+        policy_knob::<Queue>(
+            lang,
+            Text::QueueDiscipline,
+            policies.queue.key(),
+            &["fcfs", "sjf", "lpt"],
+        )
+    })
+}

@@ -1,0 +1,125 @@
+//! Tests of the picture that shows a job's tasks as tiles or as a dependency graph.
+
+use super::PICTURE;
+use crate::frame::Frame;
+use crate::pictures::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
+use crate::player::Player;
+use crate::text::Lang;
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::subject::PictureKind;
+
+fn frame_at(key: &str, seconds: u64) -> Frame {
+    let mut player = player(key);
+    player.seek(Time::NEVER);
+    player.seek(Time(seconds * 1_000_000));
+    player.frame()
+}
+
+fn caption_text(frame: &Frame) -> String {
+    (PICTURE.caption)(frame, Lang::En).text
+}
+
+#[test]
+fn picture_is_legible_for_every_scenario() {
+    let task =
+        |index: usize| format!("{{name: t{index}, work: 1s, after: [t{}]}}", (index - 1) / 3);
+    let tree = format!(
+        "version: 1\ntitle: tree\nnodes: [{{count: 4}}]\nworkload: [{{class: a, cpu: 0.5, tasks: [{{name: t0, work: 1s}}, {}]}}]",
+        (1..200).map(task).collect::<Vec<_>>().join(", ")
+    );
+    let edge_cases = [
+        &tree,
+        "version: 1\ntitle: large\nnodes: [{count: 1000}]\npolicies: {binding: late}\nbatch: {jobs: [\
+         {name: a, stages: [{tasks: 1200, service: {fixed: 2s}}]}, {name: b, arrival: 1s, stages: [{tasks: 2, service: {fixed: 1s}}]}]}",
+        "version: 1\ntitle: names\nuntil: 9s\nnodes: [{name: nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn}]\n\
+         script: [{at: 4s, crash: nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn}]\nworkload: [{class: a, tasks: [{name: a, work: 1us}, \
+         {name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h, after: [a]}]}]",
+    ];
+    assert_picture_invariants(PictureKind::Job, &edge_cases);
+}
+
+#[test]
+fn tiles_are_the_tasks_of_the_run() {
+    for key in ["mapreduce", "bags-min-min", "longest-first"] {
+        for_each_frame(&mut player(key), 12, |frame| {
+            let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
+            let view = &frame.view;
+            let stages = view.metrics.batch.iter().flat_map(|batch| &batch.jobs[0].stages);
+            let speculative_copies: u32 = stages.map(|stage| stage.copies).sum();
+            assert_eq!(
+                drawn.items_with_prefix("tile-Done").len() as u64,
+                view.tally.completed,
+                "{key}"
+            );
+            assert_eq!(
+                drawn.items_with_prefix("tile-Running").len() as u64,
+                view.tally.running - u64::from(speculative_copies),
+                "{key}"
+            );
+        });
+    }
+}
+
+#[test]
+fn task_is_drawn_right_of_its_dependencies_and_ticked_when_done() {
+    for_each_frame(&mut player("graph-heft"), 6, |frame| {
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
+        let boxes = drawn.items_with_prefix("vertex-");
+        for (vertex, (_, position)) in frame.session().graph().iter().zip(&boxes) {
+            assert!(
+                vertex.after.iter().all(|dependency| boxes[*dependency as usize].1.0 < position.0)
+            );
+        }
+        let ticked = drawn
+            .texts
+            .iter()
+            .filter(|(text, _, key)| key.starts_with("vertex-") && text.starts_with('✓'));
+        assert_eq!(boxes.len(), 10);
+        assert_eq!(ticked.count() as u64, frame.view.tally.completed);
+    });
+}
+
+#[test]
+fn speculative_copy_overtakes_the_straggler() {
+    let frame = frame_at("mapreduce", 138);
+    let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
+    assert_eq!([drawn.texts_of("runner-49"), drawn.texts_of("runner-64")], [["23 %"], ["71 %"]]);
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "would end at 302 s"));
+    assert_eq!(
+        caption_text(&frame),
+        "The copy of map-50 has overtaken the original: 71 % against 23 %."
+    );
+    assert_eq!(
+        caption_text(&frame_at("mapreduce", 420)),
+        "76 of 76 tasks are done. The makespan is 206 s."
+    );
+}
+
+#[test]
+fn picture_is_the_same_after_rewinding() {
+    let mut forward = player("mapreduce");
+    forward.seek(Time(100_000_000));
+    assert_eq!(
+        RenderedPicture::render(&forward.frame(), Lang::En, DESKTOP_SIZE),
+        RenderedPicture::render(&frame_at("mapreduce", 100), Lang::En, DESKTOP_SIZE)
+    );
+}
+
+#[test]
+fn the_knob_changes_the_makespan() {
+    // The knob is the one parameter that a viewer of the picture can adjust.
+    for key in ["mapreduce", "graph-heft", "bags-balancer", "longest-first", "three-nodes-fcfs"] {
+        let config = builtin::config(key).unwrap();
+        let result = |choice: &crate::pictures::KnobChoice| {
+            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            caption_text(&player.frame())
+        };
+        let results: Vec<_> =
+            (PICTURE.knob)(&config, Lang::En).unwrap().choices.iter().map(result).collect();
+        assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
+    }
+}

@@ -1,0 +1,276 @@
+//! The caption and the text description of the picture of replicated logs.
+
+use super::model::{Logs, RECENT_EVENTS_MAX, Row};
+use crate::frame::{Frame, StageSide};
+use crate::numbers::format_bytes;
+use crate::text::{Lang, Text};
+use crate::wording::caption::StageCaption;
+use crate::wording::unfinished_work::unfinished_sentence;
+use crate::wording::vocabulary::Vocabulary;
+use crate::wording::{describe_disk_faults, describe_violation, event_headline, invariant_text};
+use switchyard_api::clock::Duration;
+use switchyard_api::consensus::raft::Why;
+use switchyard_api::consensus::{DecisionKind, Flow, Index, Role};
+use switchyard_api::trace::{Event, EventKind, Site};
+use switchyard_api::view::Health;
+use switchyard_diagram::svg::Colour;
+
+/// The number of entries by which a follower may lag under a workload without being reported as
+/// behind.
+const NORMAL_LAG: u64 = 8;
+
+/// Returns the caption for the stage (the animated picture of the run).
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
+    let world = frame.world();
+    let view = &frame.view;
+    let logs = Logs::new(frame, &world);
+    if let Some(caption) = violation_caption(frame, lang, &logs) {
+        return caption;
+    }
+    let commit =
+        logs.rows.iter().map(|row| row.commit_index).fold(view.control_tally.entries, u64::max);
+    let has_committed_entries = |row: &&Row| {
+        row.last_index >= commit && row.first_conflict.is_none_or(|first| first > commit)
+    };
+    let counts = [
+        logs.rows.iter().filter(has_committed_entries).count() as u64,
+        logs.rows.len() as u64,
+        commit,
+    ]
+    .map(|it| it.to_string());
+    let with_counts = |text| lang.translate_with(text, &[&counts[0], &counts[1], &counts[2]]);
+    let first_note_in = |target_colour: Colour| {
+        let notes = logs.rows.iter().map(|row| (row, log_status_note(frame, lang, &logs, row)));
+        notes
+            .filter(|(_, (colour, _))| *colour == target_colour)
+            .map(|(row, (_, note))| {
+                lang.translate_with(Text::LogsNodeStatus, &[&row.node.name, &note])
+            })
+            .next()
+    };
+    let detail = first_note_in(Colour::Bad)
+        .or_else(|| first_note_in(Colour::Good))
+        .or_else(|| first_note_in(Colour::Text));
+    if view.over {
+        // Unfinished tasks are reported only for the current run, not for one that is compared with
+        // it.
+        let unfinished =
+            (frame.side == StageSide::Current).then(|| world.progress().unfinished).flatten();
+        let detail = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(detail);
+        return StageCaption {
+            text: with_counts(Text::LogsFinalSummary),
+            detail: detail.unwrap_or_default(),
+        };
+    }
+    let summary = event_caption(frame, lang).unwrap_or_else(|| match logs.leader() {
+        Some(leader) => lang.translate_with(
+            Text::LogsCaptionCommitted,
+            &[&leader.node.name, &leader.commit_index.to_string()],
+        ),
+        None if commit == 0 => lang.translate(Text::LogsCaptionStart).to_owned(),
+        None => lang.translate_with(Text::LogsCaptionLeaderless, &[&counts[2]]),
+    });
+    StageCaption {
+        text: summary,
+        detail: detail.unwrap_or_else(|| {
+            with_counts(if commit == 0 {
+                Text::LogsLeaderOverwritesRule
+            } else {
+                Text::LogsReplicatedCount
+            })
+        }),
+    }
+}
+
+pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
+    let world = frame.world();
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
+    let logs = Logs::new(frame, &world);
+    let row = |row: &Row| {
+        let [last, durable, commit] =
+            [row.last_index, row.durable, row.commit_index].map(|index| index.to_string());
+        let note = log_status_note(frame, lang, &logs, row).1;
+        lang.translate_with(
+            Text::LogsRow,
+            &[&row.node.name, role_label(vocabulary, row), &last, &durable, &commit, &note],
+        )
+    };
+    violation_caption(frame, lang, &logs)
+        .map(|caption| caption.text)
+        .into_iter()
+        .chain(logs.rows.iter().map(row))
+        .collect()
+}
+
+fn violation_caption(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
+    let violation = frame.view.broken?;
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
+    let description = match logs.violation_range {
+        Some((first, last)) if logs.has_lost_commits && first < last => {
+            let values = [
+                frame.replica_name(violation.replica),
+                vocabulary.term_label(violation.term),
+                range_label(lang, first, last),
+            ];
+            vocabulary.fill(Text::LogsCaptionLost, &[&values[0], &values[1], &values[2]])
+        }
+        _ => describe_violation(frame, lang, &violation),
+    };
+    let property = || {
+        lang.translate_with(
+            Text::LogsProperty,
+            &[lang.translate(invariant_text(violation.invariant))],
+        )
+    };
+    let detail = describe_disk_faults(frame, lang).into_iter().next().unwrap_or_else(property);
+    Some(StageCaption {
+        text: lang.translate_with(Text::LogsCaptionViolated, &[&description]),
+        detail,
+    })
+}
+
+/// Describes the most important recent event. In a run without a workload little else happens, so
+/// the last event stays in the caption.
+fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
+    let trace = frame.trace();
+    let view = &frame.view;
+    // A run without task classes has no workload.
+    let is_quiet = view.classes.is_empty();
+    let max_age = Duration::from_millis(if is_quiet { 25 } else { 800 });
+    let past = || {
+        trace
+            .until(view.next)
+            .rev()
+            .take(RECENT_EVENTS_MAX)
+            .filter(|event| caption_priority(event) > u8::from(!is_quiet))
+    };
+    let recent = past().take_while(|event| view.now.since(event.at) <= max_age);
+    let event = recent
+        .min_by_key(|event| u8::MAX - caption_priority(event))
+        .or_else(|| past().next().filter(|_| is_quiet))?;
+    if let (EventKind::Consensus { note: raft_decision }, Site::Control(id)) =
+        (&event.kind, event.site)
+        && let Why::CommitHeldBack { quorum_index, entry_term, term } = **raft_decision
+    {
+        let [index, old, current] =
+            [quorum_index.0, entry_term.0, term.0].map(|number| number.to_string());
+        return Some(lang.translate_with(
+            Text::LogsCaptionCommitDeferred,
+            &[&frame.replica_name(id), &index, &old, &current],
+        ));
+    }
+    Some(event_headline(frame, lang, event))
+}
+
+/// Returns the importance of `event` for the caption: 0 if it does not concern logs, 1 if a
+/// workload causes it constantly, and more for rarer events.
+fn caption_priority(event: &Event) -> u8 {
+    match &event.kind {
+        EventKind::Disk(_)
+        | EventKind::DiskLies { .. }
+        | EventKind::DiskForgot { .. }
+        | EventKind::DiskChanged { .. } => 4,
+        EventKind::ReplicaCrashed { .. }
+        | EventKind::ReplicaRestarted
+        | EventKind::NetworkCut { .. }
+        | EventKind::NetworkHealed => 2,
+        EventKind::Consensus { note: raft_decision } => match **raft_decision {
+            Why::SnapshotInstalled { .. } => 4,
+            Why::CommitHeldBack { .. } | Why::CommitAdvanced { from: Index::ZERO, .. } => 3,
+            Why::SnapshotSent { .. } | Why::AppendAccepted { cut_after: Some(_), .. } => 3,
+            Why::BecameLeader { .. } | Why::LogCompacted { .. } => 2,
+            Why::AppendRejected { .. }
+            | Why::CommitAdvanced { .. }
+            | Why::BecameCandidate { .. } => 1,
+            _ => 0,
+        },
+        // A milestone is the protocol-independent meaning of a decision.
+        other => match other.milestone() {
+            Some(DecisionKind::Became(Role::Leader, _)) => 2,
+            _ => 0,
+        },
+    }
+}
+
+pub fn role_label(vocabulary: Vocabulary, row: &Row) -> &'static str {
+    match row.node.health {
+        Health::Crashed => vocabulary.lang.translate(Text::Crashed),
+        Health::Paused => vocabulary.lang.translate(Text::Paused),
+        _ => vocabulary.role_label(row.node),
+    }
+}
+
+pub fn range_label(lang: Lang, first: u64, last: u64) -> String {
+    if first < last {
+        lang.translate_with(Text::LogsRange, &[&first.to_string(), &last.to_string()])
+    } else {
+        last.to_string()
+    }
+}
+
+/// Returns the most important note about a log. The colour distinguishes damage, repair, a
+/// difference from the leader, and the normal state.
+pub fn log_status_note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, String) {
+    let node = row.node;
+    let with_number = |text, number: u64| lang.translate_with(text, &[&number.to_string()]);
+    let damage = match node.disk_corrupted.first() {
+        Some(index) => Some(with_number(
+            if node.repairing { Text::LogsRepairing } else { Text::LogsCorrupt },
+            index.0,
+        )),
+        None if node.disk_forgot > 0 => {
+            Some(with_number(Text::LogsDiskLostWrites, node.disk_forgot.into()))
+        }
+        None if row.durable < row.reported_durable => Some(lang.translate_with(
+            Text::LogsOnlyInDiskCache,
+            &[&range_label(lang, row.durable + 1, row.reported_durable)],
+        )),
+        None if node.disk_misread > 0 => Some(with_number(Text::LogsAcceptedCorruptEntry, 0)),
+        None if node.disk_truncated > 0 => {
+            Some(with_number(Text::LogsTruncated, node.disk_truncated))
+        }
+        None => node.disk_full.then(|| with_number(Text::LogsFull, 0)),
+    };
+    // The view service and the spares of primary-backup keep no log.
+    let leader = logs.leader_of(row).filter(|_| node.details.is_none() || row.last_index > 0);
+    let allowed_lag = if frame.view.classes.is_empty() || row.is_down() { 0 } else { NORMAL_LAG };
+    // `flow` is the state of the leader's replication to this node.
+    match (damage, logs.peer(row).map(|peer| peer.flow), row.first_conflict, leader, row.repaired) {
+        (Some(damage), ..) => (Colour::Bad, damage),
+        (_, Some(Flow::Snapshot { received, bytes: total }), .., Some(leader), _)
+            if !row.is_down() && row.last_index < leader.snapshot_index =>
+        {
+            (
+                Colour::Good,
+                lang.translate_with(
+                    Text::LogsReceiving,
+                    &[&format_bytes(received as usize), &format_bytes(total as usize)],
+                ),
+            )
+        }
+        (_, _, Some(first), ..) => (Colour::Text, with_number(Text::LogsConflict, first)),
+        (.., Some(leader), _) if row.last_index + allowed_lag < leader.snapshot_index => {
+            (Colour::Text, with_number(Text::LogsNeedsSnapshot, row.last_index + 1))
+        }
+        (.., Some(leader), _) if row.last_index + allowed_lag < leader.last_index => {
+            (Colour::Text, with_number(Text::LogsBehind, row.last_index + 1))
+        }
+        (.., Some((index, from))) => (
+            Colour::Good,
+            lang.translate_with(
+                Text::LogsRepaired,
+                &[&index.to_string(), &frame.replica_name(from)],
+            ),
+        ),
+        (.., Some(_), _) if !row.is_down() => {
+            (Colour::MutedText, with_number(Text::LogsMatchesLeader, 0))
+        }
+        _ => (
+            Colour::MutedText,
+            with_number(
+                if row.last_index == 0 { Text::LogsEmpty } else { Text::LogsEndsAtIndex },
+                row.last_index,
+            ),
+        ),
+    }
+}

@@ -1,0 +1,165 @@
+//! Tests of the picture that shows how tasks are packed onto nodes.
+
+use super::model::Model;
+use super::{PICTURE, schedule};
+use crate::frame::Frame;
+use crate::pictures::test_support::{self, DESKTOP_SIZE, RenderedPicture};
+use crate::player::Player;
+use crate::text::Lang;
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::subject::PictureKind;
+use switchyard_api::view::Span;
+
+fn frame_at(key: &str, seconds: f64) -> Frame {
+    let mut player = test_support::player(key);
+    player.seek(Time::NEVER);
+    player.seek(Time((seconds * 1e6) as u64));
+    player.frame()
+}
+
+fn caption_text(frame: &Frame) -> String {
+    (PICTURE.caption)(frame, Lang::En).text
+}
+
+#[test]
+fn picture_is_legible_for_every_scenario() {
+    let edge_cases = [
+        "{version: 1, until: 3s, nodes: [{count: 1000, cpu: 4}], policies: {binding: late},
+          workload: [{cpu: 3, arrivals: {poisson: {rate: 30}}, service: {fixed: 1s}}]}",
+        "{version: 1, until: 2s, nodes: [{name: a node with a name that goes on and on, cpu: 500, memory: 0.5}],
+          policies: {binding: late, queue: drf}, script: [{at: 1500ms, crash: a node with a name that goes on and on}],
+          workload: [{class: <b>&一个很长很长很长很长很长很长的名字, memory: 0.001, arrivals: {poisson: {rate: 100}}, service: {fixed: 1h}}]}",
+        "{version: 1, until: 5s, nodes: [{count: 45, cpu: 2}], policies: {binding: late}, script: [{at: 0s, remove_node: w1}],
+          batch: {gangs: one_by_one, jobs: [{name: too large for this cluster, arrival: 1s, stages: [{tasks: 90, gang: 90, service: {fixed: 1s}}]}]}}",
+    ];
+    test_support::assert_picture_invariants(PictureKind::Packing, &edge_cases);
+}
+
+#[test]
+fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
+    let mut seen = 0;
+    test_support::for_each_frame(&mut test_support::player("packing-worst-fit"), 7, |frame| {
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
+        let session = frame.session();
+        let now = frame.view.now;
+        // A span is one stretch of a task's execution. `started` and `view.next` are event sequence
+        // numbers.
+        let is_running =
+            |span: &&Span| span.started < frame.view.next && span.end.is_none_or(|end| end > now);
+        let running: Vec<_> = session.spans().iter().filter(is_running).collect();
+        let blocks = drawn.items_with_prefix("task-");
+        assert_eq!(blocks.len(), running.len());
+        let x = |span: &Span| {
+            let (_, (x, _)) =
+                blocks.iter().find(|(key, _)| *key == span.task.0.to_string()).unwrap();
+            *x
+        };
+        for (left, right) in
+            running.iter().flat_map(|left| running.iter().map(move |right| (left, right)))
+        {
+            assert_eq!(x(left).total_cmp(&x(right)), left.node.cmp(&right.node));
+        }
+        assert!(
+            drawn
+                .texts
+                .iter()
+                .any(|(text, ..)| *text == format!("Waiting: {}", frame.view.tally.waiting))
+        );
+        assert!(
+            drawn.items_with_prefix("misfit-").is_empty()
+                || caption_text(frame).ends_with("fits on no node.")
+                || frame.view.over
+        );
+        seen += blocks.len();
+    });
+    assert!(seen > 20, "{seen}");
+}
+
+#[test]
+fn reservations_match_the_later_start_and_end_times() {
+    for (key, seconds, count) in [
+        ("easy-backfilling", 5.0, 1),
+        ("conservative-backfilling", 5.0, 3),
+        ("gang-backfill", 12.0, 1),
+    ] {
+        let frame = frame_at(key, seconds);
+        let session = frame.session();
+        let bars = schedule::bars(&Model::new(&frame, &session, Lang::En));
+        let reserved: Vec<_> = bars.iter().filter(|bar| bar.reserved_for.is_some()).collect();
+        assert_eq!(reserved.len(), count, "{key}");
+        for bar in reserved {
+            let span = session.spans().iter().find(|span| span.task == bar.task).unwrap();
+            assert_eq!(bar.start, span.start, "{key}");
+            assert_eq!(Some(bar.end), span.end, "{key}");
+            let processor_ranges = &bar.pieces;
+            assert!(!processor_ranges.is_empty());
+        }
+    }
+}
+
+#[test]
+fn deadlocked_gangs_are_reported_as_stuck() {
+    let frame = frame_at("gang-deadlock", 120.0);
+    let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
+    assert_eq!(
+        [drawn.items_with_prefix("held-0-").len(), drawn.items_with_prefix("held-1-").len()],
+        [4, 4]
+    );
+    assert_eq!(drawn.texts_of("waits-0-1"), ["A waits for room that B holds"]);
+    assert_eq!(drawn.texts_of("waits-1-0"), ["B waits for room that A holds"]);
+    assert!(
+        caption_text(&frame).contains("A and B are stuck. They hold 8 of 8 processors"),
+        "{}",
+        caption_text(&frame)
+    );
+    assert!(!caption_text(&frame_at("gang-deadlock", 10.0)).contains("stuck"));
+}
+
+#[test]
+fn captions_match_the_scenario_summaries() {
+    for (key, seconds, caption) in [
+        (
+            "easy-backfilling",
+            2.5,
+            "first needs 2 processors at once, and has a reservation at 10 s.",
+        ),
+        (
+            "easy-backfilling",
+            5.0,
+            "long is backfilled: it runs ahead of first, whose reservation begins at 10 s.",
+        ),
+        ("dominant-resource", 25.0, "Dominant shares: memory 67 %, processors 67 %."),
+        (
+            "team-queues",
+            20.0,
+            "vision holds 100 % of the cluster and is guaranteed 25 %: it borrows the rest.",
+        ),
+    ] {
+        assert_eq!(caption_text(&frame_at(key, seconds)), caption);
+    }
+}
+
+#[test]
+fn the_knob_changes_the_result() {
+    for key in [
+        "gang-deadlock",
+        "team-queues",
+        "easy-backfilling",
+        "share-taken-back",
+        "packing-vector",
+        "nine-in-ten",
+    ] {
+        let config = builtin::config(key).unwrap();
+        // The knob is the picture's control for rerunning the scenario with another value of one
+        // parameter.
+        let knob = (PICTURE.knob)(&config, Lang::En).unwrap();
+        let result = |choice: &crate::pictures::KnobChoice| {
+            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            (PICTURE.caption)(&player.frame(), Lang::En)
+        };
+        let baseline = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().any(|choice| result(choice) != baseline), "{key}");
+    }
+}

@@ -1,0 +1,198 @@
+use super::PICTURE;
+use crate::frame::Frame;
+use crate::pictures::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
+use crate::player::Player;
+use crate::text::Lang;
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::subject::PictureKind;
+use switchyard_api::trace::EventKind;
+
+/// Returns the state of the scenario `key` at `seconds`.
+fn frame_at(key: &str, seconds: f64) -> Frame {
+    let mut player = player(key);
+    player.seek(Time::NEVER);
+    player.seek(Time((seconds * 1e6) as u64));
+    player.frame()
+}
+
+fn caption_text(frame: &Frame) -> String {
+    (PICTURE.caption)(frame, Lang::En).text
+}
+
+#[test]
+fn picture_is_legible_for_every_scenario() {
+    let edge_cases = [
+        "version: 1\ntitle: no task\nuntil: 5s\nnodes: [{name: n}]\nworkload: [{class: a, tasks: [{arrival: 9s, work: 1s}]}]",
+        "version: 1\ntitle: flood\nuntil: 4s\nnodes: [{cpu: 12}]\npolicies: {binding: late, queue: feedback}\n\
+         workload: [{class: a, arrivals: {poisson: {rate: 200}}, service: {exponential: {mean: 1s}}}]",
+        "version: 1\ntitle: names\nuntil: 9s\nnodes: [{name: n}]\npolicies: {queue: round_robin}\nscript: [{at: 4s, crash: n}]\n\
+         workload: [{class: a, tasks: [{name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h}, \
+         {name: 很长很长很长很长很长很长很长很长的名字, work: 3s, deadline: 1s}, {work: 1us}]}]",
+    ];
+    assert_picture_invariants(PictureKind::Queue, &edge_cases);
+}
+
+#[test]
+fn the_blocks_are_the_tasks_that_have_not_ended() {
+    for key in ["feedback", "interactive", "processor-sharing", "domino-effect", "aging"] {
+        for_each_frame(&mut player(key), 7, |frame| {
+            let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
+            let tally = frame.view.tally;
+            let hidden: u64 =
+                drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
+            assert_eq!(
+                drawn.items_with_prefix("task-").len() as u64 + hidden,
+                tally.waiting + tally.running,
+                "{key}"
+            );
+        });
+    }
+}
+
+#[test]
+fn the_task_at_the_front_runs_next() {
+    for key in
+        ["round-robin-quantum", "weighted-jobs", "stride", "completely-fair", "starvation", "aging"]
+    {
+        let mut player = player(key);
+        let mut compared = 0;
+        player.seek(Time::NEVER);
+        let events: Vec<_> = player.frame().trace().iter().cloned().collect();
+        let starts = events.iter().filter_map(|event| match event.kind {
+            EventKind::TaskStarted { task, .. } if event.at > Time::ZERO => Some((event.at, task)),
+            _ => None,
+        });
+        for (at, task) in starts.take(30) {
+            player.seek(Time(at.0 - 1));
+            let frame = player.frame();
+            let waits = |id: &str| {
+                frame.view.workers[0].queue.tasks.iter().any(|queued| queued.id.0.to_string() == id)
+            };
+            let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
+            let front = drawn
+                .items_with_prefix("task-")
+                .into_iter()
+                .filter(|(id, _)| waits(id))
+                .max_by_key(|(_, at)| at.0 as i64);
+            if waits(&task.0.to_string()) {
+                assert_eq!(front.unwrap().0, task.0.to_string(), "{key} at {at}");
+                compared += 1;
+            }
+        }
+        assert!(compared > 1, "{key}");
+    }
+}
+
+/// Stallings, figure 9.5, feedback with q = 2^i.
+#[test]
+fn levels_and_waits_are_those_of_the_textbook() {
+    let frame = frame_at("feedback", 11.5);
+    let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
+    let position = |id: &str| {
+        drawn.items_with_prefix("task-").into_iter().find(|(key, _)| *key == id).unwrap().1
+    };
+    let [b, c, e] = ["1", "2", "4"].map(position);
+    assert!(e.1 < b.1);
+    assert!(b.1 == c.1);
+    assert!(c.0 < b.0);
+    let waits: Vec<_> = (0..5).flat_map(|row| drawn.texts_of(&format!("row-{row}"))).collect();
+    assert_eq!(waits, ["1 s", "6.5 s", "4.5 s", "4 s", "2.5 s"]);
+    assert_eq!(drawn.texts_of("figure")[1], "3.7 s");
+    assert_eq!(caption_text(&frame), "C used its whole time slice and is now on level 3.");
+}
+
+#[test]
+fn waits_leave_out_io_and_end_at_the_mean_of_the_run() {
+    assert_eq!(
+        RenderedPicture::render(&frame_at("interactive", 0.45), Lang::En, DESKTOP_SIZE)
+            .texts_of("row-0"),
+        ["0 s"]
+    );
+    let frame = frame_at("interactive", 120.0);
+    let mean = crate::pictures::gantt_helpers::seconds_label(frame.view.metrics.all.wait.mean);
+    assert!(
+        caption_text(&frame).ends_with(&format!("Mean wait: {mean}.")),
+        "{}",
+        caption_text(&frame)
+    );
+}
+
+#[test]
+fn shares_and_misses_are_those_of_the_run() {
+    let drawn = RenderedPicture::render(&frame_at("stride", 8.0), Lang::En, DESKTOP_SIZE);
+    let shares = ["row-0", "row-1", "row-2"].map(|row| drawn.texts_of(row)[0]);
+    assert_eq!(shares, ["25 % / 25 %", "13 % / 13 %", "63 % / 63 %"]);
+    for_each_frame(&mut player("rate-monotonic"), 6, |frame| {
+        assert_eq!(
+            RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE)
+                .items_with_prefix("missed-")
+                .len() as u64,
+            frame.view.metrics.missed
+        );
+    });
+}
+
+#[test]
+fn listed_io_bursts_are_detected_before_they_start() {
+    let tasks = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 5s, io_bursts: [{after: 3s, length: 2s}]}]}]}";
+    assert!(super::model::Model::from_frame(&frame_at(tasks, 1.0), Lang::En).has_io);
+}
+
+#[test]
+fn captions_describe_the_last_event_and_the_result() {
+    assert_eq!(
+        caption_text(&frame_at("shortest-remaining-time", 1.5)),
+        "P2 preempted P1, which had 7 s left."
+    );
+    assert_eq!(
+        caption_text(&frame_at("wrong-estimates", 21.0)),
+        "optimist took 20 s; the estimate was 2 s."
+    );
+    assert_eq!(
+        caption_text(&frame_at("convoy-fcfs", 40.0)),
+        "3 of 3 tasks are done after 30 s. Mean wait: 17 s."
+    );
+}
+
+/// The knob is the one setting that the user can change beside the picture.
+#[test]
+fn the_knob_changes_the_result() {
+    for key in [
+        "convoy-fcfs",
+        "round-robin-quantum",
+        "gaming",
+        "interactive",
+        "rate-monotonic",
+        "true-lengths",
+    ] {
+        let config = builtin::config(key).unwrap();
+        let result = |choice: &crate::pictures::KnobChoice| {
+            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            caption_text(&player.frame())
+        };
+        let results: Vec<_> =
+            (PICTURE.knob)(&config, Lang::En).unwrap().choices.iter().map(result).collect();
+        assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
+    }
+}
+
+#[test]
+fn tasks_that_wait_for_a_faulty_worker_have_their_sort_keys() {
+    for queue in ["fcfs", "sjf", "round_robin", "priority", "feedback", "stride"] {
+        for fault in ["pause", "crash"] {
+            let scenario = format!(
+                "version: 1\nuntil: 5s\nnodes: [{{name: n}}]\npolicies: {{queue: {queue}}}\n\
+                 script: [{{at: 1s, {fault}: n}}]\n\
+                 workload: [{{class: a, tasks: [{{work: 2s}}, {{arrival: 2s, work: 1s}}]}}]"
+            );
+            let frame = frame_at(&scenario, 3.0);
+            let waiting = super::model::Model::from_frame(&frame, Lang::En).waiting;
+            assert!(fault == "crash" || !waiting.is_empty(), "{queue}");
+            assert!(waiting.iter().all(|entry| entry.key < i64::MAX), "{queue}, {fault}");
+        }
+    }
+}

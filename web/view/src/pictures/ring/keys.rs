@@ -1,0 +1,172 @@
+//! Computes the owner of each key: the node to which a new instance of the current balancer sends
+//! it when all nodes are idle.
+
+use super::owners::{
+    AssignmentMethod, ITEMS_MAX, ItemState, Owners, RingItem, collect_ring_points,
+};
+use crate::frame::Frame;
+use crate::pictures::balance::columns::is_ejected;
+use crate::text::Text;
+use std::cell::RefCell;
+use std::rc::Rc;
+use switchyard_api::balance::{BalancePolicy, Context, Key, NodeState, Request};
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::ids::{NodeId, RegionId, Resources, TaskId};
+use switchyard_api::policy_internals::RingLayout;
+use switchyard_api::rng::Rng;
+use switchyard_api::trace::EventKind;
+use switchyard_api::view::Health;
+
+/// The balancers that hash.
+pub const HASHING_BALANCERS: [&str; 7] =
+    ["modulo_hash", "ketama", "ring_hash", "jump_hash", "maglev", "rendezvous", "bounded_load"];
+
+/// Everything that the owners depend on.
+#[derive(PartialEq)]
+struct OwnersQuery {
+    policy: BalancePolicy,
+    keys: u32,
+    /// The nodes before the last membership change, and now.
+    nodes: [Vec<NodeState>; 2],
+}
+
+thread_local! {
+    /// The last two results, one for each of two compared runs. Filling a Maglev table takes longer
+    /// than one animation frame.
+    static CACHE: RefCell<Vec<(OwnersQuery, Rc<Owners>)>> = const { RefCell::new(Vec::new()) };
+}
+
+pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
+    let view = &frame.view.balance_policy;
+    let mut policy =
+        BalancePolicy::new(view.key).filter(|_| HASHING_BALANCERS.contains(&view.key))?;
+    view.params.iter().try_for_each(|(key, value)| policy.set(key, value.clone())).ok()?;
+    let keys = frame
+        .session()
+        .scenario()
+        .workload
+        .iter()
+        .filter_map(|source| Some(source.keys.as_ref()?.count))
+        .max()?;
+    let now = nodes(frame);
+    now.iter().find(|node| node.eligible)?;
+    let before = nodes_before_change(frame, now.clone())
+        .filter(|nodes| nodes.iter().any(|node| node.eligible));
+    let query = OwnersQuery { policy, keys, nodes: [before.unwrap_or_else(|| now.clone()), now] };
+    CACHE.with_borrow_mut(|cache| {
+        if let Some((_, cached)) = cache.iter().find(|(cached_query, _)| *cached_query == query) {
+            return Some(Rc::clone(cached));
+        }
+        let owners = Rc::new(query.compute_owners()?);
+        cache.truncate(1);
+        cache.insert(0, (query, Rc::clone(&owners)));
+        Some(owners)
+    })
+}
+
+fn nodes(frame: &Frame) -> Vec<NodeState> {
+    let states = frame.view.workers.iter().map(|worker| {
+        let removed = worker.health == Health::Removed;
+        let up = !removed && !worker.suspected && !worker.cordoned && !is_ejected(frame, worker.id);
+        NodeState {
+            removed,
+            up,
+            eligible: up,
+            ..NodeState::idle(worker.id, worker.name.as_str(), worker.weight)
+        }
+    });
+    states.collect()
+}
+
+/// Returns `nodes` as they were before the last instant at which a node joined, left or was
+/// declared down.
+fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
+    let trace = frame.trace();
+    let mut change_time = None;
+    // The timeline marks notable events. `view.next` is the first event that has not happened yet.
+    let past = frame.timeline.marks().iter().rev().filter(|mark| mark.seq < frame.view.next);
+    for event in past.filter_map(|mark| mark.event(&trace)) {
+        let (node, removed, up) = match event.kind {
+            _ if change_time.is_some_and(|change_time| event.at < change_time) => break,
+            EventKind::NodeAdded { node } => (node, true, false),
+            EventKind::NodeRemoved { node } => (node, false, true),
+            // A recovery has no timeline mark. A node that was declared down and is no longer
+            // suspected has recovered.
+            EventKind::NodeDown { node, .. } => (node, false, frame.worker(node)?.suspected),
+            _ => continue,
+        };
+        let state = nodes.get_mut(node.index())?;
+        state.removed = removed;
+        state.up = up;
+        state.eligible = up;
+        change_time = Some(event.at);
+    }
+    Some(nodes)
+}
+
+impl OwnersQuery {
+    fn compute_owners(&self) -> Option<Owners> {
+        let Self { policy, keys, nodes } = self;
+        // Limit the number of keys, because rendezvous hashing hashes every key with every node.
+        let count = (*keys).min((60_000 / nodes[1].len()).clamp(50, ITEMS_MAX) as u32);
+        // Compare with modulo hashing, or with Ketama if the policy is modulo hashing itself.
+        let other = BalancePolicy::new(
+            HASHING_BALANCERS[usize::from(policy.key() == HASHING_BALANCERS[0])],
+        )?;
+        let [[from, to], [other_from, other_to]] = [policy, &other]
+            .map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
+        let circles = nodes.each_ref().map(|nodes| RingLayout::from_policy(policy, nodes));
+        let to_item = |(number, (from, to))| {
+            let position = circles[1]
+                .as_ref()
+                .map_or(0.0, |circle| circle.key_position(Key::Numbered(number)));
+            RingItem { number, position, from, to, state: ItemState::Present }
+        };
+        let on_ring = |side: usize| {
+            let ring_points = circles[side].iter().flat_map(RingLayout::points);
+            collect_ring_points(ring_points.filter(|(_, node)| nodes[side][node.index()].eligible))
+        };
+        Some(Owners {
+            method: AssignmentMethod::Balancer(policy.clone()),
+            alternative: (
+                AssignmentMethod::Balancer(other),
+                other_from.iter().zip(&other_to).map(|(a, b)| a != b).collect(),
+            ),
+            items: (0..).zip(from.into_iter().zip(to)).map(to_item).collect(),
+            total: *keys as usize,
+            item_noun: Text::RingKeys,
+            members: nodes.each_ref().map(|states| {
+                states.iter().filter(|node| node.eligible).map(|node| node.id).collect()
+            }),
+            points: [0, 1].map(on_ring),
+            transfers: Vec::new(),
+        })
+    }
+}
+
+/// Returns the node that `policy` picks for each of the first `count` keys.
+fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId> {
+    let mut balancer = policy.build();
+    let rng = &mut Rng::from_key(0, [0, 0]);
+    let mut cx = Context {
+        now: Time::ZERO,
+        rng,
+        distance: &|_, _| Duration::ZERO,
+        kilometres: &|_, _| None,
+        // The candidates' scores are not recorded.
+        why: None,
+    };
+    let request = |number| Request {
+        task: TaskId(0),
+        // The task is not part of a task graph.
+        vertex: None,
+        work: Duration::ZERO,
+        key: Key::Numbered(number),
+        region: RegionId(0),
+        demand: Resources::default(),
+        weight: 1,
+    };
+    (0..count)
+        .map(|number| balancer.pick(&mut cx, &request(number), nodes).unwrap_or_default())
+        .collect()
+}

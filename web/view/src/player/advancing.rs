@@ -1,0 +1,86 @@
+//! One frame of playback: real time becomes simulated time, and the run advances by that much.
+
+use super::protocols::ProtocolLanes;
+use super::{BATCH_STEPS, Player};
+use crate::speed::TimeRemainder;
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::session::AdvanceOutcome;
+
+/// The maximum real time that one frame accounts for, so that the run does not jump ahead after a
+/// stall.
+const FRAME_TIME_MAX: Duration = Duration::from_millis(100);
+
+impl Player {
+    /// Advances playback by `elapsed` real time. `is_out_of_time` reports when this frame's
+    /// computation budget is spent. Playback pauses at the end of the run.
+    pub fn advance(&mut self, elapsed: Duration, mut is_out_of_time: impl FnMut() -> bool) {
+        let elapsed = elapsed.min(FRAME_TIME_MAX);
+        let (speed, limit) = self.current_speed_and_end();
+        self.slow_motion.advance(elapsed, self.speed);
+        let simulated = speed.to_simulated(elapsed, &mut self.carry);
+        let simulated =
+            self.pace.map_or(simulated, |pace| simulated.min(pace.to_simulated(elapsed)));
+        // The run waits for its lanes, so that they are never shown at different times.
+        if !self.catch_up(&mut is_out_of_time) {
+            self.cannot_keep_up = !self.is_behind_playhead();
+            self.carry = TimeRemainder::default();
+            return;
+        }
+        let target_cue = self.target_cue.unwrap_or(Time::NEVER);
+        let to = (self.session.borrow().now() + simulated).min(limit).min(target_cue);
+        let has_pace_ended = self.simulate_until(to, &mut is_out_of_time);
+        if self.session.borrow().now() >= target_cue {
+            self.set_playing(false);
+        }
+        self.cannot_keep_up |= !self.catch_up(&mut is_out_of_time);
+        self.playing &= !self.is_over();
+        let has_violation = self.session.borrow().world().violation().is_some()
+            || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation);
+        if has_violation && !self.stopped_at_violation {
+            self.playing = false;
+            self.stopped_at_violation = true;
+        }
+        if has_pace_ended {
+            // Building a frame sets the pace, and the caller may not build one before advancing.
+            self.frame();
+        }
+    }
+
+    /// Simulates up to `to`, a stop condition or the end of the time budget. Returns true if it
+    /// stopped earlier because the pace has ended.
+    fn simulate_until(&mut self, mut to: Time, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+        let mut session = self.session.borrow_mut();
+        let steps = if self.pace.is_some() { 1 } else { BATCH_STEPS };
+        let mut has_pace_ended = false;
+        self.cannot_keep_up = false;
+        loop {
+            let first = session.world().next_seq();
+            let advanced = if !self.stop_conditions.is_empty() {
+                session.advance_until(to, steps, &mut self.stop_conditions)
+            } else if session.advance(to, steps) {
+                AdvanceOutcome::Arrived
+            } else {
+                AdvanceOutcome::Paused
+            };
+            let next = session.world().next_seq();
+            let mut events = session.trace().since(first).take_while(|event| event.seq < next);
+            if self.pace.is_some_and(|pace| events.any(|event| pace.ends_at(event))) {
+                has_pace_ended = true;
+                to = session.now();
+            }
+            if let AdvanceOutcome::Stopped(hit) = advanced {
+                let condition = self.stop_conditions.predicates().nth(hit.sentence);
+                self.stop_hit = condition.map(|condition| (condition.text().to_owned(), hit.event));
+                self.playing = false;
+            }
+            if advanced != AdvanceOutcome::Paused {
+                return has_pace_ended;
+            }
+            if is_out_of_time() {
+                self.cannot_keep_up = true;
+                self.carry = TimeRemainder::default();
+                return has_pace_ended;
+            }
+        }
+    }
+}

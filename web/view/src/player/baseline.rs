@@ -1,0 +1,227 @@
+//! The baseline: a run that differs from the played one in one setting. A second player keeps it at
+//! the playhead's time, so that both runs can be drawn over the same period.
+
+use super::Player;
+use super::recording::Recording;
+use crate::frame::Frame;
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::session::Deed;
+
+impl Player {
+    /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
+    /// and has no other baseline.
+    pub fn set_default_baseline(&mut self, vary: impl FnOnce(&RunConfig) -> Option<RunConfig>) {
+        if self.lookahead.is_none() || self.baseline.is_some() || self.recordings.previous.is_some()
+        {
+            return;
+        }
+        let Some(config) = vary(self.session.borrow().config()) else { return };
+        if self.shows_system() {
+            self.recordings.previous = Recording::new(config, None);
+        } else {
+            self.baseline = start_baseline(config);
+        }
+    }
+
+    /// Starts `config`, which is `origin` with one setting changed, and compares the two. What has
+    /// been simulated of `origin` is reused.
+    ///
+    /// # Errors
+    /// Returns an error if `config` is invalid, like [`Player::load`].
+    pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
+        // `Deed::Edited` is the undoable action of changing the scenario.
+        let follows_variant = self.variant_run_id == Some(self.run_id)
+            && self.session.borrow().next_undo_action() == Some(&Deed::Edited);
+        if self.shows_system() {
+            self.load_system_variant(config, origin)?;
+        } else {
+            self.load_with_baseline(config, origin)?;
+        }
+        self.variant_run_id = Some(self.run_id);
+        // Consecutive changes, as from dragging a slider, form a single undo step.
+        if follows_variant {
+            self.session.borrow_mut().merge_last_action();
+        }
+        Ok(())
+    }
+
+    fn load_with_baseline(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
+        let baseline = self.baseline.take();
+        let lookahead = self.lookahead.take();
+        let is_varied = config != origin;
+        if let Err(problem) = self.load(config) {
+            self.baseline = baseline;
+            self.lookahead = lookahead;
+            return Err(problem);
+        }
+        let baseline = baseline.filter(|player| *player.session.borrow().config() == origin);
+        if is_varied {
+            self.baseline = baseline.or_else(|| start_baseline(origin));
+            if let Some(baseline) = &mut self.baseline {
+                baseline.adopt_lookahead(lookahead);
+            }
+        } else {
+            self.adopt_lookahead(baseline.and_then(|player| player.lookahead));
+        }
+        Ok(())
+    }
+
+    /// Returns the baseline's player, unless results are hidden or the user's inputs have made the
+    /// runs differ in more than one setting.
+    pub(super) fn active_baseline(&self) -> Option<&Self> {
+        let is_comparable = self.lookahead.is_some() && self.session.borrow().inputs().is_empty();
+        self.baseline.as_deref().filter(|_| is_comparable)
+    }
+
+    /// Returns the baseline's frame at the playhead.
+    pub(super) fn baseline_frame(&mut self) -> Option<Frame> {
+        self.active_baseline()?;
+        let target = self.baseline_target();
+        let baseline = self.baseline.as_mut()?;
+        if let Some(to) = target {
+            baseline.seek(to);
+        }
+        Some(baseline.frame())
+    }
+
+    /// Moves the baseline towards the playhead until `is_out_of_time` returns true. Returns whether
+    /// it has arrived.
+    pub(super) fn catch_up_baseline(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+        let (Some(to), Some(baseline)) = (self.baseline_target(), &mut self.baseline) else {
+            return true;
+        };
+        baseline.seek_target = Some(to);
+        baseline.continue_seek(to, is_out_of_time)
+    }
+
+    /// Returns whether playback must go on for the baseline, which may end later than the run.
+    pub(super) fn is_baseline_running(&self) -> bool {
+        self.active_baseline().is_some_and(|baseline| !baseline.is_over())
+            && !self.is_at_timeline_end()
+    }
+
+    /// Returns the time that the baseline has to seek, if any.
+    fn baseline_target(&self) -> Option<Time> {
+        let baseline = self.active_baseline()?;
+        let [run, other] = [self, baseline].map(|player| player.session.borrow());
+        // Even a seek to time zero would process the first events.
+        if run.world().steps() == 0 && other.world().steps() == 0 && run.now() == other.now() {
+            return None;
+        }
+        // The result compares whole runs. A baseline whose end is unknown may never end.
+        let has_end = baseline.lookahead.as_ref().is_some_and(|run| run.final_frame.is_some());
+        Some(if has_end && self.is_at_timeline_end() { Time::NEVER } else { run.now() })
+    }
+
+    /// Returns whether the playhead can go no further. Without a time limit, the timeline ends with
+    /// the run.
+    fn is_at_timeline_end(&self) -> bool {
+        let session = self.session.borrow();
+        let limit = session.world().end_time();
+        session.is_over() && (limit == Time::NEVER || session.now() >= limit)
+    }
+}
+
+fn start_baseline(config: RunConfig) -> Option<Box<Player>> {
+    let mut player = Box::new(Player::new(config).ok()?);
+    player.set_lookahead_enabled(true);
+    Some(player)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard_api::builtin;
+    use switchyard_api::clock::Duration;
+    use switchyard_api::scenario::{Input, Scenario};
+
+    /// Returns a player that compares `mapreduce` with a run without copies, and that scenario.
+    fn compared_player() -> (Player, Scenario) {
+        let scenario = builtin::scenario("mapreduce").unwrap();
+        let slower = scenario.with(&[("batch.speculate", "false")]).unwrap();
+        let mut player = Player::new(scenario).unwrap();
+        player.set_lookahead_enabled(true);
+        player.set_default_baseline(|_| Some(slower.clone().into()));
+        (player, slower)
+    }
+
+    #[test]
+    fn the_baseline_follows_the_playhead_before_either_end_is_known() {
+        let (mut player, slower) = compared_player();
+        for at in [0, 150, 20, 300].map(|seconds| Time(seconds * 1_000_000)) {
+            let mut alone = Player::new(slower.clone()).unwrap();
+            alone.seek(at);
+            player.seek(at);
+            let baseline = player.frame().baseline.clone().unwrap();
+            assert_eq!(baseline.view.now, at);
+            assert!(baseline.session().fingerprint() == alone.frame().session().fingerprint());
+        }
+    }
+
+    #[test]
+    fn playback_goes_on_until_the_slower_run_has_ended() {
+        let (mut player, _) = compared_player();
+        player.slow_motion.enabled = true;
+        player.frame_after_lookahead();
+        player.seek(Time(210_000_000));
+        // Fast-forward brings the remaining 152 s down to less than 30 s.
+        for _ in 0..300 {
+            assert_eq!(player.frame().at_end(), !player.is_playing());
+            if !player.is_playing() {
+                break;
+            }
+            player.advance(Duration::from_millis(100), || false);
+        }
+        let frame = player.frame();
+        assert!(frame.at_end());
+        assert!((361.0..370.0).contains(&frame.view.now.as_secs_f64()));
+    }
+
+    #[test]
+    fn one_undo_reverts_consecutive_variants() {
+        let origin = builtin::scenario("convoy-fcfs").unwrap();
+        let mut player = Player::new(origin.clone()).unwrap();
+        for queue in ["sjf", "srtf", "lifo"] {
+            let variant = origin.with(&[("policies.queue", queue)]).unwrap();
+            player.load_variant(variant.into(), origin.clone().into()).unwrap();
+        }
+        assert!(player.undo_or_redo(false).is_some());
+        assert!(*player.frame().session().scenario() == origin);
+    }
+
+    #[test]
+    fn first_variant_after_a_reload_can_be_undone() {
+        let origin = builtin::scenario("convoy-fcfs").unwrap();
+        let [reloaded, variant] =
+            ["sjf", "lifo"].map(|queue| origin.with(&[("policies.queue", queue)]).unwrap());
+        let mut player = Player::new(reloaded.clone()).unwrap();
+        player.baseline = start_baseline(origin.clone().into());
+        player.load_variant(variant.into(), origin.into()).unwrap();
+        assert!(player.undo_or_redo(false).is_some());
+        assert!(*player.frame().session().scenario() == reloaded);
+    }
+
+    #[test]
+    fn a_run_that_is_changed_by_hand_has_no_baseline() {
+        let origin = builtin::scenario("convoy-fcfs").unwrap();
+        let mut player = Player::new(origin.clone()).unwrap();
+        player
+            .load_variant(
+                origin.with(&[("policies.queue", "sjf")]).unwrap().into(),
+                origin.clone().into(),
+            )
+            .unwrap();
+        assert_eq!(
+            *player.frame_after_lookahead().baseline.as_ref().unwrap().session().scenario(),
+            origin
+        );
+        assert!(player.load_variant(RunConfig::default(), origin.into()).is_err());
+        assert!(
+            player.frame_after_lookahead().baseline.is_some(),
+            "a value that is refused leaves the comparison"
+        );
+        player.apply_input(Input::Pause(player.view().workers[0].name.clone())).unwrap();
+        assert!(player.frame_after_lookahead().baseline.is_none());
+    }
+}

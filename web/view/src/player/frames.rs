@@ -1,0 +1,125 @@
+//! The frame that the player builds for the time of its playhead.
+
+use super::Player;
+use super::lookahead::Lookahead;
+use super::pace::Pace;
+use crate::follow::followed_task;
+use crate::frame::{ComparedBranch, Frame, FrameData, StageSide};
+use crate::race::LaneSessions;
+use crate::ticks;
+use std::cell::OnceCell;
+use std::rc::Rc;
+use switchyard_api::clock::Time;
+use switchyard_api::session::diff_views;
+
+impl Player {
+    /// Returns the frame after all lanes have caught up, however long that takes.
+    pub fn frame_after_catch_up(&mut self) -> Frame {
+        self.sync_protocols();
+        self.catch_up(|| false);
+        self.frame()
+    }
+
+    /// Builds the frame that all panels show for the current time.
+    pub fn frame(&mut self) -> Frame {
+        let baseline = self.baseline_frame();
+        let [system, compared_system] = self.system_frames();
+        if self.protocols.is_some() || self.session.borrow().scenario().compare.is_some() {
+            self.sync_protocols();
+        }
+        let session = self.session.borrow();
+        let script = &session.scenario().script;
+        self.timeline.catch_up(session.revision(), session.trace(), [script, session.inputs()]);
+        if let Some(cues) = &mut self.cues {
+            cues.update(session.revision(), session.trace());
+        }
+        let view = session.view();
+        match &self.protocols {
+            Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
+            // The sandbox has its own pace.
+            None if self.is_sandbox => self.slow_motion.stop(),
+            None => self.slow_motion.observe(&view, &self.timeline),
+        }
+        let compared_state = session.compared_branch().and_then(|branch| {
+            let revision = session.revision_of(branch)?;
+            self.compared_timeline.catch_up(
+                revision,
+                session.trace_of(branch)?,
+                [script, session.inputs_of(branch)?],
+            );
+            Some((branch, revision, session.compared_view()?))
+        });
+        let branch_differences = Rc::new(
+            compared_state.as_ref().map_or_else(Default::default, |(_, _, compared_view)| {
+                diff_views(&view, compared_view)
+            }),
+        );
+        let simulated_until = session.simulated_until();
+        let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
+        let system_end = system.as_ref().and_then(|system| Some(system.run.end.as_ref()?.view.now));
+        let known_end = final_frame.as_ref().map(|end| end.view.now).or(system_end);
+        let timeline_end = match view.until {
+            Time::NEVER if view.over => simulated_until.max(Time(1)),
+            Time::NEVER => known_end
+                .map_or_else(|| ticks::timeline_end(simulated_until), |end| end.max(Time(1))),
+            until if self.timeline_grows => until.min(ticks::doubling_end(simulated_until)),
+            until => until,
+        };
+        let data = FrameData {
+            // The side tells the pictures of a side-by-side comparison apart.
+            side: StageSide::Current,
+            run_id: self.run_id,
+            picture_kind: self.picture_kind,
+            unused_setting_notes: self.notes.get(self.run_id, &session),
+            followed_task: followed_task(&session, &view, self.is_sandbox),
+            is_speed_auto: !self.is_speed_chosen && self.has_auto_speed(),
+            has_auto_speed: self.has_auto_speed(),
+            step_cache: OnceCell::new(),
+            playing: self.playing,
+            speed: self.current_speed_and_end().0,
+            chosen_speed: self.speed,
+            cannot_keep_up: self.cannot_keep_up,
+            simulated_until,
+            timeline_end,
+            revision: session.revision(),
+            undo_redo: [session.next_undo_action().cloned(), session.next_redo_action().cloned()],
+            stop_conditions: self
+                .stop_conditions
+                .predicates()
+                .map(|predicate| predicate.text().to_owned())
+                .collect(),
+            compared: None,
+            branch_differences,
+            branch: session.branch(),
+            branches: session.branches(),
+            timeline: self.timeline.clone(),
+            view,
+            race_lanes: self.race_lanes.as_ref().map(LaneSessions::snapshots),
+            protocol_frames: Vec::new(),
+            cues: self.cues.clone(),
+            is_looking_ahead: self.is_looking_ahead(),
+            final_frame,
+            baseline,
+            system,
+            session: Rc::clone(&self.session),
+        };
+        let compared = compared_state.map(|(branch, revision, view)| ComparedBranch {
+            frame: Frame(Rc::new(FrameData {
+                revision,
+                branch,
+                system: compared_system,
+                ..data.for_side(StageSide::Compared, view, self.compared_timeline.clone())
+            })),
+            differing_inputs: session.differing_inputs().cloned().unwrap_or_default(),
+            branch_point: session.branch_point().cloned(),
+        });
+        let protocol_frames =
+            self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
+        let mut frame = Frame(Rc::new(FrameData { compared, protocol_frames, ..data }));
+        self.pace = Pace::for_frame(&frame, self.is_sandbox);
+        if let Some((pace, data)) = self.pace.zip(Rc::get_mut(&mut frame.0)) {
+            data.speed = data.speed.min(pace.speed());
+        }
+        frame
+    }
+}

@@ -1,0 +1,174 @@
+//! The history of the player, which plays back a run: undo and redo, branches (alternative
+//! histories), stop conditions, and jumps to events.
+
+use super::{BATCH_STEPS, Player, STOP_CONDITIONS_MAX, sandbox};
+use crate::speed::TimeRemainder;
+use switchyard_api::clock::Time;
+use switchyard_api::ids::Seq;
+use switchyard_api::predicate::{EventCategory, ParseError, Predicate};
+use switchyard_api::session::{ActionRejected, AdvanceOutcome, BranchId, UserAction, Watch};
+
+impl Player {
+    /// Resets the per-run state after another scenario has been loaded.
+    pub(super) fn reset_after_load(&mut self) {
+        self.run_id += 1;
+        // The time that playback carries over from rounding.
+        self.carry = TimeRemainder::default();
+        self.cannot_keep_up = false;
+        self.stopped_at_violation = false;
+        self.slow_motion.reset();
+        // Drop the side runs: those of compared policies, the one simulated ahead, and the one from
+        // before a setting was changed.
+        self.race_lanes = None;
+        self.lookahead = None;
+        self.baseline = None;
+        self.recordings.clear();
+        self.is_sandbox = sandbox::is_sandbox(self.session.borrow().scenario());
+        self.set_auto_speed();
+        self.stop_hit = None;
+        self.seek_target = None;
+        // A share link's event hashes apply only to its own run.
+        self.link_fingerprints = None;
+        // The presentation's cues (key moments) will be collected again for the new run.
+        self.cues = None;
+        // Drop stop conditions that use names which the new scenario lacks.
+        let session = self.session.borrow();
+        self.picture_kind = switchyard_api::subject::PictureKind::from_scenario(session.scenario());
+        let names = session.names();
+        let remaining = self
+            .stop_conditions
+            .predicates()
+            .filter(|predicate| predicate.check_names(&names).is_ok())
+            .cloned();
+        self.stop_conditions = Watch::new(remaining.collect::<Vec<_>>());
+    }
+
+    /// Undoes the last action, or redoes one if `redo` is set. If there was such an action, pauses
+    /// and returns it.
+    pub fn undo_or_redo(&mut self, redo: bool) -> Option<UserAction> {
+        let at = self.target_time();
+        let previous_run = self.session.borrow().run_id();
+        let action =
+            if redo { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };
+        if action.is_some() {
+            self.playing = false;
+            self.carry = TimeRemainder::default();
+        }
+        if self.session.borrow().run_id() != previous_run {
+            if self.recordings.is_designing {
+                self.reset_after_edit(at);
+            } else {
+                self.reset_after_load();
+            }
+        }
+        action
+    }
+
+    /// Returns the ID of the current run; see `FrameData::run_id`.
+    pub fn run_id(&self) -> u32 {
+        self.run_id
+    }
+
+    /// Pauses the run when `condition` becomes true. A new condition is ignored if there are
+    /// already [`STOP_CONDITIONS_MAX`].
+    ///
+    /// # Errors
+    /// Returns an error, with its position, if `condition` cannot be parsed or uses an unknown
+    /// name.
+    pub fn stop_when(&mut self, condition: &str) -> Result<(), ParseError> {
+        let predicate = Predicate::parse(condition)?;
+        let session = self.session.borrow();
+        predicate.check_names(&session.names())?;
+        let others = self
+            .stop_conditions
+            .predicates()
+            .filter(|other| other.text() != predicate.text())
+            .cloned();
+        self.stop_conditions = Watch::new(
+            others.chain([predicate.clone()]).take(STOP_CONDITIONS_MAX).collect::<Vec<_>>(),
+        );
+        Ok(())
+    }
+
+    /// Returns the stop conditions as the user wrote them.
+    pub fn stop_conditions(&self) -> impl Iterator<Item = &str> {
+        self.stop_conditions.predicates().map(Predicate::text)
+    }
+
+    /// Removes the stop condition at `index`.
+    pub fn remove_stop_condition(&mut self, index: usize) {
+        let remaining =
+            self.stop_conditions.predicates().enumerate().filter(|(other, _)| *other != index);
+        self.stop_conditions =
+            Watch::new(remaining.map(|(_, predicate)| predicate.clone()).collect::<Vec<_>>());
+    }
+
+    /// Takes the stop condition that has just paused the run, with the event that satisfied it.
+    pub fn take_stop_hit(&mut self) -> Option<(String, Seq)> {
+        self.stop_hit.take()
+    }
+
+    /// Jumps to the next or previous event of `kind`, and pauses. Returns `None` if there is none,
+    /// or if none was found before `is_out_of_time` returned true.
+    pub fn jump_to_event(
+        &mut self,
+        kind: EventCategory,
+        forward: bool,
+        mut is_out_of_time: impl FnMut() -> bool,
+    ) -> Option<Seq> {
+        self.playing = false;
+        self.seek_target = None;
+        self.carry = TimeRemainder::default();
+        let mut session = self.session.borrow_mut();
+        let recorded =
+            if forward { session.next_simulated_event(kind) } else { session.previous_event(kind) };
+        if recorded.is_some() || !forward {
+            if let Some(seq) = recorded {
+                session.seek_to_event(seq);
+            }
+            return recorded;
+        }
+        let start_time = session.now();
+        let mut watch = Watch::new([Predicate::on_event(kind)]);
+        loop {
+            match session.advance_until(Time::NEVER, BATCH_STEPS, &mut watch) {
+                AdvanceOutcome::Stopped(hit) => return Some(hit.event),
+                AdvanceOutcome::Paused if !is_out_of_time() => {}
+                _ => break,
+            }
+        }
+        session.seek(start_time);
+        None
+    }
+
+    /// Shows another branch.
+    pub fn switch_branch(&mut self, branch: BranchId) {
+        self.session.borrow_mut().switch_branch(branch);
+    }
+
+    /// Creates a branch at the current time.
+    pub fn fork(&mut self) {
+        self.session.borrow_mut().fork();
+    }
+
+    /// Renames a branch.
+    ///
+    /// # Errors
+    /// Returns an error if the session rejects the name.
+    pub fn rename_branch(&mut self, branch: BranchId, name: &str) -> Result<(), ActionRejected> {
+        self.session.borrow_mut().rename_branch(branch, name)
+    }
+
+    /// Deletes a branch.
+    ///
+    /// # Errors
+    /// Returns an error if the branch cannot be deleted.
+    pub fn delete_branch(&mut self, branch: BranchId) -> Result<(), ActionRejected> {
+        self.session.borrow_mut().delete_branch(branch)
+    }
+
+    /// Compares the current branch with `branch`, or ends the comparison if it is `None`.
+    pub fn compare_branch(&mut self, branch: Option<BranchId>) {
+        self.session.borrow_mut().compare(branch);
+    }
+}

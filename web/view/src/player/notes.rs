@@ -1,0 +1,69 @@
+//! A cache for the notes (warnings to the user) about settings that currently have no effect.
+//! Computing them reads every task, so they are reused until the policies may have changed.
+
+use std::rc::Rc;
+use switchyard_api::scenario::Note;
+use switchyard_api::session::Session;
+
+#[derive(Default)]
+pub(super) struct NotesCache {
+    /// The cache key: the run ID, the revision of its history, and the numbers of the scenario's
+    /// script steps that were due and skipped.
+    key: Option<(u32, u64, usize, usize)>,
+    notes: Rc<[Note]>,
+}
+
+impl NotesCache {
+    pub fn get(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
+        let scenario = session.scenario();
+        let inputs = session.inputs();
+        let now = session.now();
+        let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
+        let key = Some((run, session.revision(), due, session.world().skipped_steps().len()));
+        if self.key != key {
+            let mut notes = session.config().notes_at(now, inputs);
+            // After the user has acted, a skipped step is no mistake of the scenario.
+            if inputs.is_empty() {
+                notes = session.world().append_skipped_step_notes(notes);
+            }
+            *self = Self { key, notes: notes.into() };
+        }
+        Rc::clone(&self.notes)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::library;
+    use crate::player::Player;
+    use switchyard_api::clock::Time;
+
+    #[test]
+    fn a_note_is_shown_while_its_cause_is_in_force() {
+        let scenario = "{version: 1, until: 9s, nodes: [{}], workload: [{tasks: [{work: 1}]}],
+            policies: {binding: late, place: best_fit}, script: [{at: 2s, set_queue: easy}, {at: 4s, set_queue: sjf}]}";
+        let mut player = Player::new(library::parse(scenario).unwrap()).unwrap();
+        for (seconds, paths) in
+            [(1, &[][..]), (3, &["policies.place"]), (5, &[]), (3, &["policies.place"])]
+        {
+            player.session.borrow_mut().seek(Time(seconds * 1_000_000));
+            assert_eq!(
+                player
+                    .frame()
+                    .unused_setting_notes
+                    .iter()
+                    .map(|note| &*note.path)
+                    .collect::<Vec<_>>(),
+                paths,
+                "{seconds} s"
+            );
+        }
+    }
+
+    #[test]
+    fn no_built_in_scenario_has_a_note() {
+        for (index, (key, _)) in library::builtins().enumerate() {
+            assert_eq!(library::builtin_config(index).unwrap().notes(), [], "{key}");
+        }
+    }
+}

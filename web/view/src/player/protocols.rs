@@ -1,0 +1,76 @@
+//! The side-by-side runs ("lanes") of a scenario that compares consensus protocols. They are
+//! derived from the scenario and the inputs (the user's actions, such as crashing a node), so no UI
+//! command opens them.
+
+use super::Player;
+use crate::frame::{Frame, FrameData, StageSide};
+use crate::race::{LaneSessions, LaneSnapshot};
+use crate::timeline::Timeline;
+use std::rc::Rc;
+use switchyard_api::consensus::ControlPolicy;
+use switchyard_api::race::settings_from_protocols;
+use switchyard_api::scenario::{Input, Step};
+use switchyard_api::session::ActionRejected;
+
+pub(super) struct ProtocolLanes {
+    pub lanes: LaneSessions,
+    /// The ID of the run that the lanes were built from. Together with `inputs` it shows whether
+    /// they are current.
+    run_id: u32,
+    inputs: Vec<Step>,
+}
+
+impl Player {
+    /// Rebuilds the lanes if the scenario or the inputs have changed.
+    pub(super) fn sync_protocols(&mut self) {
+        let session = self.session.borrow();
+        let existing = self.protocols.as_ref().filter(|existing| existing.run_id == self.run_id);
+        if existing.is_some_and(|existing| existing.inputs == session.inputs()) {
+            return;
+        }
+        let settings = settings_from_protocols(session.scenario());
+        let lanes = if settings.is_empty() {
+            None
+        } else {
+            LaneSessions::from_settings(&session.to_config(), &settings).ok()
+        };
+        self.protocols = lanes.map(|lanes| ProtocolLanes {
+            lanes: match existing {
+                Some(existing) => lanes.inherit_snapshots(&existing.lanes),
+                None => lanes,
+            },
+            run_id: self.run_id,
+            inputs: session.inputs().to_vec(),
+        });
+    }
+
+    /// Checks that every compared protocol supports `input`, because an input goes to all lanes or
+    /// to none.
+    pub(super) fn check_protocols_support(&self, input: &Input) -> Result<(), ActionRejected> {
+        let compared = self.session.borrow().scenario().compared_protocols();
+        let mut features_by_protocol = compared.iter().filter_map(ControlPolicy::abilities);
+        features_by_protocol
+            .try_for_each(|features| input.check_supported(features))
+            .map_err(|reason| ActionRejected(reason.to_owned()))
+    }
+}
+
+impl ProtocolLanes {
+    /// Returns a frame (a snapshot for drawing) for each lane, so that code which draws a run can
+    /// also draw a lane.
+    pub fn frames(&self, run: &FrameData) -> Vec<Frame> {
+        let frame = |(index, lane): (u8, &LaneSnapshot)| {
+            let branch = lane.session().branch();
+            // The side identifies the lane's picture among those shown next to each other.
+            let data =
+                run.for_side(StageSide::Protocol(index), lane.view.clone(), Timeline::new(0));
+            Frame(Rc::new(FrameData { branch, session: Rc::clone(&lane.session), ..data }))
+        };
+        (0..).zip(self.lanes.snapshots().iter()).map(frame).collect()
+    }
+
+    /// Returns whether a safety invariant is broken in any lane.
+    pub fn has_violation(&self) -> bool {
+        self.lanes.snapshots().iter().any(|lane| lane.view.broken.is_some())
+    }
+}

@@ -1,0 +1,178 @@
+//! The recording of a system's history by a world of its own. Without a trace or checkpoints, that
+//! world is several times faster than the session.
+
+use super::BATCH_STEPS;
+use crate::frame::{RunEnd, SpanCache, SystemFrame, SystemRun};
+use std::cell::RefCell;
+use std::rc::Rc;
+use std::sync::Arc;
+use switchyard_api::clock::{MICROS_PER_SECOND, Time};
+use switchyard_api::diagnosis::{Diagnosis, Goal, diagnose, explain_miss};
+use switchyard_api::scenario::{RunConfig, Step};
+use switchyard_api::session::{BranchId, Session};
+use switchyard_api::system::Topology;
+use switchyard_api::world::World;
+
+/// The number of steps after which a recording only follows the playhead. They take some seconds,
+/// and cover one or two million requests.
+const STEPS_MAX: u64 = 20_000_000;
+
+/// The number of steps for which playback waits for the result of a run. They take about a second.
+const AWAITED_STEPS_MAX: u64 = 1_000_000;
+
+/// The time up to which a run is recorded at least, because the first window is shown from time 0.
+const FIRST_WINDOW_END: Time = Time(MICROS_PER_SECOND);
+
+/// A run that is being recorded, or has been.
+pub(super) struct Recording {
+    /// The part of the run that frames show.
+    pub run: Rc<SystemRun>,
+    /// The user's inputs that the run includes.
+    pub inputs: Vec<Step>,
+    /// The world, until the run is over.
+    world: Option<Box<World>>,
+    /// The latest diagnosis, with the index of its window in `run`.
+    diagnosis: Option<(usize, Rc<Diagnosis>)>,
+    span_cache: Rc<SpanCache>,
+}
+
+impl Recording {
+    /// Starts to record `config`. If `replaced` has the same tiers and edges, its history stands in
+    /// until the new run reaches the playhead, so that the picture does not flicker.
+    pub fn new(config: RunConfig, replaced: Option<&Self>) -> Option<Self> {
+        let mut world = Box::new(World::from_config(&config).ok()?);
+        world.record_system();
+        let mut history = world.system_history()?;
+        if let Some(old) = replaced.map(|old| &old.run.history)
+            && has_same_shape(&old.topology, &history.topology)
+        {
+            history = old.clone();
+            history.is_complete = false;
+        }
+        Some(Self {
+            run: Rc::new(SystemRun {
+                goals: Goal::all(&config.scenario),
+                config: Rc::new(config),
+                history,
+                end: None,
+                misses: Vec::new(),
+            }),
+            inputs: Vec::new(),
+            world: Some(world),
+            diagnosis: None,
+            span_cache: Rc::default(),
+        })
+    }
+
+    pub fn is_behind(&self, playhead: Time) -> bool {
+        self.world.as_ref().is_some_and(|world| world.now() < playhead.max(FIRST_WINDOW_END))
+    }
+
+    pub fn is_awaited(&self) -> bool {
+        self.world.as_ref().is_some_and(|world| world.steps() < AWAITED_STEPS_MAX)
+    }
+
+    pub fn can_look_ahead(&self) -> bool {
+        self.world.as_ref().is_some_and(|world| world.steps() < STEPS_MAX)
+    }
+
+    /// Simulates towards `playhead` until `is_out_of_time` returns true. Returns whether the
+    /// recording has arrived.
+    pub fn catch_up(&mut self, playhead: Time, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+        if !self.is_behind(playhead) {
+            return true;
+        }
+        while !self.run_batch(playhead.max(FIRST_WINDOW_END)) {
+            if is_out_of_time() {
+                return false;
+            }
+        }
+        true
+    }
+
+    /// Simulates towards the end until `is_out_of_time` returns true. Returns whether the lookahead
+    /// has finished or given up.
+    pub fn look_ahead(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+        while self.can_look_ahead() && !self.run_batch(Time::NEVER) && !is_out_of_time() {}
+        !self.can_look_ahead()
+    }
+
+    /// Returns the run as far as it is known, once that covers `playhead`.
+    pub fn run_at(&mut self, playhead: Time) -> Rc<SystemRun> {
+        if !self.is_behind(playhead) {
+            self.publish();
+        }
+        Rc::clone(&self.run)
+    }
+
+    /// Returns the system at `now`, without a previous design. The recording is that of `branch`.
+    pub fn frame(
+        &mut self,
+        now: Time,
+        session: &Rc<RefCell<Session>>,
+        branch: BranchId,
+    ) -> SystemFrame {
+        let run = self.run_at(now);
+        let history = &run.history;
+        let index = history.index_at(now).unwrap_or(0);
+        let window = history.windows.get(index);
+        self.diagnosis.take_if(|(diagnosed, _)| *diagnosed != index);
+        let (_, diagnosis) = self
+            .diagnosis
+            .get_or_insert_with(|| (index, Rc::new(diagnose(history, &self.run.goals, index))));
+        SystemFrame {
+            now,
+            window: Arc::clone(window.unwrap_or(&history.initial)),
+            index: window.map(|_| index),
+            diagnosis: Rc::clone(diagnosis),
+            previous: None,
+            session: Rc::clone(session),
+            branch,
+            span_cache: Rc::clone(&self.span_cache),
+            run,
+        }
+    }
+
+    /// Takes one batch of steps. Returns whether the run has reached `until` or its end.
+    fn run_batch(&mut self, until: Time) -> bool {
+        let Some(world) = &mut self.world else { return true };
+        let has_arrived = world.run_with_step_limit(until, BATCH_STEPS, &mut ());
+        if has_arrived && world.is_over() {
+            // A run that has nothing left to do still lasts until its end time.
+            world.run(Time::NEVER, &mut ());
+            self.publish();
+        }
+        has_arrived
+    }
+
+    /// Replaces `run` if the world has new windows.
+    fn publish(&mut self) {
+        let Some(history) = self.world.as_mut().and_then(|world| world.system_history()) else {
+            return;
+        };
+        if Arc::ptr_eq(history.window_at(Time::NEVER), self.run.history.window_at(Time::NEVER)) {
+            return;
+        }
+        let finished = self.world.take_if(|_| history.is_complete);
+        let goals = self.run.goals.clone();
+        let end = finished.map(|world| RunEnd {
+            goal_shares: goals.iter().map(|it| world.share_within(&it.metric, it.max)).collect(),
+            view: world.view(),
+            world: *world,
+        });
+        let explain = |goal: &Goal| Some((goal.metric.clone(), explain_miss(&history, goal)?));
+        let misses = goals.iter().filter(|_| history.is_complete).filter_map(explain).collect();
+        self.run =
+            Rc::new(SystemRun { config: Rc::clone(&self.run.config), goals, history, end, misses });
+        self.diagnosis = None;
+    }
+}
+
+/// Returns whether two systems have the same endpoints, on the same tiers and edges.
+fn has_same_shape(old: &Topology, new: &Topology) -> bool {
+    let [old_endpoints, new_endpoints] =
+        [old, new].map(|all| all.endpoints.iter().map(|it| (&it.class, it.tier)));
+    let [old_edges, new_edges] =
+        [old, new].map(|all| all.edges.iter().map(|edge| (edge.from, edge.to)));
+    old_endpoints.eq(new_endpoints) && old_edges.eq(new_edges)
+}

@@ -1,0 +1,172 @@
+//! Seeking to a time in a run. A policy script can make every event slow, and a script from a share
+//! link is untrusted, so a scripted run seeks incrementally.
+
+use super::{BATCH_STEPS, Player};
+use crate::speed::TimeRemainder;
+use switchyard_api::clock::Time;
+use switchyard_api::hint;
+use switchyard_api::link::RunLink;
+use switchyard_api::session::{IntermediateHash, ReplayDivergence};
+
+/// The number of steps that an incremental seek takes immediately.
+const SEEK_BATCH: u64 = 50_000;
+
+/// The fingerprints (hashes of the run) stored in a share link, and the engine version that
+/// computed them.
+pub(super) struct LinkFingerprints {
+    at: Time,
+    hash: u64,
+    /// The hashes at earlier points of the run, which locate a divergence.
+    marks: Vec<IntermediateHash>,
+    engine: String,
+}
+
+impl Player {
+    /// Opens the run of a share link and seeks to the link's time. A scripted run may not have
+    /// arrived on return.
+    pub(crate) fn open(mut run_link: RunLink) -> Result<Self, String> {
+        let has_script = run_link.has_script();
+        let link = &mut run_link.link;
+        let at = link.at;
+        let marks = std::mem::take(&mut link.marks);
+        let engine = hint::truncate_for_message(&link.engine);
+        let link_fingerprints =
+            link.fingerprint.take().map(|hash| LinkFingerprints { at, hash, marks, engine });
+        let deferred_seek = has_script.then(|| std::mem::take(&mut link.at));
+        let mut player =
+            Self::from_session(run_link.open().map_err(|problem| problem.to_string())?.0);
+        if let Some(at) = deferred_seek {
+            player.seek(at);
+        }
+        Ok(Self { link_fingerprints, ..player })
+    }
+
+    /// Returns where the run differs from the shared one, and the engine version that shared it.
+    /// The check is made only once, on reaching the link's time.
+    pub fn take_divergence(&mut self) -> Option<(ReplayDivergence, String)> {
+        let LinkFingerprints { at, hash, marks, engine } =
+            self.link_fingerprints.take_if(|_| self.seek_target.is_none())?;
+        let session = self.session.borrow();
+        let has_arrived = session.now() == at || session.now() < at && session.is_over();
+        (has_arrived && hash != session.fingerprint().value())
+            .then(|| (session.find_divergence(&marks), engine))
+    }
+
+    /// Seeks to `to`, but not beyond the end of the run. A scripted run may
+    /// [lag](Self::is_catching_up) for a while.
+    pub fn seek(&mut self, to: Time) {
+        let has_script = {
+            let session = self.session.borrow();
+            session.config().has_script()
+                || session.inputs().iter().any(|step| step.input.has_script())
+        };
+        self.seek_within(to, if has_script { SEEK_BATCH } else { u64::MAX });
+        self.catch_up_recordings(&mut || has_script);
+    }
+
+    /// Seeks to `to` incrementally, over several animation frames if it is far away.
+    pub fn seek_gradually(&mut self, to: Time) {
+        self.seek_within(to, if self.shows_system() { BATCH_STEPS } else { SEEK_BATCH });
+    }
+
+    /// Completes a seek whose target the pictures already show, before an action at that time.
+    pub fn reach_playhead(&mut self) {
+        if self.is_behind_playhead() {
+            self.seek(self.playhead());
+        }
+    }
+
+    /// Returns whether the session has yet to reach the time that the pictures show.
+    pub fn is_behind_playhead(&self) -> bool {
+        self.session.borrow().now() < self.playhead()
+    }
+
+    /// Seeks incrementally to the end of the run, and pauses.
+    pub fn seek_end(&mut self) {
+        self.seek_gradually(Time::NEVER);
+        self.playing = false;
+    }
+
+    /// Plays from the start.
+    pub fn replay(&mut self) {
+        self.seek(Time::ZERO);
+        self.set_playing(true);
+    }
+
+    fn seek_within(&mut self, to: Time, steps: u64) {
+        // Forget playback's rounding remainder, and the cue (key moment) at which it was to pause.
+        self.carry = TimeRemainder::default();
+        self.target_cue = None;
+        self.slow_motion.reset();
+        let mut session = self.session.borrow_mut();
+        self.seek_target = (!session.advance(to, steps) && !session.is_over()).then_some(to);
+    }
+
+    /// Returns the target of the current seek, or else the current time. Returns [`Time::NEVER`] at
+    /// the normal end of the run.
+    pub fn target_time(&self) -> Time {
+        let session = self.session.borrow();
+        let has_ended = session.is_over() && session.world().script_fault().is_none();
+        self.seek_target.unwrap_or(if has_ended { Time::NEVER } else { session.now() })
+    }
+
+    /// Continues a seek until `is_out_of_time` returns true. Returns whether the seek has finished.
+    pub(super) fn continue_seek(
+        &mut self,
+        to: Time,
+        is_out_of_time: &mut dyn FnMut() -> bool,
+    ) -> bool {
+        let mut session = self.session.borrow_mut();
+        while !session.advance(to, BATCH_STEPS) && !session.is_over() {
+            if is_out_of_time() {
+                return false;
+            }
+        }
+        self.seek_target = None;
+        true
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard_api::builtin;
+    use switchyard_api::link::Link;
+    use switchyard_api::script::{Role, Script};
+
+    #[test]
+    fn seek_end_of_a_long_run_is_incremental() {
+        let mut player = Player::new(builtin::scenario("two-choices").unwrap()).unwrap();
+        player.seek_end();
+        assert!(player.is_catching_up());
+        assert!(!player.catch_up(|| true));
+        assert!(!player.frame().at_end());
+        assert!(player.catch_up(|| false));
+        assert!(player.frame().at_end());
+        assert!(!player.is_playing());
+    }
+
+    #[test]
+    fn link_with_a_slow_script_seeks_incrementally() {
+        switchyard_script::install();
+        let slow = Script::new("fn key(task, now) { for i in 0..10000 {} task.work }");
+        let scenario = builtin::scenario("single-queue").unwrap().with_script(Role::Queue, slow);
+        let at = Time(200_000_000);
+        let mut player = crate::share::open_link(
+            &Link { at, fingerprint: Some(1), ..Link::from_scenario(scenario) }.encode(),
+        )
+        .unwrap()
+        .player;
+        let opened = player.view().now;
+        assert!(player.is_catching_up(), "{opened}");
+        assert!(opened < at, "{opened}");
+        assert!(player.target_time() == at, "{opened}");
+        assert!(!player.catch_up(|| true));
+        assert!(player.view().now < at);
+        assert!(player.catch_up(|| false));
+        assert!(!player.is_catching_up());
+        assert_eq!(player.view().now, at);
+        assert!(player.take_divergence().is_some());
+        assert!(player.take_divergence().is_none());
+    }
+}

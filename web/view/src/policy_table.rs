@@ -1,0 +1,33 @@
+//! The policies of a family, as a selector lists them.
+
+use crate::text::{Lang, policy_name, policy_summary};
+use switchyard_api::policy::{Family, Param};
+use switchyard_api::script;
+
+/// A type-erased table of a policy family, so that one selector serves every family.
+pub struct PolicyTable {
+    /// The key and display name of each policy.
+    pub choices: Vec<(&'static str, &'static str)>,
+    /// Summary of the active policy.
+    pub summary: &'static str,
+    /// The parameters of the active policy.
+    pub params: &'static [Param],
+}
+
+impl PolicyTable {
+    /// Returns the table of family `F` in which the policy `key` is active, if there is such a
+    /// policy.
+    pub fn for_family<F: Family>(lang: Lang, key: &str) -> Option<Self> {
+        let entry = F::entry_of(key)?;
+        let script = (key == script::KEY).then_some(entry);
+        Some(Self {
+            choices: script
+                .into_iter()
+                .chain(F::TABLE)
+                .map(|choice| (choice.key, policy_name::<F>(lang, choice)))
+                .collect(),
+            summary: policy_summary::<F>(lang, entry),
+            params: entry.params,
+        })
+    }
+}

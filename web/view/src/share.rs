@@ -1,0 +1,97 @@
+//! Encoding and decoding of share links: a run, its stop conditions, its speed, and parameters for
+//! the view.
+
+use crate::embed_layout::EmbedLayout;
+use crate::player::Player;
+use crate::race::LaneChoice;
+use crate::speed::Speed;
+use std::collections::BTreeMap;
+use switchyard_api::link::RunLink;
+use switchyard_api::session::ReplayDivergence;
+use switchyard_text::{Message, with_bilingual_error};
+
+/// The maximum length of a URL fragment put in the address bar. Longer links are impractical to
+/// share.
+pub const FRAGMENT_LENGTH_MAX: usize = 32_000;
+
+/// The name of the link parameter for the playback speed.
+const SPEED_PARAM: &str = "speed";
+/// The prefix of the link parameters for stop conditions.
+const STOP: &str = "stop";
+/// The maximum number of view parameters in a link.
+const PARAMS_MAX: usize = 16;
+/// The maximum length of a stop condition in a link parameter, in bytes.
+pub const STOP_CONDITION_BYTES_MAX: usize = 64;
+
+/// Returns the parameters of a link that plays at `speed` until `condition` is true.
+pub fn run_until_params(condition: &str, speed: Speed) -> BTreeMap<String, String> {
+    [(format!("{STOP}0"), condition.to_owned()), (SPEED_PARAM.to_owned(), speed.label())].into()
+}
+
+/// Encodes `run_link` as a URL fragment, adding the player's stop conditions and speed.
+pub fn encode(mut run_link: RunLink, player: &Player) -> String {
+    let link = &mut run_link.link;
+    // A stop condition that is too long for a parameter is not shared.
+    let stops =
+        player.stop_conditions().filter(|text| text.len() <= STOP_CONDITION_BYTES_MAX).enumerate();
+    link.view.extend(stops.map(|(index, text)| (format!("{STOP}{index}"), text.to_owned())));
+    // If the link already has the maximum number of parameters, the speed is omitted.
+    let speed = player.speed_override().filter(|_| link.view.len() < PARAMS_MAX);
+    link.view.extend(speed.map(|speed| (SPEED_PARAM.to_owned(), speed.label())));
+    run_link.encode()
+}
+
+/// A link that was opened.
+pub struct OpenedLink {
+    /// The run, paused at the link's time.
+    pub player: Player,
+    /// The point at which the run differs from the shared one, if any, and the engine version that
+    /// shared it.
+    pub divergence: Option<(ReplayDivergence, String)>,
+    /// The view that the link requests.
+    pub view_request: ViewRequest,
+}
+
+/// The view of a run that a share link or the URL of an embedded figure requests.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ViewRequest {
+    /// The link's parameters for the panel, selection and mode.
+    pub params: BTreeMap<String, String>,
+    /// The competitors of the link's race, which runs the scenario under different policies, one
+    /// per lane.
+    pub lanes: Option<Vec<LaneChoice>>,
+    /// The layout of an embedded figure; `None` in the full playground.
+    pub embed: Option<EmbedLayout>,
+}
+
+/// Opens the run that a URL fragment describes, with its policy race, stop conditions and speed.
+///
+/// # Errors
+/// Returns an error message if the link, its scenario or its race is invalid.
+pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
+    let mut run_link = with_bilingual_error(|| RunLink::decode(fragment))?;
+    let link = &mut run_link.link;
+    let params = std::mem::take(&mut link.view);
+    let lanes = std::mem::take(&mut link.lanes);
+    // The scenario settings that each lane overrides, other than its policies.
+    let mut overrides = std::mem::take(&mut link.lane_sets).into_iter();
+    let mut player = Player::open(run_link).map_err(Message::verbatim)?;
+    player.set_playing(false);
+    let choice = |policies| LaneChoice::new(policies, overrides.next().unwrap_or_default());
+    let lanes: Option<Vec<_>> =
+        (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
+    if let Some(lanes) = &lanes {
+        player.begin_race(lanes).map_err(|error| Message::verbatim(error.to_string()))?;
+    }
+    for condition in
+        params.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, condition)| condition)
+    {
+        // Ignore conditions that this version does not understand.
+        let _ = player.stop_when(condition);
+    }
+    if let Some(speed) = params.get(SPEED_PARAM).and_then(|label| Speed::from_label(label)) {
+        player.set_speed(speed);
+    }
+    let divergence = player.take_divergence();
+    Ok(OpenedLink { player, divergence, view_request: ViewRequest { params, lanes, embed: None } })
+}

@@ -1,0 +1,401 @@
+//! Static figures ("stills"): the state of a run at one time, or its history up to then, as
+//! self-contained SVG.
+//!
+//! Rendering does no I/O, and its output is byte-identical natively and in the browser. A figure
+//! uses the same pictures, layouts and texts as the live page. Each figure contains its title and a
+//! text transcript, has no script, and loads nothing.
+
+mod text_fit;
+mod legend;
+mod picture;
+mod protocols;
+mod space_time;
+mod gantt;
+mod log;
+mod charts;
+mod storyboard;
+mod transcript;
+mod export;
+
+pub use export::{CLIP_FRAME_RATE, DataExport, ExportRequest};
+pub use switchyard_diagram::svg::ColourScheme;
+
+use crate::frame::Frame;
+use crate::layout::protocols::{headline, protocol_names};
+use crate::numbers::format_time;
+use crate::pictures::Picture;
+use crate::player::Player;
+use crate::text::{Lang, Text, scenario_title};
+use crate::wording;
+use crate::wording::caption::StageCaption;
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::subject::PictureKind;
+use switchyard_diagram::svg::{Colour, Element, Style, SvgBuilder, TextStyle};
+use text_fit::{truncate, wrap};
+
+/// The kind of figure.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum FigureKind {
+    /// The stage, which is the diagram of the whole cluster at one time.
+    #[default]
+    Stage,
+    /// A space-time diagram of the recent messages.
+    Lanes,
+    /// A Gantt chart of the tasks.
+    Gantt,
+    /// The logs of the control nodes.
+    Log,
+    /// Charts of metrics over time.
+    Charts,
+    /// The cluster diagram at each key event of the run.
+    Storyboard,
+    /// The picture specific to the scenario's topic, such as a hash ring, or the cluster diagram if
+    /// the topic is the whole cluster.
+    TopicPicture,
+}
+
+impl FigureKind {
+    /// All kinds.
+    pub const ALL: [Self; 7] = [
+        Self::Stage,
+        Self::Lanes,
+        Self::Gantt,
+        Self::Log,
+        Self::Charts,
+        Self::Storyboard,
+        Self::TopicPicture,
+    ];
+
+    /// Returns the name used on the command line and in files.
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::Stage => "stage",
+            Self::Lanes => "lanes",
+            Self::Gantt => "gantt",
+            Self::Log => "log",
+            Self::Charts => "charts",
+            Self::Storyboard => "storyboard",
+            Self::TopicPicture => "subject",
+        }
+    }
+
+    /// Returns the display name.
+    pub fn label(self) -> Text {
+        match self {
+            Self::Stage => Text::Stage,
+            Self::Lanes => Text::Lanes,
+            Self::Gantt => Text::Gantt,
+            Self::Log => Text::Log,
+            Self::Charts => Text::Metrics,
+            Self::Storyboard => Text::Storyboard,
+            Self::TopicPicture => Text::Picture,
+        }
+    }
+
+    /// Returns the picture that fills a figure of this kind, if there is one. The stage of a run
+    /// that compares consensus protocols is a table instead.
+    fn picture(self, frame: &Frame) -> Option<Picture> {
+        match self {
+            Self::Stage if frame.protocol_frames.is_empty() => {
+                Some(Picture::of_kind(PictureKind::Cluster))
+            }
+            Self::TopicPicture => Some(Picture::of_kind(frame.picture_kind)),
+            _ => None,
+        }
+    }
+}
+
+/// The widths that a figure can have, in CSS pixels.
+pub const WIDTH_RANGE: std::ops::RangeInclusive<u32> = 480..=3_000;
+/// The minimum width of a [`Picture`], which adapts to phones and can be narrower than other
+/// figures.
+const PICTURE_WIDTH_MIN: u32 = 360;
+/// The maximum number of frames in a storyboard.
+pub const STORYBOARD_FRAMES_MAX: usize = 24;
+
+/// The options for rendering a figure.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FigureOptions {
+    /// The kind of figure.
+    pub kind: FigureKind,
+    /// Whether a [`FigureKind::TopicPicture`] figure is limited to its main part.
+    pub main_only: bool,
+    /// The language of the texts.
+    pub lang: Lang,
+    /// The colour scheme, which should suit the background.
+    pub colour_scheme: ColourScheme,
+    /// The width in CSS pixels. It is clamped to [`WIDTH_RANGE`], except that a [`Picture`] may be
+    /// narrower.
+    pub width: u32,
+    /// The number of frames in a storyboard, at most [`STORYBOARD_FRAMES_MAX`].
+    pub frames: usize,
+    /// Whether to show the title, the time and a summary sentence below the figure.
+    pub caption: bool,
+    /// A URL at which the run can be opened. It is ignored unless it begins with `https://` or
+    /// `http://`.
+    pub link: Option<String>,
+}
+
+impl Default for FigureOptions {
+    fn default() -> Self {
+        Self {
+            kind: FigureKind::Stage,
+            main_only: false,
+            lang: Lang::En,
+            colour_scheme: ColourScheme::Light,
+            width: 960,
+            frames: 6,
+            caption: true,
+            link: None,
+        }
+    }
+}
+
+/// Renders the figure of a run at time `at`, or at its end if that is earlier. Pauses `player`
+/// and changes its position.
+pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
+    player.set_playing(false);
+    draw_frame(player, at, request)
+}
+
+/// Renders a figure like [`draw`]. If `player` is playing, the figure leaves out the labels that
+/// would pass too quickly to be read.
+fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String {
+    if request.kind == FigureKind::TopicPicture && player.picture_kind() == PictureKind::System {
+        // The chart shows the whole run, so that its axes stand still in an animation.
+        player.record_ahead();
+    }
+    player.seek(at);
+    let frame = player.frame_after_catch_up();
+    if request.kind == FigureKind::TopicPicture && frame.picture_kind == PictureKind::Cluster {
+        return draw_frame(
+            player,
+            at,
+            &FigureOptions { kind: FigureKind::Stage, ..request.clone() },
+        );
+    }
+    let picture = request.kind.picture(&frame);
+    let min_width = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTH_RANGE.start() };
+    let width = f64::from(request.width.clamp(min_width, *WIDTH_RANGE.end()));
+    let lang = request.lang;
+    let mut svg = SvgBuilder::new(request.colour_scheme);
+    let events = match request.kind {
+        FigureKind::Storyboard => {
+            let frames = request.frames.clamp(1, STORYBOARD_FRAMES_MAX);
+            storyboard::key_events(frame.session().trace(), frame.view.next, frames)
+        }
+        _ => Vec::new(),
+    };
+    let title = format!(
+        "{} · {} · {}",
+        title(&frame, lang),
+        lang.translate(request.kind.label()),
+        format_time(frame.view.now)
+    );
+    let sentence = summary_sentence(&frame, request);
+    let alt_text = transcript::transcript(player, &frame, request, &events, sentence.clone());
+    player.seek(at);
+    let mut bottom = match request.kind {
+        FigureKind::Stage | FigureKind::TopicPicture => match picture {
+            Some(picture) => picture::draw(&mut svg, picture, &frame, request, width),
+            None => protocols::draw(&mut svg, &frame, lang, width),
+        },
+        FigureKind::Lanes => space_time::draw(&mut svg, &frame, lang, width),
+        FigureKind::Gantt => gantt::draw(&mut svg, &frame, lang, width),
+        FigureKind::Log => log::draw(&mut svg, &frame, lang, width),
+        FigureKind::Charts => charts::draw(&mut svg, &frame, lang, width),
+        FigureKind::Storyboard => storyboard::draw(&mut svg, player, lang, width, &events),
+    };
+    for element in svg.take_elements() {
+        svg.group_from(svg.element_count(), strip_interactivity(element));
+    }
+    for line in broken_rules(&frame, lang).iter().flat_map(|text| wrap(text, 13.0, width - 48.0, 3))
+    {
+        bottom += 20.0;
+        svg.text(24.0, bottom, TextStyle::new(13.0, Colour::Bad), &line);
+    }
+    let link = request
+        .link
+        .as_deref()
+        .filter(|link| link.starts_with("https://") || link.starts_with("http://"));
+    let content_bottom = if request.caption {
+        draw_caption(&mut svg, lang, &title, &sentence, link, bottom + 12.0, width)
+    } else {
+        bottom
+    };
+    let background = if matches!(request.kind, FigureKind::Stage | FigureKind::TopicPicture) {
+        Colour::StageBackground
+    } else {
+        Colour::Panel
+    };
+    svg.finish([width, (content_bottom + 16.0).ceil()], background, lang.tag(), &title, &alt_text)
+}
+
+/// Removes the attributes that only the live page reads. Labels are not allowed inside an image.
+fn strip_interactivity(mut element: Element) -> Element {
+    element.attributes.retain(|(name, _)| !name.starts_with("data-") && *name != "aria-label");
+    element.children = element.children.into_iter().map(strip_interactivity).collect();
+    element
+}
+
+/// Returns the title of the run's scenario, translated into `lang` if the scenario is built in.
+pub fn title(frame: &Frame, lang: Lang) -> String {
+    let session = frame.session();
+    let scenario = session.scenario();
+    let translated = builtin::origin_of(scenario).and_then(|key| scenario_title(lang, key));
+    match translated {
+        Some(title) => title.to_owned(),
+        None if scenario.title.is_empty() => lang.translate(Text::CustomScenario).to_owned(),
+        None => scenario.title.clone(),
+    }
+}
+
+/// Describes the protocol rules that the scenario breaks on purpose. Every figure lists them, with
+/// or without a caption.
+fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
+    // Each compared protocol runs in a lane of its own.
+    let lanes = if frame.protocol_frames.is_empty() {
+        std::slice::from_ref(frame)
+    } else {
+        &frame.protocol_frames
+    };
+    let describe = |(lane, name): (&Frame, String)| {
+        Some(format!(
+            "{name} · {} {}",
+            lang.translate(Text::RuleBroken),
+            wording::vocabulary::injected_bug_description(&lane.view, lang)?
+        ))
+    };
+    lanes.iter().zip(protocol_names(lanes, lang)).filter_map(describe).collect()
+}
+
+/// Returns a sentence about the latest notable event, or else about the current state.
+fn summary_sentence(frame: &Frame, request: &FigureOptions) -> String {
+    let lang = request.lang;
+    if !frame.protocol_frames.is_empty() {
+        let names = || lang.join_with_and(&protocol_names(&frame.protocol_frames, lang));
+        return headline(&frame.protocol_frames, lang).unwrap_or_else(names);
+    }
+    if request.kind == FigureKind::TopicPicture {
+        return (Picture::of_kind(frame.picture_kind).caption)(frame, lang).text;
+    }
+    let StageCaption { text, detail } = wording::caption::caption(frame, lang);
+    lang.join_sentences([text, detail])
+}
+
+/// Draws the title, summary sentence and link below a figure. Returns the y of the last line.
+fn draw_caption(
+    svg: &mut SvgBuilder,
+    lang: Lang,
+    title: &str,
+    sentence: &str,
+    link: Option<&str>,
+    top: f64,
+    width: f64,
+) -> f64 {
+    const MARGIN: f64 = 24.0;
+    let max_width = width - 2.0 * MARGIN;
+    svg.line([MARGIN, top, width - MARGIN, top], Style::line(Colour::Line, 1.0));
+    let mut y = top + 24.0;
+    for line in wrap(title, 14.0, max_width, 2) {
+        svg.text(MARGIN, y, TextStyle::new(14.0, Colour::Text).bold(), &line);
+        y += 20.0;
+    }
+    for line in wrap(sentence, 13.0, max_width, 3) {
+        svg.text(MARGIN, y, TextStyle::new(13.0, Colour::MutedText), &line);
+        y += 18.0;
+    }
+    if let Some(link) = link {
+        // The fragment encodes the whole run, so leave it out of the visible text.
+        let display_url = link.split(['#', '?']).next().unwrap_or_default();
+        let display_url = display_url
+            .split_once("://")
+            .map_or(display_url, |(_, rest)| rest)
+            .trim_end_matches('/');
+        let text = lang.translate_with(Text::FigureOpenIn, &[display_url]);
+        svg.linked(link, |svg| {
+            svg.text(
+                MARGIN,
+                y,
+                TextStyle::new(12.0, Colour::Accent),
+                &truncate(&text, 12.0, max_width),
+            )
+        });
+        y += 18.0;
+    }
+    y - 18.0
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard_api::scenario::Scenario;
+
+    fn player(key: &str) -> Player {
+        Player::new(builtin::scenario(key).unwrap()).unwrap()
+    }
+
+    #[test]
+    fn a_figure_is_the_same_whatever_was_drawn_before() {
+        let mut used = player("leader-crash");
+        for kind in FigureKind::ALL {
+            let request = FigureOptions { kind, ..FigureOptions::default() };
+            let fresh = draw(&mut player("leader-crash"), Time(12_500_000), &request);
+            assert_eq!(draw(&mut used, Time(12_500_000), &request), fresh, "{kind:?}");
+        }
+    }
+
+    #[test]
+    fn a_figure_names_messages_however_short_their_flight() {
+        let svg = draw(&mut player("first-election"), Time(162_000), &FigureOptions::default());
+        assert!(svg.contains(">RequestVote<"), "{svg}");
+    }
+
+    #[test]
+    fn the_transcript_of_the_cluster_describes_each_worker() {
+        let mut player = player("leader-crash");
+        let svg = draw(&mut player, Time(3_000_000), &FigureOptions::default());
+        let view = player.view();
+        for worker in &view.workers {
+            let description = crate::layout::card::describe_worker(worker, &view, Lang::En);
+            assert!(svg.contains(&description), "{description}");
+        }
+    }
+
+    #[test]
+    fn markup_in_names_is_escaped() {
+        let text = r#"
+version: 1
+until: 10s
+title: "</title><script>alert(1)</script>&\"'"
+control: {raft: {nodes: 3}}
+nodes: [{name: "<b onload='x'>&\"", count: 2}]
+workload: [{class: "<script>&\"'", tasks: [{name: "]]><i>&\"'", arrival: 1s, work: 3s}]}]
+"#;
+        let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
+        for kind in FigureKind::ALL {
+            let link = Some("https://example.org/?a=1&b=\"><script>#x'".to_owned());
+            let svg = draw(
+                &mut player,
+                Time(3_000_000),
+                &FigureOptions { kind, link, ..FigureOptions::default() },
+            );
+            for bad in ["<script", "<b ", "<i>", "]]>", "&\"", "&'"] {
+                assert!(!svg.contains(bad), "{kind:?}: {bad}");
+            }
+        }
+    }
+
+    #[test]
+    fn only_http_urls_are_linked() {
+        let mut player = player("first-election");
+        let mut linked = |link: &str| {
+            let request = FigureOptions { link: Some(link.to_owned()), ..FigureOptions::default() };
+            draw(&mut player, Time(1_000_000), &request).contains("<a ")
+        };
+        assert!(linked("https://example.org/#1"));
+        assert!(!linked("javascript:alert(1)"));
+        assert!(!linked("data:text/html,x"));
+    }
+}
