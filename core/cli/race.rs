@@ -23,10 +23,10 @@ pub struct Options {
     /// column of the result. If the flag is repeated, each combination gets a lane. There are at
     /// most 6 lanes [default: the lanes of a shared race, the scenario's `lanes`, or the protocols
     /// under its `compare`]
-    #[arg(long = "policy", value_name = "PATH=VALUES", value_parser = race::axis)]
+    #[arg(long = "policy", value_name = "PATH=VALUES", value_parser = race::parse_axis)]
     axes: Vec<Axis>,
     /// Add one lane, such as queue=sjf,balance=geo, or as-is for the unchanged scenario. Repeatable
-    #[arg(long = "lane", value_name = "PATH=VALUE,...", value_parser = race::setting)]
+    #[arg(long = "lane", value_name = "PATH=VALUE,...", value_parser = race::parse_setting)]
     lanes: Vec<Setting>,
     /// Repeat the race at several loads, where 1 is full capacity: a range (0.1..0.95), a range
     /// with a number of loads (0.1..0.95/10), or a list (0.5,0.8). The scenario must have random

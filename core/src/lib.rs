@@ -127,26 +127,76 @@
 //! Depend on this crate alone: its documented paths are stable, and those of the crates
 //! `switchyard-NAME` behind it are not.
 
-pub use switchyard_api::{
-    admit, balance, batch, builtin, causality, check, class, clock, cluster, consensus, cost,
-    detect, diagnosis, dist, event_queue, exercise, expect, export, failure, graph, guard, heal,
-    hint, homework, ids, import, jobs, kube, ledger, link, markup, optimize, partition, place,
-    policy, predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, spans,
-    standby, stats, subject, swarm, system, trace, view, world,
-};
-pub use switchyard_laboratory as lab;
-pub use switchyard_solve as solve;
-
-/// The older name of [`event_queue`].
-pub use event_queue as pending;
-
-/// Scripted policies. With the feature `script`, a program calls `install` once to run them.
-pub mod script {
-    pub use switchyard_api::script::{
-        Example, Fault, Halt, INDEX, KEY, Name, PrintedLine, Role, Script, ScriptError,
-        ScriptFailure, ScriptIdentifier, Slider, compile_and_list_params, number, score_to_number,
-        sliders,
+/// Exports the old names of one module of `compat`, without listing them in the documentation.
+macro_rules! old_names {
+    ($module:ident) => {
+        #[cfg(not(refuse_old_names))]
+        #[doc(hidden)]
+        pub use crate::compat::$module::*;
     };
-    #[cfg(feature = "script")]
-    pub use switchyard_script::install;
 }
+
+// Each module lists its items by name, because every listed item is promised for all later
+// releases. A `pub` item of an inner crate is internal until it is listed here.
+pub mod admit;
+pub mod balance;
+pub mod batch;
+pub mod builtin;
+pub mod causality;
+pub mod check;
+pub mod class;
+pub mod clock;
+pub mod cluster;
+pub mod consensus;
+pub mod cost;
+pub mod detect;
+pub mod diagnosis;
+pub mod dist;
+pub mod event_queue;
+pub mod exercise;
+pub mod expect;
+pub mod export;
+pub mod failure;
+pub mod graph;
+pub mod guard;
+pub mod heal;
+pub mod hint;
+pub mod homework;
+pub mod ids;
+pub mod import;
+pub mod jobs;
+pub mod kube;
+pub mod lab;
+pub mod ledger;
+pub mod link;
+pub mod markup;
+pub mod optimize;
+pub mod partition;
+pub mod place;
+pub mod policy;
+pub mod predicate;
+pub mod predict;
+pub mod progress;
+pub mod queue;
+pub mod race;
+pub mod retry;
+pub mod rng;
+pub mod scale;
+pub mod scenario;
+pub mod script;
+pub mod session;
+pub mod solve;
+pub mod spans;
+pub mod standby;
+pub mod stats;
+pub mod subject;
+pub mod swarm;
+pub mod system;
+pub mod trace;
+pub mod view;
+pub mod world;
+
+#[cfg(not(refuse_old_names))]
+mod compat;
+
+old_names!(root);

@@ -1,8 +1,15 @@
-//! Checks that the Rust API of the latest release, which includes that of all earlier ones, still
-//! exists. The test passes if it compiles.
+//! Checks that the Rust API of every release still exists. The test passes if it compiles.
+//!
+//! A later `api.rs` omits the old names, which are hidden, so the earlier files must stay.
 
+#![cfg(not(refuse_old_names))]
+
+#[path = "../released/3/api.rs"]
+mod api_3;
+#[path = "../released/4/api.rs"]
+mod api_4;
 #[path = "../released/5/api.rs"]
-mod api;
+mod api_5;
 
 use switchyard::consensus::{Capabilities, ControlPolicy, Numbering};
 

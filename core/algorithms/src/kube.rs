@@ -68,13 +68,13 @@ mod tests;
 
 pub use affinity::{NodeAffinity, NodeTerm};
 pub use allocation::{BrokenLinear, Strategy};
-pub use cluster::{Bound, BoundPod, Cluster, NodeId, PodId, TemplateId};
+pub use cluster::{BoundPod, Cluster, NodeId, PodId, TemplateId};
 pub use funnel::{Funnel, NodeVerdict, Outcome, PluginScore, Reason, Rejection, Status};
 pub use interpod::PodTerm;
 pub use label::{Labels, Operator, Requirement, Selector};
 pub use node::{Node, Quantities};
 pub use pod::{Container, PodTemplate, Weighted};
-pub use preempt::{Budget, DisruptionBudget, Preemption};
+pub use preempt::{DisruptionBudget, Preemption};
 pub use profile::{Filter, Plugin, Profile, Sampling, Search, Tie};
 pub use scheduler::{Decision, Scheduler};
 pub use spread::{NodePolicy, SpreadConstraint, WhenUnsatisfiable};
@@ -96,9 +96,6 @@ pub struct ValidationError {
     /// Description of the problem and of the expected value.
     pub message: String,
 }
-
-/// The older name of [`ValidationError`].
-pub use self::ValidationError as Invalid;
 
 impl ValidationError {
     fn new(path: impl Into<String>, message: impl Into<Message>) -> Self {

@@ -61,9 +61,6 @@ pub struct SearchResult<T> {
     pub steps: u64,
 }
 
-/// The older name of [`SearchResult`].
-pub use self::SearchResult as Search;
-
 /// A solution and its objective value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BestSolution<T> {
@@ -72,9 +69,6 @@ pub struct BestSolution<T> {
     /// The solution.
     pub answer: T,
 }
-
-/// The older name of [`BestSolution`].
-pub use self::BestSolution as Best;
 
 impl<T> SearchResult<T> {
     /// Returns the optimality gap: the distance between the best solution's value and the bound.

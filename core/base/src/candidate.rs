@@ -6,9 +6,6 @@ use serde::{Serialize, Serializer};
 /// Maximum number of candidates recorded for one decision.
 pub const RECORDED_CANDIDATES_MAX: usize = 8;
 
-/// The older name of [`RECORDED_CANDIDATES_MAX`].
-pub use self::RECORDED_CANDIDATES_MAX as CANDIDATES;
-
 /// An option that a policy considered in a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Candidate"))]
@@ -22,9 +19,6 @@ pub struct DecisionCandidate {
     /// The outcome for this candidate.
     pub verdict: CandidateVerdict,
 }
-
-/// The older name of [`DecisionCandidate`].
-pub use self::DecisionCandidate as Candidate;
 
 /// Serializes a score exactly in human-readable formats, and otherwise as the nearest `f64`, which
 /// every consumer can represent.
@@ -89,9 +83,6 @@ pub enum CandidateVerdict {
     /// task.
     Excluded,
 }
-
-/// The older name of [`CandidateVerdict`].
-pub use self::CandidateVerdict as Verdict;
 
 impl DecisionCandidate {
     /// Returns the score of the chosen candidate, if there is one.

@@ -15,15 +15,9 @@ use switchyard_text::{localise, phrase};
 /// Microseconds in one second.
 pub const MICROS_PER_SECOND: u64 = 1_000_000;
 
-/// The older name of [`MICROS_PER_SECOND`].
-pub use self::MICROS_PER_SECOND as SECOND;
-
 /// The longest time allowed in a scenario, in microseconds: about 285 years, so that the sum of two
 /// times never overflows.
 pub const LONGEST_MICROS: u64 = 9_000_000_000_000_000;
-
-/// The older name of [`LONGEST_MICROS`].
-pub use self::LONGEST_MICROS as LONGEST;
 
 /// A point in simulated time, in microseconds since the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -146,9 +140,6 @@ pub struct ParseDurationError {
     is_too_long: bool,
 }
 
-/// The older name of [`ParseDurationError`].
-pub use self::ParseDurationError as BadDuration;
-
 impl ParseDurationError {
     /// Creates the error for `text`. `secs` is its value in seconds, if it could be parsed.
     fn new(text: &str, secs: Option<f64>) -> Self {
@@ -192,9 +183,6 @@ pub fn seconds_per_unit(name: &str) -> Option<f64> {
         _ => return None,
     })
 }
-
-/// The older name of [`seconds_per_unit`].
-pub use self::seconds_per_unit as unit;
 
 /// A number, and the seconds in its unit if it has one.
 type Term = (f64, Option<f64>);

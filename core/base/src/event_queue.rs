@@ -18,7 +18,6 @@ use crate::order::SliceQueue;
 use heap::{Entry, Heap};
 
 // `Pending` is the name used by earlier releases.
-pub use self::EventQueue as Pending;
 
 /// The tie-breaking order of events that are due at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,9 +41,6 @@ pub enum EventRank {
     /// Heartbeats and timeouts.
     Timer,
 }
-
-/// The older name of [`EventRank`].
-pub use self::EventRank as Rank;
 
 /// A group of entries with similar delays, which share a sorted queue.
 #[doc(hidden)]
@@ -201,11 +197,6 @@ impl<T: Copy> EventQueue<T> {
         TimerId(order)
     }
 
-    /// The older name of [`Self::set_timer`].
-    pub fn set(&mut self, at: Time, rank: EventRank, item: T) -> TimerId {
-        self.set_timer(at, rank, item)
-    }
-
     /// Reschedules a timer, like [`EventQueue::cancel`] followed by [`EventQueue::set_timer`].
     /// `rank` and `item` must be those that `id` was set with. A timeout that is postponed
     /// repeatedly does not move in the heap until it reaches the top.
@@ -284,11 +275,6 @@ impl<T: Copy> EventQueue<T> {
         }
         self.settle_top();
         (Time(top.at), top.item)
-    }
-
-    /// The older name of [`Self::pop_peeked`].
-    pub fn pop_seen(&mut self) -> (Time, T) {
-        self.pop_peeked()
     }
 
     /// Returns the number of pending entries.

@@ -61,9 +61,4 @@ impl Failure {
             matches!(self, Self::BreakerOpen | Self::BudgetSpent | Self::ConcurrencyLimit);
         !is_client_side && !matches!(self, Self::Deadline | Self::Quarantined | Self::Cancelled)
     }
-
-    /// The older name of [`Self::is_retryable`].
-    pub fn is_retried(self) -> bool {
-        self.is_retryable()
-    }
 }

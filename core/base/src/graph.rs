@@ -11,9 +11,6 @@ use switchyard_text::localise;
 /// Maximum number of edges in a graph.
 pub const DEPENDENCIES_MAX: usize = 1_000_000;
 
-/// The older name of [`DEPENDENCIES_MAX`].
-pub use self::DEPENDENCIES_MAX as EDGES;
-
 /// An error in the dependency list (`after`) of a vertex.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DependencyError {
@@ -22,9 +19,6 @@ pub struct DependencyError {
     /// Description of the error.
     pub message: String,
 }
-
-/// The older name of [`DependencyError`].
-pub use self::DependencyError as Fault;
 
 /// A task dependency graph. The predecessor and successor lists hold vertices in the order of the
 /// input.
@@ -166,29 +160,14 @@ impl Graph {
         self.predecessors.get(vertex)
     }
 
-    /// The older name of [`Self::predecessors`].
-    pub fn before(&self, vertex: usize) -> &[u32] {
-        self.predecessors(vertex)
-    }
-
     /// Returns the direct successors of `vertex`, which wait for it.
     pub fn successors(&self, vertex: usize) -> &[u32] {
         self.successors.get(vertex)
     }
 
-    /// The older name of [`Self::successors`].
-    pub fn after(&self, vertex: usize) -> &[u32] {
-        self.successors(vertex)
-    }
-
     /// Returns the vertices in topological order, with ties broken by the lowest index.
     pub fn topological_order(&self) -> &[u32] {
         &self.order
-    }
-
-    /// The older name of [`Self::topological_order`].
-    pub fn order(&self) -> &[u32] {
-        self.topological_order()
     }
 
     /// Returns the path with the largest total vertex weight, from its first vertex to its last.
@@ -220,11 +199,6 @@ impl Graph {
         path
     }
 
-    /// The older name of [`Self::critical_path`].
-    pub fn heaviest(&self, weights: &[u64]) -> Vec<u32> {
-        self.critical_path(weights)
-    }
-
     /// Returns the depth of each vertex: the length of its longest chain of predecessors, or 0 if
     /// it has none.
     pub fn depths(&self) -> Vec<u32> {
@@ -235,11 +209,6 @@ impl Graph {
                 predecessors.map(|other| levels[*other as usize] + 1).max().unwrap_or(0);
         }
         levels
-    }
-
-    /// The older name of [`Self::depths`].
-    pub fn levels(&self) -> Vec<u32> {
-        self.depths()
     }
 }
 

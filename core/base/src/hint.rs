@@ -8,9 +8,6 @@ pub fn spelling_hint(word: &str, candidates: &[&str]) -> String {
     suggestion_suffix(nearest_word(word, candidates)).into()
 }
 
-/// The older name of [`spelling_hint`].
-pub use self::spelling_hint as hint;
-
 /// Returns the candidate that [`spelling_hint`] would suggest.
 #[doc(hidden)]
 pub fn nearest_word<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
@@ -29,9 +26,6 @@ pub fn truncate_for_message(text: &str) -> String {
     truncate_chars(text, 40)
 }
 
-/// The older name of [`truncate_for_message`].
-pub use self::truncate_for_message as short;
-
 /// Returns the first `max_chars` characters of `text`, followed by `...` if there were more.
 pub fn truncate_chars(text: &str, max_chars: usize) -> String {
     match text.char_indices().nth(max_chars) {
@@ -39,9 +33,6 @@ pub fn truncate_chars(text: &str, max_chars: usize) -> String {
         None => text.to_owned(),
     }
 }
-
-/// The older name of [`truncate_chars`].
-pub use self::truncate_chars as cut;
 
 #[cfg(test)]
 mod tests {

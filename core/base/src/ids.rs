@@ -121,21 +121,11 @@ impl Resources {
         self.disk -= need.disk;
     }
 
-    /// The older name of [`Self::reserve`].
-    pub fn take(&mut self, need: &Self) {
-        self.reserve(need)
-    }
-
     /// Adds the `released` resources.
     pub fn release(&mut self, released: &Self) {
         self.cpu += released.cpu;
         self.memory += released.memory;
         self.disk += released.disk;
-    }
-
-    /// The older name of [`Self::release`].
-    pub fn give(&mut self, released: &Self) {
-        self.release(released)
     }
 }
 

@@ -9,7 +9,7 @@ mod error;
 mod state;
 pub mod remote;
 
-pub use error::{Fault, ScriptError, script_error};
+pub use error::{ScriptError, script_error};
 pub use state::{CellHash, Change, Edit, Key, State, cells_read};
 
 use serde::{Deserialize, Serialize};

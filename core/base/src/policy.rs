@@ -125,9 +125,6 @@ pub enum ScoreUnit {
     Wait,
 }
 
-/// The older name of [`ScoreUnit`].
-pub use self::ScoreUnit as Measure;
-
 /// A policy of family `F` with the parameter values that a scenario or a user chose.
 ///
 /// Invariant: `values` holds one valid value for each parameter of the entry.

@@ -71,20 +71,10 @@ impl Rng {
         first_output(keyed_seed(seed, key))
     }
 
-    /// The older name of [`Self::from_key`].
-    pub fn at(seed: u64, key: [u64; 2]) -> Self {
-        Self::from_key(seed, key)
-    }
-
     /// Returns 64 random bits.
     #[inline]
     pub fn next_u64(&mut self) -> u64 {
         self.0.next_u64()
-    }
-
-    /// The older name of [`Self::next_u64`].
-    pub fn bits(&mut self) -> u64 {
-        self.next_u64()
     }
 
     /// Returns a uniform number in [0, 1) that is a multiple of 2⁻⁵³.
@@ -92,11 +82,6 @@ impl Rng {
     pub fn next_f64(&mut self) -> f64 {
         // The top 53 bits, divided by 2⁵³.
         (self.next_u64() >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
-    }
-
-    /// The older name of [`Self::next_f64`].
-    pub fn unit(&mut self) -> f64 {
-        self.next_f64()
     }
 
     /// Returns a uniform number in `0..n`, by Lemire's multiplication with rejection. `n` must not

@@ -35,12 +35,6 @@ impl Ballot {
     pub const fn next_round_for(self, owner: ReplicaId) -> Self {
         Self::new(self.round() + 1, owner)
     }
-
-    /// The older name of [`Self::next_round_for`].
-    #[must_use]
-    pub const fn outbid(self, owner: ReplicaId) -> Self {
-        self.next_round_for(owner)
-    }
 }
 
 impl fmt::Display for Ballot {

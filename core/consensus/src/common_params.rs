@@ -69,9 +69,6 @@ pub struct CommonParams {
     pub reads: Reads,
 }
 
-/// The older name of [`CommonParams`].
-pub use self::CommonParams as Common;
-
 impl Default for CommonParams {
     fn default() -> Self {
         let [min, max, heartbeat] = [150, 300, 50].map(Duration::from_millis);

@@ -112,11 +112,6 @@ impl<P: Protocol> Outbox<P> {
         Self { keeps_notes: false, keeps_all: false, ..Self::default() }
     }
 
-    /// The older name of [`Self::messages_only`].
-    pub fn of_messages() -> Self {
-        Self::messages_only()
-    }
-
     /// Sets whether notes are recorded from now on.
     pub fn keep_notes(&mut self, notes: bool) {
         self.keeps_notes = notes;
@@ -138,11 +133,6 @@ impl<P: Protocol> Outbox<P> {
     #[inline]
     pub fn keeps_all_effects(&self) -> bool {
         self.keeps_all
-    }
-
-    /// The older name of [`Self::keeps_all_effects`].
-    pub fn is_whole(&self) -> bool {
-        self.keeps_all_effects()
     }
 
     /// Removes and returns all effects in insertion order.
@@ -244,11 +234,6 @@ impl<P: Protocol> Outbox<P> {
         }
     }
 
-    /// The older name of [`Self::announce_leadership`].
-    pub fn lead(&mut self, term: Term) {
-        self.announce_leadership(term)
-    }
-
     /// Asks the host to replace the state machine's state with `state`, which covers the log up to
     /// `index`.
     pub fn restore(&mut self, index: Index, state: P::Snapshot) {
@@ -264,11 +249,6 @@ impl<P: Protocol> Outbox<P> {
         }
     }
 
-    /// The older name of [`Self::request_snapshot`].
-    pub fn take_snapshot(&mut self, index: Index) {
-        self.request_snapshot(index)
-    }
-
     /// Answers a request.
     #[inline]
     pub fn respond(&mut self, response: Response) {
@@ -281,11 +261,6 @@ impl<P: Protocol> Outbox<P> {
         if self.keeps_notes {
             self.push_with(|| Effect::Note(note));
         }
-    }
-
-    /// The older name of [`Self::record_reason`].
-    pub fn note(&mut self, note: P::Note) {
-        self.record_reason(note)
     }
 
     /// Appends an effect. Reserves capacity first, so that the effect is constructed in place and

@@ -99,11 +99,6 @@ impl<C: Clone> Batch<C> {
         Arc::make_mut(&mut self.0).iter_mut().for_each(|entry| entry.term = term);
         Entries::shared(self.0, Some(term))
     }
-
-    /// The older name of [`Self::into_entries`].
-    pub fn in_term(self, term: Term) -> Entries<C> {
-        self.into_entries(term)
-    }
 }
 
 impl<C> Entries<C> {
@@ -132,11 +127,6 @@ impl<C> Entries<C> {
             Repr::Many { commands_term, .. } => *commands_term,
             Repr::Empty | Repr::One(_) => None,
         }
-    }
-
-    /// The older name of [`Self::commands_term`].
-    pub fn commands_of(&self) -> Option<Term> {
-        self.commands_term()
     }
 
     #[inline]
@@ -173,11 +163,6 @@ impl<C> Entries<C> {
         }
     }
 
-    /// The older name of [`Self::retain_range`].
-    pub fn keep(&mut self, from: usize, count: usize) {
-        self.retain_range(from, count)
-    }
-
     /// Keeps the first `count` entries.
     pub fn truncate(&mut self, count: usize) {
         self.retain_range(0, count);
@@ -204,12 +189,6 @@ impl<C: Clone> Entries<C> {
             _ => Self::empty(),
         }
     }
-
-    /// The older name of [`Self::slice`].
-    #[must_use]
-    pub fn cut(&self, from: usize, count: usize) -> Self {
-        self.slice(from, count)
-    }
 }
 
 impl<C: Clone> Entries<C> {
@@ -219,11 +198,6 @@ impl<C: Clone> Entries<C> {
             [entry] => Self::one(entry.clone()),
             several => several.iter().cloned().collect(),
         }
-    }
-
-    /// The older name of [`Self::from_slice`].
-    pub fn copied(entries: &[Entry<C>]) -> Self {
-        Self::from_slice(entries)
     }
 }
 

@@ -39,11 +39,6 @@ impl<C, S> Suffix<C, S> {
     pub fn last_index(&self) -> Index {
         self.previous.plus(self.entries.len())
     }
-
-    /// The older name of [`Self::last_index`].
-    pub fn last(&self) -> Index {
-        self.last_index()
-    }
 }
 
 /// A change of a [`Journal`].

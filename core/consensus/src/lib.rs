@@ -169,12 +169,11 @@ mod journal;
 mod request_handling;
 #[cfg(feature = "serde")]
 mod serialize;
+mod compat;
 
-// These lists include older names that are kept for compatibility, such as `ROSETTA` for
-// `COMPARISON_ROWS`, `Plan` for `ControlPlaneConfig` and `Alarm` for `TimerPurpose`.
 pub use any::MessageName;
 pub use ballot::Ballot;
-pub use common_params::{Common, CommonParams};
+pub use common_params::CommonParams;
 pub use effect::{Effect, Outbox};
 pub use entry::{Batch, Entries, Entry, Payload, Stamp};
 #[doc(hidden)]
@@ -183,30 +182,24 @@ pub use invariant::{Invariant, Violation};
 pub use journal::{Checkpoint, Edit, Journal, Suffix};
 pub use log::Log;
 pub use membership::{Membership, REPLICAS_MAX, ReplicaSet};
-pub use profile::{BrokenRule, COMPARISON_ROWS, Datum, Numbering, Profile, ROSETTA};
+pub use profile::{BrokenRule, COMPARISON_ROWS, Datum, Numbering, Profile};
 pub use protocol_table::{
-    CONTROL_NODES, CONTROL_NODES_MAX, Consensus, ControlPlaneConfig, ControlPolicy, MISTAKE,
-    MISTAKE_PARAM_KEY, Plan, message_names, messages, profile, term_noun,
+    CONTROL_NODES_MAX, Consensus, ControlPlaneConfig, ControlPolicy, MISTAKE_PARAM_KEY,
+    message_names, profile, term_noun,
 };
 pub use protocol_types::{
-    Abilities, Alarm, Capabilities, DecisionKind, MessagePurpose, Milestone, Named, PeerMessage,
-    ProtocolParams, ProtocolTimer, Purpose, Reason, Settings, Status, StorageSummary, Stored,
-    TimerPurpose,
+    Capabilities, DecisionKind, MessagePurpose, PeerMessage, ProtocolParams, ProtocolTimer, Reason,
+    Status, StorageSummary, TimerPurpose,
 };
 pub use request::{Change, Proposal, Reads, Refusal, Request, RequestId, Response};
-pub use sessions::{
-    Admission, DEFAULT_SESSIONS_MAX, REPLIES, SESSION_REPLIES_MAX, SESSIONS, SessionId, Sessions,
-};
-pub use view::{Details, Flow, LOG_SHOWN, PeerView, ReplicaView, Role, VIEW_LOG_TERMS_MAX, Votes};
+pub use sessions::{Admission, DEFAULT_SESSIONS_MAX, SESSION_REPLIES_MAX, SessionId, Sessions};
+pub use view::{Details, Flow, PeerView, ReplicaView, Role, VIEW_LOG_TERMS_MAX, Votes};
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::fmt::Debug;
 use std::hash::Hash;
 use switchyard_base::ids::ReplicaId;
-
-// `Letter` is the name in earlier releases, kept for compatibility.
-pub use self::PeerMessage as Letter;
 
 any::protocols! {
     Raft(raft),
@@ -300,9 +293,6 @@ pub struct StartupConfig<P: Protocol> {
     /// The state that was durable when the replica stopped; the default on the first start.
     pub storage: P::Storage,
 }
-
-/// The older name of [`StartupConfig`].
-pub use self::StartupConfig as Boot;
 
 /// A sans-IO replica of a consensus protocol. The crate documentation states the host's contract.
 pub trait Protocol: Clone + Debug + 'static {

@@ -105,11 +105,6 @@ impl<C> Log<C> {
         }
     }
 
-    /// The older name of [`Self::with_base`].
-    pub const fn after(base_index: Index, base_term: Term) -> Self {
-        Self::with_base(base_index, base_term)
-    }
-
     /// Returns the index of the last compacted entry, or 0 if there is none.
     pub const fn base_index(&self) -> Index {
         self.base_index

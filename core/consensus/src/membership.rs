@@ -22,11 +22,6 @@ impl ReplicaSet {
         (0..count.min(REPLICAS_MAX) as u8).map(ReplicaId).collect()
     }
 
-    /// The older name of [`Self::first_n`].
-    pub fn first(count: usize) -> Self {
-        Self::first_n(count)
-    }
-
     /// Returns whether the set is empty.
     pub const fn is_empty(self) -> bool {
         self.0 == 0
@@ -133,11 +128,6 @@ impl Membership {
         Self { voters, outgoing: ReplicaSet::EMPTY, learners: ReplicaSet::EMPTY }
     }
 
-    /// The older name of [`Self::from_voters`].
-    pub const fn of(voters: ReplicaSet) -> Self {
-        Self::from_voters(voters)
-    }
-
     /// Returns whether the cluster is in joint consensus between two sets of voters.
     pub const fn is_joint(&self) -> bool {
         !self.outgoing.is_empty()
@@ -148,30 +138,14 @@ impl Membership {
         self.voters.contains(id) || self.outgoing.contains(id)
     }
 
-    /// The older name of [`Self::is_voter`].
-    pub const fn votes(&self, id: ReplicaId) -> bool {
-        self.is_voter(id)
-    }
-
     /// Returns all replicas that receive the log: voters and learners.
     pub const fn all_members(&self) -> ReplicaSet {
         self.voters.union(self.outgoing).union(self.learners)
-    }
-
-    /// The older name of [`Self::all_members`].
-    pub const fn everybody(&self) -> ReplicaSet {
-        self.all_members()
     }
 
     /// Returns the configuration that follows joint consensus, without the outgoing voters.
     #[must_use]
     pub const fn without_outgoing(&self) -> Self {
         Self { voters: self.voters, outgoing: ReplicaSet::EMPTY, learners: self.learners }
-    }
-
-    /// The older name of [`Self::without_outgoing`].
-    #[must_use]
-    pub const fn settled(&self) -> Self {
-        self.without_outgoing()
     }
 }

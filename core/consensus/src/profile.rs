@@ -23,9 +23,6 @@ pub const COMPARISON_ROWS: [&str; 14] = [
     "Disk writes for a new leader",
 ];
 
-/// The older name of [`COMPARISON_ROWS`].
-pub use self::COMPARISON_ROWS as ROSETTA;
-
 /// A human-readable description of a protocol, in English.
 #[derive(Debug)]
 pub struct Profile {

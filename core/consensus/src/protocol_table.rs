@@ -13,9 +13,6 @@ use switchyard_base::policy::{
 /// The maximum number of control nodes that a scenario starts with.
 pub const CONTROL_NODES_MAX: i64 = 9;
 
-/// The older name of [`CONTROL_NODES_MAX`].
-pub use self::CONTROL_NODES_MAX as CONTROL_NODES;
-
 /// The configuration of a control plane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ControlPlaneConfig {
@@ -34,9 +31,6 @@ pub enum ControlPlaneConfig {
     },
 }
 
-/// The older name of [`ControlPlaneConfig`].
-pub use self::ControlPlaneConfig as Plan;
-
 /// The marker type of the policy family (a set of interchangeable algorithms) whose members are the
 /// control planes.
 pub struct Consensus;
@@ -52,9 +46,6 @@ impl Family for Consensus {
 
 /// The key of the parameter that enables a deliberate protocol bug.
 pub const MISTAKE_PARAM_KEY: &str = "mistake";
-
-/// The older name of [`MISTAKE_PARAM_KEY`].
-pub use self::MISTAKE_PARAM_KEY as MISTAKE;
 
 /// Returns the human-readable description of the protocol named `key`.
 #[inline(never)]
@@ -75,9 +66,6 @@ pub fn message_names(control: &ControlPolicy) -> impl Iterator<Item = &'static s
     let kinds = control.index().checked_sub(1).map_or(&[][..], |index| MESSAGES[index]);
     kinds.iter().map(|(name, _)| *name)
 }
-
-/// The older name of [`message_names`].
-pub use self::message_names as messages;
 
 impl Protocols for Consensus {
     type Numbering = Numbering;

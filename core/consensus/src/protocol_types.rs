@@ -39,9 +39,6 @@ pub struct StorageSummary {
     pub last: Index,
 }
 
-/// The older name of [`StorageSummary`].
-pub use self::StorageSummary as Stored;
-
 /// The capabilities and requirements of a protocol with given parameters. A membership change or
 /// leadership transfer that the protocol lacks gets [`super::Refusal::Unsupported`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -62,9 +59,6 @@ pub struct Capabilities {
     /// Whether the host can corrupt log entries on disk and repair them.
     pub corruption: bool,
 }
-
-/// The older name of [`Capabilities`].
-pub use self::Capabilities as Abilities;
 
 /// The parameters of a protocol.
 pub trait ProtocolParams: Copy + Debug + PartialEq + 'static {
@@ -95,9 +89,6 @@ pub trait ProtocolParams: Copy + Debug + PartialEq + 'static {
     }
 }
 
-/// The older name of [`ProtocolParams`].
-pub use self::ProtocolParams as Settings;
-
 /// The protocol-independent purpose of a message between replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessagePurpose {
@@ -123,9 +114,6 @@ pub enum MessagePurpose {
     /// A reply to [`Self::Read`].
     ReadReply,
 }
-
-/// The older name of [`MessagePurpose`].
-pub use self::MessagePurpose as Purpose;
 
 impl MessagePurpose {
     /// Returns whether messages with this purpose usually come from a leader. There are exceptions,
@@ -163,17 +151,11 @@ pub enum TimerPurpose {
     Other,
 }
 
-/// The older name of [`TimerPurpose`].
-pub use self::TimerPurpose as Alarm;
-
 /// The identifier of a protocol's timer.
 pub trait ProtocolTimer: Copy + Ord + Hash + Debug + 'static {
     /// Returns the timer's purpose.
     fn alarm(&self) -> TimerPurpose;
 }
-
-/// The older name of [`ProtocolTimer`].
-pub use self::ProtocolTimer as Named;
 
 /// The protocol-independent meaning of a replica's decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -192,9 +174,6 @@ pub enum DecisionKind {
     /// Any other decision.
     Other,
 }
-
-/// The older name of [`DecisionKind`].
-pub use self::DecisionKind as Milestone;
 
 /// The reason for a replica's decision.
 pub trait Reason: Copy + Eq + Hash + Debug + Serialize + 'static {

@@ -46,9 +46,6 @@ pub fn majority_index(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) 
     Some(sorted[majority(count) - 1])
 }
 
-/// The older name of [`majority_index`].
-pub use self::majority_index as reached_by;
-
 /// Returns the highest index that a quorum of `membership` has reached, or `None`, meaning no
 /// limit, if there are no voters.
 pub fn quorum_index(
@@ -65,9 +62,6 @@ pub fn quorum_index(
         incoming
     }
 }
-
-/// The older name of [`quorum_index`].
-pub use self::quorum_index as reached;
 
 /// Returns the current outcome of a majority vote among `voters`.
 pub fn majority_vote_result(
@@ -87,9 +81,6 @@ pub fn majority_vote_result(
     }
 }
 
-/// The older name of [`majority_vote_result`].
-pub use self::majority_vote_result as vote_among;
-
 /// Returns the current outcome of a vote in `membership`, which may be joint.
 pub fn vote_result(
     membership: &Membership,
@@ -104,9 +95,6 @@ pub fn vote_result(
         _ => VoteResult::Pending,
     }
 }
-
-/// The older name of [`vote_result`].
-pub use self::vote_result as vote;
 
 /// Returns whether `present` contains a quorum of `membership`.
 pub fn is_quorum(membership: &Membership, present: ReplicaSet) -> bool {

@@ -58,8 +58,7 @@ pub use message::{Appended, Campaign, Message, Timer};
 pub use params::{Params, Rules};
 // Raft's entry in the table of selectable protocols.
 pub use policy_entry::ENTRY;
-// A replica's hand-written initial state. `Setting` and `SettingRole` are older names.
-pub use preset::{PresetRole, PresetState, Setting, SettingRole};
+pub use preset::{PresetRole, PresetState};
 // The deliberate bugs that can be enabled, and the human-readable description of Raft.
 pub use profile::{Mistake, PROFILE};
 pub use reason::{AppendRule, FollowReason, LastEntry, ReadRule, TransferStep, VoteRule, Why};

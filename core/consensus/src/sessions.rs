@@ -15,14 +15,8 @@ use switchyard_base::order::AscendingMap;
 /// its next command.
 pub const SESSION_REPLIES_MAX: usize = 4_096;
 
-/// The older name of [`SESSION_REPLIES_MAX`].
-pub use self::SESSION_REPLIES_MAX as REPLIES;
-
 /// The default maximum number of open sessions.
 pub const DEFAULT_SESSIONS_MAX: usize = 1_000;
-
-/// The older name of [`DEFAULT_SESSIONS_MAX`].
-pub use self::DEFAULT_SESSIONS_MAX as SESSIONS;
 
 /// A client's session.
 #[derive(
@@ -108,11 +102,6 @@ impl<R> Sessions<R> {
     /// Returns the total number of stored replies.
     pub fn reply_count(&self) -> usize {
         self.open.iter().map(|(_, session)| session.replies.len()).sum()
-    }
-
-    /// The older name of [`Self::reply_count`].
-    pub fn replies(&self) -> usize {
-        self.reply_count()
     }
 
     /// Opens the session `id`, and returns the session evicted for it, if any. An already open

@@ -8,9 +8,6 @@ use switchyard_base::ids::ReplicaId;
 /// The maximum number of trailing log entries whose terms a [`ReplicaView`] includes.
 pub const VIEW_LOG_TERMS_MAX: usize = 64;
 
-/// The older name of [`VIEW_LOG_TERMS_MAX`].
-pub use self::VIEW_LOG_TERMS_MAX as LOG_SHOWN;
-
 /// A replica's role in its cluster.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,

@@ -86,9 +86,6 @@ pub fn consistency_definition(consistency: Consistency) -> (Text, Text) {
     }
 }
 
-/// The older name of [`consistency_definition`].
-pub use self::consistency_definition as definition;
-
 /// Returns the name and the defining sentence of any model in [`Criterion::all`].
 pub fn criterion_definition(criterion: Criterion) -> (Text, Text) {
     match criterion {
@@ -109,9 +106,6 @@ pub fn criterion_definition(criterion: Criterion) -> (Text, Text) {
         _ => consistency_definition(criterion.consistency()),
     }
 }
-
-/// The older name of [`criterion_definition`].
-pub use self::criterion_definition as definition_of;
 
 fn session_definition(guarantees: &[Guarantee]) -> (Text, Text) {
     match guarantees {

@@ -33,6 +33,3 @@ pub struct PropertyOutcome {
     /// A shortest counterexample, or for `sometimes` an example, as a scenario.
     pub text: Option<String>,
 }
-
-/// The older name of [`PropertyOutcome`].
-pub use self::PropertyOutcome as Outcome;

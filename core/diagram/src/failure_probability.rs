@@ -119,9 +119,6 @@ pub fn draw_failure_probability(
     )
 }
 
-/// The older name of [`draw_failure_probability`].
-pub use self::draw_failure_probability as chances;
-
 fn draw_turning_point(
     canvas: &mut Canvas,
     estimate: &FailureEstimate,

@@ -30,9 +30,6 @@ pub struct JudgedRecording {
     displayed_verdict: Option<Verdict>,
 }
 
-/// The older name of [`JudgedRecording`].
-pub use self::JudgedRecording as Judged;
-
 impl JudgedRecording {
     /// Checks the recording's history, if it has one. `consistency` overrides the model in
     /// [`Recording::question`], the check that the recording asks for.
@@ -90,11 +87,6 @@ impl JudgedRecording {
         })
     }
 
-    /// The older name of [`Self::with_criterion`].
-    pub fn under(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
-        Self::with_criterion(recording, criterion)
-    }
-
     /// Returns the exact model that was checked, which [`Self::consistency`] approximates, or
     /// `None` if there is no history.
     pub fn criterion(&self) -> Option<Criterion> {
@@ -116,11 +108,6 @@ impl JudgedRecording {
                 },
             );
         caption::from_recording(&self.recording, history_caption, language)
-    }
-
-    /// The older name of [`Self::caption`].
-    pub fn story(&self, language: Language) -> Caption {
-        self.caption(language)
     }
 
     /// Returns the views that have something to show, the most informative first.

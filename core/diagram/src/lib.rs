@@ -45,26 +45,25 @@ mod messages;
 mod failure_probability;
 mod judged_recording;
 mod execution;
+mod compat;
 
-// `definition`, `definition_of`, `Outcome`, `chances`, `Judged`, `Selection`, `Chance`, `Scale` and
-// `escaped` are older names of items exported beside them.
 pub use caption::Caption;
-pub use definition::{consistency_definition, criterion_definition, definition, definition_of};
+pub use definition::{consistency_definition, criterion_definition};
 pub use drawing::{Drawing, Options, Stop, Theme, View};
 #[doc(hidden)]
 pub use execution::ExecutionDiagram;
-pub use exploration::{Exploration, Outcome, PropertyOutcome};
-pub use failure_probability::{chances, draw_failure_probability, point_of_no_return};
-pub use judged_recording::{Judged, JudgedRecording};
-pub use read::{LogSelection, Selection, read, read_with};
+pub use exploration::{Exploration, PropertyOutcome};
+pub use failure_probability::{draw_failure_probability, point_of_no_return};
+pub use judged_recording::JudgedRecording;
+pub use read::{LogSelection, read, read_with};
 pub use recording::{
-    Chance, FailureEstimate, Mark, Message, Recording, Scale, Severity, Span, TimeScale,
-    ViolatedProperty,
+    FailureEstimate, Mark, Message, Recording, Severity, Span, TimeScale, ViolatedProperty,
 };
-pub use svg::{escape_xml, escaped};
+pub use svg::escape_xml;
 #[doc(hidden)]
 pub use switchyard_text::fill_template;
 pub use switchyard_text::{Language, Template, Text, text};
 
-// The names in earlier releases, kept for compatibility.
-pub use self::{Caption as Story, Severity as Tone, ViolatedProperty as Broken};
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -38,9 +38,6 @@ pub struct LogSelection {
     pub pattern: Option<String>,
 }
 
-/// The older name of [`LogSelection`].
-pub use self::LogSelection as Selection;
-
 /// Reads a history, a recording, a ShiViz log, or a trace of OpenTelemetry or Jaeger.
 ///
 /// # Errors

@@ -50,9 +50,6 @@ pub enum TimeScale {
     Nanoseconds,
 }
 
-/// The older name of [`TimeScale`].
-pub use self::TimeScale as Scale;
-
 /// The significance of an event, which determines how it is highlighted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -140,6 +137,3 @@ pub struct FailureEstimate {
     /// The events between the time of the previous estimate and `at`.
     pub causes: Vec<Text>,
 }
-
-/// The older name of [`FailureEstimate`].
-pub use self::FailureEstimate as Chance;

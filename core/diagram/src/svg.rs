@@ -15,6 +15,10 @@ mod builder;
 pub use area::Area;
 pub use builder::{FONT_FAMILY, SvgBuilder};
 pub use colour::{Colour, ColourScheme};
-pub use element::{Element, escape_xml, escaped, svg_number};
+pub use element::{Element, escape_xml, svg_number};
 pub use font::Font;
 pub use style::{Anchor, Style, TextStyle};
+
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::svg::*;

@@ -33,6 +33,3 @@ pub struct StepDescription {
     /// The node's change of state, in English and in Chinese.
     pub becomes: Option<(String, String)>,
 }
-
-/// The older name of [`StepDescription`].
-pub use self::StepDescription as Description;

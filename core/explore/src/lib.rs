@@ -19,16 +19,17 @@ mod fingerprint;
 mod describe;
 pub mod two_phase_commit;
 pub mod paxos;
+mod compat;
 
-// `Told`, `Telling` and `Description` are older names, kept for compatibility.
-pub use describe::{
-    Describe, Describe as Told, Description, StepDescription, StepDescription as Telling,
-};
+pub use describe::{Describe, StepDescription};
 pub use fingerprint::fingerprint;
 pub use model::{Expect, Model, PROPERTIES_MAX, Property};
-// `Finding` and `Limits` are older names of `PropertyResult` and `SearchLimits`.
-pub use report::{Finding, Limits, Progress, PropertyResult, Report, SearchLimits};
+pub use report::{Progress, PropertyResult, Report, SearchLimits};
 pub use search::explore;
+
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::root::*;
 
 /// Returns the indices of the set bits, lowest first.
 #[inline]

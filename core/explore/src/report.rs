@@ -14,9 +14,6 @@ pub struct SearchLimits {
     pub threads: usize,
 }
 
-/// The older name of [`SearchLimits`].
-pub use self::SearchLimits as Limits;
-
 impl Default for SearchLimits {
     /// Returns limits of any depth and 10 million states (about 100 MB), using only the caller's
     /// thread.
@@ -61,9 +58,6 @@ pub struct PropertyResult<S> {
     /// was found.
     pub path: Option<Vec<S>>,
 }
-
-/// The older name of [`PropertyResult`].
-pub use self::PropertyResult as Finding;
 
 impl<S> PropertyResult<S> {
     /// Returns whether the property holds, given [`Report::complete`], or `None` if the search was

@@ -19,6 +19,10 @@ use crate::work_budget::BudgetExhausted;
 use crate::{Error, History, Verdict, WorkBudget};
 use std::collections::BTreeMap;
 
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::causal::*;
+
 /// A variant of causal consistency. `Convergent` and `Memory` each imply `Weak`, but not each
 /// other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,9 +34,6 @@ pub enum CausalVariant {
     /// CM: all reads of a client are explained by one order, which may differ between clients.
     Memory,
 }
-
-/// The older name of [`CausalVariant`].
-pub use self::CausalVariant as Causal;
 
 /// Checks `history` for the given variant of causal consistency.
 ///

@@ -41,11 +41,6 @@ impl Criterion {
             .or_else(|| Consistency::from_name(name).map(Self::Plain))
     }
 
-    /// The older name of [`Self::from_name`].
-    pub fn named(name: &str) -> Option<Self> {
-        Self::from_name(name)
-    }
-
     /// Returns the model's name, and the adjective for a history that satisfies it.
     pub fn name_and_adjective(self) -> (&'static str, &'static str) {
         match self {
@@ -53,11 +48,6 @@ impl Criterion {
             Self::ReadUncommitted => ("read-uncommitted", "read uncommitted"),
             Self::StrictSerializable => ("strict-serializable", "strictly serializable"),
         }
-    }
-
-    /// The older name of [`Self::name_and_adjective`].
-    pub fn words(self) -> (&'static str, &'static str) {
-        self.name_and_adjective()
     }
 
     /// Returns the closest [`Consistency`], whose verdicts are explained in the same way.

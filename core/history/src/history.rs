@@ -113,9 +113,6 @@ pub struct SourcePosition {
     pub column: usize,
 }
 
-/// The older name of [`SourcePosition`].
-pub use self::SourcePosition as Place;
-
 /// An error from parsing a history, or from applying a check that is not defined for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Error {
@@ -137,11 +134,6 @@ impl History {
         }
     }
 
-    /// The older name of [`Self::initial_value`].
-    pub fn initial_of(&self, key: &Value) -> &Value {
-        self.initial_value(key)
-    }
-
     /// Returns the initial state of the object `key`, in the form that [`Model::apply`] expects.
     pub fn initial_state(&self, key: &Value) -> Value {
         if self.model != Model::Transactions {
@@ -150,11 +142,6 @@ impl History {
         let keys = self.operations.iter().flat_map(Operation::accesses).map(Access::key);
         let keys: BTreeMap<_, _> = keys.map(|key| (key, self.initial_value(key))).collect_ordered();
         Value::Map(keys.into_iter().map(|(key, value)| (key.clone(), value.clone())).collect())
-    }
-
-    /// The older name of [`Self::initial_state`].
-    pub fn start(&self, key: &Value) -> Value {
-        self.initial_state(key)
     }
 }
 

@@ -92,11 +92,6 @@ impl Consistency {
             .map(|(_, consistency, _)| *consistency)
     }
 
-    /// The older name of [`Self::from_name`].
-    pub fn named(name: &str) -> Option<Self> {
-        Self::from_name(name)
-    }
-
     /// Returns the model's name, and the adjective for a history that satisfies it.
     pub fn name_and_adjective(self) -> (&'static str, &'static str) {
         if self == Self::EVENTUAL {
@@ -107,11 +102,6 @@ impl Consistency {
             ("session", "consistent with these session guarantees"),
             |(name, _, adjective)| (name, adjective),
         )
-    }
-
-    /// The older name of [`Self::name_and_adjective`].
-    pub fn words(self) -> (&'static str, &'static str) {
-        self.name_and_adjective()
     }
 }
 
@@ -125,9 +115,6 @@ pub struct ConsistencyCheck {
     /// The work budget after which the check gives up.
     pub work: WorkBudget,
 }
-
-/// The older name of [`ConsistencyCheck`].
-pub use self::ConsistencyCheck as Question;
 
 impl ConsistencyCheck {
     /// Returns the default check for `history`: serializability for list appends, fencing for
@@ -148,11 +135,6 @@ impl ConsistencyCheck {
             bound: StalenessBound { versions: Some(0), behind: None },
             work: WorkBudget::DEFAULT,
         }
-    }
-
-    /// The older name of [`Self::default_for`].
-    pub fn about(history: &History) -> Self {
-        Self::default_for(history)
     }
 }
 

@@ -61,15 +61,18 @@ pub mod store;
 #[doc(hidden)]
 pub mod clocks;
 pub mod cases;
+mod compat;
 
 pub use criterion::Criterion;
 pub use describe::{describe, describe_as};
-pub use history::{Access, Action, Error, History, Operation, Outcome, Place, SourcePosition};
-pub use judge::{Consistency, ConsistencyCheck, Question, judge};
+pub use history::{Access, Action, Error, History, Operation, Outcome, SourcePosition};
+pub use judge::{Consistency, ConsistencyCheck, judge};
 pub use model::Model;
-pub use read::{ParsedHistory, Reading, read, read_all, read_with_skipped_lines};
-// Aliases kept for compatibility with earlier releases.
-pub use describe::{describe as tell, describe_as as tell_as};
+pub use read::{ParsedHistory, read, read_with_skipped_lines};
 pub use value::Value;
 pub use verdict::{Holds, Verdict};
-pub use work_budget::{Work, WorkBudget};
+pub use work_budget::WorkBudget;
+
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -56,11 +56,6 @@ impl Model {
         }
     }
 
-    /// The older name of [`Self::from_name`].
-    pub fn named(name: &str) -> Option<Self> {
-        Self::from_name(name)
-    }
-
     /// Returns the model's name in [`Self::ALL`].
     pub fn name(self) -> &'static str {
         Self::ALL[self as usize].0
@@ -81,11 +76,6 @@ impl Model {
             Self::Lock => matches!(action, Acquire | Release),
             Self::Transactions => matches!(action, Transaction(_)),
         }
-    }
-
-    /// The older name of [`Self::supports`].
-    pub fn knows(self, action: &Action) -> bool {
-        self.supports(action)
     }
 
     /// Applies `operation` to `state`. Returns `false` if the recorded response is inconsistent

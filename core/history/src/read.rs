@@ -33,9 +33,6 @@ pub struct ParsedHistory {
     pub left_out: Vec<usize>,
 }
 
-/// The older name of [`ParsedHistory`].
-pub use self::ParsedHistory as Reading;
-
 impl ParsedHistory {
     /// Returns a sentence that describes [`Self::left_out`], or `None` if no line was skipped.
     pub fn skipped_lines_message(&self) -> Option<String> {
@@ -50,11 +47,6 @@ impl ParsedHistory {
                 "{count} lines are not client operations, and are left out: {lines}{ellipsis}."
             )),
         }
-    }
-
-    /// The older name of [`Self::skipped_lines_message`].
-    pub fn note(&self) -> Option<String> {
-        self.skipped_lines_message()
     }
 }
 
@@ -98,9 +90,6 @@ pub fn read_with_skipped_lines(text: &str) -> Result<ParsedHistory, Error> {
     left_out.dedup();
     Ok(ParsedHistory { history, left_out })
 }
-
-/// The older name of [`read_with_skipped_lines`].
-pub use self::read_with_skipped_lines as read_all;
 
 /// Returns the lines of a table that contain text but no operation. Comments and the header (the
 /// last such line above the operations) are excluded.

@@ -9,6 +9,10 @@ use crate::verdict::Finding;
 use crate::work_budget::BudgetExhausted;
 use crate::{Error, History, Verdict, WorkBudget};
 
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::staleness::*;
+
 /// Limits on the staleness of a read. Every limit that is set must be met.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StalenessBound {
@@ -18,9 +22,6 @@ pub struct StalenessBound {
     /// history's units.
     pub behind: Option<i64>,
 }
-
-/// The older name of [`StalenessBound`].
-pub use self::StalenessBound as Bound;
 
 /// The staleness of one read of one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

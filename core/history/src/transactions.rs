@@ -49,11 +49,6 @@ impl Anomaly {
             _ => Isolation::ReadCommitted,
         }
     }
-
-    /// The older name of [`Self::weakest_forbidding_level`].
-    pub fn forbidden_from(self) -> Isolation {
-        self.weakest_forbidding_level()
-    }
 }
 
 /// Checks an isolation level, and reports one example of each forbidden anomaly that occurs.

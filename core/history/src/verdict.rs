@@ -7,8 +7,9 @@ use crate::Value;
 use crate::work_budget::BudgetExhausted;
 use serde::Serialize;
 
-// Alias kept for compatibility with earlier releases.
-pub use self::Mismatch as Misfit;
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::verdict::*;
 
 /// The result of checking one history against one consistency model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -63,9 +64,6 @@ pub struct LinearizationPoint {
     pub at: Option<i64>,
 }
 
-/// The older name of [`LinearizationPoint`].
-pub use self::LinearizationPoint as Point;
-
 /// An operation whose response no valid order explains.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mismatch {
@@ -89,9 +87,6 @@ pub struct RuledOutSource {
     /// The reason why this source is impossible.
     pub obstacle: Obstacle,
 }
-
-/// The older name of [`RuledOutSource`].
-pub use self::RuledOutSource as Alternative;
 
 /// The reason why a [`RuledOutSource`] is impossible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -207,11 +202,6 @@ impl Finding {
         let steps =
             edges.iter().zip(edges.iter().cycle().skip(1)).map(|(edge, next)| (edge.to, next.from));
         steps.filter(|(earlier, later)| earlier != later).collect()
-    }
-
-    /// The older name of [`Self::real_time_edges`].
-    pub fn real_time(&self) -> Vec<(usize, usize)> {
-        self.real_time_edges()
     }
 
     /// Returns the anomaly's name in Elle (Jepsen's transaction checker), such as

@@ -6,9 +6,6 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WorkBudget(pub u64);
 
-/// The older name of [`WorkBudget`].
-pub use self::WorkBudget as Work;
-
 /// An error that means that the work budget ran out before the result was known.
 pub(crate) struct BudgetExhausted;
 

@@ -53,13 +53,17 @@ mod lin_kv;
 mod kafka;
 mod txn;
 
-pub use calls::{operation_entry_indices, operations};
+pub use calls::operation_entry_indices;
 pub use edn::Edn;
 pub use entry::{Entry, Failure, Kind, Process};
 pub use files::{history_edn, history_txt, results_edn};
-pub use report::{Finding, Latencies, Missing, MissingValue, Report, Rules};
+pub use report::{Finding, Latencies, MissingValue, Report, Rules};
 
 use crate::{Criterion, WorkBudget};
+
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::workload::*;
 
 /// A Maelstrom workload: the service that clients request from the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -105,11 +109,6 @@ impl Workload {
     /// Looks up a workload by its name in [`Self::ALL`].
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.iter().find(|(candidate, _)| *candidate == name).map(|(_, workload)| *workload)
-    }
-
-    /// The older name of [`Self::from_name`].
-    pub fn named(name: &str) -> Option<Self> {
-        Self::from_name(name)
     }
 
     /// Returns the workload's name in [`Self::ALL`].

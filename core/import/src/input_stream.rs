@@ -17,9 +17,6 @@ pub struct InputStream<'a> {
     rest: Box<dyn BufRead + 'a>,
 }
 
-/// The older name of [`InputStream`].
-pub use self::InputStream as Incoming;
-
 impl<'a> InputStream<'a> {
     /// Wraps `file` and reads its first block.
     ///
@@ -50,11 +47,6 @@ impl<'a> InputStream<'a> {
     pub fn log_format(&self, format: Option<Format>, name: &str) -> Option<Format> {
         let format = format.or_else(|| format_of(name, &encoding::decode(&self.head)?));
         format.filter(|format| matches!(format, Format::Swf | Format::Csv))
-    }
-
-    /// The older name of [`Self::log_format`].
-    pub fn log(&self, format: Option<Format>, name: &str) -> Option<Format> {
-        self.log_format(format, name)
     }
 
     /// Returns whether the file begins like the output of [`Scenario::to_yaml`].

@@ -27,6 +27,7 @@ pub mod table;
 #[doc(hidden)]
 pub mod tree;
 mod wfcommons;
+mod compat;
 
 use std::borrow::Cow;
 use switchyard_base::yaml;
@@ -36,13 +37,12 @@ use switchyard_scenario::{
 use switchyard_text::{Message, Phrase, message, phrase};
 use table::{ColumnMap, TableError};
 
-pub use input_stream::{Incoming, InputStream, open_long_config, open_long_scenario};
+pub use input_stream::{InputStream, open_long_config, open_long_scenario};
 pub use multi_file::open_several;
 #[doc(hidden)]
 pub use unsupported::UnsupportedFormat;
 
 // `Beside` is the name of `FileLoader` in earlier releases.
-pub use self::FileLoader as Beside;
 
 /// The result of importing a file.
 #[derive(Clone, Debug, PartialEq)]
@@ -178,9 +178,6 @@ pub fn open_with_loader(
     })?;
     import_text(format, name, &text, loader)
 }
-
-/// The older name of [`open_with_loader`].
-pub use self::open_with_loader as open_beside;
 
 /// Imports a workload log of any length from a stream. `format` is the result of
 /// [`InputStream::log_format`].
@@ -319,9 +316,6 @@ pub fn decode_file(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     }
     decode_text(bytes)
 }
-
-/// The older name of [`decode_file`].
-pub use self::decode_file as text;
 
 /// Decodes a file, or a block of whole lines from it, without a size limit.
 #[doc(hidden)]

@@ -44,9 +44,6 @@ pub struct CapacityReport {
     pub stranded: Vec<StrandedResource>,
 }
 
-/// The older name of [`CapacityReport`].
-pub use self::CapacityReport as Fits;
-
 /// A free resource that would suffice for one more pod, on nodes that lack another resource.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StrandedResource {
@@ -62,9 +59,6 @@ pub struct StrandedResource {
     pub summary: Sentence,
 }
 
-/// The older name of [`StrandedResource`].
-pub use self::StrandedResource as Stranded;
-
 impl Snapshot {
     /// Counts how many more replicas of the first pod or workload in `manifest` fit.
     ///
@@ -74,11 +68,6 @@ impl Snapshot {
         let (snapshot, pod) = self.admit(manifest)?;
         // Pods of equal or higher priority count as bound to their nominated nodes.
         Ok(snapshot.with_nominated_bound(&pod).fill(&[&pod]))
-    }
-
-    /// The older name of [`Self::capacity_for_manifest`].
-    pub fn fits(&self, manifest: &File) -> Result<CapacityReport, ClusterError> {
-        self.capacity_for_manifest(manifest)
     }
 
     /// Counts how many more replicas of the existing workload or pod `name` fit.
@@ -95,11 +84,6 @@ impl Snapshot {
         }
         let pod = self.find_pod(name)?.replacement_pod();
         Ok(self.with_nominated_bound(&pod).fill(&[&pod]))
-    }
-
-    /// The older name of [`Self::capacity_for_existing`].
-    pub fn fits_like(&self, name: &str) -> Result<CapacityReport, ClusterError> {
-        self.capacity_for_existing(name)
     }
 
     /// Schedules each of `pods` once, stopping if one gets no node. The last pod is repeated as

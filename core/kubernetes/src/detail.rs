@@ -129,11 +129,6 @@ impl Sentence {
         })
     }
 
-    /// The older name of [`Self::render_with_details`].
-    pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
-        self.render_with_details(phrase, template)
-    }
-
     /// Returns whether the sentence depends on something that is missing from the input files or is
     /// not simulated. If so, the sentence names it.
     pub fn is_unchecked(&self) -> bool {

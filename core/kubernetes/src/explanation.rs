@@ -119,11 +119,6 @@ impl Snapshot {
         Ok(self.with_nominated_bound(pod).explain(pod, explanation))
     }
 
-    /// The older name of [`Self::explain_pod`].
-    pub fn why(&self, name: &str) -> Result<Explanation, ClusterError> {
-        self.explain_pod(name)
-    }
-
     /// Completes `explanation` for a pod that has no node.
     fn explain(&self, pod: &Pod, mut explanation: Explanation) -> Explanation {
         let groups = RejectionGroup::for_template(&self.scheduler, pod.template);

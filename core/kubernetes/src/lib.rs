@@ -40,24 +40,20 @@ mod remedy;
 mod what_if;
 mod capacity;
 mod repack;
+mod compat;
 
-pub use capacity::{CapacityReport, Fits, Stranded, StrandedResource};
+pub use capacity::{CapacityReport, StrandedResource};
 pub use detail::Detail;
 pub use explanation::{Bar, Explanation, Row, Zone};
-pub use overview::{Group, NamedCount, Overview, Pending, PendingPodGroup, Usage};
+pub use overview::{NamedCount, Overview, PendingPodGroup, Usage};
 pub use read::{DUMP_LIMIT, File, is_dump, is_manifest_name};
 pub use remedy::Remedy;
-pub use repack::{Freed, FreedNode, Kept, KeptNode, Repack};
-pub use resource::{amount, format_amount};
-pub use sentence::{
-    Phrase, Sentence, fill, fill_template, format_duration, format_name_list, listed, span,
-};
-pub use share::{LINK_PREFIX, NameHandling, Names, export_for_sharing, from_link, shared, to_link};
-pub use snapshot::{ClusterError, Refusal, Snapshot};
+pub use repack::{FreedNode, KeptNode, Repack};
+pub use resource::format_amount;
+pub use sentence::{Phrase, Sentence, fill_template, format_duration, format_name_list};
+pub use share::{LINK_PREFIX, NameHandling, export_for_sharing, from_link, to_link};
+pub use snapshot::{ClusterError, Snapshot};
 pub use what_if::{Change, Move, Setback, SetbackKind, WhatIf};
-
-// Alias kept for compatibility with earlier releases.
-pub use self::Explanation as Why;
 
 /// A made-up cluster of twelve nodes in three zones, with pods that are pending.
 pub const EXAMPLE: &str = switchyard_base::static_text!("clusters/shop.yaml");

@@ -40,9 +40,6 @@ pub struct NamedCount {
     pub count: usize,
 }
 
-/// The older name of [`NamedCount`].
-pub use self::NamedCount as Group;
-
 /// A group of pending pods that are equivalent for the scheduler.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PendingPodGroup {
@@ -51,9 +48,6 @@ pub struct PendingPodGroup {
     /// The names of the group's other pods.
     pub alike: Vec<String>,
 }
-
-/// The older name of [`PendingPodGroup`].
-pub use self::PendingPodGroup as Pending;
 
 /// Totals of one resource over all nodes, in millicores, bytes or units.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -38,9 +38,6 @@ pub struct FreedNode {
     pub moves: Vec<Move>,
 }
 
-/// The older name of [`FreedNode`].
-pub use self::FreedNode as Freed;
-
 /// A node that cannot be emptied.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeptNode {
@@ -51,9 +48,6 @@ pub struct KeptNode {
     /// The reason why the node cannot be emptied.
     pub cause: Sentence,
 }
-
-/// The older name of [`KeptNode`].
-pub use self::KeptNode as Kept;
 
 /// The pod that prevents a node from being emptied, if any, and the reason.
 type Blocker<'a> = (Option<&'a Pod>, Sentence);

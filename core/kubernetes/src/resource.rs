@@ -4,7 +4,7 @@
 //! every node has each port, and nodes that can reach a volume have an effectively unlimited amount
 //! of it. Synthetic resource names contain a space, which no real resource name does.
 
-pub use switchyard_import::kubernetes::resource::{amount, format_amount};
+pub use switchyard_import::kubernetes::resource::format_amount;
 pub(super) use switchyard_import::kubernetes::resource::{format_with_resource, is_bytes};
 pub(super) use switchyard_import::kubernetes::spec::PORT_PREFIX;
 

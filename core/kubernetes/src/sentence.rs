@@ -36,9 +36,6 @@ pub fn fill_template(template: &str, values: &[String]) -> String {
     switchyard_text::fill_template(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
-/// The older name of [`fill_template`].
-pub use self::fill_template as fill;
-
 /// Joins the first three `names` with commas, followed by the number of omitted names.
 pub fn format_name_list<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
     match names.split_at_checked(3) {
@@ -46,9 +43,6 @@ pub fn format_name_list<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
         _ => names.join(", "),
     }
 }
-
-/// The older name of [`format_name_list`].
-pub use self::format_name_list as listed;
 
 /// Formats a duration in at most two units, such as `90 s` or `2 min 30 s`.
 pub fn format_duration(seconds: u64) -> String {
@@ -64,9 +58,6 @@ pub fn format_duration(seconds: u64) -> String {
         format!("{major} {major_unit} {minor} {minor_unit}")
     }
 }
-
-/// The older name of [`format_duration`].
-pub use self::format_duration as span;
 
 /// Defines [`Phrase`] from rows of the form `Variant: "English template";`.
 macro_rules! phrases {

@@ -93,9 +93,6 @@ pub enum NameHandling {
     Anonymous,
 }
 
-/// The older name of [`NameHandling`].
-pub use self::NameHandling as Names;
-
 /// Exports the cluster in `files` as a single JSON text that gives the same query results.
 ///
 /// # Errors
@@ -119,9 +116,6 @@ pub fn export_for_sharing(files: &[File], names: NameHandling) -> Result<String,
         Ok(writer.out + "\n]}\n")
     })
 }
-
-/// The older name of [`export_for_sharing`].
-pub use self::export_for_sharing as shared;
 
 /// Encodes the output of [`export_for_sharing`] as a URL fragment. Returns `None` if it is too
 /// large for a link.

@@ -47,9 +47,6 @@ pub enum ClusterError {
     Question(Sentence),
 }
 
-/// The older name of [`ClusterError`].
-pub use self::ClusterError as Refusal;
-
 impl fmt::Display for ClusterError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text = match self {
@@ -80,11 +77,6 @@ impl Snapshot {
         self.pods.iter().filter_map(|pod| Some((pod.name.as_str(), pod.bound_id?)))
     }
 
-    /// The older name of [`Self::bound_pods`].
-    pub fn bound(&self) -> impl Iterator<Item = (&str, PodId)> {
-        self.bound_pods()
-    }
-
     /// Returns the name of each pod that waits for a node, with its template ID in
     /// [`Self::scheduler`].
     pub fn pending_pods(&self) -> impl Iterator<Item = (&str, TemplateId)> {
@@ -92,11 +84,6 @@ impl Snapshot {
             .iter()
             .filter(|pod| pod.is_unscheduled())
             .map(|pod| (pod.name.as_str(), pod.template))
-    }
-
-    /// The older name of [`Self::pending_pods`].
-    pub fn pending(&self) -> impl Iterator<Item = (&str, TemplateId)> {
-        self.pending_pods()
     }
 
     /// Returns notes on data that is missing from the input files or is ignored.

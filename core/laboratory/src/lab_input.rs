@@ -245,12 +245,6 @@ impl LabInput {
         Self { fixed_yaml: None, ..self }
     }
 
-    /// The older name of [`Self::with_fixed_parameters`].
-    #[must_use]
-    pub fn as_given(self) -> Self {
-        self.with_fixed_parameters()
-    }
-
     /// Makes an exploration begin where the steps of the schedule end.
     #[must_use]
     pub fn after_steps(self) -> Self {
@@ -281,11 +275,6 @@ impl LabInput {
             }
             _ => Vec::new(),
         }
-    }
-
-    /// The older name of [`Self::search_caveats`].
-    pub fn blind_spots(&self) -> Vec<Text> {
-        self.search_caveats()
     }
 
     /// Visits every interleaving of steps within `limits`. `progress` returns false to cancel.
@@ -349,15 +338,6 @@ impl LabInput {
             }
             _ => Err(NOT_SEARCHABLE.to_owned()),
         }
-    }
-
-    /// The older name of [`Self::estimate_probabilities`].
-    pub fn futures(
-        &self,
-        condition: &str,
-        samples: u32,
-    ) -> Result<(Vec<FailureEstimate>, TimeScale), String> {
-        self.estimate_probabilities(condition, samples)
     }
 
     /// Returns the text of [`LabInput::try_etcd_trace`], or `None` in place of an error.

@@ -60,19 +60,17 @@ mod experiment;
 mod builtin;
 mod hunt;
 mod lab_input;
+mod compat;
 
 pub use builtin::{Builtin, Group, builtins};
 pub use experiment::Experiment;
 pub use lab_input::LabInput;
-pub use model::{Textbook, TextbookModel};
+pub use model::TextbookModel;
 pub use replicas::{EtcdTrace, Step};
-pub use report::{About, Counterexample, Counterexample as Catch, LabInputInfo};
+pub use report::{Counterexample, LabInputInfo};
 pub use schedule::Schedule;
-pub use switchyard_diagram::{Exploration, Outcome, PropertyOutcome, Recording};
-pub use switchyard_explore::{Limits, Progress, SearchLimits};
-
-// An alias kept for compatibility with earlier releases.
-pub use self::LabInput as Subject;
+pub use switchyard_diagram::{Exploration, PropertyOutcome, Recording};
+pub use switchyard_explore::{Progress, SearchLimits};
 
 /// Returns the error for sampling continuations of a run in which `condition` never holds.
 fn never_happens_error(condition: &str) -> String {

@@ -47,9 +47,6 @@ pub enum TextbookModel {
     },
 }
 
-/// The older name of [`TextbookModel`].
-pub use self::TextbookModel as Textbook;
-
 /// Evaluates `$work` with the concrete model and the steps of either `TextbookModel` variant.
 macro_rules! with_model {
     ($textbook:expr, |$model:ident, $steps:ident| $work:expr) => {

@@ -25,9 +25,6 @@ pub struct LabInputInfo {
     pub explorable: bool,
 }
 
-/// The older name of [`LabInputInfo`].
-pub use self::LabInputInfo as About;
-
 /// A counterexample: a shrunk run in which a condition holds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Counterexample {

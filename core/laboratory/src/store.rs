@@ -34,15 +34,12 @@ mod builtin;
 #[cfg(test)]
 mod tests;
 
-// `Level`, `Caught`, `Slow`, `Kind`, `Mix`, `Style` and `Versions` are older names of the types
-// exported beside them.
 pub use builtin::BUILTINS;
-pub use consistency_level::{ConsistencyLevel, Level};
-pub use hunt::{Counterexample, Counterexample as Caught};
-pub use script::{Cas, LinkDelay, Slow, Step, Transaction};
+pub use consistency_level::ConsistencyLevel;
+pub use hunt::Counterexample;
+pub use script::{Cas, LinkDelay, Step, Transaction};
 pub use settings::{
-    Clients, ConflictResolution, DataModel, Kind, Mix, Network, OperationMix, Quorum, Recipe,
-    RecipeKind, Style, Versions,
+    Clients, ConflictResolution, DataModel, Network, OperationMix, Quorum, Recipe, RecipeKind,
 };
 
 use serde::{Deserialize, Serialize};
@@ -121,11 +118,6 @@ impl Store {
     /// Returns the consistency model that the history is checked against.
     pub fn checked_consistency(&self) -> ConsistencyLevel {
         self.promise.unwrap_or(self.consistency)
-    }
-
-    /// The older name of [`Self::checked_consistency`].
-    pub fn promised(&self) -> ConsistencyLevel {
-        self.checked_consistency()
     }
 
     fn control_plan(&self) -> ControlPlaneConfig {

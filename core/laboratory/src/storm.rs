@@ -12,9 +12,6 @@ use switchyard_scenario::{All, DirectedLink, Impair, Input, MembershipMethod, Sl
 /// storm's script.
 pub type FaultGenerator = fn(&mut FaultStorm);
 
-/// The older name of [`FaultGenerator`].
-pub use self::FaultGenerator as Kind;
-
 /// Fault generators that test the safety of a replicated log.
 pub const LOG_SAFETY_FAULTS: [FaultGenerator; 11] = [
     |storm| _ = storm.partition_off_majority(),
@@ -37,9 +34,6 @@ pub const LOG_SAFETY_FAULTS: [FaultGenerator; 11] = [
     },
 ];
 
-/// The older name of [`LOG_SAFETY_FAULTS`].
-pub use self::LOG_SAFETY_FAULTS as AGAINST_SAFETY;
-
 /// Fault generators that test the reads and the liveness of a replicated log.
 pub const READ_AND_LIVENESS_FAULTS: [FaultGenerator; 7] = [
     FaultStorm::cut_link,
@@ -59,9 +53,6 @@ pub const READ_AND_LIVENESS_FAULTS: [FaultGenerator; 7] = [
     |storm| storm.temporary_fault(Input::Pause, Input::Resume),
     |storm| storm.temporary_fault(Input::Crash, Input::Restart),
 ];
-
-/// The older name of [`READ_AND_LIVENESS_FAULTS`].
-pub use self::READ_AND_LIVENESS_FAULTS as AGAINST_CLIENTS;
 
 /// Fault generators that test the removal of one member at a time.
 pub(super) const MEMBERSHIP_FAULTS: [FaultGenerator; 3] = [
@@ -83,9 +74,6 @@ pub const WORKER_FAULTS: [FaultGenerator; 4] = [
     },
 ];
 
-/// The older name of [`WORKER_FAULTS`].
-pub use self::WORKER_FAULTS as AGAINST_WORKERS;
-
 /// A builder of a random fault script.
 pub struct FaultStorm {
     rng: Rng,
@@ -97,9 +85,6 @@ pub struct FaultStorm {
     /// The number of client writes so far, modulo 256.
     writes: u8,
 }
-
-/// The older name of [`FaultStorm`].
-pub use self::FaultStorm as Storm;
 
 impl FaultStorm {
     /// Creates a storm on `nodes` that begins at `now`. `hop_delay` is the latency of one message.
@@ -131,16 +116,6 @@ impl FaultStorm {
             self.one_of(&kinds)(&mut self);
         }
         (self.script, self.now)
-    }
-
-    /// The older name of [`Self::generate`].
-    pub fn blow(
-        self,
-        kinds: &[FaultGenerator],
-        always_enabled: FaultGenerator,
-        turns: usize,
-    ) -> (Vec<Step>, Time) {
-        self.generate(kinds, always_enabled, turns)
     }
 
     fn one_of<T: Clone>(&mut self, choices: &[T]) -> T {

@@ -25,9 +25,7 @@ mod builtin;
 mod tests;
 
 pub use builtin::BUILTINS;
-pub use script::{
-    Action, Attack, Attacker, Attempt, Capability, Link, Policy, Power, ScheduledAttack, Step,
-};
+pub use script::{Action, Attack, Attacker, Capability, Link, Policy, ScheduledAttack, Step};
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -77,9 +75,6 @@ pub struct ThreatScenario {
     #[serde(skip_serializing_if = "is_default")]
     pub attacker: Attacker,
 }
-
-/// The older name of [`ThreatScenario`].
-pub use self::ThreatScenario as Threat;
 
 /// A sender of commands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -44,9 +44,6 @@ pub struct QueueHead {
     pub behind: usize,
 }
 
-/// The older name of [`QueueHead`].
-pub use self::QueueHead as Head;
-
 /// A rule that admits or rejects attempts.
 ///
 /// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of

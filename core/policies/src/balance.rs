@@ -167,11 +167,6 @@ impl Context<'_> {
         }
     }
 
-    /// The older name of [`Self::record_candidate`].
-    pub fn note(&mut self, node: NodeId, score: i64) {
-        self.record_candidate(node, score)
-    }
-
     /// Records the result of a search. `node` is part of a plan with objective `value`, no plan is
     /// better than `bound`, and `proved` is whether the plan is known to be optimal.
     pub fn record_search_result(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
@@ -182,11 +177,6 @@ impl Context<'_> {
                 .insert(0, DecisionCandidate { who: CandidateId::Bound, score: bound, verdict });
             candidates.push(DecisionCandidate::node(node, value));
         }
-    }
-
-    /// The older name of [`Self::record_search_result`].
-    pub fn note_search(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
-        self.record_search_result(node, value, bound, proved)
     }
 }
 

@@ -34,9 +34,6 @@ pub enum DetectionMethod {
     Peers(Box<dyn Membership>),
 }
 
-/// The older name of [`DetectionMethod`].
-pub use self::DetectionMethod as Method;
-
 /// A failure detector for one node, based on its heartbeats.
 ///
 /// The scenario needs an end time (`until`). [`Policy::custom`] makes a value for its
@@ -117,9 +114,6 @@ pub enum PeerMessageKind {
     /// Carries the sender's membership table.
     Gossip,
 }
-
-/// The older name of [`PeerMessageKind`].
-pub use self::PeerMessageKind as Kind;
 
 /// The inputs and outputs of one protocol step of one member.
 pub struct Context<'a> {

@@ -51,9 +51,6 @@ pub struct EndedAttempt {
     pub in_flight: u32,
 }
 
-/// The older name of [`EndedAttempt`].
-pub use self::EndedAttempt as Ended;
-
 /// A guard's decision about an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Permit {

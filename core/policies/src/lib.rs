@@ -19,6 +19,7 @@ pub mod partition; // assignment of shards to nodes
 pub mod batch;
 pub mod script;
 pub mod internals;
+mod compat;
 #[cfg(test)]
 mod testing;
 

@@ -62,9 +62,6 @@ pub struct ShardLayout {
     zones: Vec<u64>,
 }
 
-/// The older name of [`ShardLayout`].
-pub use self::ShardLayout as Layout;
-
 impl ShardLayout {
     /// Creates a layout of `shards` shards over `members`, which get equal ranges or `points` ring
     /// points each.
@@ -104,11 +101,6 @@ impl ShardLayout {
     /// Returns the position of `shard` on the ring, as a fraction of the circle.
     pub fn ring_position(&self, shard: u32) -> f64 {
         ring_fraction(self.hash(0, shard))
-    }
-
-    /// The older name of [`Self::ring_position`].
-    pub fn place(&self, shard: u32) -> f64 {
-        self.ring_position(shard)
     }
 
     /// Sets the zone of `node`. Nodes whose zone is never set share one zone.

@@ -63,9 +63,6 @@ pub struct TaskGraphInfo<'a> {
     pub fetch: &'a [Duration],
 }
 
-/// The older name of [`TaskGraphInfo`].
-pub use self::TaskGraphInfo as Outline;
-
 /// A policy that chooses waiting tasks and their nodes.
 ///
 /// The scenario needs `binding: late`. [`Policy::custom`] makes a value for `policies.place`:

@@ -35,9 +35,6 @@ pub struct TaskFeatures {
     pub demand: Resources,
 }
 
-/// The older name of [`TaskFeatures`].
-pub use self::TaskFeatures as Features;
-
 /// A predictor of execution times.
 ///
 /// [`Policy::custom`] makes a value for `policies.predict`:

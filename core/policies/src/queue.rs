@@ -51,7 +51,6 @@ mod drf;
 mod growth;
 
 // `Entrance` and `Left` are the names used by earlier releases.
-pub use self::{EnqueueReason as Entrance, RemainingWork as Left};
 #[cfg(test)]
 mod machine_harness;
 #[cfg(test)]
@@ -59,7 +58,7 @@ mod removal_tests;
 #[cfg(test)]
 mod worker_harness;
 
-pub use levels::{level_of, level_of_key};
+pub use levels::level_of_key;
 
 use switchyard_base::candidate::{CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX};
 use switchyard_base::clock::{Duration, Time};
@@ -177,9 +176,6 @@ pub struct PlacedTask {
     /// The time from which the task has held the resources.
     pub since: Time,
 }
-
-/// The older name of [`PlacedTask`].
-pub use self::PlacedTask as Held;
 
 /// The machines visible to a queue: all of them for the central queue, and one worker for that
 /// worker's local queue.

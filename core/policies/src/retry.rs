@@ -43,9 +43,6 @@ pub struct PendingRetry {
     pub draw: f64,
 }
 
-/// The older name of [`PendingRetry`].
-pub use self::PendingRetry as Turn;
-
 impl Schedule {
     const SINGLE_ATTEMPT: Self =
         Self { attempts: 1, hedge: None, base: 0.0, cap: 0.0, factor: 1.0, rule: |_, _| 0.0 };

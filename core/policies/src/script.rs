@@ -34,9 +34,9 @@ pub mod retry;
 pub mod autoscaler;
 
 pub use examples::Example;
-pub use names::{Name, ScriptIdentifier};
+pub use names::ScriptIdentifier;
 pub use role::Role;
-pub use switchyard_base::interpreter::{Fault, ScriptError, Slider};
+pub use switchyard_base::interpreter::{ScriptError, Slider};
 // `INDEX` and `KEY` are the table index and the name that every scripted policy has.
 pub use switchyard_base::policy::script::{INDEX, KEY, Script};
 pub use unused::unused_definitions;
@@ -54,9 +54,6 @@ const SCALE: f64 = 1e6;
 pub fn score_to_number(score: i64) -> f64 {
     score as f64 / SCALE
 }
-
-/// The older name of [`score_to_number`].
-pub use self::score_to_number as number;
 
 /// Returns the first line of `script` with the operator `^`, if the script compiles.
 pub fn xor_line(role: Role, script: &Script) -> Option<u32> {
@@ -76,9 +73,6 @@ pub fn compile_and_list_params(role: Role, script: &Script) -> Result<Vec<Slider
     runner::compile(role, script).map(|outline| outline.sliders)
 }
 
-/// The older name of [`compile_and_list_params`].
-pub use self::compile_and_list_params as sliders;
-
 /// A script error that stopped a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -90,9 +84,6 @@ pub struct ScriptFailure {
     /// The simulated time of the error.
     pub at: Time,
 }
-
-/// The older name of [`ScriptFailure`].
-pub use self::ScriptFailure as Halt;
 
 impl fmt::Display for ScriptFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

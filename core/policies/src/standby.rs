@@ -46,11 +46,6 @@ impl Spare {
     pub fn data_loss(&self, failed_at: Time) -> Duration {
         self.lag + Duration(failed_at.0.checked_rem(self.backup.0).unwrap_or(0))
     }
-
-    /// The older name of [`Self::data_loss`].
-    pub fn lacks(&self, failed_at: Time) -> Duration {
-        self.data_loss(failed_at)
-    }
 }
 
 /// The policy family of standby modes.

@@ -203,11 +203,6 @@ impl Batch {
     pub fn queue_index(&self, name: Option<&str>) -> Option<usize> {
         self.queues.iter().position(|queue| Some(queue.name.as_str()) == name)
     }
-
-    /// The older name of [`Self::queue_index`].
-    pub fn queue(&self, name: Option<&str>) -> Option<usize> {
-        self.queue_index(name)
-    }
 }
 
 impl BatchJob {
@@ -227,11 +222,6 @@ impl BatchJob {
             memory,
             ..DeclaredAttributes::default()
         }
-    }
-
-    /// The older name of [`Self::attributes_of`].
-    pub fn traits_of(&self, stage: &BatchStage) -> DeclaredAttributes<'static> {
-        self.attributes_of(stage)
     }
 }
 

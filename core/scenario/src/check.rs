@@ -15,7 +15,7 @@ mod script;
 mod services;
 mod tiers;
 
-pub use elastic::{DATA_NODES, DATA_NODES_MAX};
+pub use elastic::DATA_NODES_MAX;
 pub use resilience::ResilienceContext;
 
 use super::{Binding, Policies, Scenario, VERSION};
@@ -34,34 +34,22 @@ use switchyard_trace::predicate::{ExpectationTarget, canonical_metric_key};
 /// adds.
 pub const SCENARIO_NODES_MAX: usize = 10_000;
 
-/// The older name of [`SCENARIO_NODES_MAX`].
-pub use self::SCENARIO_NODES_MAX as NODES;
 /// Maximum number of explicitly listed tasks, including those that the script submits. The longest
 /// public workload logs have six million.
 pub const LISTED_TASKS_MAX: usize = 10_000_000;
 
-/// The older name of [`LISTED_TASKS_MAX`].
-pub use self::LISTED_TASKS_MAX as TASKS;
 /// Maximum number of steps in a script.
 pub const SCENARIO_STEPS_MAX: usize = 10_000;
 
-/// The older name of [`SCENARIO_STEPS_MAX`].
-pub use self::SCENARIO_STEPS_MAX as STEPS;
 /// Maximum number of task sources.
 pub const WORKLOAD_SOURCES_MAX: usize = 1_000;
 
-/// The older name of [`WORKLOAD_SOURCES_MAX`].
-pub use self::WORKLOAD_SOURCES_MAX as SOURCES;
 /// Maximum number of services.
 pub const SCENARIO_SERVICES_MAX: usize = 500;
 
-/// The older name of [`SCENARIO_SERVICES_MAX`].
-pub use self::SCENARIO_SERVICES_MAX as SERVICES;
 /// Maximum total number of containers across all services.
 pub const SCENARIO_CONTAINERS_MAX: usize = 5_000;
 
-/// The older name of [`SCENARIO_CONTAINERS_MAX`].
-pub use self::SCENARIO_CONTAINERS_MAX as CONTAINERS;
 /// Maximum number of entries in a control node's initial log.
 const LOG_MAX: usize = 1_000;
 /// Maximum length of a name, in characters.

@@ -47,11 +47,6 @@ impl super::Scenario {
             .collect()
     }
 
-    /// The older name of [`Self::compared_protocols`].
-    pub fn compared(&self) -> Vec<ControlPolicy> {
-        self.compared_protocols()
-    }
-
     /// Returns this scenario with the same load and faults under `protocols`, or an unchanged copy
     /// if there are none. If there are several, they run side by side, and `n1` starts an election
     /// at time 0 unless the script already forces one. The summary and expectations are removed, as
@@ -84,11 +79,5 @@ impl super::Scenario {
                 .insert(0, Step { at: Time::ZERO, input: Input::Timeout("n1".to_owned()) });
         }
         scenario
-    }
-
-    /// The older name of [`Self::with_protocols`].
-    #[must_use]
-    pub fn under(&self, protocols: &[ControlPolicy]) -> Self {
-        self.with_protocols(protocols)
     }
 }

@@ -83,9 +83,6 @@ pub struct AddedScenarioKeys {
     pub(crate) autoscale: scale_up::AutoscaleAdditions,
 }
 
-/// The older name of [`AddedScenarioKeys`].
-pub use self::AddedScenarioKeys as Additions;
-
 /// The keys that [`crate::TaskSpec`] has no field for.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]

@@ -74,9 +74,6 @@ pub struct HorizontalScaling {
     pub predict: Option<Predictive>,
 }
 
-/// The older name of [`HorizontalScaling`].
-pub use self::HorizontalScaling as Horizontal;
-
 /// Metric of a horizontal autoscaler.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -109,9 +106,6 @@ pub struct ScalingBehaviour {
     /// 100% per 15 s up, and 100% per 15 s down.
     pub policies: Vec<PacePolicy>,
 }
-
-/// The older name of [`ScalingBehaviour`].
-pub use self::ScalingBehaviour as Pace;
 
 /// Rule that selects among the scaling policies of one direction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -158,9 +152,6 @@ pub struct ScheduledMinimum {
     /// Minimum number of replicas during the period.
     pub min: u16,
 }
-
-/// The older name of [`ScheduledMinimum`].
-pub use self::ScheduledMinimum as Scheduled;
 
 /// Predictive scaling, from a forecast of the load.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]

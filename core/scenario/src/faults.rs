@@ -103,11 +103,6 @@ impl FaultRates {
             ("corrupt_disk", self.corrupt_disk),
         ]
     }
-
-    /// The older name of [`Self::named_rates`].
-    pub fn named(&self) -> [(&'static str, f64); 17] {
-        self.named_rates()
-    }
 }
 
 const fn one_second() -> Duration {

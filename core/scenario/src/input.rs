@@ -28,29 +28,17 @@ pub const FOLLOWER: &str = "follower";
 /// The name for the control nodes that a partition does not list, unless a worker has this name.
 pub const OTHER_CONTROL_NODES: &str = "others";
 
-/// The older name of [`OTHER_CONTROL_NODES`].
-pub use self::OTHER_CONTROL_NODES as OTHERS;
-
 /// The name of the gateway, where tasks enter.
 pub const GATEWAY: &str = "gateway";
 
 /// The name of the one control node of a control plane that is not replicated.
 pub const SINGLE_CONTROL_NODE: &str = "control";
 
-/// The older name of [`SINGLE_CONTROL_NODE`].
-pub use self::SINGLE_CONTROL_NODE as CONTROL;
-
 /// The name for all peers of the other end of an impaired link.
 pub const ALL_PEERS: &str = "all";
 
-/// The older name of [`ALL_PEERS`].
-pub use self::ALL_PEERS as ALL;
-
 /// The prefix that turns the name of a task class into the name of its client, as in `client/web`.
 pub const CLIENT_PREFIX: &str = "client/";
-
-/// The older name of [`CLIENT_PREFIX`].
-pub use self::CLIENT_PREFIX as CLIENT;
 
 /// The error message for corrupting a disk under a protocol without [`Capabilities::corruption`].
 pub(super) const CORRUPTION_UNSUPPORTED: Phrase = phrase!(
@@ -313,11 +301,6 @@ impl Input {
             _ => Ok(()),
         }
     }
-
-    /// The older name of [`Self::check_supported`].
-    pub fn is_supported(&self, abilities: Capabilities) -> Result<(), &'static str> {
-        self.check_supported(abilities)
-    }
 }
 
 /// One-way network link. Each end is a node name, `gateway`, or `client/` followed by a class.
@@ -409,9 +392,6 @@ pub enum MembershipMethod {
     Single,
 }
 
-/// The older name of [`MembershipMethod`].
-pub use self::MembershipMethod as ChangeWay;
-
 /// Read mode of the control plane.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -426,9 +406,6 @@ pub enum ControlReadMode {
     /// Lease read: answered at once while the leader holds a lease.
     Lease,
 }
-
-/// The older name of [`ControlReadMode`].
-pub use self::ControlReadMode as ReadWay;
 
 /// The keyword `all`, for steps that take no other argument.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

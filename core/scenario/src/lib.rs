@@ -17,7 +17,7 @@ mod bounds;
 mod calls;
 mod check;
 mod compare;
-mod compat;
+mod autoscaler_slot;
 mod config;
 mod bursts;
 #[doc(hidden)]
@@ -45,6 +45,7 @@ mod step_serde;
 mod steps;
 mod tiers;
 mod write;
+mod compat;
 
 pub use batch::{
     Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, GangAdmission, Speculation,
@@ -57,38 +58,25 @@ pub use calls::Call;
 pub use calls::{CallGraph, CallStage, ResolvedCall};
 #[doc(hidden)]
 pub use check::ResilienceContext;
-// The short constants, such as `NODES`, are older names of the `…_MAX` limits.
 pub use check::{
-    CONTAINERS, DATA_NODES, DATA_NODES_MAX, LISTED_TASKS_MAX, NODES, Problem,
-    SCENARIO_CONTAINERS_MAX, SCENARIO_NODES_MAX, SCENARIO_SERVICES_MAX, SCENARIO_STEPS_MAX,
-    SERVICES, SOURCES, STEPS, TASKS, WORKLOAD_SOURCES_MAX,
+    DATA_NODES_MAX, LISTED_TASKS_MAX, Problem, SCENARIO_CONTAINERS_MAX, SCENARIO_NODES_MAX,
+    SCENARIO_SERVICES_MAX, SCENARIO_STEPS_MAX, WORKLOAD_SOURCES_MAX,
 };
 pub use compare::Compare;
-pub use config::{
-    AddedScenarioKeys, Additions, IoBurst, RunConfig, SourceAdditions, TaskAdditions,
-};
+pub use config::{AddedScenarioKeys, IoBurst, RunConfig, SourceAdditions, TaskAdditions};
 pub use disks::Disks;
-pub use multiprogramming::{AdmissionOrder, Multiprogramming};
-// Autoscaling and sharded `Data`. `Horizontal`, `Pace` and `Scheduled` are older names of
-// `HorizontalScaling`, `ScalingBehaviour` and `ScheduledMinimum`.
 pub use elastic::{
-    Autoscale, Data, Horizontal, HorizontalScaling, NodeScaling, Pace, PacePolicy, PaceSelect,
-    Pool, Predictive, ScaleMetric, ScalingBehaviour, Scheduled, ScheduledMinimum, Spot,
+    Autoscale, Data, HorizontalScaling, NodeScaling, PacePolicy, PaceSelect, Pool, Predictive,
+    ScaleMetric, ScalingBehaviour, ScheduledMinimum, Spot,
 };
 pub use faults::{FaultRates, Faults};
-// Script steps, and the keywords that name their targets. `ChangeWay` and `ReadWay` are older names
-// of `MembershipMethod` and `ControlReadMode`.
 pub use input::{
-    ALL, ALL_PEERS, All, CLIENT, CLIENT_PREFIX, CONTROL, ChangeWay, ControlReadMode, DirectedLink,
-    FOLLOWER, GATEWAY, Impair, Input, LEADER, MembershipMethod, OTHER_CONTROL_NODES, OTHERS,
-    ReadWay, Rollout, SINGLE_CONTROL_NODE, Slow, Step,
+    ALL_PEERS, All, CLIENT_PREFIX, ControlReadMode, DirectedLink, FOLLOWER, GATEWAY, Impair, Input,
+    LEADER, MembershipMethod, OTHER_CONTROL_NODES, Rollout, SINGLE_CONTROL_NODE, Slow, Step,
 };
 pub use intervention::Intervention;
-// The `…FIGURES` constants are older names of the `…METRICS` lists.
-pub use metric::{
-    BATCH_FIGURES, BATCH_METRICS, DISK_FIGURES, DISK_METRICS, ELASTIC_FIGURES, ELASTIC_METRICS,
-    FIGURES, RESILIENCE_FIGURES, RESILIENCE_METRICS, RUN_METRICS,
-};
+pub use metric::{BATCH_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS, RUN_METRICS};
+pub use multiprogramming::{AdmissionOrder, Multiprogramming};
 pub use notes::Note;
 pub use policies::Policies;
 #[doc(hidden)]
@@ -112,7 +100,7 @@ pub use service::{
 };
 pub use shared::Shared;
 pub use switchyard_base::dist::{Arrivals, Distribution, Keys, RateRow, RateTable, ServiceTime};
-pub use switchyard_trace::trace::{ChecksumPolicy, Checksums};
+pub use switchyard_trace::trace::ChecksumPolicy;
 pub use tiers::{CacheSpec, OnCrash};
 #[doc(hidden)]
 pub use tiers::{TierSetup, Tiers};
@@ -127,7 +115,6 @@ use switchyard_consensus::ControlPolicy;
 use switchyard_policies::retry::RetryPolicy;
 
 // Aliases that keep the names from earlier releases available.
-pub use self::{DirectedLink as Way, TimedCondition as Spell};
 
 /// The format version that this program writes.
 pub const VERSION: u32 = 1;
@@ -462,9 +449,6 @@ pub struct DeclaredAttributes<'a> {
     pub key: Option<&'a str>,
 }
 
-/// The older name of [`DeclaredAttributes`].
-pub use self::DeclaredAttributes as TaskTraits;
-
 impl DeclaredAttributes<'_> {
     /// Returns these attributes, taking the unset ones from `defaults`.
     #[must_use]
@@ -602,9 +586,6 @@ pub struct GeoLocation {
     pub longitude: f64,
 }
 
-/// The older name of [`GeoLocation`].
-pub use self::GeoLocation as Place;
-
 impl Network {
     /// The latency in a scenario that has a replicated control plane and gives no latency.
     pub const REPLICATED_LATENCY: Duration = Duration::from_millis(1);
@@ -691,22 +672,12 @@ impl Scenario {
             (0, 0, error.message)
         })
     }
-
-    /// The older name of [`Self::dependency_graph`].
-    pub fn graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
-        self.dependency_graph()
-    }
 }
 
 impl Source {
     /// Creates a source with an explicit list of `tasks`.
     pub fn from_tasks(class: String, tasks: Vec<TaskSpec>) -> Self {
         Self { class, tasks, ..Self::default() }
-    }
-
-    /// The older name of [`Self::from_tasks`].
-    pub fn written(class: String, tasks: Vec<TaskSpec>) -> Self {
-        Self::from_tasks(class, tasks)
     }
 }
 

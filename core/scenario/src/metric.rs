@@ -48,9 +48,6 @@ pub const RUN_METRICS: &[&str] = &[
     "control.broken", // Safety violations.
 ];
 
-/// The older name of [`RUN_METRICS`].
-pub use self::RUN_METRICS as FIGURES;
-
 /// Metrics of completed tasks, with the prefix `all.`, or `classes.NAME.` for one task class. `due`
 /// counts those that had a deadline.
 const TASK_METRICS: &[&str] =
@@ -120,8 +117,6 @@ pub const RESILIENCE_METRICS: [(&str, &[&str]); 4] = [
     ),
 ];
 
-/// The older name of [`RESILIENCE_METRICS`].
-pub use self::RESILIENCE_METRICS as RESILIENCE_FIGURES;
 /// Metrics of runs with autoscalers or sharded data, grouped by prefix. A full name is
 /// `prefix.metric`.
 pub const ELASTIC_METRICS: [(&str, &[&str]); 3] = [
@@ -143,22 +138,16 @@ pub const ELASTIC_METRICS: [(&str, &[&str]); 3] = [
     ),
 ];
 
-/// The older name of [`ELASTIC_METRICS`].
-pub use self::ELASTIC_METRICS as ELASTIC_FIGURES;
 /// Metrics of runs with batch jobs, grouped by prefix. A full name is `prefix.metric`.
 pub const BATCH_METRICS: [(&str, &[&str]); 1] =
     [("batch", &["done", "turnaround", "preempted", "wasted", "copies", "copies_won", "locality"])];
 
-/// The older name of [`BATCH_METRICS`].
-pub use self::BATCH_METRICS as BATCH_FIGURES;
 /// Metrics of runs with `disks`, grouped by prefix. A full name is `prefix.metric`.
 pub const DISK_METRICS: [(&str, &[&str]); 1] = [(
     "disks",
     &["corrupted", "repaired", "truncated", "down", "discarded_results", "wrong_results", "broken"],
 )];
 
-/// The older name of [`DISK_METRICS`].
-pub use self::DISK_METRICS as DISK_FIGURES;
 /// Metrics of one batch job, with the prefix `jobs.NAME.`. `held` counts the gang members for which
 /// it holds unused capacity.
 const JOB_METRICS: &[&str] = &["wait", "turnaround", "held"];
@@ -352,11 +341,6 @@ impl NodeSpec {
             };
             names.push(name);
         }
-    }
-
-    /// The older name of [`Self::append_names`].
-    pub fn name_into(&self, names: &mut Vec<String>) {
-        self.append_names(names)
     }
 }
 

@@ -44,9 +44,4 @@ impl Scenario {
         // `figures` are metrics.
         ValidNames { workers, control, tasks: tasks.collect(), figures: Some(validator) }
     }
-
-    /// The older name of [`Self::condition_names`].
-    pub fn names(&self) -> ValidNames<'_> {
-        self.condition_names()
-    }
 }

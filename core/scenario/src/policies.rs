@@ -137,11 +137,6 @@ impl Policies {
         true
     }
 
-    /// The older name of [`Self::apply_input`].
-    pub fn set(&mut self, input: &Input) -> bool {
-        self.apply_input(input)
-    }
-
     /// Returns whether `input` would change these policies.
     pub fn is_changed_by(&self, input: &Input) -> bool {
         let mut changed = self.clone();

@@ -98,11 +98,6 @@ impl Scenario {
             .map(|config| config.scenario)
     }
 
-    /// The older name of [`Self::parse_unchecked`].
-    pub fn read(text: &str) -> Result<Self, ScenarioError> {
-        Self::parse_unchecked(text)
-    }
-
     /// Parses a scenario like [`Scenario::parse`], applying `overrides`: pairs of a path such as
     /// `nodes.0.count` and a YAML value.
     ///
@@ -142,11 +137,6 @@ impl Scenario {
     pub fn into_overridden(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         apply_overrides(self.into(), overrides, AcceptedKeys::ScenarioOnly)
             .map(|config| config.scenario)
-    }
-
-    /// The older name of [`Self::into_overridden`].
-    pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        self.into_overridden(overrides)
     }
 }
 
@@ -205,11 +195,6 @@ impl RunConfig {
     /// path but no line.
     pub fn into_overridden(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         apply_overrides(self, overrides, AcceptedKeys::All)
-    }
-
-    /// The older name of [`Self::into_overridden`].
-    pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        self.into_overridden(overrides)
     }
 }
 

@@ -110,12 +110,6 @@ impl Scenario {
         scenario
     }
 
-    /// The older name of [`Self::with_script`].
-    #[must_use]
-    pub fn scripted(&self, role: Role, script: Script) -> Self {
-        self.with_script(role, script)
-    }
-
     /// Returns whether a script for `role` would have any decision to make in this scenario.
     pub fn has_decisions_for(&self, role: Role) -> bool {
         let scales =
@@ -130,11 +124,6 @@ impl Scenario {
         decides
             && !self.workload.is_empty()
             && (role != Role::Place || self.with_script(role, Script::default()).check().is_ok())
-    }
-
-    /// The older name of [`Self::has_decisions_for`].
-    pub fn suits(&self, role: Role) -> bool {
-        self.has_decisions_for(role)
     }
 
     /// Returns whether a policy script is active at some time during the run.

@@ -213,11 +213,6 @@ impl ServiceSpec {
         }
     }
 
-    /// The older name of [`Self::extended_resources`].
-    pub fn extended(&self) -> &BTreeMap<String, u64> {
-        self.extended_resources()
-    }
-
     /// Returns whether a health check, startup probe or readiness probe affects when a container is
     /// ready.
     pub fn has_readiness(&self) -> bool {

@@ -276,9 +276,6 @@ pub fn default_scenario() -> Scenario {
     scenario(key).expect("it is in the table")
 }
 
-/// The older name of [`default_scenario`].
-pub use self::default_scenario as opening;
-
 /// Returns the key of the built-in scenario that equals `scenario`, if there is one.
 pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
     find(&scenario.title, &|builtin| builtin.as_scenario() == Some(scenario))

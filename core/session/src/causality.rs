@@ -15,6 +15,3 @@ mod chain;
 
 pub use chain::{Chain, EdgeKind, Link, Origin, cause, chain};
 pub use cone::{Cone, cone};
-
-// Alias kept for compatibility with earlier releases.
-pub use self::EdgeKind as How;

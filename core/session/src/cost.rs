@@ -14,9 +14,6 @@ use switchyard_world::world::World;
 /// The minimum and maximum number of workers that a scenario is scaled to.
 pub const WORKER_COUNT_RANGE: [u16; 2] = [5, 5_000];
 
-/// The older name of [`WORKER_COUNT_RANGE`].
-pub use self::WORKER_COUNT_RANGE as WORKERS;
-
 /// Messages that are sent in a second of simulated time.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct MessageCost {
@@ -34,11 +31,6 @@ impl MessageCost {
     /// Returns the total number of messages per second.
     pub fn total(&self) -> f64 {
         self.heartbeats + self.tasks + self.consensus
-    }
-
-    /// The older name of [`Self::total`].
-    pub fn all(&self) -> f64 {
-        self.total()
     }
 }
 
@@ -74,9 +66,6 @@ pub fn scale_to_workers(scenario: &Scenario, workers: u16) -> Scenario {
     }
     scaled
 }
-
-/// The older name of [`scale_to_workers`].
-pub use self::scale_to_workers as scaled;
 
 /// Returns the number of workers in `scenario`.
 pub fn worker_count(scenario: &Scenario) -> u32 {

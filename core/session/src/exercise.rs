@@ -58,15 +58,14 @@ pub mod puzzle;
 
 pub use assignment::Assignment;
 pub use brief::{BRIEFS, DesignBrief};
-pub use code_exercise::{CODE_EXERCISES, CodeExerciseRules, Coding};
+pub use code_exercise::{CODE_EXERCISES, CodeExerciseRules};
 pub use completion_code::{
-    CodeError, Refused, ReplayMatch, Replayed, Solved, VerifiedSolution, code, design_in_code,
-    exercise_name_in_code, is_code, is_intact, name_in, student_id_in_code, student_in, verify,
-    without_student,
+    CodeError, ReplayMatch, VerifiedSolution, code, design_in_code, exercise_name_in_code, is_code,
+    is_intact, student_id_in_code, verify, without_student,
 };
 pub use design::{AllowedChange, Design};
-pub use file::{ExerciseFile, Goal, INPUTS, LocalisedText, SUPPORTED_INPUTS, Test, Words};
-pub use judge::{GradingState, Judge, Judged, Judging, TestVerdict};
+pub use file::{ExerciseFile, Goal, LocalisedText, SUPPORTED_INPUTS, Test};
+pub use judge::{GradingState, Judge, TestVerdict};
 pub use seed_run::{SeedResult, SeedRun};
 
 use crate::builtin;
@@ -76,9 +75,6 @@ use switchyard_text::localise;
 use switchyard_trace::predicate::{EventCategories, Predicate};
 use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard_world::world::World;
-
-// Alias kept for compatibility with earlier releases.
-pub use self::RuleViolation as Foul;
 
 /// Expands to the key and the YAML source of a built-in exercise.
 macro_rules! entry {
@@ -199,9 +195,6 @@ pub fn exercise(key: &str) -> Option<Exercise> {
 pub fn find_by_scenario(scenario: &Scenario) -> Option<Exercise> {
     released::find_run(scenario, &AddedScenarioKeys::default())
 }
-
-/// The older name of [`find_by_scenario`].
-pub use self::find_by_scenario as of_scenario;
 
 /// Returns `exercise` adapted to a run of `scenario`, if that is the exercise's scenario with its
 /// default seed or one of `student_seeds`.

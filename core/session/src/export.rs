@@ -114,11 +114,6 @@ impl<'a> Report<'a> {
     pub fn meets_expectations(&self) -> bool {
         self.claims.iter().all(ExpectationResult::is_met)
     }
-
-    /// The older name of [`Self::meets_expectations`].
-    pub fn is_met(&self) -> bool {
-        self.meets_expectations()
-    }
 }
 
 /// Formats a time as exact seconds for a table cell, or as an empty string for `None`.

@@ -60,11 +60,6 @@ impl Link {
         }
     }
 
-    /// The older name of [`Self::from_scenario`].
-    pub fn to(scenario: Scenario) -> Self {
-        Self::from_scenario(scenario)
-    }
-
     /// Creates a link like [`RunLink::from_session`], but without the keys added after 0.1.0.
     #[deprecated(note = "drops the keys added after 0.1.0: use `RunLink::from_session`")]
     pub fn of(session: &Session) -> Self {
@@ -138,26 +133,16 @@ impl RunLink {
         Self { link: Link::from_scenario(config.scenario), additions: config.additions }
     }
 
-    /// The older name of [`Self::from_config`].
-    pub fn to(config: RunConfig) -> Self {
-        Self::from_config(config)
-    }
-
     /// Creates a link to the current time of `session`, with all its branches and hashes.
     pub fn from_session(session: &Session) -> Self {
         let link = Link {
             tree: session.tree(),
             at: session.now(),
             fingerprint: Some(session.fingerprint().value()),
-            marks: session.marks(),
+            marks: session.intermediate_hashes(),
             ..Link::from_scenario(session.scenario().clone())
         };
         Self { link, additions: session.config().additions.clone() }
-    }
-
-    /// The older name of [`Self::from_session`].
-    pub fn of(session: &Session) -> Self {
-        Self::from_session(session)
     }
 
     /// Creates a link to only the current branch of `session`, at time `at` with the given
@@ -173,11 +158,6 @@ impl RunLink {
             },
             additions,
         }
-    }
-
-    /// The older name of [`Self::from_branch`].
-    pub fn of_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
-        Self::from_branch(session, at, fingerprint)
     }
 
     /// Returns whether any of the link's classes, branches or lanes uses a scripted policy.

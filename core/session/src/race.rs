@@ -34,38 +34,29 @@ mod minimum_search;
 #[cfg(not(target_arch = "wasm32"))]
 mod parallel;
 
-// These lists include older aliases, kept for compatibility: `Figure` for `RaceMetric`, `product`
-// for `combine_axes`, and so on. An axis is one setting with the values to compare.
 pub use curves::{
-    Cell, Crossing, Curves, LaneAtLoad, LoadPoint, MEASURES, Measure, Point, TURNAROUND_STATISTICS,
-    TurnaroundStatistic,
+    Crossing, Curves, LaneAtLoad, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic,
 };
-pub use divergence::{
-    Difference, Divergence, DivergenceDetector, Move, TaskTransition, WorkerAction,
-};
+pub use divergence::{Difference, DivergenceDetector, TaskTransition, WorkerAction};
 pub use estimate::Estimate;
-pub use frontier::{frontier, frontier_without, frontier_without_shortfalls};
-pub use load::{at_load, load, offered_load, scale_to_load};
-pub use metric::{
-    Better, BetterDirection, FIGURES, Figure, RACE_METRICS, RaceMetric, Unit, best, mark_best,
-};
+pub use frontier::{frontier, frontier_without_shortfalls};
+pub use load::{offered_load, scale_to_load};
+pub use metric::{BetterDirection, RACE_METRICS, RaceMetric, Unit, mark_best};
 #[doc(hidden)]
 pub use minimum_search::{
-    FewestPlan, FewestSearch, Findings, MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan,
-    MinimumSearchResults, MinimumSearchTrial, ValueTrials,
+    MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchResults,
+    MinimumSearchTrial, ValueTrials,
 };
 pub use notation::{
-    Axis, axis, combine_axes, full_path, of_link, of_policies, of_protocols, parse_axis,
-    parse_setting, product, setting, settings_from_link, settings_from_policies,
-    settings_from_protocols,
+    Axis, combine_axes, full_path, parse_axis, parse_setting, settings_from_link,
+    settings_from_policies, settings_from_protocols,
 };
 pub use setting::{
-    LANE_COUNT_RANGE, LANES, Lane, LaneConfig, RaceError, Refused, SEED_COUNT_RANGE, SEEDS,
-    Setting, lane_configs, lanes,
+    LANE_COUNT_RANGE, Lane, LaneConfig, RaceError, SEED_COUNT_RANGE, Setting, lane_configs, lanes,
 };
-pub use sweep::{DEFAULT_LOAD_COUNT, POINTS, Sweep, loads, loads_between, parse_loads};
-pub use table::{FirstDifference, Paired, PairedComparison, Row, Table};
-pub use work::{Work, WorkCounts, shortfalls};
+pub use sweep::{DEFAULT_LOAD_COUNT, Sweep, loads_between, parse_loads};
+pub use table::{FirstDifference, PairedComparison, Row, Table};
+pub use work::{WorkCounts, shortfalls};
 #[doc(hidden)]
 pub use {compared_metric::ComparedMetric, metric_row::MetricRow, percentiles::Percentiles};
 
@@ -73,9 +64,6 @@ use seed_run::{SeedOutcome, SeedRun};
 use switchyard_scenario::{RunConfig, Scenario};
 #[cfg(doc)]
 use switchyard_world::world::World;
-
-// Alias kept for compatibility with earlier releases.
-pub use self::WorkerAction as Doing;
 
 /// The number of simulation steps between progress reports.
 #[cfg(not(target_arch = "wasm32"))]
@@ -170,12 +158,6 @@ impl Race {
     #[cfg(not(target_arch = "wasm32"))]
     pub fn run_to_end(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, RaceError> {
         self.run_to_end_with_rows(&[], false, on_progress).map(|(table, _)| table)
-    }
-
-    /// The older name of [`Self::run_to_end`].
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn finish(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, RaceError> {
-        self.run_to_end(on_progress)
     }
 
     /// Runs the race like [`Race::run_to_end`], and also returns the rows of a report: the

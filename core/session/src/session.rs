@@ -25,19 +25,14 @@ mod watch;
 mod shared;
 
 pub use comparison::BranchPoint;
-pub use diff::{Contrast, Differs, MetricDiff, ViewDiff, contrast, diff_views};
+pub use diff::{MetricDiff, ViewDiff, diff_views};
 
-// Aliases kept for compatibility with earlier releases.
-pub use self::{BranchPoint as Parting, SharedBranch as Offshoot};
-/// An alias of [`UserAction`], kept for compatibility with earlier releases.
-pub use history::UserAction as Deed;
 pub use history::{UNDO_MAX, UserAction};
 pub use shared::{
-    BranchTree, Departure, INTERMEDIATE_HASHES_MAX, IntermediateHash, MARKS_MAX, Mark,
-    ReplayDivergence, SharedBranch, Tree,
+    BranchTree, INTERMEDIATE_HASHES_MAX, IntermediateHash, ReplayDivergence, SharedBranch,
 };
-pub use tree::{BRANCH_NAME_MAX, BRANCHES_MAX, BranchId, BranchView, NAME_MAX};
-pub use watch::{AdvanceOutcome, Advanced, BreakpointHit, Hit, Watch};
+pub use tree::{BRANCH_NAME_MAX, BRANCHES_MAX, BranchId, BranchView};
+pub use watch::{AdvanceOutcome, BreakpointHit, Watch};
 
 use branch::{Branch, Snapshot};
 use comparison::Comparison;
@@ -122,9 +117,6 @@ impl fmt::Display for ActionRejected {
 
 impl std::error::Error for ActionRejected {}
 
-/// The older name of [`ActionRejected`].
-pub use self::ActionRejected as Rejected;
-
 impl Session {
     /// Creates a session at the start of `scenario`.
     ///
@@ -141,11 +133,6 @@ impl Session {
     /// Returns an error if the scenario is invalid, as for [`Session::new`].
     pub fn with_event_limit(scenario: Scenario, events_max: usize) -> Result<Self, Problem> {
         Self::from_config_with_event_limit(scenario.into(), events_max)
-    }
-
-    /// The older name of [`Self::with_event_limit`].
-    pub fn keeping(scenario: Scenario, events_max: usize) -> Result<Self, Problem> {
-        Self::with_event_limit(scenario, events_max)
     }
 
     /// Creates a session from a `RunConfig`: a scenario together with the keys that its file format
@@ -181,11 +168,6 @@ impl Session {
         })
     }
 
-    /// The older name of [`Self::from_config_with_event_limit`].
-    pub fn from_config_keeping(config: RunConfig, events_max: usize) -> Result<Self, Problem> {
-        Self::from_config_with_event_limit(config, events_max)
-    }
-
     /// Returns the current simulated time.
     pub fn now(&self) -> Time {
         self.snapshot.world.now()
@@ -212,11 +194,6 @@ impl Session {
     /// [`World::preview_placement`].
     pub fn preview_placement(&self, task: TaskId) -> Option<FunnelView> {
         self.snapshot.world.preview_placement(task)
-    }
-
-    /// The older name of [`Self::preview_placement`].
-    pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
-        self.preview_placement(task)
     }
 
     /// Returns the tasks that have dependencies or dependants; see [`World::dependency_graph`].
@@ -299,20 +276,10 @@ impl Session {
         self.snapshot.world.validate_input(input).map_err(ActionRejected)
     }
 
-    /// The older name of [`Self::check_input`].
-    pub fn allows(&self, input: &Input) -> Result<(), ActionRejected> {
-        self.check_input(input)
-    }
-
     /// Returns the time up to which the current branch has been simulated, which is the end of the
     /// timeline slider. It is never before [`Session::now`].
     pub fn simulated_until(&self) -> Time {
         self.branches[self.current].simulated_until().max(self.now())
-    }
-
-    /// The older name of [`Self::simulated_until`].
-    pub fn known_until(&self) -> Time {
-        self.simulated_until()
     }
 
     /// Returns a view of the current state.
@@ -330,11 +297,6 @@ impl Session {
     /// Another branch, or a changed future, has another number.
     pub fn revision(&self) -> u64 {
         self.branches[self.current].revision
-    }
-
-    /// The older name of [`Self::revision`].
-    pub fn edition(&self) -> u64 {
-        self.revision()
     }
 
     /// Returns the bars of the current branch's Gantt chart in order of their start, including
@@ -428,10 +390,5 @@ impl Session {
     /// back when that is undone.
     pub fn run_id(&self) -> u32 {
         self.run_id
-    }
-
-    /// The older name of [`Self::run_id`].
-    pub fn run(&self) -> u32 {
-        self.run_id()
     }
 }

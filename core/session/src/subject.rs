@@ -5,7 +5,6 @@ use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::{Binding, Input, Scenario, Source};
 
 // `Subject` is the name of `PictureKind` in earlier releases.
-pub use self::PictureKind as Subject;
 
 /// The topic of a scenario, which determines the picture that visualises it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,11 +64,6 @@ impl PictureKind {
         } else {
             kind_from_policies(scenario)
         }
-    }
-
-    /// The older name of [`Self::from_scenario`].
-    pub fn of(scenario: &Scenario) -> Self {
-        Self::from_scenario(scenario)
     }
 
     /// Returns the kind's name in `switchyard list scenario --json`.

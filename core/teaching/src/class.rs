@@ -68,9 +68,6 @@ pub struct GradedClass {
     notes: Vec<String>,
 }
 
-/// The older name of [`GradedClass`].
-pub use self::GradedClass as Class;
-
 /// One completion code of one student, or a student without a code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]

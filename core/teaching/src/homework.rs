@@ -39,9 +39,6 @@ use variant_search::VariantSearch;
 /// The style sheet of the pages.
 pub const STYLE_SHEET: &str = include_str!("homework/paper.css");
 
-/// The older name of [`STYLE_SHEET`].
-pub use self::STYLE_SHEET as STYLE;
-
 /// The maximum number of jobs, so that a sheet can be solved by hand.
 const JOBS_MAX: usize = 12;
 /// The maximum number of sheets.

@@ -84,9 +84,6 @@ pub struct SchedulingRules {
     pub larger_first: bool,
 }
 
-/// The older name of [`SchedulingRules`].
-pub use self::SchedulingRules as Rules;
-
 /// A set of jobs with the discipline and rules that schedule them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SchedulingProblem {
@@ -97,9 +94,6 @@ pub struct SchedulingProblem {
     /// The parameters and conventions of the discipline.
     pub rules: SchedulingRules,
 }
-
-/// The older name of [`SchedulingProblem`].
-pub use self::SchedulingProblem as Plan;
 
 /// A bar of a Gantt chart: an interval in which one job runs. `Solution::io` also uses bars for
 /// intervals of I/O.
@@ -113,9 +107,6 @@ pub struct GanttBar {
     pub end: Time,
 }
 
-/// The older name of [`GanttBar`].
-pub use self::GanttBar as Bar;
-
 /// The timing results of one job.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct JobTimes {
@@ -128,9 +119,6 @@ pub struct JobTimes {
     /// The response time: first start − arrival.
     pub response: Duration,
 }
-
-/// The older name of [`JobTimes`].
-pub use self::JobTimes as Times;
 
 /// A computed schedule: the Gantt chart and each job's results.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -183,11 +171,6 @@ impl Discipline {
             _ => true,
         }
     }
-
-    /// The older name of [`Self::applies_to`].
-    pub fn suits(self, jobs: &[Job]) -> bool {
-        self.applies_to(jobs)
-    }
 }
 
 impl Job {
@@ -223,11 +206,6 @@ impl SchedulingProblem {
         };
         Some(Self { jobs: set.jobs, discipline, rules: set.settings.rules })
             .filter(|problem| problem.scenario() == *scenario)
-    }
-
-    /// The older name of [`Self::from_scenario`].
-    pub fn of(scenario: &Scenario, rules: SchedulingRules) -> Option<Self> {
-        Self::from_scenario(scenario, rules)
     }
 
     /// Runs the jobs to completion. Returns `None` if that takes more than [`STEPS_MAX`] steps, as

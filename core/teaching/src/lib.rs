@@ -10,3 +10,4 @@ pub mod timestamps;
 pub mod homework;
 pub mod class;
 pub mod markup;
+mod compat;

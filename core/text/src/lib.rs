@@ -6,6 +6,7 @@
 
 mod messages;
 mod selection;
+mod compat;
 
 pub use messages::{Message, Phrase, format_selected, suggestion_suffix, with_bilingual_error};
 pub use selection::{select_language, selected_language, with_language};
@@ -44,11 +45,6 @@ impl Text {
     /// Returns the text in `language`.
     pub fn get(&self, language: Language) -> &str {
         language.pick(&self.en, &self.zh)
-    }
-
-    /// The older name of [`Self::get`].
-    pub fn of(&self, language: Language) -> &str {
-        self.get(language)
     }
 }
 
@@ -95,11 +91,6 @@ impl Language {
         if tag.starts_with("zh") { Self::Zh } else { Self::En }
     }
 
-    /// The older name of [`Self::from_tag`].
-    pub fn of_tag(tag: &str) -> Self {
-        Self::from_tag(tag)
-    }
-
     /// Returns the other supported language.
     #[must_use]
     pub fn other(self) -> Self {
@@ -111,30 +102,15 @@ impl Language {
         text.words(self)
     }
 
-    /// Calls [`Self::translate`]. This older name remains for compatibility.
-    pub fn say(self, text: impl Template) -> &'static str {
-        self.translate(text)
-    }
-
     /// Translates `text` and replaces its placeholders with `values`.
     pub fn translate_with(self, text: impl Template, values: &[&str]) -> String {
         fill_template(self.translate(text), values)
-    }
-
-    /// The older name of [`Self::translate_with`].
-    pub fn fill(self, text: impl Template, values: &[&str]) -> String {
-        self.translate_with(text, values)
     }
 
     /// Fills `singular` if `count` is 1 and `plural` otherwise, with the count as `{0}`. Chinese
     /// uses the same wording for both.
     pub fn translate_count<T: Template>(self, count: u64, singular: T, plural: T) -> String {
         self.translate_with(if count == 1 { singular } else { plural }, &[&count.to_string()])
-    }
-
-    /// The older name of [`Self::translate_count`].
-    pub fn count<T: Template>(self, count: u64, singular: T, plural: T) -> String {
-        self.translate_count(count, singular, plural)
     }
 
     /// Joins `names` as in prose, such as "a, b and c".
@@ -144,11 +120,6 @@ impl Language {
             [first @ .., last] if !first.is_empty() => first.join(comma) + and + last,
             _ => names.join(comma),
         }
-    }
-
-    /// The older name of [`Self::join_with_and`].
-    pub fn list(self, names: &[String]) -> String {
-        self.join_with_and(names)
     }
 
     /// Joins the non-empty `sentences` into a paragraph. Chinese has no space between them.

@@ -7,6 +7,7 @@
 pub mod trace;
 pub mod predicate;
 pub mod check;
+mod compat;
 
 #[cfg(all(test, target_arch = "wasm32"))]
 #[macro_use]

@@ -39,19 +39,13 @@ mod names;
 mod parse;
 mod token;
 
-pub use aliases::{canonical_metric_key, metric_display_name, plain_name, released_name};
+pub use aliases::{canonical_metric_key, metric_display_name};
 pub use category::{EventCategories, EventCategory};
-pub use facts::{Facts, Gauge, NodeGauge, NodeGroup, NodeState, TaskState};
-pub use names::{MetricValidator, Names, ValidNames};
+pub use facts::{Facts, NodeGauge, NodeGroup, NodeState, TaskState};
+pub use names::{MetricValidator, ValidNames};
 
 use std::fmt;
 use switchyard_text::localise;
-
-// Aliases kept for compatibility with earlier releases.
-pub use self::{
-    EventCategories as Happened, EventCategory as Happening, ExpectationTarget as Subject,
-    MetricValidator as Knows, NodeGroup as Who, ParseError as Mistake,
-};
 
 /// An error in a predicate, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -140,11 +134,6 @@ impl Predicate {
         Self { text: format!("on {}", category.name()), condition: Condition::On(category) }
     }
 
-    /// The older name of [`Self::on_event`].
-    pub fn on(category: EventCategory) -> Self {
-        Self::on_event(category)
-    }
-
     /// Returns the source text, without surrounding whitespace.
     pub fn text(&self) -> &str {
         &self.text
@@ -158,11 +147,6 @@ impl Predicate {
         names.check(&self.condition)
     }
 
-    /// The older name of [`Self::check_names`].
-    pub fn check(&self, names: &ValidNames<'_>) -> Result<(), ParseError> {
-        self.check_names(names)
-    }
-
     /// Returns whether the predicate is true for `facts` (the run's current state), where
     /// `latest_events` are the categories of the latest events. A comparison or state test on
     /// something that does not exist, such as an unknown node, is false.
@@ -174,11 +158,6 @@ impl Predicate {
     /// evaluate than anything else.
     pub fn has_metric(&self) -> bool {
         self.condition.has_metric()
-    }
-
-    /// The older name of [`Self::has_metric`].
-    pub fn has_figure(&self) -> bool {
-        self.has_metric()
     }
 
     /// Returns the metric's name and the number, if the predicate is a single comparison of a
@@ -199,11 +178,6 @@ impl Predicate {
             Condition::On(category) => Some(category),
             _ => None,
         }
-    }
-
-    /// The older name of [`Self::event_category`].
-    pub fn happening(&self) -> Option<EventCategory> {
-        self.event_category()
     }
 }
 
@@ -303,11 +277,6 @@ impl ExpectationTarget {
             TargetKind::Quantity(quantity) => names.check_quantity(quantity),
             TargetKind::Condition(condition) => names.check(condition),
         }
-    }
-
-    /// The older name of [`Self::check_names`].
-    pub fn check(&self, names: &ValidNames<'_>) -> Result<(), ParseError> {
-        self.check_names(names)
     }
 
     /// Returns the target's current value, or `None` if it is a metric or a node's gauge that has

@@ -37,15 +37,6 @@ use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Seq, Service
 use switchyard_consensus::raft::Why as RaftWhy;
 use switchyard_consensus::{AnyNote, MessageName, MessagePurpose};
 
-// Aliases kept for compatibility with earlier releases.
-pub use self::{CandidateId as Who, DecisionReason as Why};
-pub use container::{Displaced, Exit}; // `DisplacementReason`, `ExitReason`
-pub use disk::Checksums; // `ChecksumPolicy`
-pub use resilience::{Incident, Part}; // `ResilienceEvent`, `ReconfiguredPart`
-pub use scaling::{Adjustment, Retirement}; // `ScalingEvent`, `RetirementReason`
-// `RECORDED_CANDIDATES_MAX`, `DecisionCandidate`, `CandidateVerdict`
-pub use switchyard_base::candidate::{CANDIDATES, Candidate, Verdict};
-
 /// A participant in the simulated system, at which events occur.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -472,11 +463,6 @@ impl MessageKind {
             0 => Self::RAFT_KINDS[usize::from(name.kind)],
             _ => Self::Protocol(name),
         }
-    }
-
-    /// The older name of [`Self::from_consensus_message`].
-    pub fn between_replicas(name: MessageName) -> Self {
-        Self::from_consensus_message(name)
     }
 
     /// Returns the protocol-independent purpose of a consensus message, or `None` for any other

@@ -30,9 +30,6 @@ pub struct ExpectationResult {
     pub value: Option<f64>,
 }
 
-/// The older name of [`ExpectationResult`].
-pub use self::ExpectationResult as Claim;
-
 impl ExpectationResult {
     /// Returns whether the value lies within its bounds. A missing or infinite value never does.
     pub fn is_met(&self) -> bool {
@@ -92,19 +89,12 @@ pub fn check_expectations(
     scenario.expect.iter().map(check_expectation).collect()
 }
 
-/// The older name of [`check_expectations`].
-pub use self::check_expectations as claims;
-
 /// Returns the [`expectation_value`] of a metric or condition, or `None` for a statistic without
 /// samples.
 pub fn measured_value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     expectation_value(view, facts, name)
         .filter(|_| !has_no_samples(view, &canonical_metric_key(name)))
 }
-
-/// The older name of [`measured_value`].
-#[doc(hidden)]
-pub use self::measured_value as measured;
 
 /// Returns the value of the metric whose released (serialised) name is `key`, or `None` for a
 /// statistic without samples.
@@ -156,9 +146,6 @@ pub fn expectation_value(view: &View, facts: &dyn Facts, name: &str) -> Option<f
         Err(_) => facts.metric(&canonical_metric_key(name)),
     })
 }
-
-/// The older name of [`expectation_value`].
-pub use self::expectation_value as value;
 
 /// Returns the unit of a metric, or `None` for anything else that an expectation may name.
 pub fn metric_unit(name: &str) -> Option<Unit> {
@@ -237,9 +224,6 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
         _ => number_at_path(&view.metrics, name),
     }
 }
-
-/// The older name of [`metric_value`].
-pub use self::metric_value as figure;
 
 /// Returns a metric of the item whose name is a prefix of `path`. Names may contain dots.
 fn metric_by_name<'a, T: Serialize + 'a>(

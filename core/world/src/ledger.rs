@@ -26,13 +26,9 @@ mod container_command;
 mod records;
 mod shards;
 
-pub use command::{Command, NodeRecord, Outcome, Record, TaskRecord};
+pub use command::{Command, NodeRecord, Outcome, TaskRecord};
 pub use container::{ContainerRecord, Containers, ReportOrder, ServiceRecord};
 
-// Older names, kept for compatibility.
-pub use self::{ContainerReport as Told, ReportOrder as Standing};
-/// An older name of [`ContainerCommand`], kept for compatibility.
-pub use container_command::ContainerCommand as Deed;
 pub use container_command::{ContainerCommand, ContainerReport};
 pub use shards::ShardMap;
 
@@ -47,9 +43,6 @@ use switchyard_trace::trace::{PolicyFamily, RequeueReason};
 
 /// The number of most recent tasks whose records are kept even after the tasks have ended.
 pub const RETAINED_TASK_RECORDS: usize = 1_024;
-
-/// The older name of [`RETAINED_TASK_RECORDS`].
-pub use self::RETAINED_TASK_RECORDS as RETAINED;
 
 /// The replicated state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -102,11 +95,6 @@ impl Ledger {
         }
     }
 
-    /// The older name of [`Self::reset_sessions`].
-    pub fn keep_sessions(&mut self, capacity: usize, open: impl Iterator<Item = SessionId>) {
-        self.reset_sessions(capacity, open)
-    }
-
     /// Applies the client command at log position `index`, unless it was applied before. `stamp`
     /// holds its client session and serial number.
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -128,11 +116,6 @@ impl Ledger {
         outcome
     }
 
-    /// The older name of [`Self::apply_client_command`].
-    pub fn record(&mut self, stamp: Stamp, index: Index, command: &Command) -> Outcome {
-        self.apply_client_command(stamp, index, command)
-    }
-
     /// Checks a client's command against the session table. For a duplicate, the stored reply is
     /// the log index at which it was first applied.
     pub fn admit(&self, stamp: Stamp) -> Admission<'_, Index> {
@@ -144,11 +127,6 @@ impl Ledger {
         self.sessions.len()
     }
 
-    /// The older name of [`Self::session_count`].
-    pub fn sessions(&self) -> usize {
-        self.session_count()
-    }
-
     /// Returns the tasks that `node` was running when it was last declared dead, with their attempt
     /// numbers.
     pub fn orphans(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
@@ -156,11 +134,6 @@ impl Ledger {
             .iter()
             .filter(move |(owner, ..)| *owner == node)
             .map(|&(_, task, attempt)| (task, attempt))
-    }
-
-    /// The older name of [`Self::orphans`].
-    pub fn strays(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
-        self.orphans(node)
     }
 
     /// Applies one command.
@@ -278,11 +251,6 @@ impl Ledger {
         self.records.forget_before(end, |record| !record.is_open());
     }
 
-    /// The older name of [`Self::is_recorded`].
-    pub fn knows(&self, command: &Command) -> bool {
-        self.is_recorded(command)
-    }
-
     /// Returns whether `command` is a worker's report that was recorded before under the same
     /// attempt number.
     pub fn is_duplicate_report(&self, command: &Command) -> bool {
@@ -305,11 +273,6 @@ impl Ledger {
         }
     }
 
-    /// The older name of [`Self::is_duplicate_report`].
-    pub fn repeats(&self, command: &Command) -> bool {
-        self.is_duplicate_report(command)
-    }
-
     /// Returns the task's current attempt number if `command` is a report whose attempt can never
     /// be current again.
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -329,11 +292,6 @@ impl Ledger {
         let is_current = record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
         let is_stale = attempt < record.attempt || (attempt == record.attempt && !is_current);
         is_stale.then_some(record.attempt)
-    }
-
-    /// The older name of [`Self::fencing_attempt`].
-    pub fn fences(&self, command: &Command) -> Option<u32> {
-        self.fencing_attempt(command)
     }
 
     /// Returns whether `task` is completed, or ended so long ago that its record was dropped.
@@ -358,11 +316,6 @@ impl Ledger {
             + self.shards.snapshot_bytes()
     }
 
-    /// The older name of [`Self::snapshot_bytes`].
-    pub fn bytes(&self) -> u64 {
-        self.snapshot_bytes()
-    }
-
     /// Returns the record of `node`, or a default record if the node is unknown.
     #[inline]
     pub fn node(&self, node: NodeId) -> NodeRecord {
@@ -378,11 +331,6 @@ impl Ledger {
     /// Returns every task that is waiting or assigned, oldest first.
     pub fn open_tasks(&self) -> impl Iterator<Item = (TaskId, &TaskRecord)> {
         self.records.iter().filter(|(_, record)| record.is_open())
-    }
-
-    /// The older name of [`Self::open_tasks`].
-    pub fn open(&self) -> impl Iterator<Item = (TaskId, &TaskRecord)> {
-        self.open_tasks()
     }
 
     fn update_node(

@@ -83,9 +83,6 @@ pub struct UnfinishedWork {
     pub sentence: String,
 }
 
-/// The older name of [`UnfinishedWork`].
-pub use self::UnfinishedWork as Unfinished;
-
 macro_rules! causes {
     ($($name:ident: $description:literal,)+) => {
         /// The reason why tasks are unfinished. If several apply, the first in declaration order is
@@ -163,10 +160,5 @@ impl UnfinishedWork {
             |(before, after)| format!("{before}{}{after}", self.subject),
         );
         format!("{tasks} {noun} unfinished, {state}since {since}: {reason}.")
-    }
-
-    /// The older name of [`Self::describe`].
-    pub fn worded(&self, since: &str) -> String {
-        self.describe(since)
     }
 }

@@ -16,11 +16,10 @@ mod distribution;
 mod backlog;
 mod trend;
 
-// `Flow`, `Tails` and `Meters` are the older names of `TaskFlow`, `TailLatencies` and `CpuMeters`.
-pub use flow::{Flow, TaskFlow};
-pub use tail_latency::{TailLatencies, Tails};
+pub use flow::TaskFlow;
+pub use tail_latency::TailLatencies;
 pub use trend::TrendBuilder;
-pub use usage::{CpuMeters, Meters, Usage};
+pub use usage::{CpuMeters, Usage};
 
 pub(crate) use backlog::BacklogMeter;
 pub(crate) use distribution::Distribution;
@@ -32,15 +31,9 @@ use crate::view::TaskSummary;
 use histogram::Histogram;
 use switchyard_base::clock::Duration;
 
-// An older name, kept for compatibility.
-pub use self::TrendBuilder as Gatherer;
-
 /// The number of samples per task class that are kept individually before they are moved into
 /// histograms.
 pub const MAX_EXACT_SAMPLES: usize = 1_024;
-
-/// The older name of [`MAX_EXACT_SAMPLES`].
-pub use self::MAX_EXACT_SAMPLES as EXACT;
 
 /// The initial bucket width of time series.
 const INITIAL_BUCKET_WIDTH: Duration = Duration(10_000);
@@ -61,9 +54,6 @@ pub struct TaskSample {
     /// The turnaround time divided by the task's work.
     pub slowdown: u64,
 }
-
-/// The older name of [`TaskSample`].
-pub use self::TaskSample as Sample;
 
 // Indices into `TaskSample::fields`, and into the arrays of `ClassStats` that have one element per
 // field.
@@ -236,19 +226,9 @@ impl ClassStats {
         self.tasks
     }
 
-    /// The older name of [`Self::completed_count`].
-    pub fn tasks(&self) -> u64 {
-        self.completed_count()
-    }
-
     /// Returns the number of tasks that were completed after their deadline.
     pub fn late_count(&self) -> u64 {
         self.deadlines.late
-    }
-
-    /// The older name of [`Self::late_count`].
-    pub fn late(&self) -> u64 {
-        self.late_count()
     }
 
     /// Returns the statistics for display, with times in seconds.
@@ -335,9 +315,6 @@ pub fn jain_index(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
         .fold((0.0, 0.0, 0.0), |(count, sum, squares), x| (count + 1.0, sum + x, squares + x * x));
     if squares > 0.0 { sum * sum / (count * squares) } else { 1.0 }
 }
-
-/// The older name of [`jain_index`].
-pub use self::jain_index as jain;
 
 /// Returns `part / total`, or `None` if `total` is 0.
 pub(crate) fn checked_ratio(part: u64, total: u64) -> Option<f64> {

@@ -41,9 +41,6 @@ pub fn random_fault_steps(
         .map_or_else(Vec::new, |faults| draw_faults(faults, scenario.seed, controls, workers))
 }
 
-/// The older name of [`random_fault_steps`].
-pub use self::random_fault_steps as steps;
-
 /// Draws the faults of every kind. Not inlined, because most scenarios have no random faults.
 #[inline(never)]
 fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) -> Vec<Step> {

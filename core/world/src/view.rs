@@ -18,21 +18,15 @@ mod probe;
 mod resilience;
 mod scaling;
 
-// These lists include older names that are kept for compatibility, such as `DiskFigures` for
-// `DiskMetrics` and `ScalingTurn` for `AutoscalerIteration`.
 pub use backlog::{Backlog, BacklogState, BacklogTask};
 pub use batch::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 pub use container::{
-    ContainerCounts, ContainerStatus, ContainerTally, ContainerView, DependencyView,
-    DrainBlockerView, ProtectedView, ServiceView,
+    ContainerCounts, ContainerStatus, ContainerView, DependencyView, DrainBlockerView, ServiceView,
 };
-pub use control::{
-    ControlCounts, ControlTally, ControlView, EntryKind, EntryView, ProtocolView, TimerView,
-};
-pub use disks::{DiskFigures, DiskMetrics};
+pub use control::{ControlCounts, ControlView, EntryKind, EntryView, ProtocolView, TimerView};
+pub use disks::DiskMetrics;
 pub use elastic::{
-    AutoscalerView, Bill, BillLine, CpuRecommendation, DataFigures, ElasticView, PoolFigures,
-    PoolMetrics, RequestAdvice, ShardMetrics,
+    AutoscalerView, Bill, BillLine, CpuRecommendation, ElasticView, PoolMetrics, ShardMetrics,
 };
 // A funnel shows how the Kubernetes scheduler's filters and scores narrowed the nodes down to one.
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
@@ -40,22 +34,18 @@ pub use gang::GangView;
 pub use job_task::JobTask;
 pub use layer::{BacklogMetrics, CacheMetrics, CallCounts, LayerView, ResourceUsage};
 pub use prediction::{Delivery, Prediction};
-pub use probe::{Failover, ProbeFigures, ProbeMetrics};
+pub use probe::{Failover, ProbeMetrics};
 pub use resilience::{
-    AlarmView, AvailabilityFigures, AvailabilityMetrics, ClientFigures, ClientMetrics, ClientView,
-    DetectorFigures, DetectorMetrics, FailureCount, HealingFigures, HealingMetrics, LayerFigures,
-    ResilienceView, SpareOption, TierMetrics, Trend,
+    AlarmView, AvailabilityMetrics, ClientMetrics, ClientView, DetectorMetrics, FailureCount,
+    HealingMetrics, ResilienceView, SpareOption, TierMetrics, Trend,
 };
-pub use scaling::{AutoscalerIteration, ScalingTurn};
+pub use scaling::AutoscalerIteration;
 
 use serde::Serialize;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, RegionId, ReplicaId, Seq, TaskId, TenantId};
 use switchyard_scenario::Binding;
 use switchyard_trace::trace::{MessageKind, Site, Violation};
-
-// An older name, kept for compatibility.
-pub use self::TaskPhase as Stretch;
 
 /// A snapshot of a run at one point in time.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -121,9 +111,6 @@ pub struct View {
 /// The maximum number of items that a view includes from one list. The full length is reported
 /// separately.
 pub const MAX_ITEMS_SHOWN: usize = 64;
-
-/// The older name of [`MAX_ITEMS_SHOWN`].
-pub use self::MAX_ITEMS_SHOWN as SHOWN;
 
 /// An active policy.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -428,9 +415,6 @@ pub struct TaskCounts {
     pub preempted: u64,
 }
 
-/// The older name of [`TaskCounts`].
-pub use self::TaskCounts as Tally;
-
 /// The metrics of a run so far.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -521,9 +505,6 @@ pub struct TaskSummary {
     /// Mean turnaround in which each task counts by its weight, seconds.
     pub weighted_turnaround: f64,
 }
-
-/// The older name of [`TaskSummary`].
-pub use self::TaskSummary as Summary;
 
 /// The mean, percentiles and maximum of one measurement over many tasks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]

@@ -184,11 +184,6 @@ impl World {
         Self::from_config_with_seed_offset(&scenario.clone().into(), seed_offset)
     }
 
-    /// The older name of [`Self::with_seed_offset`].
-    pub fn by_chance(scenario: &Scenario, seed_offset: u64) -> Result<Self, Problem> {
-        Self::with_seed_offset(scenario, seed_offset)
-    }
-
     /// Creates a world from a [`RunConfig`], adding `seed_offset` to the seed of everything but the
     /// tasks.
     ///
@@ -309,11 +304,6 @@ impl World {
         self.stats.violation
     }
 
-    /// The older name of [`Self::violation`].
-    pub fn broken(&self) -> Option<Violation> {
-        self.violation()
-    }
-
     /// Returns the current simulated time.
     pub fn now(&self) -> Time {
         self.timeline.now
@@ -332,11 +322,6 @@ impl World {
     /// Returns the end time of the run, or [`Time::NEVER`] if the scenario sets none.
     pub fn end_time(&self) -> Time {
         self.setup.until
-    }
-
-    /// The older name of [`Self::end_time`].
-    pub fn until(&self) -> Time {
-        self.end_time()
     }
 
     /// Schedules an input at `step.at`, or at the current time if that is in the past.
@@ -359,20 +344,10 @@ impl World {
         self.inputs.script.len() - self.setup.script_steps
     }
 
-    /// The older name of [`Self::added_input_count`].
-    pub fn scheduled(&self) -> usize {
-        self.added_input_count()
-    }
-
     /// Sets whether the caller will schedule another input later. This makes a run that receives
     /// its inputs one by one identical to a run that has them all in its script.
     pub fn set_expects_input(&mut self, expects_input: bool) {
         self.inputs.expects_input = expects_input;
-    }
-
-    /// The older name of [`Self::set_expects_input`].
-    pub fn await_input(&mut self, expects_input: bool) {
-        self.set_expects_input(expects_input)
     }
 
     /// Returns whether only heartbeats are left unless an input arrives, or whether the run has
@@ -380,11 +355,6 @@ impl World {
     /// input comes.
     pub fn is_idle(&self) -> bool {
         self.inputs.skipped_quiescence || (!self.must_decide() && self.is_quiescent())
-    }
-
-    /// The older name of [`Self::is_idle`].
-    pub fn is_lull(&self) -> bool {
-        self.is_idle()
     }
 
     /// Returns the approximate size of a clone in bytes, based on the parts that grow with nodes,
@@ -415,11 +385,6 @@ impl World {
             + self.batch_jobs.get().map_or(0, Batch::size_bytes)
             + logs.sum::<usize>() * LOG_ENTRY_BYTES
             + self.timeline.event_queue.len() * TIMER_BYTES
-    }
-
-    /// The older name of [`Self::size_bytes`].
-    pub fn weight(&self) -> usize {
-        self.size_bytes()
     }
 
     /// Returns the time of the next step, or `None` if nothing is left to happen before the end of
@@ -458,11 +423,6 @@ impl World {
             self.timeline.now = self.timeline.now.max(until);
         }
         true
-    }
-
-    /// The older name of [`Self::run_with_step_limit`].
-    pub fn run_some<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
-        self.run_with_step_limit(until, steps, sink)
     }
 
     /// Takes at most `max_steps` steps that are due by `until`, and returns the number taken.
@@ -563,10 +523,5 @@ impl World {
     /// Returns an error message with the reason if the input would be refused.
     pub fn validate_input(&self, input: &Input) -> Result<(), String> {
         self.check_input(input)
-    }
-
-    /// The older name of [`Self::validate_input`].
-    pub fn allows(&self, input: &Input) -> Result<(), String> {
-        self.validate_input(input)
     }
 }

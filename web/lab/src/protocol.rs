@@ -8,7 +8,7 @@
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use switchyard_diagram::{Caption, Drawing, Language, Text, Theme, View};
-pub use switchyard_diagram::{Exploration, Outcome, PropertyOutcome};
+pub use switchyard_diagram::{Exploration, PropertyOutcome};
 
 /// A request from the page to a worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

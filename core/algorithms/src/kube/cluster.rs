@@ -58,9 +58,6 @@ pub struct BoundPod {
     pub terminating: bool,
 }
 
-/// The older name of [`BoundPod`].
-pub use self::BoundPod as Bound;
-
 /// A pod template with the values that are precomputed from it.
 #[derive(Clone, Debug)]
 pub(super) struct PreparedTemplate {

@@ -56,10 +56,4 @@ impl Scheduler {
             }
         }
     }
-
-    /// The older name of [`Self::fill_with_pods`].
-    #[doc(hidden)]
-    pub fn fill(&mut self, id: TemplateId, max_pods: usize) {
-        self.fill_with_pods(id, max_pods)
-    }
 }

@@ -315,9 +315,4 @@ impl Funnel {
             format!("0/{nodes} nodes are available: {}", counts.join(", "))
         })
     }
-
-    /// The older name of [`Self::pending_reason`].
-    pub fn pending(&self) -> Option<String> {
-        self.pending_reason()
-    }
 }

@@ -13,7 +13,7 @@
 
 mod behavior;
 
-pub use behavior::{Autoscaler, Behavior, Policy, PolicyKind, Select, SelectPolicy, Step};
+pub use behavior::{Autoscaler, Behavior, Policy, PolicyKind, SelectPolicy, Step};
 
 use super::ValidationError;
 use switchyard_base::clock::Time;
@@ -36,11 +36,6 @@ impl Autoscaler {
         autoscaler.max = max;
         autoscaler
     }
-
-    /// The older name of [`Self::with_initial_replicas`].
-    pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
-        Self::with_initial_replicas(replicas, [min, max], [up, down])
-    }
 }
 
 /// A pod's readiness and measured usage.
@@ -62,9 +57,6 @@ pub struct PodMeasurement {
     /// The pod's usage, in the same unit as `request`.
     pub usage: Usage,
 }
-
-/// The older name of [`PodMeasurement`].
-pub use self::PodMeasurement as Measured;
 
 /// The deviation of the usage ratio from 1 within which the autoscaler does not scale.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -119,9 +111,6 @@ pub fn replicas_for_utilization(
     recommend_by_usage(current, pods, fallback_usage, ratio, tolerance)
 }
 
-/// The older name of [`replicas_for_utilization`].
-pub use self::replicas_for_utilization as by_utilization;
-
 /// Returns the recommended replica count for a target mean of a per-pod metric.
 ///
 /// # Errors
@@ -142,9 +131,6 @@ pub fn replicas_for_pod_metric(
     recommend_by_usage(current, &pods, |_| i128::from(target), ratio, tolerance)
 }
 
-/// The older name of [`replicas_for_pod_metric`].
-pub use self::replicas_for_pod_metric as by_pod_value;
-
 /// Returns the recommended replica count for a target value of an object metric or external metric.
 /// `ready` is the number of ready pods.
 pub fn replicas_for_value(
@@ -162,9 +148,6 @@ pub fn replicas_for_value(
     }
 }
 
-/// The older name of [`replicas_for_value`].
-pub use self::replicas_for_value as by_value;
-
 /// Returns the recommended replica count when `target` applies to `value` divided by the number of
 /// pods.
 pub fn replicas_for_average_value(
@@ -181,9 +164,6 @@ pub fn replicas_for_average_value(
         (value as f64 / target as f64).ceil() as u32
     }
 }
-
-/// The older name of [`replicas_for_average_value`].
-pub use self::replicas_for_average_value as by_value_per_pod;
 
 /// Returns the recommended replica count for a metric that is measured on each pod.
 /// `fallback_usage` maps a request to the usage assumed for a pod without metrics when scaling

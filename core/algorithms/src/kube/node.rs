@@ -35,11 +35,6 @@ impl Node {
         affinity::admits(pod, self) && taint::first_untolerated(pod, self).is_none()
     }
 
-    /// The older name of [`Self::is_eligible_for`].
-    pub fn suits(&self, pod: &PodTemplate) -> bool {
-        self.is_eligible_for(pod)
-    }
-
     pub(super) fn check(&self) -> Result<(), ValidationError> {
         demand::check_quantities(&self.allocatable, "allocatable")?;
         demand::check_quantities(&self.images, "images")

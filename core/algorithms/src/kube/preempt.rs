@@ -37,9 +37,6 @@ pub struct DisruptionBudget {
     pub allowed: i64,
 }
 
-/// The older name of [`DisruptionBudget`].
-pub use self::DisruptionBudget as Budget;
-
 /// A preemption plan: a node, and the pods to evict from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Preemption {

@@ -115,11 +115,6 @@ impl Sampling {
             Self::Percentage(percent) => (nodes * usize::from(percent) / 100).max(NODES_MIN),
         }
     }
-
-    /// The older name of [`Self::feasible_nodes_to_find`].
-    pub fn enough(self, nodes: usize) -> usize {
-        self.feasible_nodes_to_find(nodes)
-    }
 }
 
 /// The rule for breaking a tie between nodes with the highest score.

@@ -171,11 +171,6 @@ impl Scheduler {
         self.history.len()
     }
 
-    /// The older name of [`Self::retained_decision_count`].
-    pub fn remembered(&self) -> usize {
-        self.retained_decision_count()
-    }
-
     /// Explains a past decision as a funnel: how each node was filtered and scored. `ago` is 0 for
     /// the latest decision and 1 for the one before. Returns `None` if the decision is no longer
     /// retained.
@@ -345,11 +340,6 @@ impl Scheduler {
     /// Returns an error with the field's path if a field of `pod` is invalid.
     pub fn add_template(&mut self, pod: PodTemplate) -> Result<TemplateId, ValidationError> {
         self.cluster.add_template(pod)
-    }
-
-    /// The older name of [`Self::add_template`].
-    pub fn template(&mut self, pod: PodTemplate) -> Result<TemplateId, ValidationError> {
-        self.add_template(pod)
     }
 
     /// Binds a pod of `template` to `node` without running the filters. `start` is the pod's start

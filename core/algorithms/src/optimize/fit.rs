@@ -50,9 +50,6 @@ pub struct ShareScale {
     unit: u128,
 }
 
-/// The older name of [`ShareScale`].
-pub use self::ShareScale as Shares;
-
 impl ShareScale {
     /// Creates the scale for `capacities`, which must cover all resources of all bins.
     pub fn new(capacities: impl IntoIterator<Item = u64>) -> Self {
@@ -70,11 +67,6 @@ impl ShareScale {
     /// Returns `amount / capacity` on this scale, or 0 if `capacity` is 0.
     pub fn share(&self, amount: u64, capacity: u64) -> u128 {
         if capacity == 0 { 0 } else { u128::from(amount) * self.unit / u128::from(capacity) }
-    }
-
-    /// The older name of [`Self::share`].
-    pub fn of(&self, amount: u64, capacity: u64) -> u128 {
-        self.share(amount, capacity)
     }
 
     /// Returns the sum of the shares over all resources.
@@ -151,9 +143,6 @@ pub fn choose_bin(fit: Fit, item: &[u64], bins: &[Bin], shares: &ShareScale) -> 
     }
 }
 
-/// The older name of [`choose_bin`].
-pub use self::choose_bin as choose;
-
 /// Returns the indices of `items`, sorted by `order`.
 pub fn packing_order(
     order: Order,
@@ -174,9 +163,6 @@ pub fn packing_order(
     }
     indices
 }
-
-/// The older name of [`packing_order`].
-pub use self::packing_order as ordered;
 
 /// Packs `items` into identical bins, and returns the bin of each item.
 ///
@@ -220,6 +206,3 @@ pub fn pack(
 pub fn bin_count(bin_indices: &[usize]) -> usize {
     bin_indices.iter().max().map_or(0, |last| last + 1)
 }
-
-/// The older name of [`bin_count`].
-pub use self::bin_count as bins;

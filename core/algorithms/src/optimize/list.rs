@@ -119,9 +119,6 @@ pub fn map_tasks(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
     mapping
 }
 
-/// The older name of [`map_tasks`].
-pub use self::map_tasks as map;
-
 fn assign_min_min_or_max_min(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
     let mut remaining: Vec<usize> = (0..time.len()).collect();
     while !remaining.is_empty() {

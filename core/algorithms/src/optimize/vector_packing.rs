@@ -105,9 +105,6 @@ pub fn bin_count_lower_bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
         .max(usize::from(!items.is_empty()))
 }
 
-/// The older name of [`bin_count_lower_bound`].
-pub use self::bin_count_lower_bound as bound;
-
 /// A bit set of indices into `Completion::items`.
 type Set = u128;
 

@@ -272,12 +272,6 @@ impl Arrivals {
         }
     }
 
-    /// The older name of [`Self::with_rate_scaled`].
-    #[must_use]
-    pub fn times(&self, factor: f64) -> Self {
-        self.with_rate_scaled(factor)
-    }
-
     /// Returns the long-run arrival rate, in tasks per second.
     pub fn mean_rate(&self) -> f64 {
         match *self {

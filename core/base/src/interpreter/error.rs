@@ -31,9 +31,6 @@ impl PartialEq for ScriptError {
     }
 }
 
-/// The older name of [`ScriptError`].
-pub use self::ScriptError as Fault;
-
 impl ScriptError {
     /// Creates an error about a whole line.
     pub fn new(line: u32, message: impl Into<String>) -> Self {
@@ -50,11 +47,6 @@ impl ScriptError {
         format!("{message}{}", suggestion_suffix(suggestion))
     }
 
-    /// The older name of [`Self::message_with_suggestion`].
-    pub fn sentence(&self) -> String {
-        self.message_with_suggestion()
-    }
-
     /// Returns this error with `suggestion`, if any, as the replacement for `misspelt`.
     #[must_use]
     pub fn with_suggestion(self, misspelt: &str, suggestion: Option<&str>) -> Self {
@@ -62,12 +54,6 @@ impl ScriptError {
             fix: suggestion.map(|suggestion| (misspelt.to_owned(), suggestion.to_owned())),
             ..self
         }
-    }
-
-    /// The older name of [`Self::with_suggestion`].
-    #[must_use]
-    pub fn fixing(self, misspelt: &str, suggestion: Option<&str>) -> Self {
-        self.with_suggestion(misspelt, suggestion)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The profile of Multi-Paxos: its terminology, the reasons for its decisions, and the deliberate
 //! bugs (mistakes) that can be enabled.
 
-use crate::Milestone::{Became, Committed, Other, Voted};
+use crate::DecisionKind::{Became, Committed, Other, Voted};
 use crate::profile::{mistakes, reasons};
 use crate::{Ballot, Index, Invariant, Numbering, Profile, ReplicaSet, Role};
 use switchyard_base::ids::ReplicaId;

@@ -99,11 +99,6 @@ impl Params {
         )
     }
 
-    /// The older name of [`Self::serving_duration`].
-    pub fn hold(&self) -> Duration {
-        self.serving_duration()
-    }
-
     /// Returns the time between two pings.
     pub(super) fn ping_interval(&self) -> Duration {
         Duration(self.lease.0 / PINGS_PER_LEASE)

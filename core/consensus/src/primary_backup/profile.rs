@@ -1,7 +1,7 @@
 //! The profile of primary-backup: its terminology, the reasons for its decisions, and the
 //! deliberate bugs (mistakes) that can be enabled.
 
-use crate::Milestone::{Became, Committed, Other};
+use crate::DecisionKind::{Became, Committed, Other};
 use crate::profile::{mistakes, reasons};
 use crate::{Index, Invariant, Numbering, Profile, ReplicaSet, Role, Term};
 use switchyard_base::ids::ReplicaId;

@@ -104,11 +104,6 @@ impl Params {
             ..Self::default()
         }
     }
-
-    /// The older name of [`Self::without_extensions`].
-    pub fn paper() -> Self {
-        Self::without_extensions()
-    }
 }
 
 /// The rules that safety and progress rest on; each can be switched off to see what breaks.

@@ -26,9 +26,6 @@ pub enum PresetRole {
     },
 }
 
-/// The older name of [`PresetRole`].
-pub use self::PresetRole as SettingRole;
-
 /// The volatile state of a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PresetState {
@@ -37,9 +34,6 @@ pub struct PresetState {
     /// The index up to which the replica has committed and applied entries.
     pub commit_index: Index,
 }
-
-/// The older name of [`PresetState`].
-pub use self::PresetState as Setting;
 
 impl<C: Value, S: Value> Raft<C, S> {
     /// Creates a replica with the durable state of `config` and the volatile state of `preset`.
@@ -67,15 +61,6 @@ impl<C: Value, S: Value> Raft<C, S> {
             PresetRole::Leader { matched, next } => raft.set_leader(&matched, &next),
         }
         raft
-    }
-
-    /// The older name of [`Self::from_preset`].
-    pub fn in_setting(
-        config: StartupConfig<Self>,
-        preset: PresetState,
-        out: &mut RaftOutbox<C, S>,
-    ) -> Self {
-        Self::from_preset(config, preset, out)
     }
 
     fn set_campaign(&mut self, role: Role) {

@@ -2,7 +2,7 @@
 //! deliberate bugs (mistakes) that can be enabled.
 
 use super::view_to_term;
-use crate::Milestone::{Became, Committed, Other, Voted};
+use crate::DecisionKind::{Became, Committed, Other, Voted};
 use crate::profile::{mistakes, reasons};
 use crate::{Index, Invariant, Numbering, Profile, ReplicaSet, Role};
 use switchyard_base::ids::ReplicaId;

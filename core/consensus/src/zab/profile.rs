@@ -2,7 +2,7 @@
 //! (mistakes) that can be enabled.
 
 use super::Zxid;
-use crate::Milestone::{Became, Committed, Other, Voted};
+use crate::DecisionKind::{Became, Committed, Other, Voted};
 use crate::profile::{mistakes, reasons};
 use crate::{Index, Invariant, Numbering, Profile, ReplicaSet, Role, Term};
 use switchyard_base::ids::ReplicaId;

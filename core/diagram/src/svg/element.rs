@@ -77,9 +77,6 @@ pub fn escape_xml(text: &str) -> String {
     out
 }
 
-/// The older name of [`escape_xml`].
-pub use self::escape_xml as escaped;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -8,6 +8,10 @@
 use crate::Value;
 use std::collections::BTreeSet;
 
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::store_quorum::*;
+
 /// A value with its writer's timestamp. The later timestamp wins, and ties go to the greater value,
 /// as in Cassandra.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,9 +21,6 @@ pub struct TimestampedValue {
     /// The written value.
     pub value: Value,
 }
-
-/// The older name of [`TimestampedValue`].
-pub use self::TimestampedValue as Stamped;
 
 /// The read-repair policy for stale replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,6 +7,10 @@
 use crate::Value;
 use std::collections::BTreeMap;
 
+#[cfg(not(refuse_old_names))]
+#[doc(hidden)]
+pub use crate::compat::store_version_vector::*;
+
 /// A version vector: a map from each node to the sequence number of a write through that node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock(pub BTreeMap<String, u64>);
@@ -38,9 +42,6 @@ pub enum SupersedeRule {
     /// dot (its node and write number).
     Dotted,
 }
-
-/// The older name of [`SupersedeRule`].
-pub use self::SupersedeRule as Rule;
 
 /// A value with its causal history.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -41,9 +41,6 @@ pub fn operation_entry_indices(history: &[Entry]) -> Vec<(usize, Option<usize>)>
     operations
 }
 
-/// The older name of [`operation_entry_indices`].
-pub use self::operation_entry_indices as operations;
-
 pub(super) fn pair_calls(history: &[Entry]) -> Vec<Call<'_>> {
     let call = |invoke_index: usize, end_index: usize| Call {
         invoke: &history[invoke_index],

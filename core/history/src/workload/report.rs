@@ -58,9 +58,6 @@ pub struct MissingValue {
     pub invoked: usize,
 }
 
-/// The older name of [`MissingValue`].
-pub use self::MissingValue as Missing;
-
 /// The rule set under which a verdict is reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]

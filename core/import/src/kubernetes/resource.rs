@@ -35,9 +35,6 @@ pub fn format_amount(resource: &str, value: i64) -> String {
     )
 }
 
-/// The older name of [`format_amount`].
-pub use self::format_amount as amount;
-
 /// Formats an amount followed by its resource name, such as `1.6 cpu`.
 pub fn format_with_resource(resource: &str, value: i64) -> String {
     format!("{} {resource}", format_amount(resource, value))

@@ -41,9 +41,6 @@ pub enum ConsistencyLevel {
     Eventual,
 }
 
-/// The older name of [`ConsistencyLevel`].
-pub use self::ConsistencyLevel as Level;
-
 impl ConsistencyLevel {
     /// All levels, from linearizable to eventual. Some of those in between are not comparable in
     /// strength.

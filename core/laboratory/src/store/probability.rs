@@ -73,14 +73,4 @@ impl Store {
         }
         Ok(curve)
     }
-
-    /// The older name of [`Self::estimate_probabilities`].
-    pub fn futures(
-        &self,
-        seed: u64,
-        condition: &str,
-        samples: u32,
-    ) -> Result<Vec<FailureEstimate>, String> {
-        self.estimate_probabilities(seed, condition, samples)
-    }
 }

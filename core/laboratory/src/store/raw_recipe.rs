@@ -21,11 +21,6 @@ impl Recipe {
     pub fn releases_without_owner_check(&self) -> bool {
         self.permits == RELEASE_ANY
     }
-
-    /// The older name of [`Self::releases_without_owner_check`].
-    pub fn releases_any(&self) -> bool {
-        self.releases_without_owner_check()
-    }
 }
 
 /// The serialised form of a [`Recipe`], which documents the fields that they share.

@@ -102,9 +102,6 @@ pub struct LinkDelay {
     pub by: Duration,
 }
 
-/// The older name of [`LinkDelay`].
-pub use self::LinkDelay as Slow;
-
 /// A client's operation on the key-value data.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Op {

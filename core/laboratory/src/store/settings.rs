@@ -62,9 +62,6 @@ pub struct OperationMix {
     pub transaction: u16,
 }
 
-/// The older name of [`OperationMix`].
-pub use self::OperationMix as Mix;
-
 /// Replication without a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -108,9 +105,6 @@ pub enum ConflictResolution {
     Vectors,
 }
 
-/// The older name of [`ConflictResolution`].
-pub use self::ConflictResolution as Versions;
-
 /// A program that every client runs against the store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "RawRecipe", into = "RawRecipe")]
@@ -153,9 +147,6 @@ pub enum RecipeKind {
     Configuration,
 }
 
-/// The older name of [`RecipeKind`].
-pub use self::RecipeKind as Kind;
-
 /// The data model under a recipe.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -166,9 +157,6 @@ pub enum DataModel {
     /// Sessions, ephemeral and sequential nodes, and watches that fire once.
     ZooKeeper,
 }
-
-/// The older name of [`DataModel`].
-pub use self::DataModel as Style;
 
 const DEFAULT_LATENCY: Distribution = Distribution::Exponential { mean: Duration::from_millis(5) };
 const DEFAULT_THINK_TIME: Distribution =

@@ -106,9 +106,6 @@ pub enum Capability {
     Forge,
 }
 
-/// The older name of [`Capability`].
-pub use self::Capability as Power;
-
 /// A scheduled attack.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -124,9 +121,6 @@ pub struct ScheduledAttack {
     #[serde(default = "period", skip_serializing_if = "equals_millis::<100>")]
     pub every: Duration,
 }
-
-/// The older name of [`ScheduledAttack`].
-pub use self::ScheduledAttack as Attempt;
 
 /// An action of the attacker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

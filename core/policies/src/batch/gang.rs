@@ -78,9 +78,6 @@ pub fn start_times(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<
     }
 }
 
-/// The older name of [`start_times`].
-pub use self::start_times as starts;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -59,29 +59,14 @@ impl Hierarchy {
         self.guaranteed[queue].min(self.queues[queue].max)
     }
 
-    /// The older name of [`Self::guaranteed_share`].
-    pub fn guaranteed(&self, queue: usize) -> f64 {
-        self.guaranteed_share(queue)
-    }
-
     /// Returns `queue` and its ancestors, from the bottom up.
     pub fn path_to_root(&self, queue: usize) -> impl Iterator<Item = usize> {
         std::iter::successors(Some(queue), |queue| self.queues[*queue].parent)
     }
 
-    /// The older name of [`Self::path_to_root`].
-    pub fn path(&self, queue: usize) -> impl Iterator<Item = usize> {
-        self.path_to_root(queue)
-    }
-
     /// Returns an empty usage record for a cluster with `total` resources.
     pub fn empty_usage(&self, total: Amounts) -> Usage<'_> {
         Usage { tree: self, total, held: vec![[0; 3]; self.queues.len()] }
-    }
-
-    /// The older name of [`Self::empty_usage`].
-    pub fn usage(&self, total: Amounts) -> Usage<'_> {
-        self.empty_usage(total)
     }
 }
 
@@ -146,11 +131,6 @@ impl Usage<'_> {
         self.share_with(queue, extra) <= self.tree.guaranteed[queue] + EPSILON
     }
 
-    /// The older name of [`Self::is_within_guarantee`].
-    pub fn is_owed(&self, queue: usize, extra: Amounts) -> bool {
-        self.is_within_guarantee(queue, extra)
-    }
-
     /// Returns whether `claimant` may preempt tasks of `victim` to gain `extra` resources.
     pub fn may_preempt(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
         let highest_unshared = |start, other| {
@@ -170,11 +150,6 @@ impl Usage<'_> {
         }
     }
 
-    /// The older name of [`Self::may_preempt`].
-    pub fn may_take(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
-        self.may_preempt(claimant, extra, victim)
-    }
-
     /// Returns the leaf queues in service order; ties go to the lower index.
     pub fn service_order(&self) -> Vec<usize> {
         let root = self.held.len();
@@ -192,11 +167,6 @@ impl Usage<'_> {
             stack.extend(children.into_iter().rev());
         }
         leaves
-    }
-
-    /// The older name of [`Self::service_order`].
-    pub fn order(&self) -> Vec<usize> {
-        self.service_order()
     }
 }
 

@@ -33,9 +33,6 @@ pub enum PreemptionRule {
     Any,
 }
 
-/// The older name of [`PreemptionRule`].
-pub use self::PreemptionRule as Preempts;
-
 /// A group of queues that lend each other their unused quota.
 #[derive(Clone, Copy, Debug)]
 pub struct Cohort<'a> {

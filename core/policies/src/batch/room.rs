@@ -10,7 +10,6 @@ use switchyard_base::ids::{NodeId, Resources};
 use switchyard_base::order::sort_by_key;
 
 // `Room` is the name used by earlier releases.
-pub use self::FreeCapacity as Room;
 
 /// The free resources of each node; `None` for a node that accepts no tasks.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,19 +32,9 @@ impl FreeCapacity {
         fit_count(self.0.get(node.index()).copied().flatten(), need)
     }
 
-    /// The older name of [`Self::fit_count_on`].
-    pub fn on(&self, node: NodeId, need: &Resources) -> u64 {
-        self.fit_count_on(node, need)
-    }
-
     /// Returns how many tasks of size `need` fit on all nodes together.
     pub fn total_fit_count(&self, need: &Resources) -> u64 {
         self.0.iter().map(|free| fit_count(*free, need)).sum()
-    }
-
-    /// The older name of [`Self::total_fit_count`].
-    pub fn count(&self, need: &Resources) -> u64 {
-        self.total_fit_count(need)
     }
 
     /// Returns the IDs of all nodes.
@@ -72,25 +61,11 @@ impl FreeCapacity {
             .map(|(node, _)| node)
     }
 
-    /// The older name of [`Self::node_with_most_free_cpu`].
-    pub fn widest(
-        &self,
-        candidates: &mut dyn Iterator<Item = NodeId>,
-        need: &Resources,
-    ) -> Option<NodeId> {
-        self.node_with_most_free_cpu(candidates, need)
-    }
-
     /// Allocates `need` on `node` if it fits, and returns whether it did.
     pub fn try_allocate(&mut self, node: NodeId, need: &Resources) -> bool {
         let free =
             self.0.get_mut(node.index()).and_then(Option::as_mut).filter(|free| free.fits(need));
         free.map(|free| free.reserve(need)).is_some()
-    }
-
-    /// The older name of [`Self::try_allocate`].
-    pub fn take(&mut self, node: NodeId, need: &Resources) -> bool {
-        self.try_allocate(node, need)
     }
 
     /// Frees `released` on `node`, and returns how many more tasks of size `need` fit as a result.
@@ -100,11 +75,6 @@ impl FreeCapacity {
             free.release(released);
         }
         self.fit_count_on(node, need) - before
-    }
-
-    /// The older name of [`Self::release`].
-    pub fn give(&mut self, node: NodeId, released: &Resources, need: &Resources) -> u64 {
-        self.release(node, released, need)
     }
 }
 
@@ -172,11 +142,6 @@ impl Reservation {
             self.spare -= self.loss(node, need, end);
             self.capacity.try_allocate(node, need);
         }
-    }
-
-    /// The older name of [`Self::record_backfill`].
-    pub fn pass(&mut self, node: NodeId, need: &Resources, end: Time) {
-        self.record_backfill(node, need, end)
     }
 }
 

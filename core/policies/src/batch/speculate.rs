@@ -17,9 +17,6 @@ pub struct TaskProgress {
     pub copied: bool,
 }
 
-/// The older name of [`TaskProgress`].
-pub use self::TaskProgress as Running;
-
 impl TaskProgress {
     /// Returns the estimated seconds until the task ends, or infinity if it has made no progress.
     pub fn estimated_seconds_left(&self) -> f64 {
@@ -28,11 +25,6 @@ impl TaskProgress {
         } else {
             f64::INFINITY
         }
-    }
-
-    /// The older name of [`Self::estimated_seconds_left`].
-    pub fn left(&self) -> f64 {
-        self.estimated_seconds_left()
     }
 }
 
@@ -46,9 +38,6 @@ pub struct LateScheduler {
     /// Maximum number of speculative copies running at once.
     pub copies_max: u32,
 }
-
-/// The older name of [`LateScheduler`].
-pub use self::LateScheduler as Late;
 
 impl LateScheduler {
     /// Returns the index of the task to copy onto a node that is not slow, given that `copies`
@@ -67,10 +56,5 @@ impl LateScheduler {
             }
         });
         last.filter(|_| copies < self.copies_max)
-    }
-
-    /// The older name of [`Self::task_to_copy`].
-    pub fn copy(&self, tasks: &[TaskProgress], copies: u32) -> Option<usize> {
-        self.task_to_copy(tasks, copies)
     }
 }

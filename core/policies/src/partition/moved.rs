@@ -46,6 +46,3 @@ pub fn fixed_slots(from: u32, to: u32, slots: u32) -> f64 {
     let unmoved: u32 = (0..from.min(to)).map(|node| held(node, from).min(held(node, to))).sum();
     f64::from(slots - unmoved) / f64::from(slots)
 }
-
-/// The older name of [`fixed_slots`].
-pub use self::fixed_slots as slots;

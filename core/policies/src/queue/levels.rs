@@ -59,9 +59,6 @@ pub fn level_of_key(key: i64) -> i64 {
     key >> TURN_BITS
 }
 
-/// The older name of [`level_of_key`].
-pub use self::level_of_key as level_of;
-
 #[derive(Clone)]
 pub(super) struct Levels {
     levels: Vec<Level>,

@@ -75,19 +75,9 @@ impl Packing {
         self.free.len()
     }
 
-    /// The older name of [`Self::node_count`].
-    pub fn nodes(&self) -> usize {
-        self.node_count()
-    }
-
     /// Returns the number of packed pods.
     pub fn pod_count(&self) -> u64 {
         self.pods
-    }
-
-    /// The older name of [`Self::pod_count`].
-    pub fn pods(&self) -> u64 {
-        self.pod_count()
     }
 
     /// Returns the sum of the unused fractions of CPU and memory on the new nodes.
@@ -112,9 +102,6 @@ pub struct ScaleUpOption {
     /// The price of one node per hour.
     pub price: f64,
 }
-
-/// The older name of [`ScaleUpOption`].
-pub use self::ScaleUpOption as Offer;
 
 impl Expander {
     /// Returns the index of the chosen option, or `None` if no option schedules any pod.

@@ -44,11 +44,6 @@ impl Forecast {
         }
     }
 
-    /// The older name of [`Self::record_and_forecast`].
-    pub fn next(&mut self, load: f64) -> f64 {
-        self.record_and_forecast(load)
-    }
-
     fn linear_forecast(&self) -> f64 {
         let latest = &self.samples[self.samples.len() - FIT_SAMPLES..];
         let middle = (FIT_SAMPLES - 1) as f64 / 2.0;

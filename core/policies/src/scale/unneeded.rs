@@ -18,9 +18,6 @@ pub struct ScaleDownRule {
     pub delay_after_add: Duration,
 }
 
-/// The older name of [`ScaleDownRule`].
-pub use self::ScaleDownRule as Rule;
-
 impl Default for ScaleDownRule {
     fn default() -> Self {
         Self {
@@ -44,9 +41,6 @@ pub fn utilisation(resources: [[f64; 2]; 2]) -> f64 {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct UnneededSince(Option<Time>);
 
-/// The older name of [`UnneededSince`].
-pub use self::UnneededSince as Unneeded;
-
 impl ScaleDownRule {
     /// Checks a node, updates `since`, and returns whether the node may be removed. `is_movable` is
     /// called only if the node is below the threshold.
@@ -62,24 +56,8 @@ impl ScaleDownRule {
             && self.is_cooldown_over(now, last_add)
     }
 
-    /// The older name of [`Self::check_removable`].
-    pub fn observe(
-        &self,
-        since: &mut UnneededSince,
-        (now, last_add): (Time, Option<Time>),
-        utilisation: f64,
-        is_movable: impl FnOnce() -> bool,
-    ) -> bool {
-        self.check_removable(since, (now, last_add), utilisation, is_movable)
-    }
-
     /// Returns whether no node was added within the last `delay_after_add`.
     pub fn is_cooldown_over(&self, now: Time, last_add: Option<Time>) -> bool {
         last_add.is_none_or(|added| now >= added + self.delay_after_add)
-    }
-
-    /// The older name of [`Self::is_cooldown_over`].
-    pub fn is_calm(&self, now: Time, last_add: Option<Time>) -> bool {
-        self.is_cooldown_over(now, last_add)
     }
 }

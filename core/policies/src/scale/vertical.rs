@@ -12,13 +12,9 @@ use switchyard_base::clock::Time;
 /// The share that is added to each percentile by default.
 pub const DEFAULT_MARGIN: f64 = 0.15;
 
-/// The older name of [`DEFAULT_MARGIN`].
-pub use self::DEFAULT_MARGIN as MARGIN;
 /// The default minimum recommendation for a pod, in thousandths of a processor.
 pub const DEFAULT_MIN_MILLICORES: f64 = 25.0;
 
-/// The older name of [`DEFAULT_MIN_MILLICORES`].
-pub use self::DEFAULT_MIN_MILLICORES as MINIMUM;
 /// Ratio between the upper bounds of consecutive histogram buckets. The first bucket ends at 1.
 const BUCKET_RATIO: f64 = 1.05;
 const SECONDS_PER_DAY: f64 = 86_400.0;
@@ -66,9 +62,6 @@ pub struct UsageHistogram {
     span: Option<[Time; 2]>,
     samples: u64,
 }
-
-/// The older name of [`UsageHistogram`].
-pub use self::UsageHistogram as History;
 
 impl UsageHistogram {
     /// Records a usage sample of one container.

@@ -12,9 +12,6 @@ pub struct ScriptIdentifier {
     pub help: &'static str,
 }
 
-/// The older name of [`ScriptIdentifier`].
-pub use self::ScriptIdentifier as Name;
-
 /// Each row has the roles (the kinds of policy that a script can implement) that offer a name, the
 /// name, and its description.
 const NAMES: &[(&[Role], &str, &str)] = &[

@@ -40,11 +40,6 @@ impl Role {
         Self::ALL.into_iter().find(|role| role.key() == key)
     }
 
-    /// The older name of [`Self::from_key`].
-    pub fn of_key(key: &str) -> Option<Self> {
-        Self::from_key(key)
-    }
-
     /// Returns the script functions that this role calls, with their argument names. A script must
     /// define the first.
     pub fn functions(self) -> &'static [(&'static str, &'static [&'static str])] {

@@ -24,9 +24,6 @@ pub struct AvailabilityChain {
     pub fails_while_down: bool,
 }
 
-/// The older name of [`AvailabilityChain`].
-pub use self::AvailabilityChain as Chain;
-
 impl AvailabilityChain {
     /// Returns the share of time in which more than `units` units are down.
     pub fn probability_more_down_than(&self, units: u32) -> f64 {
@@ -45,11 +42,6 @@ impl AvailabilityChain {
             last_probability = next / (1.0 + next);
         }
         tail_probability
-    }
-
-    /// The older name of [`Self::probability_more_down_than`].
-    pub fn more_down_than(&self, units: u32) -> f64 {
-        self.probability_more_down_than(units)
     }
 
     /// Returns the mean time from all units working until the service is down.

@@ -12,8 +12,6 @@ use switchyard_text::{message, phrase};
 /// Maximum number of nodes that hold sharded data. Nodes that join beyond this limit get none.
 pub const DATA_NODES_MAX: usize = 256;
 
-/// The older name of [`DATA_NODES_MAX`].
-pub use self::DATA_NODES_MAX as DATA_NODES;
 /// Maximum number of pools, autoscalers, scaling policies per direction, schedule entries, or task
 /// classes that read the sharded data.
 const LIST_MAX: usize = 100;

@@ -63,9 +63,4 @@ impl Scenario {
             localise!("services wait for each other: {cycle_text}", "服务互相等待：{cycle_text}"),
         ))
     }
-
-    /// The older name of [`Self::start_waves`].
-    pub fn waves(&self) -> Result<Vec<u16>, (usize, String)> {
-        self.start_waves()
-    }
 }

@@ -70,11 +70,6 @@ impl Budget {
             (None, None) => 0,
         }
     }
-
-    /// The older name of [`Self::min_ready`].
-    pub fn must_stay(&self, replicas: u16) -> u16 {
-        self.min_ready(replicas)
-    }
 }
 
 impl Portion {
@@ -87,11 +82,6 @@ impl Portion {
         }
     }
 
-    /// The older name of [`Self::resolve_ceil`].
-    pub fn of_up(self, total: u16) -> u16 {
-        self.resolve_ceil(total)
-    }
-
     /// Returns the number of containers that this portion of `total` amounts to, rounding a
     /// percentage down.
     pub fn resolve_floor(self, total: u16) -> u16 {
@@ -99,11 +89,6 @@ impl Portion {
             Self::Count(count) => count,
             Self::Percent(percent) => (u32::from(percent) * u32::from(total) / 100) as u16,
         }
-    }
-
-    /// The older name of [`Self::resolve_floor`].
-    pub fn of_down(self, total: u16) -> u16 {
-        self.resolve_floor(total)
     }
 
     /// Returns whether this is a count of 0 or 0 %.

@@ -29,9 +29,6 @@ pub trait PolicySlot: Family + Sized {
     fn key_in(scenario: &Scenario) -> &'static str;
 }
 
-/// The older name of [`PolicySlot`].
-pub use self::PolicySlot as Slot;
-
 impl PolicySlot for Queue {
     const PATH: &'static str = "policies.queue";
     fn key_in(scenario: &Scenario) -> &'static str {
@@ -99,9 +96,6 @@ pub fn neighbours<F: Family>(index: usize) -> impl Iterator<Item = &'static Entr
         .filter_map(|index| F::TABLE.get(index))
 }
 
-/// The older name of [`neighbours`].
-pub use self::neighbours as beside;
-
 /// Runs `scenario` with the `(path, policy)` pairs in `overrides` and returns its evaluated
 /// expectations. Returns `None` if the overrides are rejected or the scenario does not run.
 pub fn evaluate_expectations(
@@ -122,9 +116,6 @@ pub fn evaluate_expectations(
     Some(check_expectations(&scenario, &world.view(), &world))
 }
 
-/// The older name of [`evaluate_expectations`].
-pub use self::evaluate_expectations as outcome;
-
 /// Returns how many of the policies in `alternatives` fail the scenario's expectations when they
 /// replace its policy.
 fn failing_count<F: PolicySlot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
@@ -142,9 +133,6 @@ pub fn demonstrates_policy<F: PolicySlot>(name: &str, key: &str, alternatives: &
         failing_count::<F>(&candidate, alternatives) == alternatives.len()
     })
 }
-
-/// The older name of [`demonstrates_policy`].
-pub use self::demonstrates_policy as shows;
 
 /// Counts the scenario's non-default features, as a measure of its complexity. A family's default
 /// is the first policy in its table, which is the simplest. A supervised scenario has a failure
@@ -195,9 +183,6 @@ pub fn best_example<F: PolicySlot>(
                 .map(|(.., name)| name)
         })
 }
-
-/// The older name of [`best_example`].
-pub use self::best_example as shown;
 
 /// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`.
 /// Elastic scenarios (with autoscalers or sharded data) and those with batch jobs or added keys are

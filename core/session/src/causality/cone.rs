@@ -28,11 +28,6 @@ impl Cone {
         !is_loss(&event.kind) && self.past.get(&event.site).is_some_and(|last| event.seq <= *last)
     }
 
-    /// The older name of [`Self::past_contains`].
-    pub fn has_past(&self, event: &Event) -> bool {
-        self.past_contains(event)
-    }
-
     /// Returns whether `event` is in the causal future of the cone's event.
     pub fn future_contains(&self, event: &Event, trace: &Trace) -> bool {
         match send_seq(&event.kind)
@@ -42,11 +37,6 @@ impl Cone {
             Some(sent) => sent.seq == self.of || self.future_contains(sent, trace),
             None => self.future.get(&event.site).is_some_and(|first| event.seq >= *first),
         }
-    }
-
-    /// The older name of [`Self::future_contains`].
-    pub fn has_future(&self, event: &Event, trace: &Trace) -> bool {
-        self.future_contains(event, trace)
     }
 }
 

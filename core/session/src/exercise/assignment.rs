@@ -210,11 +210,6 @@ impl Assignment {
         self.exercise.key == CUSTOM_KEY
     }
 
-    /// The older name of [`Self::is_custom`].
-    pub fn is_own(&self) -> bool {
-        self.is_custom()
-    }
-
     /// Returns the full run configuration: the scenario and the keys added after 0.1.0.
     pub fn config(&self) -> RunConfig {
         RunConfig::new(self.exercise.scenario.clone(), self.additions.clone())
@@ -280,11 +275,6 @@ impl Assignment {
         }
     }
 
-    /// The older name of [`Self::correct_choice`].
-    pub fn answer(&self) -> Option<(usize, Time)> {
-        self.correct_choice()
-    }
-
     /// Returns the assignment for one student. Completion codes then contain `id`, which also
     /// selects one of the file's `student_seeds`. The ID is truncated to 100 characters, and an
     /// empty ID means no student.
@@ -336,11 +326,6 @@ impl Assignment {
             self.student(),
             inputs,
         )
-    }
-
-    /// The older name of [`Self::completion_code`].
-    pub fn code(&self, inputs: &[Step]) -> Result<String, CodeError> {
-        self.completion_code(inputs)
     }
 
     /// Returns the completion code for `design`, given its `results` from [`DesignBrief::check`].

@@ -43,9 +43,6 @@ pub struct CodeExerciseRules {
     variants: Vec<Variant>,
 }
 
-/// The older name of [`CodeExerciseRules`].
-pub use self::CodeExerciseRules as Coding;
-
 /// One variant of the exercise's scenario.
 #[derive(Clone, Debug)]
 pub(super) struct Variant {
@@ -130,11 +127,6 @@ impl CodeExerciseRules {
     /// Returns the starter script that a student begins with.
     pub fn starter_script(&self) -> Script {
         Script::new(&self.starter_script)
-    }
-
-    /// The older name of [`Self::starter_script`].
-    pub fn start(&self) -> Script {
-        self.starter_script()
     }
 
     /// Returns the seeds that a student sees: consecutive numbers starting at the scenario's seed.

@@ -45,9 +45,6 @@ pub struct VerifiedSolution {
     pub replayed: ReplayMatch,
 }
 
-/// The older name of [`VerifiedSolution`].
-pub use self::VerifiedSolution as Solved;
-
 /// The run in which a completion code's inputs solve the exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplayMatch {
@@ -58,9 +55,6 @@ pub enum ReplayMatch {
     /// A nearby run, with other random draws or with the inputs slightly earlier or later.
     Near,
 }
-
-/// The older name of [`ReplayMatch`].
-pub use self::ReplayMatch as Replayed;
 
 /// The reason why a completion code is rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,9 +73,6 @@ pub enum CodeError {
     /// The code's inputs do not solve the exercise.
     Unsolved(Grade),
 }
-
-/// The older name of [`CodeError`].
-pub use self::CodeError as Refused;
 
 impl fmt::Display for CodeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -163,16 +154,10 @@ pub fn exercise_name_in_code(code: &str) -> Option<&str> {
     Some(name)
 }
 
-/// The older name of [`exercise_name_in_code`].
-pub use self::exercise_name_in_code as name_in;
-
 /// Returns the student ID in `code`, if the code is intact and has one.
 pub fn student_id_in_code(code: &str) -> Option<String> {
     unpack(code)?.student
 }
-
-/// The older name of [`student_id_in_code`].
-pub use self::student_id_in_code as student_in;
 
 /// Returns the design in `code`, if the code is intact and is for a design brief. Nothing is run.
 pub fn design_in_code(code: &str) -> Option<Design> {

@@ -32,9 +32,6 @@ pub const SUPPORTED_INPUTS: [&str; 12] = [
     "set_place",
 ];
 
-/// The older name of [`SUPPORTED_INPUTS`].
-pub use self::SUPPORTED_INPUTS as INPUTS;
-
 /// The contents of an exercise file.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -141,11 +138,6 @@ impl Test {
         self.say.translate_or(language, &self.metric)
     }
 
-    /// The older name of [`Self::description`].
-    pub fn said(&self, language: &str) -> &str {
-        self.description(language)
-    }
-
     /// Returns the test's bounds, unless they are missing, infinite or in the wrong order.
     pub(super) fn checked_bounds(&self) -> Result<Bounds, String> {
         let Self { metric, min, max, .. } = self;
@@ -170,9 +162,6 @@ pub struct LocalisedText {
     chinese: String,
 }
 
-/// The older name of [`LocalisedText`].
-pub use self::LocalisedText as Words;
-
 impl LocalisedText {
     fn translate_or<'a>(&'a self, language: &str, fallback: &'a str) -> &'a str {
         Some(self.translate(language)).filter(|text| !text.is_empty()).unwrap_or(fallback)
@@ -184,11 +173,6 @@ impl LocalisedText {
         let is_chinese =
             self.english.is_empty() || language.starts_with("zh") && !self.chinese.is_empty();
         if is_chinese { &self.chinese } else { &self.english }
-    }
-
-    /// The older name of [`Self::translate`].
-    pub fn say(&self, language: &str) -> &str {
-        self.translate(language)
     }
 }
 
@@ -254,11 +238,6 @@ impl Goal {
     /// no description.
     pub fn description(&self, language: &str) -> &str {
         self.say.translate_or(language, &self.when)
-    }
-
-    /// The older name of [`Self::description`].
-    pub fn said(&self, language: &str) -> &str {
-        self.description(language)
     }
 }
 

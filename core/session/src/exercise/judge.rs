@@ -39,9 +39,6 @@ pub struct TestVerdict {
     pub fault: Option<ScriptError>,
 }
 
-/// The older name of [`TestVerdict`].
-pub use self::TestVerdict as Judged;
-
 impl TestVerdict {
     pub(super) fn new(seed: u64, value: Option<f64>, Bounds { min, max }: Bounds) -> Self {
         let verdict = Self { passed: false, seed, value, min, max, fault: None };
@@ -125,11 +122,6 @@ impl Judge {
         self.trials.iter().find_map(|trial| trial.bounds.iter().position(Option::is_none))
     }
 
-    /// The older name of [`Self::first_test_without_bounds`].
-    pub fn unbounded(&self) -> Option<usize> {
-        self.first_test_without_bounds()
-    }
-
     /// Returns the result of each test for `script`.
     pub fn judge(&self, script: &Script) -> Vec<TestVerdict> {
         let mut grading = GradingState::new(script.clone());
@@ -179,9 +171,6 @@ pub struct GradingState {
     /// The worst result so far for each test.
     worst: Vec<TestVerdict>,
 }
-
-/// The older name of [`GradingState`].
-pub use self::GradingState as Judging;
 
 impl GradingState {
     /// Creates the state for grading `script`, starting with the first seed.

@@ -11,17 +11,12 @@ mod outages;
 mod recorder;
 
 pub use batch::{Batch, Cell, Table};
-// `SweepDesign` is the stored part of a sweep's plan. `Design` and `Stop` are older names of it and
-// of `EarlyStopRule`.
-pub use design::{Design, EarlyStopRule, SETTINGS_MAX, Stop, SweepDesign};
-// `Origin`, `End` and `Reached` are older names of `RunInputs`, `RunResults` and `RunStatus`.
-pub use recorder::{End, Origin, Reached, Recorder, RunInputs, RunResults, RunStatus};
+pub use design::{EarlyStopRule, SETTINGS_MAX, SweepDesign};
+pub use recorder::{Recorder, RunInputs, RunResults, RunStatus};
 
 /// "SwYd", SQLite's `application_id`.
 pub const APPLICATION_ID: i32 = 0x5377_5964;
 
-/// The older name of [`APPLICATION_ID`].
-pub use self::APPLICATION_ID as APPLICATION;
 /// The SQL that migrates each version of the format to the next. The version, SQLite's
 /// `user_version`, is the number of migrations applied.
 pub const MIGRATIONS: [&str; 1] = [include_str!("database/1.sql")];

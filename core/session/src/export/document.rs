@@ -45,9 +45,6 @@ pub struct ReportProvenance<'a> {
     policies: Option<&'a Policies>,
 }
 
-/// The older name of [`ReportProvenance`].
-pub use self::ReportProvenance as MadeBy;
-
 impl<'a> ReportProvenance<'a> {
     /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which runs
     /// outside the scheduler simulation and has no policies.
@@ -75,11 +72,6 @@ impl<'a> ReportProvenance<'a> {
             .map(|(column, heading)| format!(", column {column}={heading}"))
             .collect();
         format!("made by switchyard {} from {name}{columns}{overrides}", self.version)
-    }
-
-    /// The older name of [`Self::footer_line`].
-    pub fn line(&self, name: &str) -> String {
-        self.footer_line(name)
     }
 }
 
@@ -118,10 +110,5 @@ impl<'a> Document<'a> {
     /// Returns the document as indented JSON.
     pub fn to_json(&self) -> String {
         serde_json::to_string_pretty(self).expect("a report is plain data") + "\n"
-    }
-
-    /// The older name of [`Self::to_json`].
-    pub fn text(&self) -> String {
-        self.to_json()
     }
 }

@@ -26,9 +26,6 @@ pub struct FunnelWriter {
     discarded_count: u64,
 }
 
-/// The older name of [`FunnelWriter`].
-pub use self::FunnelWriter as Funnels;
-
 impl Sink for FunnelWriter {
     fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
         if decision_target(&event.kind).is_some() {
@@ -77,11 +74,6 @@ impl FunnelWriter {
             }
         }
         Ok(())
-    }
-
-    /// The older name of [`Self::write_pending`].
-    pub fn tell(&mut self, world: &World, out: &mut impl Write) -> io::Result<()> {
-        self.write_pending(world, out)
     }
 
     /// Writes a closing note if there were no funnels, or if some were discarded before they could

@@ -40,11 +40,6 @@ impl Bars {
         }
     }
 
-    /// The older name of [`Self::record_task_names`].
-    pub fn learn_names(&mut self, world: &World) {
-        self.record_task_names(world)
-    }
-
     /// Writes the bars in order of their start. The `end` cell is empty for a task that is still
     /// running.
     ///

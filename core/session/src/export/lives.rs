@@ -49,9 +49,6 @@ pub struct TaskLifecycle {
     busy: BusyTime,
 }
 
-/// The older name of [`TaskLifecycle`].
-pub use self::TaskLifecycle as Life;
-
 /// One assignment of a task to a node.
 pub struct Attempt {
     /// The attempt's number among the task's attempts.
@@ -79,9 +76,6 @@ pub struct LifecycleTracker {
     /// The task ID below which names have already been looked up.
     named_below: TaskId,
 }
-
-/// The older name of [`LifecycleTracker`].
-pub use self::LifecycleTracker as Lives;
 
 impl LifecycleTracker {
     /// Updates the lifecycles with `event`. If it is a decision, `candidates` are the options that
@@ -130,11 +124,6 @@ impl LifecycleTracker {
             }
             _ => {}
         }
-    }
-
-    /// The older name of [`Self::on_event`].
-    pub fn follow(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
-        self.on_event(event, candidates)
     }
 
     /// Removes and returns the lifecycles that ended since the last call. Call this often, because
@@ -240,11 +229,6 @@ impl Attempt {
             Rule::Kube => "kube",
             Rule::Batch => "batch",
         }
-    }
-
-    /// The older name of [`Self::rule_key`].
-    pub fn rule(&self) -> &'static str {
-        self.rule_key()
     }
 }
 

@@ -16,9 +16,6 @@ pub struct NdjsonWriter<W> {
     error: Option<io::Error>,
 }
 
-/// The older name of [`NdjsonWriter`].
-pub use self::NdjsonWriter as Lines;
-
 /// An event, with the candidates that were compared for its decision.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "TraceEvent"))]

@@ -43,9 +43,6 @@ pub struct VectorClockLog {
     dropped_count: u64,
 }
 
-/// The older name of [`VectorClockLog`].
-pub use self::VectorClockLog as Clocks;
-
 struct Entry {
     host: usize,
     event: String,
@@ -57,11 +54,6 @@ impl VectorClockLog {
     /// Returns the number of events that were dropped because the size limit was reached.
     pub fn dropped_count(&self) -> u64 {
         self.dropped_count
-    }
-
-    /// The older name of [`Self::dropped_count`].
-    pub fn left_out(&self) -> u64 {
-        self.dropped_count()
     }
 
     /// Writes the log.

@@ -69,9 +69,6 @@ pub fn text_with_layers(
     out
 }
 
-/// The older name of [`text_with_progress`].
-pub use self::text_with_progress as with_progress;
-
 /// Adds an empty line, unless the text already ends with one.
 fn end_paragraph(out: &mut String) {
     if !out.ends_with("\n\n") {

@@ -69,11 +69,6 @@ impl Table {
         }
     }
 
-    /// The older name of [`Self::record_task_names`].
-    pub fn learn_names(&mut self, world: &World) {
-        self.record_task_names(world)
-    }
-
     /// Writes the table.
     ///
     /// # Errors

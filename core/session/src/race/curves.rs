@@ -16,15 +16,9 @@ pub enum TurnaroundStatistic {
     P99,
 }
 
-/// The older name of [`TurnaroundStatistic`].
-pub use self::TurnaroundStatistic as Measure;
-
 /// All statistics by which a sweep compares lanes.
 pub const TURNAROUND_STATISTICS: [TurnaroundStatistic; 2] =
     [TurnaroundStatistic::Mean, TurnaroundStatistic::P99];
-
-/// The older name of [`TURNAROUND_STATISTICS`].
-pub use self::TURNAROUND_STATISTICS as MEASURES;
 
 impl TurnaroundStatistic {
     /// Returns the statistic's name in files.
@@ -56,9 +50,6 @@ pub struct LoadPoint {
     pub lanes: Vec<LaneAtLoad>,
 }
 
-/// The older name of [`LoadPoint`].
-pub use self::LoadPoint as Point;
-
 /// The results of one lane at one load.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LaneAtLoad {
@@ -71,9 +62,6 @@ pub struct LaneAtLoad {
     #[serde(default)]
     pub(super) work: Vec<WorkCounts>,
 }
-
-/// The older name of [`LaneAtLoad`].
-pub use self::LaneAtLoad as Cell;
 
 /// A load at which the best lane changes.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
@@ -145,11 +133,6 @@ impl LaneAtLoad {
             &pairs.filter_map(|(left, right)| Some((*left)? - (*right)?)).collect::<Vec<_>>(),
         )
     }
-
-    /// The older name of [`Self::paired_difference`].
-    pub fn less(&self, other: &Self, measure: TurnaroundStatistic) -> Option<Estimate> {
-        self.paired_difference(other, measure)
-    }
 }
 
 impl Curves {
@@ -196,11 +179,6 @@ impl Curves {
             .collect()
     }
 
-    /// The older name of [`Self::significant_winners`].
-    pub fn clear_winners(&self, measure: TurnaroundStatistic) -> Vec<Option<usize>> {
-        self.significant_winners(measure)
-    }
-
     /// Returns the loads at which `lane` leaves too much work undone, each with the lane's work
     /// counts.
     pub fn shortfalls(&self, lane: usize) -> Vec<(f64, WorkCounts)> {
@@ -213,11 +191,6 @@ impl Curves {
     /// Returns whether the winner at every load leads significantly.
     pub fn are_winners_significant(&self, measure: TurnaroundStatistic) -> bool {
         self.significant_winners(measure) == self.winners(measure)
-    }
-
-    /// The older name of [`Self::are_winners_significant`].
-    pub fn are_clear(&self, measure: TurnaroundStatistic) -> bool {
-        self.are_winners_significant(measure)
     }
 
     /// Returns the loads at which the winner changes, by linear interpolation between adjacent

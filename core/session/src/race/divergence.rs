@@ -21,9 +21,6 @@ pub struct TaskTransition {
     pub task: TaskId,
 }
 
-/// The older name of [`TaskTransition`].
-pub use self::TaskTransition as Move;
-
 /// An action of a worker on a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -54,9 +51,6 @@ pub struct DivergenceDetector {
     found: Option<Difference>,
 }
 
-/// The older name of [`DivergenceDetector`].
-pub use self::DivergenceDetector as Divergence;
-
 impl DivergenceDetector {
     /// Records an event of `lane`, which is 0 or 1. Each lane's events must be passed in order.
     pub fn record_event(&mut self, lane: usize, event: &Event) {
@@ -69,11 +63,6 @@ impl DivergenceDetector {
         if self.found.is_none() {
             self.pending[lane].push_back((event.at, TaskTransition { doing: action, node, task }));
         }
-    }
-
-    /// The older name of [`Self::record_event`].
-    pub fn take(&mut self, lane: usize, event: &Event) {
-        self.record_event(lane, event)
     }
 
     /// Compares the actions before `end`. All events of both lanes before `end` must have been
@@ -99,19 +88,9 @@ impl DivergenceDetector {
         }
     }
 
-    /// The older name of [`Self::compare_until`].
-    pub fn settle(&mut self, end: Time) {
-        self.compare_until(end)
-    }
-
     /// Returns the first difference, if one has been found.
     pub fn first_difference(&self) -> Option<Difference> {
         self.found
-    }
-
-    /// The older name of [`Self::first_difference`].
-    pub fn found(&self) -> Option<Difference> {
-        self.first_difference()
     }
 
     /// Removes and returns the actions of `lane` at time `at`, with starts before stops.

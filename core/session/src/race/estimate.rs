@@ -30,20 +30,10 @@ impl Estimate {
         }
     }
 
-    /// The older name of [`Self::from_values`].
-    pub fn of(values: &[f64]) -> Option<Self> {
-        Self::from_values(values)
-    }
-
     /// Returns whether the mean differs significantly from 0, that is, the interval excludes 0.
     /// Identical values in every run give an interval of zero width.
     pub fn is_significant(&self) -> bool {
         self.interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0)
-    }
-
-    /// The older name of [`Self::is_significant`].
-    pub fn is_clear(&self) -> bool {
-        self.is_significant()
     }
 }
 

@@ -28,9 +28,6 @@ pub fn frontier_without_shortfalls(
     frontier(&eligible.collect::<Vec<_>>())
 }
 
-/// The older name of [`frontier_without_shortfalls`].
-pub use self::frontier_without_shortfalls as frontier_without;
-
 impl Table {
     /// Returns whether each lane is on the Pareto frontier.
     pub fn frontier(&self) -> Vec<bool> {

@@ -75,9 +75,6 @@ pub fn offered_load(scenario: &Scenario) -> Result<f64, Problem> {
     }
 }
 
-/// The older name of [`offered_load`].
-pub use self::offered_load as load;
-
 /// Returns `scenario` with the arrivals of all sources scaled by the same factor, so that its load
 /// is `rho`.
 ///
@@ -86,9 +83,6 @@ pub use self::offered_load as load;
 pub fn scale_to_load(scenario: &Scenario, rho: f64) -> Result<Scenario, Problem> {
     scale_arrivals(scenario, rho / offered_load(scenario)?)
 }
-
-/// The older name of [`scale_to_load`].
-pub use self::scale_to_load as at_load;
 
 /// Returns `scenario` with `factor` times as many arrivals.
 pub(super) fn scale_arrivals(scenario: &Scenario, factor: f64) -> Result<Scenario, Problem> {

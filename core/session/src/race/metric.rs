@@ -20,9 +20,6 @@ pub struct RaceMetric {
     source: Source,
 }
 
-/// The older name of [`RaceMetric`].
-pub use self::RaceMetric as Figure;
-
 /// The source of a metric's value.
 enum Source {
     /// A function of the run's metrics and task counts.
@@ -60,9 +57,6 @@ pub enum BetterDirection {
     Neither,
 }
 
-/// The older name of [`BetterDirection`].
-pub use self::BetterDirection as Better;
-
 /// Obscure keys that are kept for compatibility, each with a clearer alias that a sweep's plan also
 /// accepts.
 const ALIASES: [(&str, &str); 4] = [
@@ -76,11 +70,6 @@ impl RaceMetric {
     /// Returns the key to display, which is the clearer alias if the metric has one.
     pub fn display_key(&self) -> &'static str {
         ALIASES.iter().find(|(key, _)| *key == self.key).map_or(self.key, |(_, alias)| alias)
-    }
-
-    /// The older name of [`Self::display_key`].
-    pub fn plain_key(&self) -> &'static str {
-        self.display_key()
     }
 
     /// Returns whether only some scenarios have this metric: those with a probe (a client that
@@ -130,11 +119,6 @@ impl RaceMetric {
         shortfall.is_some() && self.favours_undone_work()
     }
 
-    /// The older name of [`Self::disqualifies`].
-    pub fn bars(&self, shortfall: Option<WorkCounts>) -> bool {
-        self.disqualifies(shortfall)
-    }
-
     /// Returns whether each lane is best in this metric; none is if all are equally good. If two
     /// confidence intervals overlap, neither mean beats the other. A lane that is disqualified by
     /// its shortfall is never best and beats no other.
@@ -150,15 +134,6 @@ impl RaceMetric {
         )
     }
 
-    /// The older name of [`Self::mark_best_lanes`].
-    pub fn best(
-        &self,
-        estimates: &[Option<Estimate>],
-        shortfalls: &[Option<WorkCounts>],
-    ) -> Vec<bool> {
-        self.mark_best_lanes(estimates, shortfalls)
-    }
-
     /// Returns the metric's value in a run with `metrics` and `tally`, or `None` if it has none, as
     /// when no task was completed. Write latencies, failovers and stale reads are not available
     /// this way, and need [`RaceMetric::measure`].
@@ -167,11 +142,6 @@ impl RaceMetric {
             Source::View(read) => read(metrics, tally),
             Source::Facts => None,
         }
-    }
-
-    /// The older name of [`Self::value`].
-    pub fn of(&self, metrics: &Metrics, tally: &TaskCounts) -> Option<f64> {
-        self.value(metrics, tally)
     }
 
     /// Returns the metric's value in `world`, which has `metrics` and `tally`, or `None` if the run
@@ -197,11 +167,6 @@ impl BetterDirection {
             Self::Neither => false,
         }
     }
-
-    /// The older name of [`Self::is_better`].
-    pub fn than(self, a: f64, b: f64) -> bool {
-        self.is_better(a, b)
-    }
 }
 
 /// Returns whether each of `values` is best; none is if all are equally good.
@@ -211,9 +176,6 @@ pub fn mark_best(better: BetterDirection, values: &[Option<f64>]) -> Vec<bool> {
     let all_equal = !values.iter().flatten().any(|value| is_beaten(*value));
     values.iter().map(|value| !all_equal && value.is_some_and(|value| !is_beaten(value))).collect()
 }
-
-/// The older name of [`mark_best`].
-pub use self::mark_best as best;
 
 /// Marks the best of the lanes for which `may_win` yields `true`.
 pub(super) fn best_among(
@@ -504,9 +466,6 @@ pub const RACE_METRICS: &[RaceMetric] = &[
         Some(WorkCounts::so_far(m, t).stuck)
     }),
 ];
-
-/// The older name of [`RACE_METRICS`].
-pub use self::RACE_METRICS as FIGURES;
 
 /// The index of the first [`WorkCounts`] count in [`RACE_METRICS`]. These counts come last, and
 /// reports show them as a shortfall instead of as metrics.

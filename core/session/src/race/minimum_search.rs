@@ -37,9 +37,6 @@ pub struct MinimumSearchPlan {
     pub seeds: u32,
 }
 
-/// The older name of [`MinimumSearchPlan`].
-pub use self::MinimumSearchPlan as FewestPlan;
-
 /// One run of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct MinimumSearchTrial {
@@ -122,18 +119,10 @@ pub struct MinimumSearchResults {
     pub fewest: Option<u32>,
 }
 
-/// The older name of [`MinimumSearchResults`].
-pub use self::MinimumSearchResults as Findings;
-
 impl MinimumSearchResults {
     /// Returns the values below the answer that met the expectations with some seeds.
     pub fn partly_passing_values(&self) -> impl Iterator<Item = &(u32, ValueTrials)> {
         self.trials.iter().filter(|(value, trials)| Some(*value) < self.fewest && trials.met > 0)
-    }
-
-    /// The older name of [`Self::partly_passing_values`].
-    pub fn doubtful(&self) -> impl Iterator<Item = &(u32, ValueTrials)> {
-        self.partly_passing_values()
     }
 }
 
@@ -149,9 +138,6 @@ pub struct MinimumSearch {
     /// Outcomes that were recorded before the search needed them.
     buffered: BTreeMap<MinimumSearchTrial, MinimumSearchOutcome>,
 }
-
-/// The older name of [`MinimumSearch`].
-pub use self::MinimumSearch as FewestSearch;
 
 impl MinimumSearch {
     /// Creates a search that has not run any trials.
@@ -180,11 +166,6 @@ impl MinimumSearch {
             }
         }
         due
-    }
-
-    /// The older name of [`Self::pending_trials`].
-    pub fn due(&self) -> Vec<MinimumSearchTrial> {
-        self.pending_trials()
     }
 
     /// Records the outcome of `trial`.

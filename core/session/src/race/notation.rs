@@ -66,9 +66,6 @@ pub fn parse_axis(text: &str) -> Result<Axis, String> {
     }
 }
 
-/// The older name of [`parse_axis`].
-pub use self::parse_axis as axis;
-
 /// Returns the integers in an inclusive range such as `5..9`. A very long range is truncated, but
 /// still exceeds what any race or sweep accepts.
 pub fn expand_range(text: &str) -> Option<Vec<String>> {
@@ -103,9 +100,6 @@ pub fn combine_axes(axes: &[Axis]) -> Result<Vec<Setting>, String> {
     Ok(combinations.into_iter().map(named_setting).collect())
 }
 
-/// The older name of [`combine_axes`].
-pub use self::combine_axes as product;
-
 /// Parses the setting of one lane, such as `queue=sjf,balance=geo`. The setting `as-is` changes
 /// nothing.
 ///
@@ -126,9 +120,6 @@ pub fn parse_setting(text: &str) -> Result<Setting, String> {
     };
     Ok(named_setting(split_commas(text).into_iter().map(pair).collect::<Result<_, _>>()?))
 }
-
-/// The older name of [`parse_setting`].
-pub use self::parse_setting as setting;
 
 /// Returns a setting for each lane's policies, as stored in a shareable link to a race. Each is
 /// named after the policies that differ between lanes.
@@ -182,9 +173,6 @@ pub fn settings_from_policies(lanes: &[Policies]) -> Vec<Setting> {
     serialized.iter().enumerate().map(setting).collect()
 }
 
-/// The older name of [`settings_from_policies`].
-pub use self::settings_from_policies as of_policies;
-
 /// Returns the settings of a link's lanes, from their policies and each lane's `(path, value)`
 /// pairs in `extra_overrides`.
 pub fn settings_from_link(
@@ -205,9 +193,6 @@ pub fn settings_from_link(
     settings
 }
 
-/// The older name of [`settings_from_link`].
-pub use self::settings_from_link as of_link;
-
 /// Returns a setting for each protocol in the scenario's `compare` section, named after the
 /// protocol and any injected bug.
 pub fn settings_from_protocols(scenario: &Scenario) -> Vec<Setting> {
@@ -220,9 +205,6 @@ pub fn settings_from_protocols(scenario: &Scenario) -> Vec<Setting> {
     };
     scenario.compared_protocols().iter().map(setting).collect()
 }
-
-/// The older name of [`settings_from_protocols`].
-pub use self::settings_from_protocols as of_protocols;
 
 /// The name of a lane that changes nothing.
 const AS_IS: &str = "as-is";

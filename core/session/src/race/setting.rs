@@ -11,13 +11,8 @@ use switchyard_text::{localise, phrase};
 /// The allowed number of lanes in a race.
 pub const LANE_COUNT_RANGE: RangeInclusive<usize> = 2..=6;
 
-/// The older name of [`LANE_COUNT_RANGE`].
-pub use self::LANE_COUNT_RANGE as LANES;
 /// The allowed number of seeds in a race.
 pub const SEED_COUNT_RANGE: RangeInclusive<u32> = 1..=1_000;
-
-/// The older name of [`SEED_COUNT_RANGE`].
-pub use self::SEED_COUNT_RANGE as SEEDS;
 
 /// The overrides that one lane applies to the scenario, as in [`Scenario::with`]. There are none
 /// for the unchanged scenario.
@@ -56,9 +51,6 @@ pub struct RaceError {
     /// The problem and its path in the scenario.
     pub problem: Problem,
 }
-
-/// The older name of [`RaceError`].
-pub use self::RaceError as Refused;
 
 impl RaceError {
     pub(super) fn for_race(message: impl Into<String>) -> Self {

@@ -19,8 +19,6 @@ use switchyard_world::world::World;
 /// The default number of loads in a sweep.
 pub const DEFAULT_LOAD_COUNT: usize = 18;
 
-/// The older name of [`DEFAULT_LOAD_COUNT`].
-pub use self::DEFAULT_LOAD_COUNT as POINTS;
 /// The maximum number of loads in a sweep.
 const POINTS_MAX: usize = 200;
 /// The accepted range of loads. Above 1, queues grow for as long as the run lasts.
@@ -69,9 +67,6 @@ pub fn parse_loads(text: &str) -> Result<Vec<f64>, String> {
     };
     loads_between(number(low)?, number(high)?, count)
 }
-
-/// The older name of [`parse_loads`].
-pub use self::parse_loads as loads;
 
 /// Returns `count` evenly spaced loads from `low` to `high`, inclusive.
 ///
@@ -196,12 +191,6 @@ impl Sweep {
         self.curves.points.clear();
         outcomes.into_iter().for_each(|outcome| self.record_outcome(outcome));
         Ok(self.curves())
-    }
-
-    /// The older name of [`Self::run_to_end`].
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn finish(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, RaceError> {
-        self.run_to_end(on_progress)
     }
 
     /// Returns the finished fraction of the sweep, from 0 to 1.

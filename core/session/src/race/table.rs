@@ -54,9 +54,6 @@ pub struct PairedComparison {
     pub slower: u64,
 }
 
-/// The older name of [`PairedComparison`].
-pub use self::PairedComparison as Paired;
-
 /// The first difference between a lane and the first lane, described with node and task names.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FirstDifference {

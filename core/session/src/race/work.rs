@@ -44,9 +44,6 @@ pub struct WorkCounts {
     pub utilisation: f64,
 }
 
-/// The older name of [`WorkCounts`].
-pub use self::WorkCounts as Work;
-
 impl WorkCounts {
     /// Returns the work counts of the run at the time of `view`.
     pub fn from_view(view: &View) -> Self {
@@ -57,11 +54,6 @@ impl WorkCounts {
         }
     }
 
-    /// The older name of [`Self::from_view`].
-    pub fn of(view: &View) -> Self {
-        Self::from_view(view)
-    }
-
     /// Creates the counts from an array in the order of [`WorkCounts::to_array`].
     pub fn new([offered, undone, in_flight, stuck, utilisation]: [f64; 5]) -> Self {
         Self { offered, undone, in_flight, stuck, utilisation }
@@ -70,11 +62,6 @@ impl WorkCounts {
     /// Returns `[offered, undone, in_flight, stuck, utilisation]`.
     pub fn to_array(self) -> [f64; 5] {
         [self.offered, self.undone, self.in_flight, self.stuck, self.utilisation]
-    }
-
-    /// The older name of [`Self::to_array`].
-    pub fn numbers(self) -> [f64; 5] {
-        self.to_array()
     }
 
     /// Returns the mean of `runs`, or zero work if there are none.

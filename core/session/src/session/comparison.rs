@@ -55,21 +55,11 @@ impl Session {
         self.comparison.as_ref().map(|comparison| comparison.branch)
     }
 
-    /// The older name of [`Self::compared_branch`].
-    pub fn beside(&self) -> Option<BranchId> {
-        self.compared_branch()
-    }
-
     /// Returns a view of the compared branch at the current time.
     pub fn compared_view(&self) -> Option<View> {
         let comparison = self.comparison.as_ref()?;
         let index = self.index_of(comparison.branch)?;
         Some(self.branches[index].view(&comparison.snapshot))
-    }
-
-    /// The older name of [`Self::compared_view`].
-    pub fn beside_view(&self) -> Option<View> {
-        self.compared_view()
     }
 
     /// Returns the point at which the current and compared branches diverge, once both have been
@@ -78,20 +68,10 @@ impl Session {
         self.comparison.as_ref().and_then(|comparison| comparison.search.branch_point())
     }
 
-    /// The older name of [`Self::branch_point`].
-    pub fn parting(&self) -> Option<&BranchPoint> {
-        self.branch_point()
-    }
-
     /// Returns the first user inputs in which the current and compared branches differ, whether or
     /// not their effect is visible yet.
     pub fn differing_inputs(&self) -> Option<&[Option<Step>; 2]> {
         self.comparison.as_ref().map(|comparison| comparison.search.differing_inputs())
-    }
-
-    /// The older name of [`Self::differing_inputs`].
-    pub fn parting_inputs(&self) -> Option<&[Option<Step>; 2]> {
-        self.differing_inputs()
     }
 
     /// Returns the trace of `branch`, as far as it has been simulated.
@@ -109,11 +89,6 @@ impl Session {
     /// appended to.
     pub fn revision_of(&self, branch: BranchId) -> Option<u64> {
         self.index_of(branch).map(|index| self.branches[index].revision)
-    }
-
-    /// The older name of [`Self::revision_of`].
-    pub fn edition_of(&self, branch: BranchId) -> Option<u64> {
-        self.revision_of(branch)
     }
 
     /// Moves the compared branch to the current time, and continues the search for the divergence.

@@ -24,9 +24,6 @@ pub struct ViewDiff {
     pub figures: Vec<MetricDiff>,
 }
 
-/// The older name of [`ViewDiff`].
-pub use self::ViewDiff as Contrast;
-
 /// A metric with its values in two views.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct MetricDiff {
@@ -37,9 +34,6 @@ pub struct MetricDiff {
     /// The value in the second view.
     pub there: f64,
 }
-
-/// The older name of [`MetricDiff`].
-pub use self::MetricDiff as Differs;
 
 impl ViewDiff {
     /// Returns whether nothing differs.
@@ -106,9 +100,6 @@ pub fn diff_views(left: &View, right: &View) -> ViewDiff {
         figures: metrics.filter(|metric| metric.here != metric.there).collect(),
     }
 }
-
-/// The older name of [`diff_views`].
-pub use self::diff_views as contrast;
 
 fn same_worker(left: &WorkerView, right: &WorkerView) -> bool {
     let tasks = |worker: &WorkerView| {

@@ -116,19 +116,9 @@ impl Session {
         self.history.undo.back().map(|(action, _)| action)
     }
 
-    /// The older name of [`Self::next_undo_action`].
-    pub fn undoable(&self) -> Option<&UserAction> {
-        self.next_undo_action()
-    }
-
     /// Returns the action that [`Session::redo`] would redo.
     pub fn next_redo_action(&self) -> Option<&UserAction> {
         self.history.redo.last().map(|(action, _)| action)
-    }
-
-    /// The older name of [`Self::next_redo_action`].
-    pub fn redoable(&self) -> Option<&UserAction> {
-        self.next_redo_action()
     }
 
     /// Makes the last action a part of the one before it, so that one undo takes back both.

@@ -16,8 +16,6 @@ use switchyard_trace::trace::Fingerprint;
 /// The maximum number of intermediate hashes kept per branch.
 pub const INTERMEDIATE_HASHES_MAX: usize = 8;
 
-/// The older name of [`INTERMEDIATE_HASHES_MAX`].
-pub use self::INTERMEDIATE_HASHES_MAX as MARKS_MAX;
 /// The initial number of events between hashes. The spacing doubles when there are too many.
 const FIRST_SPACING: u64 = 128;
 
@@ -35,9 +33,6 @@ pub struct BranchTree {
     /// The index of the branch that the current one is compared with.
     pub beside: Option<usize>,
 }
-
-/// The older name of [`BranchTree`].
-pub use self::BranchTree as Tree;
 
 /// One branch of a [`BranchTree`].
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -62,11 +57,6 @@ impl BranchTree {
             beside: None,
         }
     }
-
-    /// The older name of [`Self::single_branch`].
-    pub fn lone(inputs: Vec<Step>) -> Self {
-        Self::single_branch(inputs)
-    }
 }
 
 /// An intermediate hash, which covers all events up to a given one.
@@ -77,9 +67,6 @@ pub struct IntermediateHash {
     /// The low 32 bits of the fingerprint, which is the running hash of the events.
     pub hash: u32,
 }
-
-/// The older name of [`IntermediateHash`].
-pub use self::IntermediateHash as Mark;
 
 /// The point at which a replay diverged from the shared run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,9 +81,6 @@ pub struct ReplayDivergence {
     /// longer retained.
     pub until: Option<Time>,
 }
-
-/// The older name of [`ReplayDivergence`].
-pub use self::ReplayDivergence as Departure;
 
 impl fmt::Display for ReplayDivergence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -248,11 +232,6 @@ impl Session {
             .collect()
     }
 
-    /// The older name of [`Self::intermediate_hashes`].
-    pub fn marks(&self) -> Vec<IntermediateHash> {
-        self.intermediate_hashes()
-    }
-
     /// Finds where this run diverged from a shared one, by comparing its hashes with `shared`. This
     /// run must have been simulated as far as the shared one.
     pub fn find_divergence(&self, shared: &[IntermediateHash]) -> ReplayDivergence {
@@ -273,10 +252,5 @@ impl Session {
         divergence.until =
             last.filter(|event| event.seq.0 + 1 == divergence.equal).map(|event| event.at);
         divergence
-    }
-
-    /// The older name of [`Self::find_divergence`].
-    pub fn departure(&self, shared: &[IntermediateHash]) -> ReplayDivergence {
-        self.find_divergence(shared)
     }
 }

@@ -18,9 +18,6 @@ pub const BRANCHES_MAX: usize = 16;
 /// The maximum length of a branch's name, in characters.
 pub const BRANCH_NAME_MAX: usize = 60;
 
-/// The older name of [`BRANCH_NAME_MAX`].
-pub use self::BRANCH_NAME_MAX as NAME_MAX;
-
 /// The maximum length of a rejection message, in characters. A message may quote a name of any
 /// length.
 const REASON_MAX: usize = 600;
@@ -75,11 +72,6 @@ impl Session {
         Ok(seq)
     }
 
-    /// The older name of [`Self::apply_input`].
-    pub fn act(&mut self, input: Input) -> Result<Seq, ActionRejected> {
-        self.apply_input(input)
-    }
-
     /// Creates a branch at the current time and switches to it. It shares the history so far and
     /// has no later inputs.
     pub fn fork(&mut self) -> BranchId {
@@ -124,11 +116,6 @@ impl Session {
         }
     }
 
-    /// The older name of [`Self::switch_branch`].
-    pub fn switch(&mut self, branch: BranchId) {
-        self.switch_branch(branch)
-    }
-
     /// Renames `branch`. An empty `name` removes its name.
     ///
     /// # Errors
@@ -149,11 +136,6 @@ impl Session {
             self.branches[index].name = name;
         }
         Ok(())
-    }
-
-    /// The older name of [`Self::rename_branch`].
-    pub fn rename(&mut self, branch: BranchId, name: &str) -> Result<(), ActionRejected> {
-        self.rename_branch(branch, name)
     }
 
     /// Deletes `branch` and attaches its children to its parent. If it is the current branch, the
@@ -180,22 +162,12 @@ impl Session {
         Ok(())
     }
 
-    /// The older name of [`Self::delete_branch`].
-    pub fn delete(&mut self, branch: BranchId) -> Result<(), ActionRejected> {
-        self.delete_branch(branch)
-    }
-
     /// Replaces the scenario and goes to its start. [`Session::undo`] restores the old run.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid. The session is then unchanged.
     pub fn replace_scenario(&mut self, scenario: Scenario) -> Result<(), Problem> {
         self.replace_config(scenario.into())
-    }
-
-    /// The older name of [`Self::replace_scenario`].
-    pub fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
-        self.replace_scenario(scenario)
     }
 
     /// Replaces the scenario like [`Session::replace_scenario`], including the settings that only a

@@ -29,9 +29,6 @@ pub struct BreakpointHit {
     pub event: Seq,
 }
 
-/// The older name of [`BreakpointHit`].
-pub use self::BreakpointHit as Hit;
-
 /// The reason why [`Session::advance_until`] returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AdvanceOutcome {
@@ -42,9 +39,6 @@ pub enum AdvanceOutcome {
     /// The step limit was reached.
     Paused,
 }
-
-/// The older name of [`AdvanceOutcome`].
-pub use self::AdvanceOutcome as Advanced;
 
 impl Watch {
     /// Creates a watch on `predicates`.
@@ -160,11 +154,6 @@ impl Session {
         self.sync_compared_branch();
     }
 
-    /// The older name of [`Self::seek_to_event`].
-    pub fn visit(&mut self, event: Seq) {
-        self.seek_to_event(event)
-    }
-
     /// Returns the next already simulated event of category `kind` after the current position.
     pub fn next_simulated_event(&self, kind: EventCategory) -> Option<Seq> {
         let next = self.snapshot.world.next_seq();
@@ -172,11 +161,6 @@ impl Session {
             .since(next)
             .find(|event| event.seq >= next && kind.matches(event))
             .map(|event| event.seq)
-    }
-
-    /// The older name of [`Self::next_simulated_event`].
-    pub fn next_known(&self, kind: EventCategory) -> Option<Seq> {
-        self.next_simulated_event(kind)
     }
 
     /// Returns the latest event of category `kind` that is strictly before the current time.
@@ -188,19 +172,9 @@ impl Session {
         past.find(|event| kind.matches(event) && event.at < self.now()).map(|event| event.seq)
     }
 
-    /// The older name of [`Self::previous_event`].
-    pub fn last_known(&self, kind: EventCategory) -> Option<Seq> {
-        self.previous_event(kind)
-    }
-
     /// Returns the sequence number of the oldest retained event, which is the number of events that
     /// the trace has discarded.
     pub fn first_retained_seq(&self) -> Seq {
         self.trace().first_seq()
-    }
-
-    /// The older name of [`Self::first_retained_seq`].
-    pub fn forgotten(&self) -> Seq {
-        self.first_retained_seq()
     }
 }

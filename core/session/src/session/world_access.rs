@@ -16,11 +16,6 @@ impl Session {
     pub fn compared_world(&self) -> Option<&World> {
         self.comparison.as_ref().map(|comparison| &comparison.snapshot.world)
     }
-
-    /// The older name of [`Self::compared_world`].
-    pub fn beside_world(&self) -> Option<&World> {
-        self.compared_world()
-    }
 }
 
 #[cfg(test)]

@@ -45,9 +45,6 @@ pub enum CellError {
     TooEarly,
 }
 
-/// The older name of [`CellError`].
-pub use self::CellError as Fault;
-
 /// A row of texts, in the order of [`Column::ALL`].
 pub type Row = [String; 5];
 
@@ -60,11 +57,6 @@ impl Column {
     pub fn index(self) -> usize {
         self as usize
     }
-
-    /// The older name of [`Self::index`].
-    pub fn place(self) -> usize {
-        self.index()
-    }
 }
 
 /// The result of parsing a job table.
@@ -76,17 +68,11 @@ pub struct ParsedJobs {
     pub faults: Vec<(usize, Column, CellError)>,
 }
 
-/// The older name of [`ParsedJobs`].
-pub use self::ParsedJobs as Reading;
-
 /// Parses a job table. Empty rows are ignored.
 pub fn parse_jobs(rows: &[Row]) -> ParsedJobs {
     let (parsed, _) = read_rows(rows, |_| None);
     parsed
 }
-
-/// The older name of [`parse_jobs`].
-pub use self::parse_jobs as read;
 
 /// Parses a job table in which a burst may be a list such as `3 (2) 2`. Also returns the I/O bursts
 /// of each job that can run.
@@ -177,9 +163,6 @@ pub fn format_micros(micros: u64) -> String {
     }
 }
 
-/// The older name of [`format_micros`].
-pub use self::format_micros as number;
-
 /// Parses a typed time, with a decimal point or comma, into microseconds.
 pub fn parse_micros(text: &str) -> Option<u64> {
     /// The largest number allowed in a table. Simulating this many seconds takes no longer than
@@ -191,9 +174,6 @@ pub fn parse_micros(text: &str) -> Option<u64> {
     let value: f64 = text.parse().ok().filter(|_| is_decimal)?;
     (value <= NUMBER_MAX).then_some((value * 1e6 + 0.5) as u64)
 }
-
-/// The older name of [`parse_micros`].
-pub use self::parse_micros as micros;
 
 /// Parses an integer priority, which spreadsheets may write as `2.0`.
 fn parse_priority(text: &str) -> Option<i32> {
@@ -214,9 +194,6 @@ pub fn split_pasted_rows(text: &str) -> Vec<Row> {
     PastedTable::read(text, TimeUnit::Seconds).rows
 }
 
-/// The older name of [`split_pasted_rows`].
-pub use self::split_pasted_rows as pasted;
-
 /// Encodes `rules` compactly for a share link, such as `3;after;larger`: a quantum of 3, an arrival
 /// queues after a job whose quantum ends at the same time, and the larger priority number goes
 /// first.
@@ -225,9 +202,6 @@ pub fn encode_rules(rules: &SchedulingRules) -> String {
     let larger = if rules.larger_first { ";larger" } else { "" };
     format!("{}{after}{larger}", format_micros(rules.quantum.0))
 }
-
-/// The older name of [`encode_rules`].
-pub use self::encode_rules as rules_text;
 
 /// Decodes the output of [`encode_rules`]. Unrecognised parts leave the defaults unchanged.
 pub fn decode_rules(text: &str) -> SchedulingRules {
@@ -239,6 +213,3 @@ pub fn decode_rules(text: &str) -> SchedulingRules {
         larger_first: parts.contains(&"larger"),
     }
 }
-
-/// The older name of [`decode_rules`].
-pub use self::decode_rules as rules_of;

@@ -134,22 +134,12 @@ impl LogChecker {
         }
     }
 
-    /// The older name of [`Self::record_crash`].
-    pub fn crashed(&mut self, id: ReplicaId) {
-        self.record_crash(id)
-    }
-
     /// Retracts commits after a crash lost writes that were not durable. A replica that is a quorum
     /// by itself had counted them as committed, but nothing after `applied` was acknowledged.
     pub fn retract_commits(&mut self, applied: Index) {
         let last_committed =
             self.replicas.iter().map(|snapshot| snapshot.status.commit).fold(applied, Index::max);
         self.committed.truncate(last_committed.next().since(self.committed_first) as usize);
-    }
-
-    /// The older name of [`Self::retract_commits`].
-    pub fn withdraw(&mut self, applied: Index) {
-        self.retract_commits(applied)
     }
 
     fn record_leader(&mut self, id: ReplicaId, term: Term) -> Result<(), ()> {

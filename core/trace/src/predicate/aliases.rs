@@ -54,17 +54,11 @@ pub fn canonical_metric_key(name: &str) -> String {
     rename_ending(&rename_group(key.as_deref().unwrap_or(name), PLAIN, RELEASED), PLAIN, RELEASED)
 }
 
-/// The older name of [`canonical_metric_key`].
-pub use self::canonical_metric_key as released_name;
-
 /// Returns the display name of a released key. This reverses [`canonical_metric_key`], except that
 /// it never returns a column name such as `wait_mean`.
 pub fn metric_display_name(key: &str) -> String {
     rename_group(&rename_ending(key, RELEASED, PLAIN), RELEASED, PLAIN)
 }
-
-/// The older name of [`metric_display_name`].
-pub use self::metric_display_name as plain_name;
 
 fn rename_group(name: &str, from: usize, to: usize) -> String {
     let renamed =

@@ -57,11 +57,6 @@ impl EventCategory {
         EventCategories::from_event(event).contains(self)
     }
 
-    /// The older name of [`Self::matches`].
-    pub fn is(self, event: &Event) -> bool {
-        self.matches(event)
-    }
-
     fn bit(self) -> u8 {
         1 << self as u8
     }
@@ -106,30 +101,14 @@ impl EventCategories {
         Self(kinds.iter().fold(0, |bits, kind| bits | kind.bit()))
     }
 
-    /// The older name of [`Self::from_event`].
-    pub fn of(event: &Event) -> Self {
-        Self::from_event(event)
-    }
-
     /// Returns the union of `self` and `other`.
     #[must_use]
     pub fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// The older name of [`Self::union`].
-    #[must_use]
-    pub fn and(self, other: Self) -> Self {
-        self.union(other)
-    }
-
     /// Returns whether the set contains `category`.
     pub fn contains(self, category: EventCategory) -> bool {
         self.0 & category.bit() != 0
-    }
-
-    /// The older name of [`Self::contains`].
-    pub fn has(self, category: EventCategory) -> bool {
-        self.contains(category)
     }
 }

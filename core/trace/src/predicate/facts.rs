@@ -130,9 +130,6 @@ pub enum NodeGauge {
     Commit,
 }
 
-/// The older name of [`NodeGauge`].
-pub use self::NodeGauge as Gauge;
-
 impl NodeGauge {
     /// The keyword for each gauge.
     pub(super) const KEYWORDS: [(&'static str, Self); 8] = [

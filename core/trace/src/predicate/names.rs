@@ -21,9 +21,6 @@ pub struct ValidNames<'a> {
     pub figures: Option<MetricValidator<'a>>,
 }
 
-/// The older name of [`ValidNames`].
-pub use self::ValidNames as Names;
-
 /// Validates the name of a metric.
 pub type MetricValidator<'a> = Box<dyn Fn(&str) -> Result<(), String> + 'a>;
 
@@ -43,16 +40,6 @@ impl ValidNames<'_> {
         workers.into_iter().for_each(|name| add_unique(&mut self.workers, name));
         control.into_iter().for_each(|name| add_unique(&mut self.control, name));
         self
-    }
-
-    /// The older name of [`Self::with_nodes`].
-    #[must_use]
-    pub fn and(
-        self,
-        workers: impl IntoIterator<Item = String>,
-        control: impl IntoIterator<Item = String>,
-    ) -> Self {
-        self.with_nodes(workers, control)
     }
 
     pub(super) fn check(&self, condition: &Condition) -> Result<(), ParseError> {

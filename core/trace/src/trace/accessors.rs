@@ -31,11 +31,6 @@ impl EventKind {
         if let Self::Resilience(event) = self { Some(**event) } else { None }
     }
 
-    /// The older name of [`Self::resilience_event`].
-    pub fn incident(&self) -> Option<ResilienceEvent> {
-        self.resilience_event()
-    }
-
     /// Returns the task that the event concerns, if any.
     pub fn task(&self) -> Option<TaskId> {
         match *self {

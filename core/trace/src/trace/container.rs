@@ -18,9 +18,6 @@ pub enum ExitReason {
     Told,
 }
 
-/// The older name of [`ExitReason`].
-pub use self::ExitReason as Exit;
-
 /// The reason why a container is ordered to stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -45,11 +42,6 @@ impl StopReason {
     pub fn is_rescheduled(self) -> bool {
         matches!(self, Self::Evicted | Self::Preempted)
     }
-
-    /// The older name of [`Self::is_rescheduled`].
-    pub fn comes_back(self) -> bool {
-        self.is_rescheduled()
-    }
 }
 
 /// The reason why a container was unassigned from its node.
@@ -65,6 +57,3 @@ pub enum DisplacementReason {
     /// The node restarted and lost its containers.
     NodeRestarted,
 }
-
-/// The older name of [`DisplacementReason`].
-pub use self::DisplacementReason as Displaced;

@@ -73,6 +73,3 @@ pub enum ChecksumPolicy {
     /// The node fetches the entry from a peer, and stays out of the protocol until then.
     Repair,
 }
-
-/// The older name of [`ChecksumPolicy`].
-pub use self::ChecksumPolicy as Checksums;

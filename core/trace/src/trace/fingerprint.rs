@@ -99,20 +99,10 @@ impl Fingerprint {
         }
     }
 
-    /// The older name of [`Self::add_event`].
-    pub fn take(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
-        self.add_event(event, candidates)
-    }
-
     /// Returns a sink that hashes each event and then passes it to `sink`. Unlike a pair of sinks,
     /// it does not clone the event.
     pub fn wrap_sink(&mut self, sink: &mut impl Sink) -> impl Sink {
         Fingerprinted { fingerprint: self, sink }
-    }
-
-    /// The older name of [`Self::wrap_sink`].
-    pub fn before(&mut self, sink: &mut impl Sink) -> impl Sink {
-        self.wrap_sink(sink)
     }
 }
 

@@ -69,11 +69,6 @@ impl Trace {
         if self.is_empty() { Seq(0) } else { self.at(0).seq }
     }
 
-    /// The older name of [`Self::first_seq`].
-    pub fn first(&self) -> Seq {
-        self.first_seq()
-    }
-
     /// Returns the number of retained events.
     pub fn len(&self) -> usize {
         self.full.len() * CHUNK_LEN + self.open.events.len() - self.skipped
@@ -116,11 +111,6 @@ impl Trace {
             if self.at(middle).at < at { low = middle + 1 } else { high = middle }
         }
         Seq(self.first_seq().0 + low as u64)
-    }
-
-    /// The older name of [`Self::first_seq_at_or_after`].
-    pub fn first_at(&self, at: Time) -> Seq {
-        self.first_seq_at_or_after(at)
     }
 
     /// Returns the candidates that were compared for the decision in event `seq`, the chosen one

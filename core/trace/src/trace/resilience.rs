@@ -66,9 +66,6 @@ pub enum ResilienceEvent {
     Batch(JobEvent),
 }
 
-/// The older name of [`ResilienceEvent`].
-pub use self::ResilienceEvent as Incident;
-
 /// The part of a scenario that an [`ResilienceEvent::Reconfigured`] event changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ReconfiguredPart"))]
@@ -92,9 +89,6 @@ pub enum ReconfiguredPart {
     // The standby mode of spare nodes.
     Standby,
 }
-
-/// The older name of [`ReconfiguredPart`].
-pub use self::ReconfiguredPart as Part;
 
 /// A message of a client or of a membership protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]

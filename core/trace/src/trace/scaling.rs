@@ -45,9 +45,6 @@ pub enum ScalingEvent {
     ReadMisdirected { task: TaskId, shard: u32 },
 }
 
-/// The older name of [`ScalingEvent`].
-pub use self::ScalingEvent as Adjustment;
-
 /// The source of an autoscaler's recommendation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -88,6 +85,3 @@ pub enum RetirementReason {
     /// The provider is reclaiming the spot node.
     SpotNotice,
 }
-
-/// The older name of [`RetirementReason`].
-pub use self::RetirementReason as Retirement;

@@ -179,9 +179,6 @@ impl TaskRecord {
     }
 }
 
-/// The older name of [`TaskRecord`].
-pub use self::TaskRecord as Record;
-
 pub(super) const UNRECORDED_TASK: TaskRecord = TaskRecord {
     status: None,
     node: None,
@@ -213,18 +210,8 @@ impl NodeRecord {
         self.boot > 0 && !self.down && !self.removed
     }
 
-    /// The older name of [`Self::is_in_service`].
-    pub fn serves(&self) -> bool {
-        self.is_in_service()
-    }
-
     /// Returns whether tasks and containers can be assigned to the node.
     pub fn accepts_work(&self) -> bool {
         self.is_in_service() && !self.cordoned
-    }
-
-    /// The older name of [`Self::accepts_work`].
-    pub fn accepts(&self) -> bool {
-        self.accepts_work()
     }
 }

@@ -56,11 +56,6 @@ impl ContainerRecord {
     pub fn occupied_node(&self) -> Option<NodeId> {
         self.node.filter(|_| !self.status.is_terminal())
     }
-
-    /// The older name of [`Self::occupied_node`].
-    pub fn holds(&self) -> Option<NodeId> {
-        self.occupied_node()
-    }
 }
 
 /// The ledger's record of a service.
@@ -178,11 +173,6 @@ impl Containers {
         ContainerId(self.created)
     }
 
-    /// The older name of [`Self::next_id`].
-    pub fn next(&self) -> ContainerId {
-        self.next_id()
-    }
-
     /// Returns the service records, indexed by service.
     pub fn services(&self) -> &[ServiceRecord] {
         &self.services
@@ -200,11 +190,6 @@ impl Containers {
         (self.records.len() * CONTAINER_BYTES + self.services.len() * SERVICE_BYTES) as u64
     }
 
-    /// The older name of [`Self::snapshot_bytes`].
-    pub fn bytes(&self) -> u64 {
-        self.snapshot_bytes()
-    }
-
     /// Classifies a report from `node` as new, already recorded or stale.
     pub fn classify_report(
         &self,
@@ -219,17 +204,6 @@ impl Containers {
             }
             _ => ReportOrder::Stale,
         }
-    }
-
-    /// The older name of [`Self::classify_report`].
-    pub fn standing(
-        &self,
-        container: ContainerId,
-        node: NodeId,
-        attempt: u32,
-        serial: u32,
-    ) -> ReportOrder {
-        self.classify_report(container, node, attempt, serial)
     }
 
     fn create(

@@ -187,11 +187,6 @@ impl ContainerCommand {
                 | Self::Fail { .. }
         )
     }
-
-    /// The older name of [`Self::is_orchestrator_decision`].
-    pub fn is_decided(&self) -> bool {
-        self.is_orchestrator_decision()
-    }
 }
 
 /// A node's status report about a container, with fields as in [`ContainerCommand::Report`].

@@ -47,11 +47,6 @@ impl Ledger {
         self.shards = ShardMap { replicas, slots };
     }
 
-    /// Calls [`Self::init_shards`]. This older name is kept for compatibility.
-    pub fn found_shards(&mut self, replicas: usize, slots: Vec<NodeId>) {
-        self.init_shards(replicas, slots);
-    }
-
     /// Replaces `from` with `to` as a holder of `shard`. `boot` is the boot count of `to` when it
     /// received its copy.
     #[inline(never)]

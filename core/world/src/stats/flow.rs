@@ -25,9 +25,6 @@ pub struct TaskFlow {
     open_completed: u32,
 }
 
-/// The older name of [`TaskFlow`].
-pub use self::TaskFlow as Flow;
-
 #[derive(Clone, Copy, Debug)]
 struct Bucket {
     waiting: u64,

@@ -34,9 +34,6 @@ pub struct TailLatencies {
     width: Duration,
 }
 
-/// The older name of [`TailLatencies`].
-pub use self::TailLatencies as Tails;
-
 #[derive(Clone, Debug)]
 struct Bucket {
     bins: Bins,

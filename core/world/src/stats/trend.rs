@@ -44,11 +44,6 @@ impl TrendBuilder {
         copy.trend
     }
 
-    /// The older name of [`Self::build_until`].
-    pub fn until(&self, now: Time) -> Trend {
-        self.build_until(now)
-    }
-
     /// Extends every series up to the bucket that contains `now`, and returns that bucket's index.
     #[cold]
     fn extend_to(&mut self, now: Time) -> usize {

@@ -17,9 +17,6 @@ pub struct CpuMeters {
     pub owned: u128,
 }
 
-/// The older name of [`CpuMeters`].
-pub use self::CpuMeters as Meters;
-
 impl CpuMeters {
     fn since(self, earlier: Self) -> Self {
         Self { used: self.used - earlier.used, owned: self.owned - earlier.owned }
@@ -56,11 +53,6 @@ impl Usage {
         self.end
     }
 
-    /// The older name of [`Self::bucket_end`].
-    pub fn end(&self) -> Time {
-        self.bucket_end()
-    }
-
     /// Closes every bucket that ends at or before `now`. `read` returns the meter readings at a
     /// given time.
     pub fn close_buckets(&mut self, now: Time, read: impl Fn(Time) -> CpuMeters) {
@@ -81,11 +73,6 @@ impl Usage {
         }
     }
 
-    /// The older name of [`Self::close_buckets`].
-    pub fn close(&mut self, now: Time, read: impl Fn(Time) -> CpuMeters) {
-        self.close_buckets(now, read)
-    }
-
     /// Returns the utilisation in each bucket up to `now`, with the open bucket last.
     pub fn utilisation_series(&self, now: Time, read: impl Fn(Time) -> CpuMeters) -> Vec<f32> {
         let mut usage = self.clone();
@@ -95,11 +82,6 @@ impl Usage {
             shares.push(read(now).since(usage.last).share());
         }
         shares
-    }
-
-    /// The older name of [`Self::utilisation_series`].
-    pub fn shares(&self, now: Time, read: impl Fn(Time) -> CpuMeters) -> Vec<f32> {
-        self.utilisation_series(now, read)
     }
 }
 

@@ -42,11 +42,6 @@ impl ContainerStatus {
     pub fn is_terminal(self) -> bool {
         matches!(self, Self::Completed | Self::Failed)
     }
-
-    /// The older name of [`Self::is_terminal`].
-    pub fn is_over(self) -> bool {
-        self.is_terminal()
-    }
 }
 
 /// A container.
@@ -168,9 +163,6 @@ pub struct ContainerCounts {
     pub blocked: u64,
 }
 
-/// The older name of [`ContainerCounts`].
-pub use self::ContainerCounts as ContainerTally;
-
 /// A container that keeps a node from being drained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -185,6 +177,3 @@ pub struct DrainBlockerView {
     /// The number of the service's containers that must stay ready.
     pub must_stay: u16,
 }
-
-/// The older name of [`DrainBlockerView`].
-pub use self::DrainBlockerView as ProtectedView;

@@ -109,9 +109,6 @@ pub struct ControlCounts {
     pub leaderless_us: u64,
 }
 
-/// The older name of [`ControlCounts`].
-pub use self::ControlCounts as ControlTally;
-
 /// A running timer. Its progress is (now − set) / (due − set).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]

@@ -22,6 +22,3 @@ pub struct DiskMetrics {
     /// The number of safety violations.
     pub broken: u64,
 }
-
-/// The older name of [`DiskMetrics`].
-pub use self::DiskMetrics as DiskFigures;

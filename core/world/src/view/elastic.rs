@@ -63,9 +63,6 @@ pub struct CpuRecommendation {
     pub upper: f64,
 }
 
-/// The older name of [`CpuRecommendation`].
-pub use self::CpuRecommendation as RequestAdvice;
-
 /// Counts of the nodes of all pools.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -84,9 +81,6 @@ pub struct PoolMetrics {
     /// The number of spot nodes that their provider reclaimed.
     pub reclaimed: u32,
 }
-
-/// The older name of [`PoolMetrics`].
-pub use self::PoolMetrics as PoolFigures;
 
 /// The cost of the nodes: node hours multiplied by price.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -136,6 +130,3 @@ pub struct ShardMetrics {
     /// The number of shard replicas on the fullest node divided by the mean per node.
     pub imbalance: f64,
 }
-
-/// The older name of [`ShardMetrics`].
-pub use self::ShardMetrics as DataFigures;

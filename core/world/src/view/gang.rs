@@ -35,11 +35,6 @@ impl GangView {
         &self.held_nodes
     }
 
-    /// The older name of [`Self::held_nodes`].
-    pub fn holds(&self) -> &[NodeId] {
-        self.held_nodes()
-    }
-
     /// Returns the start time of the job's reservation. Only one job has a reservation, and only
     /// with backfilling.
     pub fn reservation(&self) -> Option<Time> {

@@ -24,11 +24,6 @@ impl JobTask {
         self.indices
     }
 
-    /// The older name of [`Self::indices`].
-    pub fn place(self) -> [usize; 3] {
-        self.indices()
-    }
-
     /// Returns whether the task is a speculative copy.
     pub fn is_copy(self) -> bool {
         self.is_copy

@@ -37,9 +37,6 @@ pub struct ProbeMetrics {
     pub failover: Option<Failover>,
 }
 
-/// The older name of [`ProbeMetrics`].
-pub use self::ProbeMetrics as ProbeFigures;
-
 /// The timeline from a fault of the leader to the next answered write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]

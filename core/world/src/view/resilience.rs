@@ -106,9 +106,6 @@ pub struct ClientMetrics {
     pub abandoned: Vec<TaskId>,
 }
 
-/// The older name of [`ClientMetrics`].
-pub use self::ClientMetrics as ClientFigures;
-
 impl ClientMetrics {
     /// Returns the latency, or `None` if no request that began after the warm-up has been answered.
     pub fn measured_latency(&self) -> Option<Stat> {
@@ -155,9 +152,6 @@ pub struct TierMetrics {
     /// The mean number of attempts per request.
     pub amplification: f64,
 }
-
-/// The older name of [`TierMetrics`].
-pub use self::TierMetrics as LayerFigures;
 
 impl TierMetrics {
     /// Combines the metrics of two sources of the same class.
@@ -216,9 +210,6 @@ pub struct DetectorMetrics {
     pub trend: Trend,
 }
 
-/// The older name of [`DetectorMetrics`].
-pub use self::DetectorMetrics as DetectorFigures;
-
 /// The number of times that each self-healing remedy was applied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -239,9 +230,6 @@ pub struct HealingMetrics {
     pub withheld: u64,
 }
 
-/// The older name of [`HealingMetrics`].
-pub use self::HealingMetrics as HealingFigures;
-
 impl HealingMetrics {
     /// Returns each counter with its name.
     pub fn named_counts(&self) -> [(&'static str, u64); 9] {
@@ -256,11 +244,6 @@ impl HealingMetrics {
             ("rollbacks", self.rollbacks),
             ("withheld", self.withheld),
         ]
-    }
-
-    /// The older name of [`Self::named_counts`].
-    pub fn named(&self) -> [(&'static str, u64); 9] {
-        self.named_counts()
     }
 }
 
@@ -309,9 +292,6 @@ pub struct AvailabilityMetrics {
     /// The formula's predictions for smaller and larger numbers of spares.
     pub options: Vec<SpareOption>,
 }
-
-/// The older name of [`AvailabilityMetrics`].
-pub use self::AvailabilityMetrics as AvailabilityFigures;
 
 /// The predicted availability and price for one number of spares.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]

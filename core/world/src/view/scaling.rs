@@ -20,9 +20,6 @@ pub struct AutoscalerIteration {
     pub(crate) limit: Option<ScaleLimit>,
 }
 
-/// The older name of [`AutoscalerIteration`].
-pub use self::AutoscalerIteration as ScalingTurn;
-
 impl AutoscalerIteration {
     /// Returns the time of the measurement.
     pub fn at(&self) -> Time {
@@ -39,11 +36,6 @@ impl AutoscalerIteration {
     /// for containers without metrics.
     pub fn replicas_by_metric(&self) -> u32 {
         self.by_metric
-    }
-
-    /// The older name of [`Self::replicas_by_metric`].
-    pub fn by_metric(&self) -> u32 {
-        self.replicas_by_metric()
     }
 
     /// Returns the largest of the replica counts from the metric, the forecast and the schedule,

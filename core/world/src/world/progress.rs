@@ -96,21 +96,11 @@ impl World {
         self.stats.counts.cancelled
     }
 
-    /// The older name of [`Self::cancelled_count`].
-    pub fn cancelled(&self) -> u64 {
-        self.cancelled_count()
-    }
-
     /// Returns only [`Progress::unavailable_us`], in constant time.
     pub fn unavailable_time(&self) -> Duration {
         Duration(self.control_plane.replicated.as_ref().map_or(0, |_| {
             self.timeline.now.0 - self.stats.counts.can_commit.total_until(self.timeline.now).0
         }))
-    }
-
-    /// The older name of [`Self::unavailable_time`].
-    pub fn unavailable(&self) -> Duration {
-        self.unavailable_time()
     }
 
     fn unfinished(&self) -> Option<UnfinishedWork> {

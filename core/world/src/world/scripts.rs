@@ -93,11 +93,6 @@ impl World {
         self.scripts.as_ref().is_some_and(|scripts| scripts.printed.len() > PRINTED_LINES_MAX)
     }
 
-    /// The older name of [`Self::is_script_output_truncated`].
-    pub fn is_script_output_cut(&self) -> bool {
-        self.is_script_output_truncated()
-    }
-
     #[inline(never)]
     pub(super) fn run_metered(
         &mut self,

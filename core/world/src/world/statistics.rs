@@ -199,8 +199,8 @@ impl Statistics {
     /// Records processor usage up to `now`, and sets the time of the next reading.
     pub fn record_usage(&mut self, now: Time, workers: &Workers, setup: &Setup) {
         // The meters give the workers' used and available processor time.
-        self.usage.close(now, |at| workers.meters(at));
-        self.next_usage_sample_at = self.usage.end();
+        self.usage.close_buckets(now, |at| workers.meters(at));
+        self.next_usage_sample_at = self.usage.bucket_end();
         match setup.warm_up_end {
             end if now < end => self.next_usage_sample_at = self.next_usage_sample_at.min(end),
             end if self.warm_up_times.is_none() => self.warm_up_times = Some(self.task_times(end)),

@@ -1,7 +1,6 @@
 //! Finds and replaces the custom elements and fenced blocks in a chapter's Markdown.
 
-// `escaped` is the older name of `escape_xml`.
-pub use switchyard_diagram::{escape_xml, escaped};
+pub use switchyard_diagram::escape_xml;
 
 use anyhow::{Context as _, Result, bail};
 

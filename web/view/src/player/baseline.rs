@@ -6,7 +6,7 @@ use super::recording::Recording;
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
 use switchyard_api::scenario::RunConfig;
-use switchyard_api::session::Deed;
+use switchyard_api::session::UserAction;
 
 impl Player {
     /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
@@ -30,9 +30,9 @@ impl Player {
     /// # Errors
     /// Returns an error if `config` is invalid, like [`Player::load`].
     pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
-        // `Deed::Edited` is the undoable action of changing the scenario.
+        // `UserAction::Edited` is the undoable action of changing the scenario.
         let follows_variant = self.variant_run_id == Some(self.run_id)
-            && self.session.borrow().next_undo_action() == Some(&Deed::Edited);
+            && self.session.borrow().next_undo_action() == Some(&UserAction::Edited);
         if self.shows_system() {
             self.load_system_variant(config, origin)?;
         } else {

@@ -45,9 +45,6 @@ pub enum SelectPolicy {
     Disabled,
 }
 
-/// The older name of [`SelectPolicy`].
-pub use self::SelectPolicy as Select;
-
 /// The limits on how fast the replica count may change in one direction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Behavior {
@@ -71,22 +68,12 @@ impl Behavior {
         Self { stabilization: Duration::ZERO, select: SelectPolicy::Max, policies }
     }
 
-    /// The older name of [`Self::default_scale_up`].
-    pub fn up() -> Self {
-        Self::default_scale_up()
-    }
-
     /// Returns the Kubernetes default for scaling down: 100 % every 15 s, with a stabilisation
     /// window of 5 minutes.
     pub fn default_scale_down() -> Self {
         let policies =
             vec![Policy { kind: PolicyKind::Percent, value: 100, period: Duration::from_secs(15) }];
         Self { stabilization: Duration::from_secs(300), select: SelectPolicy::Max, policies }
-    }
-
-    /// The older name of [`Self::default_scale_down`].
-    pub fn down() -> Self {
-        Self::default_scale_down()
     }
 
     fn longest_period(&self) -> Duration {

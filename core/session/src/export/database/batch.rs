@@ -73,11 +73,6 @@ impl Table {
         let (.., column_count) = LAYOUT[self as usize];
         column_count
     }
-
-    /// The older name of [`Self::column_count`].
-    pub fn width(self) -> usize {
-        self.column_count()
-    }
 }
 
 /// Buffered rows of several tables. Their strings share one buffer, so a reused batch does not
@@ -117,11 +112,6 @@ impl Batch {
     /// Returns the memory used by the rows, in bytes.
     pub fn size_bytes(&self) -> usize {
         self.slots.iter().map(|slots| size_of_val(&slots[..])).sum::<usize>() + self.texts.len()
-    }
-
-    /// The older name of [`Self::size_bytes`].
-    pub fn bytes(&self) -> usize {
-        self.size_bytes()
     }
 
     /// Removes all rows and keeps the allocated memory.

@@ -34,9 +34,6 @@ pub struct SweepDesign {
     pub stop: Option<EarlyStopRule>,
 }
 
-/// The older name of [`SweepDesign`].
-pub use self::SweepDesign as Design;
-
 /// A rule for stopping a sweep early, once its estimates are precise enough.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -45,9 +42,6 @@ pub struct EarlyStopRule {
     /// Every setting must reach it.
     pub within: f64,
 }
-
-/// The older name of [`EarlyStopRule`].
-pub use self::EarlyStopRule as Stop;
 
 impl SweepDesign {
     /// Checks that the design is within the limits.
@@ -77,11 +71,6 @@ impl SweepDesign {
     /// Returns the maximum number of trials.
     pub fn max_trials(&self) -> usize {
         self.seeds as usize * self.settings.len()
-    }
-
-    /// The older name of [`Self::max_trials`].
-    pub fn trials(&self) -> usize {
-        self.max_trials()
     }
 
     /// Returns the seed of a replication. Replications are numbered from 0.

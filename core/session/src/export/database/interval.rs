@@ -9,9 +9,6 @@ pub fn mean_and_bounds(estimate: Option<Estimate>) -> [Option<f64>; 3] {
     [estimate.map(|estimate| estimate.mean), end(0), end(1)]
 }
 
-/// The older name of [`mean_and_bounds`].
-pub use self::mean_and_bounds as numbers;
-
 /// Formats an estimate as `mean ± half-width`, rounded to the half-width's second significant
 /// digit, with 0 to 6 decimals. Without an interval the result is the mean alone, and without an
 /// estimate it is `-`.
@@ -31,9 +28,6 @@ pub fn format_estimate(estimate: Option<Estimate>) -> String {
         _ => "-".to_owned(),
     }
 }
-
-/// The older name of [`format_estimate`].
-pub use self::format_estimate as spread;
 
 /// A chart axis with ticks at round numbers that cover a set of estimates.
 pub struct Axis {
@@ -66,11 +60,6 @@ impl Axis {
         Some(Self { ticks: ticks.map(|tick| (tick, format!("{tick:.digits$}"))).collect() })
     }
 
-    /// The older name of [`Self::from_estimates`].
-    pub fn of(estimates: impl Iterator<Item = Option<Estimate>>) -> Option<Self> {
-        Self::from_estimates(estimates)
-    }
-
     /// Returns the tick values and their labels, ascending.
     pub fn ticks(&self) -> &[(f64, String)] {
         &self.ticks
@@ -81,10 +70,5 @@ impl Axis {
         let (first, _) = self.ticks[0];
         let (last, _) = self.ticks[self.ticks.len() - 1];
         (value - first) / (last - first)
-    }
-
-    /// The older name of [`Self::relative_position`].
-    pub fn share(&self, value: f64) -> f64 {
-        self.relative_position(value)
     }
 }

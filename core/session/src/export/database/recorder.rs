@@ -27,9 +27,6 @@ pub struct RunInputs<'a> {
     pub all_events: bool,
 }
 
-/// The older name of [`RunInputs`].
-pub use self::RunInputs as Origin;
-
 /// The progress of a run, stored in the last columns of the `runs` table.
 pub struct RunStatus {
     /// `unfinished`, `stopped` or `finished`.
@@ -44,9 +41,6 @@ pub struct RunStatus {
     claims_met: Option<bool>,
 }
 
-/// The older name of [`RunStatus`].
-pub use self::RunStatus as Reached;
-
 /// The final results of a run.
 pub struct RunResults<'a> {
     /// The run's report.
@@ -58,9 +52,6 @@ pub struct RunResults<'a> {
     /// Whether the run was stopped before its end.
     pub is_early: bool,
 }
-
-/// The older name of [`RunResults`].
-pub use self::RunResults as End;
 
 /// An event sink that produces database rows.
 pub struct Recorder {
@@ -119,11 +110,6 @@ impl RunStatus {
             fingerprint: fingerprint.to_string(),
             ..Self::start()
         }
-    }
-
-    /// The older name of [`Self::from_world`].
-    pub fn of(world: &World, fingerprint: Fingerprint) -> Self {
-        Self::from_world(world, fingerprint)
     }
 
     /// Returns the cells for the columns `state`, `reached_us`, `events`, `fingerprint` and
@@ -209,11 +195,6 @@ impl Recorder {
                 &row![outage.number, kind, node.as_ref(), outage.cause, outage.from, outage.to],
             );
         }
-    }
-
-    /// The older name of [`Self::add_pending_rows`].
-    pub fn gather(&mut self, world: &World) {
-        self.add_pending_rows(world)
     }
 
     fn replica_name(&mut self, world: &World, replica: ReplicaId) -> String {

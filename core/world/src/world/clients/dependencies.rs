@@ -245,11 +245,6 @@ impl World {
         (0..graph.len()).map(view).collect()
     }
 
-    /// The older name of [`Self::dependency_graph`].
-    pub fn graph(&self) -> Vec<VertexView> {
-        self.dependency_graph()
-    }
-
     /// Returns whether any task depends on another.
     pub fn has_graph(&self) -> bool {
         self.setup.graph.is_some()

@@ -15,11 +15,6 @@ impl World {
         self.extensions.scalers().get(autoscaler)?.last_iteration
     }
 
-    /// The older name of [`Self::last_autoscaler_iteration`].
-    pub fn scaling_turn(&self, autoscaler: usize) -> Option<AutoscalerIteration> {
-        self.last_autoscaler_iteration(autoscaler)
-    }
-
     /// Returns the load before each iteration, as the number of containers that the running
     /// requests would fill. Older iterations are downsampled.
     pub fn scaling_loads(&self, autoscaler: usize) -> &[(Time, f64)] {
@@ -48,11 +43,6 @@ impl World {
         let node_orders =
             self.extensions.elastic().map(|elastic| &elastic.pools.pending_node_orders);
         node_orders.into_iter().flatten().map(|order| (order.pool, order.due)).collect()
-    }
-
-    /// The older name of [`Self::provisioning_nodes`].
-    pub fn ordered_nodes(&self) -> Vec<(usize, Time)> {
-        self.provisioning_nodes()
     }
 
     /// Returns the pool nodes that are being drained for removal, each with the reason.

@@ -30,19 +30,9 @@ impl<'a> Sharding<'a> {
         self.0.previous_layout.as_ref()
     }
 
-    /// The older name of [`Self::previous_layout`].
-    pub fn previous(self) -> Option<&'a ShardLayout> {
-        self.previous_layout()
-    }
-
     /// Returns whether `node` has a complete copy of `shard`.
     pub fn has_copy(self, node: NodeId, shard: u32) -> bool {
         self.0.has_copy(node, shard)
-    }
-
-    /// The older name of [`Self::has_copy`].
-    pub fn has(self, node: NodeId, shard: u32) -> bool {
-        self.has_copy(node, shard)
     }
 
     /// Returns whether the content of `shard` has been lost.
@@ -53,10 +43,5 @@ impl<'a> Sharding<'a> {
     /// Returns the shard that `node` is receiving, its sender, and the event that began the copy.
     pub fn incoming_transfer(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
         self.0.transfers.get(node.index())?.incoming()
-    }
-
-    /// The older name of [`Self::incoming_transfer`].
-    pub fn incoming(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
-        self.incoming_transfer(node)
     }
 }

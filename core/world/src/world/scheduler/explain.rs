@@ -104,11 +104,6 @@ impl World {
         }
     }
 
-    /// The older name of [`Self::placement_explanation`].
-    pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
-        self.placement_explanation(seq)
-    }
-
     /// Returns the filter and score results that the kube-scheduler's rules would give if they
     /// placed `task` now. Returns `None` if the task is not in the central queue or the placement
     /// policy gives no explanations.
@@ -124,30 +119,15 @@ impl World {
         ))
     }
 
-    /// The older name of [`Self::preview_placement`].
-    pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
-        self.preview_placement(task)
-    }
-
     /// Returns whether [`World::placement_explanation`] can explain event `seq`.
     pub fn has_placement_explanation(&self, seq: Seq) -> bool {
         self.timeline.decisions.recent.get(seq).is_some()
-    }
-
-    /// The older name of [`Self::has_placement_explanation`].
-    pub fn has_funnel(&self, seq: Seq) -> bool {
-        self.has_placement_explanation(seq)
     }
 
     /// Returns the sequence numbers of the events that [`World::placement_explanation`] can
     /// explain, oldest first.
     pub fn explainable_placements(&self) -> impl DoubleEndedIterator<Item = Seq> {
         self.timeline.decisions.recent.decisions.iter().map(|(seq, _)| *seq)
-    }
-
-    /// The older name of [`Self::explainable_placements`].
-    pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
-        self.explainable_placements()
     }
 }
 

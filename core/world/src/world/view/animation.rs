@@ -32,11 +32,6 @@ impl World {
         Some(1.0 - left.0 as f64 / self.tasks.get(task)?.work.0.max(1) as f64)
     }
 
-    /// The older name of [`Self::task_progress`].
-    pub fn done(&self, node: NodeId, task: TaskId) -> Option<f64> {
-        self.task_progress(node, task)
-    }
-
     /// Returns a control node's election timer if it is set, or else the lease that the node holds
     /// or has granted.
     pub fn election_timer(&self, id: ReplicaId) -> Option<TimerView> {

@@ -51,21 +51,11 @@ impl ReplicaLog<'_> {
         Process::stored(&self.replica.disk.storage).last
     }
 
-    /// The older name of [`Self::last_confirmed_index`].
-    pub fn confirmed(&self) -> Index {
-        self.last_confirmed_index()
-    }
-
     /// Returns the index of the last entry that would survive a crash. It is below
     /// [`Self::last_confirmed_index`] only while the disk confirms writes that it has not
     /// persisted.
     pub fn last_durable_index(&self) -> Index {
         Process::stored(self.replica.disk.durable()).last
-    }
-
-    /// The older name of [`Self::last_durable_index`].
-    pub fn durable(&self) -> Index {
-        self.last_durable_index()
     }
 
     /// Returns the term of an entry in memory, or `None` while the node is down.

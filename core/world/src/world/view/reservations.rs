@@ -47,9 +47,4 @@ impl World {
             (cpu, task.attributes.tenant.index())
         })
     }
-
-    /// The older name of [`Self::cpu_demand_and_tenant`].
-    pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
-        self.cpu_demand_and_tenant(task)
-    }
 }

@@ -1,0 +1,5 @@
+//! Invariants, checked after every step.
+//!
+//! The description continues in [`mod@switchyard_api::check`].
+
+pub use switchyard_api::check::LogChecker;

@@ -1,0 +1,12 @@
+//! Simulated time in integer microseconds, with parsing and formatting.
+//!
+//! The description continues in [`mod@switchyard_api::clock`].
+
+pub use switchyard_api::clock::{
+    Duration, LONGEST_MICROS, MICROS_PER_SECOND, ParseDurationError, Time, seconds_per_unit,
+};
+
+#[doc(hidden)]
+pub use switchyard_api::clock::parse_compound_seconds;
+
+old_names!(clock);

@@ -1,0 +1,10 @@
+//! Expectations: the `expect` section of a scenario, checked against a run.
+//!
+//! The description continues in [`mod@switchyard_api::expect`].
+
+pub use switchyard_api::expect::{
+    ExpectationResult, METRICS, Metric, Unit, check_expectations, expectation_value,
+    measured_value, metric_unit, metric_value,
+};
+
+old_names!(expect);

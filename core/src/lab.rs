@@ -1,0 +1,55 @@
+//! The laboratory: small systems whose safety properties are checked, and searches for
+//! counterexamples.
+//!
+//! The description continues in [`mod@switchyard_laboratory`].
+
+pub use switchyard_laboratory::{
+    Builtin, Counterexample, EtcdTrace, Experiment, Exploration, Group, LabInput, LabInputInfo,
+    Progress, PropertyOutcome, Recording, Schedule, SearchLimits, Step, TextbookModel, builtins,
+};
+
+#[doc(hidden)]
+pub use switchyard_laboratory::workbench;
+
+old_names!(lab);
+
+pub mod storm {
+    //! Generates storms: scripts of random faults and writes that are about as frequent as
+    //! messages, to reach the rare interleavings that expose bugs.
+    //!
+    //! The description continues in [`mod@switchyard_laboratory::storm`].
+
+    pub use switchyard_laboratory::storm::{
+        FaultGenerator, FaultStorm, LOG_SAFETY_FAULTS, READ_AND_LIVENESS_FAULTS, WORKER_FAULTS,
+    };
+
+    old_names!(lab_storm);
+}
+
+pub mod store {
+    //! A timed simulation of a replicated store with clients, whose history is checked against a
+    //! consistency model.
+    //!
+    //! The description continues in [`mod@switchyard_laboratory::store`].
+
+    pub use switchyard_laboratory::store::{
+        BUILTINS, Cas, Clients, ConflictResolution, ConsistencyLevel, Counterexample, DataModel,
+        LinkDelay, Network, OperationMix, Quorum, Recipe, RecipeKind, Step, Store, Transaction,
+    };
+
+    old_names!(lab_store);
+}
+
+pub mod threat {
+    //! A small scheduler under attack, after D. Dolev and A. Yao, "On the Security of Public Key
+    //! Protocols" (1983).
+    //!
+    //! The description continues in [`mod@switchyard_laboratory::threat`].
+
+    pub use switchyard_laboratory::threat::{
+        Action, Attack, Attacker, BUILTINS, Capability, Client, Defence, Link, Policy, Role,
+        ScheduledAttack, Step, ThreatScenario,
+    };
+
+    old_names!(lab_threat);
+}

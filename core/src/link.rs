@@ -1,0 +1,6 @@
+//! Shareable links that encode a run: the scenario, the user's inputs in each branch (alternative
+//! timeline), and the time being viewed.
+//!
+//! The description continues in [`mod@switchyard_api::link`].
+
+pub use switchyard_api::link::{LINK_LIMIT, Link, LinkError, RunLink, decode, encode, is_link};

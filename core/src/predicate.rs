@@ -1,0 +1,12 @@
+//! Predicates: conditions on the state of a run at one time, for breakpoints, searches and the
+//! expectations of a scenario.
+//!
+//! The description continues in [`mod@switchyard_api::predicate`].
+
+pub use switchyard_api::predicate::{
+    EventCategories, EventCategory, ExpectationTarget, Facts, MetricValidator, NodeGauge,
+    NodeGroup, NodeState, ParseError, Predicate, TaskState, ValidNames, canonical_metric_key,
+    metric_display_name,
+};
+
+old_names!(predicate);

@@ -1,0 +1,13 @@
+//! A session: an interactive run of a scenario that can go forward and back, take input, and
+//! branch.
+//!
+//! The description continues in [`mod@switchyard_api::session`].
+
+pub use switchyard_api::session::{
+    ActionRejected, AdvanceOutcome, BRANCH_NAME_MAX, BRANCHES_MAX, BranchId, BranchPoint,
+    BranchTree, BranchView, BreakpointHit, EVENTS_MAX, INTERMEDIATE_HASHES_MAX, IntermediateHash,
+    MetricDiff, ReplayDivergence, Session, SharedBranch, UNDO_MAX, UserAction, ViewDiff, Watch,
+    diff_views,
+};
+
+old_names!(session);

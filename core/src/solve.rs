@@ -1,0 +1,8 @@
+//! Solves textbook exercises. Both the cases and the answers are JSON.
+//!
+//! The description continues in [`mod@switchyard_solve`].
+
+pub use switchyard_solve::{Answers, kinds, solve};
+
+#[doc(hidden)]
+pub use switchyard_solve::solve_with_notes;

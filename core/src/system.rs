@@ -1,0 +1,13 @@
+//! The history of a system of tiers: the traffic on each edge and the load on each replica, second
+//! by second.
+//!
+//! The description continues in [`mod@switchyard_api::system`].
+
+pub use switchyard_api::system::{
+    ClientWindow, Edge, EdgeWindow, Endpoint, EndpointWindow, FailureCounts, INPUTS_MAX, Load,
+    PoolWindow, REPLICAS_MAX, ReplicaWindow, RequestSample, SystemHistory, Tier, TierKind,
+    TierWindow, Topology, WINDOWS_MAX, Window,
+};
+
+#[doc(hidden)]
+pub use switchyard_api::system::TierTraits;
