@@ -1,0 +1,1 @@
+//! This crate is empty. Its `Cargo.toml` explains what it is for.
