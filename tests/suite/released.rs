@@ -1,13 +1,14 @@
-//! Checks that the Rust API of every release still exists. The test passes if it compiles.
+//! Checks that the Rust API of every release still exists. It does if this file compiles.
 //!
 //! A later `api.rs` omits the old names, which are hidden, so the earlier files must stay.
 
-#![cfg(not(refuse_old_names))]
-
+#[cfg(not(refuse_old_names))]
 #[path = "../released/3/api.rs"]
 mod api_3;
+#[cfg(not(refuse_old_names))]
 #[path = "../released/4/api.rs"]
 mod api_4;
+#[cfg(not(refuse_old_names))]
 #[path = "../released/5/api.rs"]
 mod api_5;
 
@@ -19,3 +20,15 @@ const _: fn(&ControlPolicy) -> Option<Capabilities> = ControlPolicy::abilities;
 const _: fn(&ControlPolicy) -> Option<&'static str> = ControlPolicy::injected_bug;
 const _: fn(&ControlPolicy) -> Numbering = ControlPolicy::term_numbering;
 const _: fn(ControlPolicy, &ControlPolicy) -> ControlPolicy = ControlPolicy::with_settings_of;
+
+#[test]
+fn the_api_of_every_release_is_compiled() {
+    let releases = concat!(env!("CARGO_MANIFEST_DIR"), "/released");
+    for entry in std::fs::read_dir(releases).unwrap() {
+        let entry = entry.unwrap();
+        if entry.path().join("api.rs").is_file() {
+            let path = format!("../released/{}/api.rs", entry.file_name().display());
+            assert!(include_str!("released.rs").contains(&path), "add {path} to this file");
+        }
+    }
+}
