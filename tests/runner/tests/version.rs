@@ -12,7 +12,7 @@ fn runner_version_matches_the_lock_file() {
     let output = Command::new(env!("CARGO_BIN_EXE_switchyard-runner"))
         .arg("--version")
         .output()
-        .expect("it starts");
+        .expect("the program starts");
     assert_eq!(
         String::from_utf8_lossy(&output.stdout).trim(),
         format!("wasm-bindgen-test-runner {version}")

@@ -51,11 +51,13 @@ pub fn assert_cost_scales(family: &str, rows: &[MeasuredPolicy], iterations: u64
     if !crate::scope::has_program("valgrind") {
         return;
     }
+
     let test = std::thread::current().name().expect("a test has a name").to_owned();
-    let module = test.rsplit_once("::").expect("it lies in a module `growth`").0;
+    let module = test.rsplit_once("::").expect("the test is in a module `growth`").0;
     let folder =
         std::env::temp_dir().join(format!("switchyard-growth-{family}-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).expect("there is room for temporary files");
+    std::fs::create_dir_all(&folder).expect("the temporary folder is writable");
+
     let output = Command::new("valgrind")
         .args([
             "--tool=callgrind",
@@ -63,12 +65,13 @@ pub fn assert_cost_scales(family: &str, rows: &[MeasuredPolicy], iterations: u64
             "--dump-after=*growth::counted",
         ])
         .arg(format!("--callgrind-out-file={}", folder.join("part").display()))
-        .arg(std::env::current_exe().expect("it runs"))
+        .arg(std::env::current_exe().expect("the test program has a path"))
         .args(["--test-threads=1", "--exact", &format!("{module}::decides")])
         .env(UNDER_VALGRIND_ENV, "1")
         .output()
         .expect("valgrind starts");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+
     let read_cost = |number: usize| {
         let file = std::fs::read_to_string(folder.join(format!("part.{number}")))
             .expect("a part for each size");
@@ -78,6 +81,7 @@ pub fn assert_cost_scales(family: &str, rows: &[MeasuredPolicy], iterations: u64
             .expect("a part has its total");
         total.trim().parse::<u64>().expect("a number") / iterations
     };
+
     let sizes = counted_sizes();
     let mut failures = Vec::new();
     for (row_index, row) in rows.iter().enumerate() {
@@ -88,7 +92,8 @@ pub fn assert_cost_scales(family: &str, rows: &[MeasuredPolicy], iterations: u64
             failures.push(format!("{}: {costs:?}", row.policy));
         }
     }
-    std::fs::remove_dir_all(&folder).expect("it was made above");
+
+    std::fs::remove_dir_all(&folder).expect("the folder was created above");
     assert!(
         failures.is_empty(),
         "instructions for a decision while {sizes:?} tasks wait: {failures:#?}"

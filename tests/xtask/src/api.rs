@@ -113,6 +113,7 @@ fn uses(types: &TypeWriter, path: &str, item: Item) -> Vec<ApiUse> {
         }
         _ => return Vec::new(),
     };
+
     let generics = Generics::new(types, item);
     let header =
         generics.header("fn f", &format!("(x: {path}{})", angle_brackets(&generics.arguments)));
@@ -120,6 +121,7 @@ fn uses(types: &TypeWriter, path: &str, item: Item) -> Vec<ApiUse> {
         subject: path.to_owned(),
         source: header.map(|header| format!("{header} {{ {body} }}")),
     }];
+
     for block in item
         .children(&inner["impls"])
         .filter(|block| block.details()["trait"].is_null() && !block.is_hidden())

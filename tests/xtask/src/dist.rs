@@ -82,12 +82,14 @@ pub fn build_release(root: &Path, options: &Options) -> Result<()> {
         stage: root.join("target/dist-stage"),
         out: root.join("target/dist"),
     };
+
     // Check for missing tools before the long builds.
     ensure!(find_on_path("python3").is_some(), "python3 is missing: it writes the archives");
     ensure!(
         find_on_path("npm").is_some() || !wanted(Part::Npm),
         "npm is missing: install it, or see --only"
     );
+
     for folder in [&release.stage, &release.out] {
         if folder.exists() {
             fs::remove_dir_all(folder)
@@ -95,6 +97,7 @@ pub fn build_release(root: &Path, options: &Options) -> Result<()> {
         }
         fs::create_dir_all(folder)?;
     }
+
     if wanted(Part::Crates) {
         step("packaging the crates", || release.package_crates())?;
     }
@@ -112,6 +115,7 @@ pub fn build_release(root: &Path, options: &Options) -> Result<()> {
             step("packing the command line", || release.program_archive(&site, &target))?;
         }
     }
+
     let artifacts = list_files(&release.out)?;
     run(Command::new("python3")
         .args(["-c", CHECKSUMS_SCRIPT])

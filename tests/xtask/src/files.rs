@@ -27,6 +27,8 @@ pub fn list_files(folder: &Path) -> Result<Vec<PathBuf>> {
 /// Returns a hexadecimal hash of `contents`, for use in file names.
 pub fn content_hash(contents: &[&[u8]]) -> String {
     let mut hasher = DefaultHasher::new();
-    contents.iter().for_each(|content| hasher.write(content));
+    for content in contents {
+        hasher.write(content);
+    }
     format!("{:016x}", hasher.finish())
 }

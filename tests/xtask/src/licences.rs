@@ -68,6 +68,7 @@ fn third_party_notices(root: &Path, selection: &[&str], target: &str) -> Result<
     let tree = cargo_output(root, &[&tree, selection].concat())?;
     let linked: BTreeSet<_> =
         tree.lines().map(|line| line.split(' ').take(2).collect::<Vec<_>>().join(" ")).collect();
+
     let metadata = [
         "metadata",
         "--locked",
@@ -78,6 +79,7 @@ fn third_party_notices(root: &Path, selection: &[&str], target: &str) -> Result<
         target,
     ];
     let metadata: Value = serde_json::from_str(&cargo_output(root, &metadata)?)?;
+
     let mut text =
         [INTRODUCTION, if target.ends_with("linux-gnu") { GLIBC } else { "" }, "\n"].concat();
     let mut users = BTreeMap::<String, Vec<String>>::new();
@@ -91,6 +93,7 @@ fn third_party_notices(root: &Path, selection: &[&str], target: &str) -> Result<
         if field("source").is_none() || !linked.contains(&name) {
             continue;
         }
+
         let licence = field("license").with_context(|| format!("{name} names no licence"))?;
         let authors = package["authors"].as_array().into_iter().flatten().filter_map(Value::as_str);
         text += &format!(
@@ -102,6 +105,7 @@ fn third_party_notices(root: &Path, selection: &[&str], target: &str) -> Result<
                 .collect::<Vec<_>>()
                 .join(", ")
         );
+
         let folder = field("manifest_path")
             .map(Path::new)
             .and_then(Path::parent)
@@ -113,6 +117,7 @@ fn third_party_notices(root: &Path, selection: &[&str], target: &str) -> Result<
                 .push(name.clone());
         }
     }
+
     for (licence, names) in users {
         text += &format!("\n{}\n{}\n\n{licence}\n", "=".repeat(80), names.join("\n"));
     }

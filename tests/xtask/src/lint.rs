@@ -36,12 +36,14 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
         let folders = ["core", "tests", "web"].map(|folder| root.join(folder));
         checks.step("the openings of doc comments", || doc_comments::check(&folders));
         checks.step("the translations of errors", || untranslated::check(root));
+
         if let Some(name) = name {
             let workspace = Workspace::read(root)?;
             let package = workspace.find_package(name)?;
             lint_rust(checks, name, &["-p", &package.name], &package.cargo_arguments());
             return Ok(());
         }
+
         lint_javascript(checks);
         lint_python(checks);
         lint_rust(checks, "the workspace", &["--all"], &WORKSPACE);
@@ -50,18 +52,20 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
         let lints = checks.cargo(&[&["clippy", "--test", "e2e"], &WORKSPACE, &DENY_WARNINGS]);
         checks.check("clippy, end-to-end tests", lints);
         lint_wasm(checks)?;
+
         if all {
             let mut docs = checks.cargo(&[&["doc", "--workspace", "--no-deps", "--lib"]]);
             docs.env("RUSTDOCFLAGS", "-D warnings");
             checks.check("the links in the API documentation", docs);
-        }
-        for manifest in checks.peer_manifests()?.iter().filter(|_| all) {
-            lint_rust(
-                checks,
-                manifest,
-                &["--manifest-path", manifest],
-                &["--manifest-path", manifest],
-            );
+
+            for manifest in &checks.peer_manifests()? {
+                lint_rust(
+                    checks,
+                    manifest,
+                    &["--manifest-path", manifest],
+                    &["--manifest-path", manifest],
+                );
+            }
         }
         Ok(())
     })
@@ -121,12 +125,14 @@ fn lint_javascript(checks: &mut Checks) {
     let Some(modules) = modules else {
         return checks.report_missing_program("checking the JavaScript", "npm");
     };
+
     let root = checks.root;
     let node = |script: &str| {
         let mut command = Command::new("node");
         command.current_dir(root).arg(modules.join(script));
         command
     };
+
     let mut lints = node("oxlint/bin/oxlint");
     lints.args([
         "--config",
@@ -138,6 +144,7 @@ fn lint_javascript(checks: &mut Checks) {
         "web",
     ]);
     checks.check("linting the JavaScript", lints);
+
     for (project, description) in TYPESCRIPT_PROJECTS {
         let mut types = node(tools::TYPESCRIPT);
         types.args(["--project", project, "--typeRoots"]).arg(modules.join("@types"));

@@ -146,6 +146,7 @@ fn run_task(task: Task) -> Result<ExitCode> {
         .ancestors()
         .nth(2)
         .context("xtask lies in tests/xtask")?;
+
     match task {
         Task::Serve { port, no_open, debug } => serve(root, port, !no_open, debug)?,
         Task::Build { debug: true } => site::build(root, Profile::Dev)?,
@@ -200,6 +201,7 @@ fn bench(root: &Path, only: Option<Part>) -> Result<()> {
     let wanted = |part: Part| only.is_none_or(|only| only == part);
     let benches = ["events", "exact", "hour"].iter().flat_map(|name| ["--bench", name]);
     let arguments = ["bench", "-p", "switchyard"].into_iter().chain(benches);
+
     if wanted(Part::Core) {
         run(Command::new("cargo").args(arguments.clone()).current_dir(root))?;
     }
@@ -211,6 +213,7 @@ fn bench(root: &Path, only: Option<Part>) -> Result<()> {
     if only == Some(Part::Consensus) {
         return Ok(());
     }
+
     let browser = Browser::find_or_install()?;
     if wanted(Part::Core) {
         tools::add_wasm_target(root)?;
@@ -219,6 +222,7 @@ fn bench(root: &Path, only: Option<Part>) -> Result<()> {
         browser.configure_wasm_tests(root, &mut command)?;
         run(&mut command)?;
     }
+
     if wanted(Part::Paint) {
         site::build(root, Profile::Release)?;
         let mut command = Command::new(programs::build_tool(root, "paint")?);

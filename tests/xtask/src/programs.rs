@@ -123,6 +123,7 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
         if programs.is_empty() {
             continue;
         }
+
         let mut command = Command::new("cargo");
         command.current_dir(root).args(["build", "--quiet"]);
         if name == DEV_PROFILE {
@@ -139,6 +140,7 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
                 release_rustflags(root, (name == SPEED_PROFILE).then_some("--cfg=fast_wasm"))?,
             );
         }
+
         step(&format!("compiling to wasm, {description}: some minutes the first time"), || {
             run(&mut command)
         })?;

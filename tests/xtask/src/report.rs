@@ -116,6 +116,7 @@ impl fmt::Display for Report {
             "",
             format_duration(self.start.elapsed())
         )?;
+
         let mut times: Vec<_> = self.times.iter().collect();
         times.sort_by_key(|(time, _)| Reverse(*time));
         if !times.is_empty() {
@@ -124,12 +125,18 @@ impl fmt::Display for Report {
         for (time, name) in times.into_iter().take(SLOWEST) {
             writeln!(f, "{:>12}  {name}", format_duration(*time))?;
         }
+
         writeln!(f)?;
         if self.deferred > 0 && !self.is_full_run {
             writeln!(f, "left to `cargo xtask test --all`: {} tests", self.deferred)?;
         }
-        self.skipped.iter().try_for_each(|line| writeln!(f, "skipped: {line}"))?;
-        self.failures.iter().try_for_each(|title| writeln!(f, "failed: {title}"))?;
+        for line in &self.skipped {
+            writeln!(f, "skipped: {line}")?;
+        }
+        for title in &self.failures {
+            writeln!(f, "failed: {title}")?;
+        }
+
         if self.counts.passed == 0 && self.all_passed() {
             return write!(f, "no step failed");
         }

@@ -34,6 +34,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     // Start the server first, so that a busy port is reported before a long build.
     let server = Server::start(&dist, port)?;
     let address = server.address();
+
     let source_hash = sources::source_hash(root, sources::SITE_SOURCES)?;
     let built_from = fs::read_to_string(sources::built_source_hash_path(root)).unwrap_or_default();
     if !watch && built_from == source_hash && dist.join("index.html").is_file() {
@@ -41,6 +42,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
         open_browser_if(&address, open);
         park();
     }
+
     let status = BuildStatus { file: dist.join(BUILD_STATUS_FILE), watch };
     if dist.exists() {
         fs::remove_dir_all(&dist)?;
@@ -51,12 +53,14 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     status.write(1, true)?;
     println!("\nThe playground is at {address}play/ (Ctrl-C stops it)");
     open_browser_if(&format!("{address}play/"), open);
+
     if watch {
         println!(
             "It is made anew when something in core, web or static changes. Without --debug, the whole site is made."
         );
         watch_and_rebuild(root, &status);
     }
+
     println!(
         "Next come its worker and its interpreter, the lessons, the laboratory and the ES module."
     );

@@ -280,7 +280,7 @@ mod tests {
             "old/play/a.js",
             "old/shots/a.png",
         ] {
-            fs::create_dir_all(root.join(name).parent().context("it is in a folder")?)?;
+            fs::create_dir_all(root.join(name).parent().context("a file is in a folder")?)?;
             fs::write(root.join(name), name)?;
         }
         copy_changed_files(&new, &old)?;

@@ -81,7 +81,7 @@ pub fn run_with_line_handlers(
         .spawn()
         .with_context(|| format!("cannot start `{}`", command_line(command)))?;
     let (output, error) =
-        child.stdout.take().zip(child.stderr.take()).context("both were asked for as pipes")?;
+        child.stdout.take().zip(child.stderr.take()).context("the child has both pipes")?;
     thread::scope(|scope| {
         scope.spawn(|| {
             for line in lines(error) {

@@ -178,7 +178,9 @@ fn test_in_chrome(checks: &mut Checks, browser: &Browser) {
         let mut tests = if all { all_wasm_tests_command(root)? } else { hosts_test_command(root)? };
         browser.configure_wasm_tests(root, &mut tests).map(|()| tests)
     });
-    tests.into_iter().for_each(|tests| checks.run_tests("tests in wasm", tests, 1));
+    if let Some(tests) = tests {
+        checks.run_tests("tests in wasm", tests, 1);
+    }
 }
 
 fn test_in_firefox(checks: &mut Checks) {

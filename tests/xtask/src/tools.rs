@@ -170,7 +170,9 @@ fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
 fn conda_package(package: &str, version: &str, program: &str) -> Result<Option<PathBuf>> {
     let home = tools_home()?.join(format!("conda-{package}-{version}"));
     let file = home.join("bin").join(program);
-    if let Some(micromamba) = find_on_path("micromamba").filter(|_| !file.is_file()) {
+    if !file.is_file()
+        && let Some(micromamba) = find_on_path("micromamba")
+    {
         let flags = [
             "create",
             "--quiet",

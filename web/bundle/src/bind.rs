@@ -69,6 +69,7 @@ pub fn generate_bindings(root: &Path, profile: Profile, program: Program) -> Res
     let linked = program.wasm_path(root, profile);
     // Keep the name section for `wasm-opt`, which orders functions by name.
     let has_names = wasm_opt(profile).is_some();
+
     // Earlier output in this folder is reused if it is up to date.
     let folder = linked.with_extension(if has_names { "named" } else { "bound" });
     let file = |suffix: &str| folder.join(format!("{name}{suffix}"));
@@ -90,6 +91,7 @@ pub fn generate_bindings(root: &Path, profile: Profile, program: Program) -> Res
         };
         bindgen.generate(&folder).with_context(|| format!("wasm-bindgen and {name}"))?;
     }
+
     let read = |file: &Path| optimise(root, profile, file);
     let has_interpreter = matches!(program, Program::Engine | Program::Module);
     Ok(BoundProgram {

@@ -45,6 +45,7 @@ fn main() -> Result<()> {
         .ancestors()
         .nth(2)
         .context("the bundler lies in web/bundle")?;
+
     match part {
         Part::Page => playground::write_page(root, &site, profile, Program::Engine.package()),
         Part::Programs => write_programs(root, &site, profile),

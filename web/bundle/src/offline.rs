@@ -137,6 +137,7 @@ fn make_installable(name: &str, page: &str) -> Result<String> {
     if root.contains("data-embed") || !page.contains("connect-src 'self'") {
         return Ok(page.to_owned());
     }
+
     let to_root = "../".repeat(name.matches('/').count());
     let mut lines = format!("<link rel=\"manifest\" href=\"{to_root}manifest.webmanifest\">\n");
     // Books omit these tags: they are read in a browser and are large enough already.
@@ -152,24 +153,21 @@ fn make_installable(name: &str, page: &str) -> Result<String> {
         lines += &format!("<script type=\"module\" src=\"{to_root}{script}\"></script>\n");
     }
     lines += "</head>";
+
     let policy = "connect-src 'self'; manifest-src 'self';";
     ensure!(
         page.contains("</head>") && page.contains("connect-src 'self';"),
         "it has no head or no policy as expected"
     );
     let page = page.replacen("</head>", &lines, 1).replacen("connect-src 'self';", policy, 1);
+
     // Replace an inline icon by the shared one, which is fetched only once.
-    Ok(
-        match page
-            .split_once(INLINE_ICON_PREFIX)
-            .and_then(|(before, rest)| Some((before, rest.split_once('"')?.1)))
-        {
-            Some((before, after)) => {
-                format!("{before}<link rel=\"icon\" href=\"{to_root}logo.svg\"{after}")
-            }
-            None => page,
-        },
-    )
+    if let Some((before, rest)) = page.split_once(INLINE_ICON_PREFIX)
+        && let Some((_, after)) = rest.split_once('"')
+    {
+        return Ok(format!("{before}<link rel=\"icon\" href=\"{to_root}logo.svg\"{after}"));
+    }
+    Ok(page)
 }
 
 /// Returns the JavaScript that precedes the service worker: the version, and the files with their
@@ -188,6 +186,7 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
             || others.iter().any(|(_, page)| String::from_utf8_lossy(page).contains(name));
         !name.contains('/') && !name.ends_with(".html") && playground.contains(name) && !by_others()
     };
+
     // A door is an entry page, the engine is the program of the web workers, and `lab` is the
     // site's second application, the laboratory.
     let group = |name: &str| match name {
@@ -205,6 +204,7 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
             .find(|folder| format!("/{name}").contains(&format!("/{folder}/")))
             .unwrap_or(&"shared"),
     };
+
     let mut groups: BTreeMap<_, String> = [
         "shared", "program", "doors", "engine", "single", "rare", "lab", "labDoor", "module",
         "script",
@@ -220,6 +220,7 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
         *groups.entry(group(name)).or_default() +=
             &format!("    [\"{name}\", \"sha256-{}\"],\n", STANDARD.encode(digest));
     }
+
     let version: String =
         version_hasher.finalize().iter().take(8).map(|byte| format!("{byte:02x}")).collect();
     let groups: String =
@@ -273,6 +274,7 @@ mod tests {
             file("switchyard-engine.wasm", ""),
             file("switchyard-engine_script.wasm", ""),
         ];
+
         let text = cache_lists(&files)?;
         let names: Vec<_> =
             text.split(['"', ' ', '\n']).filter(|part| part.contains(['.', ':'])).collect();
@@ -287,6 +289,7 @@ mod tests {
             text.contains("[\"boot.js\", \"sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\"]"),
             "{text}"
         );
+
         files[2].1.push(b'x');
         assert_ne!(
             cache_lists(&files)?.lines().next(),

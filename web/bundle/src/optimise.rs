@@ -57,12 +57,14 @@ pub fn wasm_opt(profile: Profile) -> Option<&'static Path> {
 pub fn optimise(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
     let content = fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
     let Some(wasm_opt) = wasm_opt(profile) else { return Ok(content) };
+
     let version = output_of(wasm_opt, &["--version"]).context("wasm-opt does not run")?;
     let cache_dir = root.join("target/wasm-opt");
     let result = cache_dir.join(format!(
         "{}.wasm",
         content_hash(&[&content, version.as_bytes(), PASSES.concat().as_bytes()])
     ));
+
     if !result.is_file() {
         fs::create_dir_all(&cache_dir)?;
         // Write to a temporary name first, so that an interrupted run leaves no partial file in the
@@ -82,6 +84,8 @@ pub fn optimise(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
         })?;
         fs::rename(partial, &result)?;
     }
+
+    // The cache is pruned by modification time, so mark the result as recently used.
     fs::File::options().write(true).open(&result)?.set_modified(SystemTime::now())?;
     prune_cache(&cache_dir)?;
     Ok(fs::read(result)?)

@@ -50,7 +50,7 @@ pub fn write(
         fs::write(site.join(&name), content)?;
         Ok(name)
     };
-    let copy_hashed = |file: &str| write_hashed(file, read(file)?);
+
     let start = write_hashed(
         "start.js",
         bundle_loader(
@@ -59,6 +59,7 @@ pub fn write(
             unpacker,
         )?,
     )?;
+
     let mut styles = String::new();
     let page = replace_marked(&read("index.html")?, |tag| {
         let file = || attribute(tag, "href").with_context(|| format!("{tag} names no file"));
@@ -68,7 +69,8 @@ pub fn write(
                 String::new()
             }
             (Some("icon"), _) => {
-                format!("<link rel=\"icon\" href=\"./{}\"/>", copy_hashed(file()?)?)
+                let icon = write_hashed(file()?, read(file()?)?)?;
+                format!("<link rel=\"icon\" href=\"./{icon}\"/>")
             }
             (Some("copy-dir"), _) if file()? == LOADER => String::new(),
             (Some("copy-file"), _) => {
@@ -91,12 +93,14 @@ pub fn write(
             ),
         })
     })?;
+
     for expected in [NONCE, WORKER_URL, "</head>"] {
         ensure!(
             page.matches(expected).count() == 1,
             "static/index.html has no {expected}, or more than one"
         );
     }
+
     let styles = write_hashed("playground.css", styles)?;
     // Chromium's preload scanner stops at a script if the CSP is in a meta element, so request the
     // files for the first paint before the first script.

@@ -50,6 +50,7 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
         .split('"')
         .find_map(|value| value.strip_suffix("_loader.js"))
         .context("the page has a worker")?;
+
     // Hosts use the best compression. That takes 15 s for an unoptimised program, so only release
     // builds do the same.
     let level = if profile == Profile::Release { Compression::best() } else { Compression::fast() };
@@ -57,6 +58,7 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let program = gzip_file(&loader_path("data-wasm")?)?;
     // The interpreter of scripted policies is a wasm program of its own.
     let interpreter = gzip_file(&(resolve(worker_stem) + INTERPRETER_SUFFIX))?;
+
     // The unpacker is the wasm program that decodes LZMA.
     let mut parts = match write_unpacker(root, dist, profile)? {
         Some(decoder) => {
@@ -67,6 +69,7 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     };
     parts.push(("interpreter", interpreter));
     let template = template(dist, &files, &script, &parts)?;
+
     let loaded = files
         .iter()
         .chain([&start, &script])
@@ -77,6 +80,7 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
         "figure": sizes::gzip_size(page.as_bytes())? + loaded + program.len(),
         "offline": template.split_inclusive('\n').filter(|line| !line.contains("data-interpreter>")).map(str::len).sum::<usize>(),
     });
+
     fs::write(dist.join("embed/sizes.json"), download_sizes.to_string())?;
     Ok(fs::write(dist.join(SINGLE_FILE_TEMPLATE), template)?)
 }
@@ -118,6 +122,7 @@ fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -
         loads_nothing && ["</", "\r"].iter().all(|end| !styles.contains(end)),
         "the styles would not survive within a page"
     );
+
     let hashes: String =
         scripts.iter().map(String::as_str).chain([program]).map(csp_hash).collect();
     let sheet = csp_hash(styles);

@@ -86,6 +86,7 @@ impl Sizes {
                 gzip: if packed { content.len() } else { gzip_size(&content)? },
             });
         }
+
         let paints = pages.into_iter().map(|(page, blocking)| {
             let page: &Row = &rows[page];
             let folder = page.name.rsplit_once('/').map_or("", |(folder, _)| folder);
@@ -111,10 +112,10 @@ impl Sizes {
             let [raw, gzip] = [row.raw, row.gzip].map(kilobytes);
             table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}", row.name);
         };
-        self.rows
-            .iter()
-            .filter(|row| self.collapsed_folder(&row.name).is_none())
-            .for_each(&mut line);
+
+        for row in self.rows.iter().filter(|row| self.collapsed_folder(&row.name).is_none()) {
+            line(row);
+        }
         let collapsed_folders: BTreeSet<_> =
             self.rows.iter().filter_map(|row| self.collapsed_folder(&row.name)).collect();
         for folder in collapsed_folders {
@@ -123,6 +124,7 @@ impl Sizes {
             line(&sum(&self.rows, format!("{folder}/, {count} pages"), pages));
         }
         line(&sum(&self.rows, "all files".to_owned(), |_| true));
+
         let mut budgets = self.budgets();
         let largest_first_paint = |folder: &str| {
             let gzip = self
@@ -136,6 +138,7 @@ impl Sizes {
             self.collapsed_folder(page_of(row))
                 .is_none_or(|folder| row.gzip == largest_first_paint(folder))
         });
+
         for (row, budget) in budgets {
             let [raw, gzip, budget] = [row.raw, row.gzip, budget].map(kilobytes);
             table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}  of {budget}", row.name);
@@ -191,6 +194,7 @@ impl Sizes {
                     || is_packed && row.name.starts_with(packed::UNPACKER_PREFIX)
             })
         };
+
         let module = sum(&self.rows, "module wasm and js".to_owned(), |row| {
             MODULE_FILES.contains(&&*row.name)
         });
@@ -204,6 +208,7 @@ impl Sizes {
         let single = sum(&self.rows, "figure in one file".to_owned(), |row| {
             row.name == single_file::SINGLE_FILE_TEMPLATE
         });
+
         [
             (program("playground", Program::Page.package()), PLAYGROUND_MAX),
             (program("laboratory", &[lab::FOLDER, lab::PAGE_PREFIX].concat()), LAB_PAGE_MAX),
@@ -301,6 +306,7 @@ mod tests {
         let paint =
             sum(&rows, "first paint of index.html".to_owned(), |row| row.name == "index.html");
         let mut sizes = Sizes { rows, first_paints: vec![paint] };
+
         let table = sizes.table();
         let lines: Vec<_> = table
             .lines()
@@ -318,6 +324,7 @@ mod tests {
         assert!(expected.iter().all(|line| lines.contains(line)), "{table}");
         assert!(lines.len() == 17, "{table}");
         assert!(sizes.budget_violations().is_empty());
+
         sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND_MAX - 259_999));
         sizes.first_paints[0].gzip = 60_001;
         assert_eq!(sizes.budget_violations().len(), 2, "{:?}", sizes.budget_violations());

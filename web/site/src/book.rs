@@ -283,6 +283,7 @@ fn render(
     // Otherwise mdBook marks up Rust code for a button that runs it on an external host.
     config.set("output.html.playground.runnable", false)?;
     config.set("output.html.print.enable", book.is_printable)?;
+
     // Start from an empty summary, because the caller supplies the chapters.
     let mut mdbook =
         MDBook::load_with_config_and_summary(static_folder(), config, Default::default())?;
@@ -297,6 +298,7 @@ fn render(
         }
     });
     outcome?;
+
     mdbook.build()?;
     Ok(mdbook.book)
 }
@@ -342,12 +344,14 @@ fn postprocess_pages(
     let old_anchors = (book.section == SiteSection::Lessons)
         .then(|| read_static(learn::anchors::OLD_ANCHORS_PATH))
         .transpose()?;
+
     let mut search_sections = Vec::new();
     let mut files: Vec<_> = fs::read_dir(out)?
         .map(|entry| entry.map(|entry| entry.path()))
         .collect::<Result<_, _>>()?;
     files.sort();
     let briefs = contents::briefs_by_page(&rendered.items);
+
     for path in files {
         let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let mut page = link_assets(&fs::read_to_string(&path)?, assets);
@@ -358,6 +362,7 @@ fn postprocess_pages(
         );
         let print = if book.is_printable { contents::PRINT_LINK } else { "" };
         page = page.replace("[[print-link]]", print);
+
         if !has_figure_script {
             page = page.replace(FIGURE_SCRIPT_TAG, "");
         }
@@ -375,6 +380,7 @@ fn postprocess_pages(
         } else {
             print::dedup_run_links(&page)
         };
+
         for (name, english, chinese) in book.translations.iter().chain(&SHARED_TRANSLATIONS) {
             page = page.replace(&format!("[[{name}]]"), lang.pick(english, chinese));
         }
@@ -386,12 +392,14 @@ fn postprocess_pages(
             .replace("[[source_folder]]", book.source_folder)
             .replace("[[file]]", &file)
             .replace("[[folder]]", language_folder(lang));
+
         let placeholders =
             page.split("[[").skip(1).filter_map(|part| part.split_once("]]")).map(|(name, _)| name);
         let unknown = placeholders
             .into_iter()
             .find(|name| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
         ensure!(unknown.is_none(), "{file}: the template has an unknown word: {unknown:?}");
+
         if file != "print.html" {
             search_sections.extend(extract_search_sections(&file, &page));
         }
@@ -401,5 +409,6 @@ fn postprocess_pages(
         }
         fs::write(&path, csp::add_style_hashes(&page).with_context(|| file.clone())?)?;
     }
+
     Ok(fs::write(out.join("search.json"), serde_json::to_vec(&search_sections)?)?)
 }

@@ -90,6 +90,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
     for note in &loaded.notes {
         writeln!(io::stderr(), "note: {note}")?;
     }
+
     let mut run_link = link::RunLink::from_config(loaded.config);
     // A link stores the run's inputs as a tree of alternative histories.
     run_link.link.tree = BranchTree::single_branch(loaded.inputs);
@@ -99,6 +100,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
         None if session.until() < Time::NEVER => session.until(),
         None => bail!("{} does not say when it ends: give a moment with --at", options.source),
     };
+
     let view = FigureKind::ALL.into_iter().find(|kind| kind.key() == options.view);
     let theme = ColourScheme::ALL
         .into_iter()
@@ -106,6 +108,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
     let (Some(kind), Some(colour_scheme)) = (view, theme) else {
         return Err(anyhow!("no such view or theme"));
     };
+
     let mut player = Player::from_session(session);
     let link = options.page.as_deref().map(|page| {
         player.seek(at);
@@ -114,6 +117,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
         let fragment = link::RunLink::from_branch(&session, session.now(), Some(hash)).encode();
         format!("{}#{fragment}", page.split('#').next().unwrap_or_default())
     });
+
     let request = FigureOptions {
         kind,
         // Draw the whole figure, not just its main part.
@@ -126,6 +130,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
         link,
     };
     let svg = still::draw(&mut player, at, &request);
+
     let Some(file) = &options.output else { return Ok(io::stdout().write_all(svg.as_bytes())?) };
     let content = match file.extension().and_then(|extension| extension.to_str()) {
         Some("html") => standalone_page(options, &mut player, at, &request, &svg)?.into_bytes(),
@@ -147,16 +152,18 @@ fn standalone_page(
     let template = fs::read_to_string(&file).with_context(|| {
         format!("{} cannot be read: `cargo xtask build` makes it", file.display())
     })?;
+
     player.seek(at);
     let title = still::title(&player.frame(), request.lang);
     let session = player.session().borrow();
     let builtin_key =
-        builtin::key_of_config(session.config()).filter(|_| session.inputs().is_empty());
+        if session.inputs().is_empty() { builtin::key_of_config(session.config()) } else { None };
     let hash = session.fingerprint().value();
     let scenario = match builtin_key {
         Some(key) => key.to_owned(),
         None => link::RunLink::from_branch(&session, session.now(), Some(hash)).encode(),
     };
+
     let embed_options = EmbedOptions {
         layout: EmbedLayout::from_figure_kind(request.kind),
         scenario,
@@ -168,6 +175,7 @@ fn standalone_page(
         theme: (request.colour_scheme == ColourScheme::Dark).then_some(Theme::Dark),
         lang: Some(request.lang),
     };
+
     let page = options.page.as_deref().unwrap_or_default();
     let site =
         page.split('#').next().and_then(|page| page.strip_suffix("play/")).unwrap_or_default();

@@ -128,6 +128,7 @@ fn exercise_table(lang: Lang) -> Result<String> {
         lang.pick("Goals, in order", "依次做到"),
         lang.pick("Allowed", "允许的操作"),
     ];
+
     let mut rows = String::new();
     for (key, _) in EXERCISES {
         let assignment =
@@ -145,6 +146,7 @@ fn exercise_table(lang: Lang) -> Result<String> {
             .find(|chapter| contains_exercise(&chapter.content))
             .with_context(|| format!("{key}: no lesson"))?;
         let file = lesson.path.clone().unwrap_or_default().with_extension("html");
+
         let code = |text: &str| format!("<code>{}</code>", escape_xml(text));
         // `reach` lists the conditions that a student must bring about, and `may` the inputs
         // allowed.
@@ -161,6 +163,7 @@ fn exercise_table(lang: Lang) -> Result<String> {
             allowed_inputs.join(" "),
         );
     }
+
     let head: String = head.iter().map(|head| format!("<th scope=\"col\">{head}</th>")).collect();
     let title = lang.pick("Exercises", "练习");
     Ok(format!(

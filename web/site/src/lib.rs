@@ -34,7 +34,7 @@ pub fn static_folder() -> PathBuf {
         Path::new(env!("CARGO_MANIFEST_DIR"))
             .ancestors()
             .nth(2)
-            .expect("it lies in web/site")
+            .expect("the crate is in web/site")
             .join("static")
     };
     std::env::var_os("SWITCHYARD_SOURCES").map_or_else(default_folder, PathBuf::from)

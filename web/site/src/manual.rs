@@ -131,6 +131,7 @@ fn chapter(
             read_static(&format!("{folder}/en/{file}"))
                 .map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY_NOTE}\n"), 1))
         })?;
+
     let mut subchapters = Vec::new();
     let mut expand = |line: &str| match linked_file(line) {
         Some("commands.md") => read_static("manual/commands.md"),
@@ -147,6 +148,7 @@ fn chapter(
         .lines()
         .map(|line| Ok(expand(line)? + "\n"))
         .collect::<Result<String>>()?;
+
     let sub_items = subchapters.into_iter().map(BookItem::Chapter).collect();
     Ok(Chapter { sub_items, ..Chapter::new(name, text, file, Vec::new()) })
 }
@@ -160,8 +162,9 @@ fn linked_file(line: &str) -> Option<&str> {
 /// "Output".
 fn add_captions(text: &str, lang: Lang) -> String {
     let line = |line: &str| {
-        let Some((fence, option)) = line.split_once(',').filter(|_| line.starts_with("```")) else {
-            return format!("{line}\n");
+        let (fence, option) = match line.split_once(',') {
+            Some(parts) if line.starts_with("```") => parts,
+            _ => return format!("{line}\n"),
         };
         let output = (option == "output").then(|| lang.pick("Output (excerpt)", "输出（节选）"));
         match option.strip_prefix("file=").or(output) {

@@ -72,6 +72,7 @@ impl Page<'_> {
             "../".repeat(page_folder.matches('/').count())
         };
         let translation_url = format!("{root}{}", folder(lang.other()));
+
         let mut page = book::link_assets(
             &book::read_static("landing/frame.html")?,
             &write_assets(&out.join("book"))?,
@@ -97,6 +98,7 @@ impl Page<'_> {
             ("other", &translation_url),
             ("root", &root),
         ];
+
         let translations =
             TRANSLATIONS.map(|(name, english, chinese)| (name, lang.pick(english, chinese)));
         for (name, text) in parts.into_iter().chain(translations) {
@@ -108,6 +110,7 @@ impl Page<'_> {
             "the page has an unknown name: {:?}",
             unresolved.map(|(name, _)| name)
         );
+
         fs::create_dir_all(out.join(&page_folder))?;
         Ok(fs::write(out.join(page_folder).join("index.html"), csp::add_style_hashes(&page)?)?)
     }

@@ -73,6 +73,7 @@ fn add_policy_pages(
         ensure!(key == "index", "{}: there is no such family", file.display());
         return Ok(());
     };
+
     let policies = (family.policies)(lang);
     ensure!(
         chapter.content.contains(POLICY_TABLE_MARKER),
@@ -81,6 +82,7 @@ fn add_policy_pages(
     );
     chapter.content =
         chapter.content.replace(POLICY_TABLE_MARKER, &page::policy_table(&policies, lang));
+
     for policy in &policies {
         let family_info = page::FamilyInfo { family: &chapter.name, policies: &policies };
         let text = page::markdown(policy, &family_info, lang, runs, lessons)

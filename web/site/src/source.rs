@@ -31,6 +31,7 @@ pub fn load_run(source: &str) -> Result<RunSource> {
             ..from_config(RunConfig::new(link.scenario, additions))
         });
     }
+
     let file = Path::new(source);
     if !file.exists() {
         let Some(config) = builtin::config(source) else {
@@ -40,6 +41,7 @@ pub fn load_run(source: &str) -> Result<RunSource> {
         };
         return Ok(from_config(config));
     }
+
     let size = fs::metadata(file).with_context(|| format!("{source} cannot be read"))?.len();
     if size > TEXT_LIMIT as u64 {
         bail!(
@@ -48,6 +50,7 @@ pub fn load_run(source: &str) -> Result<RunSource> {
             TEXT_LIMIT / 1_000_000
         );
     }
+
     let mut bytes = Vec::new();
     let opened = File::open(file).with_context(|| format!("{source} cannot be opened"))?;
     opened

@@ -46,8 +46,10 @@ impl Docs {
                 ));
             }
         }
+
         // The JSON format is unstable, so a stable rustdoc writes it only with `RUSTC_BOOTSTRAP`.
         run(rustdoc.env("RUSTC_BOOTSTRAP", "1").env("RUSTDOCFLAGS", FLAGS))?;
+
         let mut crates = BTreeMap::new();
         for file in list_files(&target_dir(root).join("doc"))?
             .iter()
@@ -104,6 +106,7 @@ impl Docs {
                 }
                 _ => (child.name(), child),
             };
+
             let path = format!("{path}::{name}");
             if item.kind() == "module" {
                 self.collect_public_paths(item, &path, found);

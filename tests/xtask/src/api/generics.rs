@@ -18,6 +18,7 @@ impl Generics {
     pub fn new(types: &TypeWriter, item: Item) -> Self {
         let source = &item.details()["generics"];
         let mut generics = Self::default();
+
         // Rustdoc lists each `impl Trait` argument as a synthetic parameter.
         for parameter in json_array(&source["params"])
             .iter()
@@ -41,6 +42,7 @@ impl Generics {
                 None => format!("{name}: {}", types.bounds(item, &kind["type"]["bounds"])),
             });
         }
+
         for predicate in json_array(&source["where_predicates"])
             .iter()
             .filter_map(|predicate| predicate.get("bound_predicate"))

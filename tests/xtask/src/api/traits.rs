@@ -62,11 +62,13 @@ fn implementation(
             _ => {}
         }
     }
+
     generics.parameters.extend_from_slice(&arguments);
     generics.predicates.push(format!("Self: {}", types.bounds(item, &trait_json["bounds"])));
     let pointers: String = arguments.iter().map(|name| format!("*const {name},")).collect();
     let header = generics.header("impl", &format!(" {bound} for Implementor<({pointers})>"))?;
     let source = format!("struct Implementor<T>(T); {header} {{ {} }}", members.join(" "));
+
     // A `_` in place of a name would not compile in a signature.
     (!has_placeholder(&source)).then_some(source)
 }

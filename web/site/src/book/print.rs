@@ -50,13 +50,16 @@ fn strip_elements(page: &str, name: &str, attribute: &str) -> String {
     let count_opening_tags = |text: &str| {
         text.matches(&format!("<{name} ")).count() + text.matches(&format!("<{name}>")).count()
     };
+
     let mut out = String::with_capacity(page.len());
     let mut rest = page;
     while let Some((before, after)) = rest.split_once(&opening) {
         out.push_str(before);
         rest = after;
         let mut depth = 1;
-        while let Some((inside, after)) = rest.split_once(&closing).filter(|_| depth > 0) {
+        while depth > 0
+            && let Some((inside, after)) = rest.split_once(&closing)
+        {
             depth = depth + count_opening_tags(inside) - 1;
             rest = after;
         }

@@ -26,11 +26,13 @@ pub fn extract_search_sections(file: &str, html: &str) -> Vec<Section> {
     let main = html.split_once("<main").map_or(html, |(_, rest)| rest);
     let main = main.split_once("</main>").map_or(main, |(main, _)| main);
     let main = main.split_once('>').map_or(main, |(_, rest)| rest);
+
     let page = main
         .split_once("<h1")
         .and_then(|(_, rest)| rest.split_once("</h1>"))
         .map_or("", |(title, _)| title);
     let page = plain_text(&format!("<h1{page}"));
+
     let section = |(number, part): (usize, &str)| {
         if number == 0 {
             return Section {
@@ -40,6 +42,7 @@ pub fn extract_search_sections(file: &str, html: &str) -> Vec<Section> {
                 text: plain_text(part),
             };
         }
+
         let (opening, rest) = part.split_once('>').unwrap_or_default();
         let id = opening
             .split_once("id=\"")

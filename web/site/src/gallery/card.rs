@@ -51,6 +51,7 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
             cards,
         });
     }
+
     for group in Group::ALL {
         let card = |builtin| Card {
             related: related.for_experiments(group),
@@ -62,6 +63,7 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
                 .concat();
         topics.push(Topic { id: anchor(&group.title().en), title, cards });
     }
+
     topics.retain(|topic| !topic.cards.is_empty());
     Ok(topics)
 }

@@ -72,6 +72,7 @@ impl RelatedPages {
     pub fn for_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let scenario = builtin::config(key).context("a built-in scenario")?.scenario;
         let policy = self.main_policy(key, &scenario)?;
+
         let best_lesson = |score: &dyn Fn(&Lesson) -> usize| {
             self.lessons
                 .all()
@@ -84,6 +85,7 @@ impl RelatedPages {
                 .filter(|(other, _)| scenario_group(other) == scenario_group(key));
             topic.map(|(other, _)| lesson.run_count(other)).sum()
         };
+
         let listed = self.lessons.all().find(|lesson| {
             LESSONS_BY_TOPIC.iter().any(|(file, keys)| *file == lesson.file && keys.contains(&key))
         });
@@ -92,15 +94,19 @@ impl RelatedPages {
                 // A lesson may use the policy only incidentally, as the Two Generals lesson uses
                 // retries.
                 let first = self.lessons.using_policy(policy?).next()?;
-                best_lesson(&topic_run_count)
-                    .filter(|_| topic_run_count(first) == 0)
-                    .or(Some(first))
+                if topic_run_count(first) > 0 {
+                    return Some(first);
+                }
+                best_lesson(&topic_run_count).or(Some(first))
             });
         let picture = PictureKind::from_scenario(&scenario);
-        let lesson = lesson.or_else(|| {
-            best_lesson(&|lesson| lesson.picture_count(picture))
-                .filter(|_| picture != PictureKind::Cluster)
-        });
+        let lesson = match lesson {
+            None if picture != PictureKind::Cluster => {
+                best_lesson(&|lesson| lesson.picture_count(picture))
+            }
+            lesson => lesson,
+        };
+
         let page = policy.map(|policy| {
             self.link(
                 SiteSection::Reference,

@@ -17,6 +17,7 @@ pub fn form(lang: Lang) -> Result<String> {
         Some(format!("<option value=\"{key}\">{}</option>", escape_xml(&chapter.name)))
     });
     let options: String = options.collect();
+
     let field = |name: &str, label: &str, control: &str| {
         format!("<label data-for=\"{name}\"><span>{label}</span>{control}</label>")
     };
@@ -35,6 +36,7 @@ pub fn form(lang: Lang) -> Result<String> {
     let brief = exercise_select("brief", BRIEFS, lang);
     let link = "<input name=\"link\" type=\"text\" required spellcheck=\"false\" data-testid=\"scorm-link\">";
     let title = "<input name=\"heading\" type=\"text\" required maxlength=\"100\" data-testid=\"scorm-title\">";
+
     let fields = [
         field("lesson exercise coding brief own", translate("What to pack", "打包内容"), &kinds),
         field("lesson exercise", translate("Lesson", "课程"), &lesson),
@@ -43,6 +45,7 @@ pub fn form(lang: Lang) -> Result<String> {
         field("own", translate("The exercise's link", "练习的链接"), link),
         field("own", translate("Title in the LMS", "在教学平台中的标题"), title),
     ];
+
     Ok(format!(
         "<div><link rel=\"stylesheet\" href=\"[[root]]scorm/form.css\"><form class=\"scorm\" hidden>{}\
          <button data-testid=\"scorm-save\">{}</button><p role=\"status\" data-testid=\"scorm-status\"></p></form>\

@@ -16,6 +16,7 @@ pub fn html(lang: Lang) -> Result<String> {
         "{count} {}",
         lang.pick("lessons, from queues to Paxos.", "节课，从排队讲到 Paxos。")
     );
+
     let cards = [
         card_html(
             &format!("learn/{folder}/index.html"),

@@ -40,6 +40,7 @@ pub fn expand_chapter(key: &str, markdown: &str, runs: &RunCache, lang: Lang) ->
     if markdown.contains(BRIEFS_MARKER) {
         markdown = markdown.replace(BRIEFS_MARKER, &brief_list(lang)?);
     }
+
     let mut count = 0;
     let mut next_figure_id = || {
         count += 1;
@@ -52,10 +53,12 @@ pub fn expand_chapter(key: &str, markdown: &str, runs: &RunCache, lang: Lang) ->
     let text = replace_blocks(&text, prediction::FENCE_LABEL, |block| {
         Prediction::parse(&marker::expand_all(block, runs, lang)?)?.html(key, lang)
     })?;
+
     let text = marker::expand_all(&text, runs, lang)?;
     let text = FIGURE_RENDERERS.iter().try_fold(text, |text, (name, html)| {
         replace_elements(&text, name, |element| html(element, &next_figure_id(), runs, lang))
     })?;
+
     // Exercises come last, because their output contains a figure tag.
     let text = replace_blocks(&text, "exercise", |block| {
         let spec = ExerciseSpec::parse(block)?;
@@ -66,6 +69,7 @@ pub fn expand_chapter(key: &str, markdown: &str, runs: &RunCache, lang: Lang) ->
             spec.html(lang)
         }
     })?;
+
     Ok(snippets
         .iter()
         .enumerate()
@@ -86,6 +90,7 @@ fn mask_code(text: &str) -> (String, Vec<String>) {
         snippets.push(code);
         placeholder(snippets.len() - 1)
     };
+
     let mut out = String::with_capacity(text.len());
     let mut lines = text.split_inclusive('\n');
     while let Some(line) = lines.next() {
@@ -95,6 +100,7 @@ fn mask_code(text: &str) -> (String, Vec<String>) {
             out += &mask_inline_code(line, &mut hide);
             continue;
         }
+
         let mut block = line.to_owned();
         for line in lines.by_ref() {
             block += line;

@@ -55,12 +55,14 @@ fn chart<'a>(element: &Element<'a>, runs: &RunCache) -> Result<Chart<'a>> {
     ensure!(from < to, "a curve has values, or a range");
 
     let mut series = Vec::new();
-    for line in element.attribute("lines").split('|').filter(|_| is_measured) {
-        series.push(Series {
-            name: "",
-            points: measure_points(element, line, &x_values, runs)?,
-            is_measured: true,
-        });
+    if is_measured {
+        for line in element.attribute("lines").split('|') {
+            series.push(Series {
+                name: "",
+                points: measure_points(element, line, &x_values, runs)?,
+                is_measured: true,
+            });
+        }
     }
     for formula in split_list(element.attribute("formula")) {
         series.push(Series {
@@ -69,12 +71,16 @@ fn chart<'a>(element: &Element<'a>, runs: &RunCache) -> Result<Chart<'a>> {
             is_measured: false,
         });
     }
+
     let names: Vec<_> = split_list(element.attribute("names")).collect();
     ensure!(
         names.len() == series.len() || names.is_empty() && series.len() == 1,
         "a name for each line and formula"
     );
-    series.iter_mut().zip(names).for_each(|(series, name)| series.name = name);
+    for (series, name) in series.iter_mut().zip(names) {
+        series.name = name;
+    }
+
     let axis = |label, format| Axis {
         label: element.attribute(label),
         is_percentage: element.attribute(format) == "%",

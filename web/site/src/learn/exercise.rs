@@ -58,6 +58,7 @@ pub fn check(key: &str) -> Result<()> {
     if ends_in_brief(&fs::read_to_string(lessons_folder().join(format!("en/{key}.md")))?) {
         return Ok(());
     }
+
     let assignment = load_assignment(key)?;
     let file = assignment.file();
     let exercise = assignment.exercise();
@@ -70,6 +71,7 @@ pub fn check(key: &str) -> Result<()> {
         texts.all(|text| text.translate("en") != text.translate("zh")) && !file.hints.is_empty(),
         "expected a title, a task, a hint and goals in both languages"
     );
+
     let solution = crate::static_folder().join(format!("../tests/solutions/{key}.yaml"));
     let inputs: Vec<Step> = from_text(&fs::read_to_string(solution).context("no solution")?)
         .map_err(|error| anyhow::anyhow!("{error}"))?;

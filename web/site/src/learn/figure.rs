@@ -68,6 +68,7 @@ pub fn render_stills(
             out += &funnel::html(&player.frame(), lang);
             continue;
         }
+
         let kind = match view {
             "resilience" => Some(FigureKind::Charts),
             // The picture of the scenario's topic.
@@ -120,6 +121,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang)
         step_variants(element)?
     };
     ensure!(variants.len() <= VARIANTS_MAX, "a figure has at most {VARIANTS_MAX} values or steps");
+
     let mut choices = String::new();
     let mut first_address = None;
     let mut pictures = String::new();
@@ -144,6 +146,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang)
         );
         first_address.get_or_insert(address);
     }
+
     // All values share one live figure, so that the knob acts on it while it runs.
     let controls = if variants.len() > 1 { " controls=\"transport\"" } else { "" };
     let figure = format!(
@@ -252,6 +255,7 @@ pub(super) fn wrap_in_figure(
             escape_xml(label)
         )
     };
+
     let flags = [("slider", " data-slider"), ("from", " data-plays"), ("says", " data-steps")];
     let flags: String = flags
         .iter()

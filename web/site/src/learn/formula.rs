@@ -52,15 +52,17 @@ pub fn replace_formulas(
     while let Some(start) = rest.find(['$', '`', '\\']) {
         let (before, from) = rest.split_at(start);
         out += before;
+
         let fence =
             ["```", "`", "$$", "$", "\\$", "\\"].into_iter().find(|fence| from.starts_with(fence));
-        let fence = fence.context("one of them was found")?;
+        let fence = fence.context("the text starts with a delimiter")?;
         let after = &from[fence.len()..];
         if fence.starts_with('\\') {
             out += fence;
             rest = after;
             continue;
         }
+
         let (inside, after) = after
             .split_once(fence)
             .with_context(|| format!("{fence} without its end: {after:.40}"))?;

@@ -41,6 +41,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
         names.len() != 1 && names.len() <= VARIANTS_MAX,
         "a knob has two to {VARIANTS_MAX} names"
     );
+
     let choices: String = names
         .iter()
         .enumerate()
@@ -55,6 +56,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
             lang.pick("Pause", "暂停")
         ),
     };
+
     let mut cases = Vec::new();
     for number in 0..names.len().max(1) {
         let value = |attribute| {
@@ -66,6 +68,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
         case.ensure_claims(value("holds")).with_context(|| format!("{history} {values}"))?;
         cases.push(case);
     }
+
     let is_tall = cases.iter().any(is_tall);
     let flag = if is_tall { " data-tall" } else { "" };
     // A figure with steps stays static, because the interactive one would replace the picture being

@@ -114,6 +114,7 @@ impl LessonStructure {
         let mut controls = 0;
         let mut questions = Vec::new();
         let mut figure_text = String::new();
+
         let mut text = replace_blocks(&marker::strip(&text), "question", |block| {
             let Question {
                 id,
@@ -137,6 +138,7 @@ impl LessonStructure {
             figure_text += &format!("{prompt}\n{explanation}\n");
             Ok(String::new())
         })?;
+
         text = replace_blocks(&text, prediction::FENCE_LABEL, |block| {
             let Prediction {
                 id,
@@ -158,8 +160,10 @@ impl LessonStructure {
             figure_text += &format!("{prompt}\n{explanation}\n");
             Ok(String::new())
         })?;
+
         text = replace_blocks(&text, "exercise", |_| Ok(String::new()))?;
         text = replace_blocks(&text, "text", |_| Ok("<pre>".to_owned()))?;
+
         for (name, _) in FIGURE_RENDERERS {
             text = replace_elements(&text, name, |element| {
                 let untranslated: Vec<_> = element
@@ -195,11 +199,13 @@ impl LessonStructure {
                 (prose.chars().filter(|c| ('\u{4e00}'..='\u{9fff}').contains(c)).count(), 1_000)
             }
         };
+
         // The first block is the title.
         let first_paragraph = self.outline.split("\n\n").nth(1).unwrap_or_default();
         let bold_terms =
             first_paragraph.matches("**").count() / 2 + first_paragraph.matches("<strong>").count();
         let ids: BTreeSet<_> = self.questions.iter().map(|(id, _)| id.as_str()).collect();
+
         let rules = [
             (text.starts_with("# "), "a title"),
             (bold_terms <= 1, "at most one bold term in the first paragraph"),
@@ -224,6 +230,7 @@ impl LessonStructure {
             (text.contains("<aside class=\"fidelity\">"), "what is simplified"),
             (length >= length_min, &format!("a length of at least {length_min}, not {length}")),
         ];
+
         let violations = rules
             .into_iter()
             .filter(|(holds, _)| !holds)
@@ -253,6 +260,7 @@ pub fn unmarked_number(line: &str) -> Option<String> {
             line = format!("{before} {after}");
         }
     }
+
     let mut rest = line.as_str();
     while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
         let is_name = rest[..start].ends_with(|c: char| c.is_ascii_alphabetic() || c == '/');
@@ -262,6 +270,7 @@ pub fn unmarked_number(line: &str) -> Option<String> {
             .unwrap_or_default();
         let number = digits.trim_end_matches('.');
         rest = &rest[start + number.len()..];
+
         let is_followed_by = |unit: &&str| {
             let after = rest.trim_start().strip_prefix(*unit);
             after.is_some_and(|after| {

@@ -103,7 +103,7 @@ pub(super) fn compare(claim: &str, runs: &RunCache) -> Result<(bool, [f64; 2])> 
         .into_iter()
         .find(|operator| claim.contains(operator))
         .context("a comparison has < <= = ~ >= or >")?;
-    let (left, right) = claim.split_once(operator).context("it was found just now")?;
+    let (left, right) = claim.split_once(operator).context("the claim contains its operator")?;
     let left = evaluate(left, runs)?;
     let right = evaluate(right.trim_start_matches("= "), runs)?;
     let is_within = |tolerance: f64| (left - right).abs() <= tolerance * right.abs();
@@ -124,10 +124,12 @@ fn evaluate(text: &str, runs: &RunCache) -> Result<f64> {
     let text = text.trim();
     let is_bare = text.starts_with(char::is_alphabetic)
         && text.split('[').next().is_some_and(|prefix| prefix.contains([':', '=']));
-    let result = match text.rsplit_once(" / ").filter(|_| is_bare) {
-        Some((numerator, denominator)) => evaluate(numerator, runs)? / evaluate(denominator, runs)?,
+    let result = match text.rsplit_once(" / ") {
+        Some((numerator, denominator)) if is_bare => {
+            evaluate(numerator, runs)? / evaluate(denominator, runs)?
+        }
         None if is_bare => term_value(text, runs)?,
-        None => exmex::eval_str(&substitute_terms(text, runs)?)
+        _ => exmex::eval_str(&substitute_terms(text, runs)?)
             .map_err(|error| anyhow!("{text:?}: {error}"))?,
     };
     ensure!(result.is_finite(), "{text:?} has no finite value");

@@ -129,6 +129,7 @@ impl Question {
             None => self.solve_by_playing(runs, lang)?,
             Some((metric, sign)) => self.solve_by_comparing(metric, sign, runs, lang)?,
         };
+
         let base_seed = runs.config(&self.run_spec("")?)?.scenario.seed;
         for seed in base_seed + 1..base_seed + SEEDS {
             let reseeded =
@@ -196,6 +197,7 @@ impl Question {
         let values =
             self.choices.iter().map(|choice| runs.metric(&self.run_spec(&choice.overrides)?, name));
         let values: Vec<_> = values.collect::<Result<_>>()?;
+
         let mut ranked: Vec<_> = (0..values.len()).collect();
         ranked.sort_by(|a, b| (sign * values[*a]).total_cmp(&(sign * values[*b])));
         let [correct_index, second, ..] = ranked[..] else { bail!("expected 2 choices or more") };
@@ -205,6 +207,7 @@ impl Question {
             (best - runner_up).abs() > MARGIN * best.abs().max(runner_up.abs()),
             "{name} is {best} against {runner_up}: too close"
         );
+
         let row = |(choice, value): (&Choice, &f64)| {
             Ok(format!(
                 "<li>{}: {}</li>",
@@ -246,6 +249,7 @@ impl Question {
         let question_id = guess_key(lesson, &self.id);
         let choices =
             choice_radio_buttons(&question_id, self.choices.iter().map(|choice| &*choice.label));
+
         let link = match self.at.as_str() {
             "" => String::new(),
             at => {
@@ -268,6 +272,7 @@ impl Question {
                     )
             }
         };
+
         Ok(format!(
             "<section class=\"question\" data-place=\"{question_id}\" data-views=\"{}\"><p class=\"kind\">{}</p>{link}\
              <fieldset><legend>{}</legend>{choices}</fieldset>\

@@ -118,12 +118,14 @@ impl FieldPageWriter {
                 )
             }
         };
+
         let Example { value, scenario, fragment, .. } = self
             .examples
             .get(key)
             .with_context(|| format!("{key}: no scenario uses it; add one to manual/scenarios"))?;
         let (class, name) =
             path.rsplit_once('.').map_or(("field", path), |(_, name)| ("field inner", name));
+
         Ok(format!(
             "<div class=\"{class}\" id=\"{key}\"><p><a class=\"name\" href=\"#{key}\">{path}</a> <small>{} · {presence}</small></p>\
             <p>{}</p>{}<p class=\"example\"><code>{name}: {}</code> \
@@ -221,11 +223,10 @@ impl FieldPageWriter {
 /// first line already shows that value.
 pub(super) fn description_without_default(field: &Field) -> &str {
     let has_value = !field.schema["default"].is_null();
-    field
-        .description
-        .rsplit_once("Default ")
-        .filter(|_| has_value)
-        .map_or(field.description, |(before, _)| before)
+    match field.description.rsplit_once("Default ") {
+        Some((before, _)) if has_value => before,
+        _ => field.description,
+    }
 }
 
 /// Converts a description to single-line HTML, with backticks marking code.

@@ -151,6 +151,7 @@ fn collect_fields(
     {
         collect_fields(key, inner, "", found);
     }
+
     for (name, inner) in schema["properties"].as_object().into_iter().flatten() {
         let key = format!("{key}.{name}");
         let presence = match schema["required"]

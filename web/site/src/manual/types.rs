@@ -26,8 +26,14 @@ fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
         )),
         None => describe_plain(schema, lang),
     };
-    forms.extend(form.filter(|form| !forms.contains(form)));
-    alternatives(schema).for_each(|form| collect_forms(form, lang, forms));
+    if let Some(form) = form
+        && !forms.contains(&form)
+    {
+        forms.push(form);
+    }
+    for alternative in alternatives(schema) {
+        collect_forms(alternative, lang, forms);
+    }
 }
 
 /// Returns the display name of type `key`. A policy's type is named after its family, such as
@@ -77,13 +83,15 @@ pub fn documented_values<'a>(key: &str, schema: &'a Value) -> Vec<(String, &'a s
             documented_values(key, type_schema(key))
         };
     }
-    let constant = schema["const"].as_str().filter(|_| !description(schema).is_empty());
-    let inner = alternatives(schema)
-        .chain(schema.get("items"))
-        .flat_map(|form| documented_values(key, form));
-    constant
-        .map(|value| (format!("{key}={value}"), value, description(schema)))
-        .into_iter()
-        .chain(inner)
-        .collect()
+
+    let mut values = Vec::new();
+    if let Some(value) = schema["const"].as_str()
+        && !description(schema).is_empty()
+    {
+        values.push((format!("{key}={value}"), value, description(schema)));
+    }
+    for form in alternatives(schema).chain(schema.get("items")) {
+        values.extend(documented_values(key, form));
+    }
+    values
 }

@@ -24,6 +24,7 @@ pub fn replaced_entry(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Re
     let mut pairs = leader.log.iter().zip(&nodes[successor].log);
     let disputed = pairs.position(|(a, b)| a.term != b.term).context("the logs agree")?;
     let term = leader.log[disputed].term;
+
     for (index, node) in nodes.iter().enumerate() {
         let row = draw_log_row(svg, CONTENT.cell(index, [1, nodes.len()], 2.0), node);
         for (column, entry) in node.log.iter().enumerate() {
@@ -39,6 +40,7 @@ pub fn replaced_entry(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Re
             draw_row_text(svg, 178.0, row, bold(colour), &text);
         }
     }
+
     let has_entry = |node: &&ControlView| node.log.get(disputed).is_some_and(|it| it.term == term);
     let count = nodes.iter().filter(has_entry).count();
     let total = nodes.len();

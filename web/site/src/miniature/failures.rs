@@ -23,6 +23,7 @@ pub fn indirect_probes(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> R
         });
     let (at, prober, suspect) = suspicion.context("no node is suspected")?;
     let helpers = last_helpers(run, prober, at);
+
     let draw_node = |svg: &mut SvgBuilder, (x, y): (f64, f64), node, colour| {
         svg.circle(x, y, 14.0, Style::fill(Colour::Panel).with_outline(colour, 1.2));
         draw_centred_label(
@@ -32,6 +33,7 @@ pub fn indirect_probes(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> R
             &[&run.node_name(node)],
         );
     };
+
     let (_, middle) = CONTENT.middle();
     for (index, helper) in helpers.iter().enumerate() {
         let (_, y) = CONTENT.inset(0.0, -5.0).cell(index, [1, helpers.len()], 0.0).middle();
@@ -51,6 +53,7 @@ pub fn lasting_overload(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> 
     let trend = &view.metrics.clients().context("no clients")?.trend;
     let [_, attempts, _, answers] = &trend.lines[..] else { bail!("expected four series") };
     let [attempts, answers] = [attempts, answers].map(|counts| rates(counts, trend.width));
+
     let paused = first_time(run, |kind| matches!(kind, EventKind::NodePaused { .. }));
     let resumed = first_time(run, |kind| matches!(kind, EventKind::NodeResumed { .. }));
     let stall = time_slice(
@@ -60,6 +63,7 @@ pub fn lasting_overload(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> 
     );
     svg.rect(stall, 0.0, Style::fill(Colour::Bad).fill_opacity(0.2));
     svg.text(stall.x - 4.0, 21.0, bold(Colour::Bad).right_aligned(), lang.pick("stall", "停顿"));
+
     let max = attempts.iter().copied().fold(1.0, f64::max);
     for (rates, colour, y, unit) in [
         (attempts, Colour::Orange, 56.0, lang.pick("attempts a second", "次尝试/秒")),
@@ -89,6 +93,7 @@ pub fn breaker_states(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Re
     }
     let (last_change, _) = changes[1..].last().context("the breaker never opens")?;
     let end = Time(last_change.0 * 4 / 3);
+
     let (chart, band) = CONTENT.split_top(58.0, 6.0);
     for (index, (start, state)) in changes.iter().enumerate() {
         let next = changes.get(index + 1).map_or(end, |(at, _)| *at);
@@ -100,6 +105,7 @@ pub fn breaker_states(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Re
         let area = time_slice(band, [Time::ZERO, end], [*start, next]).inset(0.5, 0.0);
         draw_block(svg, area, colour, lang.translate(circuit_text(*state)));
     }
+
     let sample = |index| {
         run.seek(Time(end.0 * index / SAMPLES));
         run.view().tally.waiting as f64

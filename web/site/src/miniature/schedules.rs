@@ -93,13 +93,15 @@ pub fn straggler(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Result<
         _ => None,
     });
     let (slow, copy, end) = race.context("no copy wins")?;
+
     let is_shown = |span: &&Span| [slow.node, copy.node].contains(&span.node) && span.start < end;
     let mut spans: Vec<_> = run.spans().iter().filter(is_shown).collect();
     spans.sort_by_key(|span| (span.node, span.lane));
-    let lanes: Vec<_> = spans.chunk_by(|a, b| (a.node, a.lane) == (b.node, b.lane)).collect();
-    for (index, lane) in lanes.iter().enumerate() {
-        let row = Area { width: 206.0, ..CONTENT }.cell(index, [1, lanes.len()], 3.0);
-        for span in *lane {
+    let processors: Vec<_> = spans.chunk_by(|a, b| (a.node, a.lane) == (b.node, b.lane)).collect();
+
+    for (index, processor) in processors.iter().enumerate() {
+        let row = Area { width: 206.0, ..CONTENT }.cell(index, [1, processors.len()], 3.0);
+        for span in *processor {
             let area = time_slice(row, [Time::ZERO, end], period(span)).inset(1.0, 0.0);
             let note_x = row.right() + 6.0;
             if span.task == slow.task {

@@ -44,9 +44,11 @@ pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
     let system = TieredSystem::from_config(template.config(""));
     let run = run_to_end(system.config.clone())?;
     let layers = run.world().layers();
+
     let clients = Area::new(10.0, 32.0, 56.0, 40.0);
     let front = Area { x: 80.0, width: 82.0, ..clients };
     let back = Area { x: 180.0, width: 114.0, ..CONTENT };
+
     draw_card_background(svg, clients);
     let (x, y) = clients.middle();
     svg.text(x, y - 3.0, bold(Colour::Text).centred(), lang.pick("clients", "客户端"));
@@ -56,6 +58,7 @@ pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
         small_style().centred(),
         &format_flow(system.arrival_rate(0).context("no load")?),
     );
+
     for (index, tier) in layers.iter().enumerate() {
         let utilisation = tier.cpu.as_ref().context("a tier has no CPU")?.utilisation;
         let (caller, card) = match index {
@@ -65,6 +68,7 @@ pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
         let (_, card_y) = card.middle();
         let wire = [(caller.right(), y), (card.x, y), (caller.right(), card_y), (card.x, card_y)];
         svg.curve(wire, Style::line(Colour::Indigo, 4.0).opacity(0.3));
+
         draw_card_background(svg, card);
         let (heading, bar) = card.inset(8.0, (card.height - 20.0) / 2.0).split_top(13.0, 3.0);
         draw_row_text(svg, heading.x, heading, bold(Colour::Text), &tier.name);
@@ -121,10 +125,12 @@ fn draw_course_page(svg: &mut SvgBuilder, page: Area, lang: Lang) -> Result<()> 
         &[lang.pick("Your course page", "你的课程页面")],
     );
     svg.rect(figure, 4.0, Style::fill(Colour::StageBackground));
+
     let nodes = run_builtin("first-election")?.view().control;
     let leader =
         nodes.iter().find(|node| node.replica.role == Role::Leader).context("no leader")?;
     let colour = Colour::for_term(leader.replica.current_term.0);
+
     let (x, y) = figure.middle();
     let position = |index: usize| {
         let (sin, cos) = (TAU * index as f64 / nodes.len() as f64).sin_cos();

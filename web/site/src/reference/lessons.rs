@@ -73,7 +73,7 @@ impl Lessons {
                 == policy.key
         };
         let is_consensus = policy.path == Consensus::PATH;
-        let demo = policy.demo_scenario().filter(|_| !is_consensus);
+        let demo = if is_consensus { None } else { policy.demo_scenario() };
         self.0.iter().filter(move |lesson| {
             lesson.overrides.iter().any(|(path, value)| path == policy.path && names_policy(value))
                 || demo.is_some_and(|demo| lesson.run_count(demo) > 0)
@@ -94,6 +94,7 @@ fn parse_lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
         }
         Ok(String::new())
     })?;
+
     replace_elements(&text, FIGURE_TAG, |element| {
         scenarios.push(element.attribute("scenario").to_owned());
         overrides.extend(parse_overrides(element.attribute("set"))?);
@@ -104,8 +105,10 @@ fn parse_lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
         );
         Ok(String::new())
     })?;
+
     let stem = chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default();
     let file = format!("{}.html", stem.to_string_lossy());
+
     let mut configs = BTreeMap::new();
     for name in scenarios.iter().collect::<BTreeSet<_>>() {
         configs

@@ -105,6 +105,7 @@ impl Page<'_> {
         if !source.is_empty() {
             rows.push((self.translate("Source", "出处"), escape_xml(source)));
         }
+
         let folder = crate::book::language_folder(self.lang);
         let link = |lesson: &super::lessons::Lesson| {
             format!(
@@ -117,6 +118,7 @@ impl Page<'_> {
         if !lesson_links.is_empty() {
             rows.push((self.translate("Lessons", "课程"), lesson_links.join("<br>")));
         }
+
         let row = |(name, value): &(&str, String)| {
             format!("<tr><th scope=\"row\">{name}</th><td>{value}</td></tr>")
         };
@@ -166,6 +168,7 @@ impl Page<'_> {
             .iter()
             .map(|other| evaluate_expectations(&self.scenario, &[(other.path, other.key)]));
         let neighbour_claims: Vec<Option<Vec<ExpectationResult>>> = neighbour_claims.collect();
+
         let names = others
             .iter()
             .map(|other| format!("<a href=\"{}\">{}</a>", other.page_file_name(), other.name));
@@ -179,6 +182,7 @@ impl Page<'_> {
             .chain(names)
             .map(|name| format!("<th scope=\"col\">{name}</th>"))
             .collect();
+
         let row = |claim: &ExpectationResult| {
             let name = metric_name(&claim.name, self.lang).map(|name| escape_xml(&name));
             let name = name.unwrap_or_else(|| format!("<code>{}</code>", escape_xml(&claim.name)));
@@ -199,6 +203,7 @@ impl Page<'_> {
             )
         };
         let rows: String = policy_claims.iter().map(row).collect();
+
         let [title, text] = [
             self.translate("Results of the run", "运行的结果"),
             self.translate(
@@ -235,6 +240,7 @@ impl Page<'_> {
                 self.translate("This policy has no parameters.", "没有参数。")
             );
         }
+
         let head = [
             self.translate("Name", "名称"),
             self.translate("Default", "默认值"),
@@ -243,6 +249,7 @@ impl Page<'_> {
         ];
         let head: String =
             head.iter().map(|head| format!("<th scope=\"col\">{head}</th>")).collect();
+
         let row = |param: &'static Param| {
             let name = match self.lang {
                 Lang::En => String::new(),
@@ -257,6 +264,7 @@ impl Page<'_> {
             )
         };
         let rows: String = self.policy.params.iter().map(row).collect();
+
         format!(
             "## {title}\n\n<div class=\"table-wrapper\" role=\"region\" aria-label=\"{title}\" tabindex=\"0\"><table class=\"params\"><thead><tr>{head}</tr></thead><tbody>{rows}</tbody></table></div>\n"
         )
@@ -278,6 +286,7 @@ impl Page<'_> {
         );
         let PolicyInfo { path, key, .. } = self.policy;
         out += &format!("switchyard run my.yaml --set {path}={key}\n");
+
         let raced_keys = self.raceable_keys();
         if raced_keys.len() > 1 {
             let axis = path.trim_start_matches("policies.");
@@ -285,6 +294,7 @@ impl Page<'_> {
                 &format!("switchyard race {} --policy {axis}={}\n", self.key, raced_keys.join(","));
         }
         out += "```\n";
+
         if raced_keys.len() > 1 {
             let link = race_link(&self.scenario, path, &raced_keys)?;
             let label = self.translate(

@@ -37,10 +37,11 @@ fn first_column_code(text: &str) -> BTreeSet<&str> {
 /// Extracts the attributes, methods and events of the figure element from its script.
 fn figure_element_api() -> [BTreeSet<String>; 3] {
     let script = read_source("scripts/figure.js");
-    let (_, observed) =
-        script.split_once("static observedAttributes = [").expect("it says what it observes");
+    let (_, observed) = script
+        .split_once("static observedAttributes = [")
+        .expect("the script lists its observed attributes");
     let (_, forwarded_attributes) =
-        script.split_once("const passed = [").expect("it says what it passes on");
+        script.split_once("const passed = [").expect("the script lists its forwarded attributes");
     let listed = |text: &str| {
         let (list, _) = text.split_once(']').expect("a list has an end");
         strings_after(list, "\"")
@@ -54,6 +55,7 @@ fn figure_element_api() -> [BTreeSet<String>; 3] {
         .into_iter()
         .filter(|name| !name.is_empty())
         .collect();
+
     let name = |line: &str| {
         let line = line.strip_prefix("  ")?;
         let line = line.strip_prefix("async ").unwrap_or(line);
@@ -63,6 +65,7 @@ fn figure_element_api() -> [BTreeSet<String>; 3] {
         is_public_method.then(|| name.to_owned())
     };
     let methods = script.lines().filter_map(name).collect();
+
     let events = strings_after(&script, "tell(\"")
         .union(&strings_after(&script, "CustomEvent(\""))
         .map(|event| (*event).to_owned())
@@ -92,7 +95,7 @@ fn guide_tables_match_the_element_api() {
 fn every_iframe_parameter_is_documented() {
     let embed = read_source("../web/view/src/embed.rs");
     let (parser_source, _) =
-        embed.split_once("pub fn open").expect("it is read before it is opened");
+        embed.split_once("pub fn open").expect("embed.rs has a function `open`");
     let parameters: BTreeSet<_> = ["value(\"", "flag(\"", "one_of(\""]
         .into_iter()
         .flat_map(|call| strings_after(parser_source, call))
@@ -112,9 +115,8 @@ fn every_iframe_parameter_is_documented() {
 #[test]
 fn every_host_command_and_message_is_documented_with_its_fields() {
     let expected = parse_command("fly", "").unwrap_err();
-    let (_, verbs) = expected
-        .split_once("expected ")
-        .expect("an unknown order is answered with those there are");
+    let (_, verbs) = expected.split_once("expected ").expect("the error lists the valid commands");
+
     let sources = [
         "../web/src/app/embedding.rs",
         "../web/src/app/script.rs",
@@ -134,11 +136,13 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
         events,
         BTreeSet::from(["error", "event", "height", "key", "progress", "ready", "solved"])
     );
+
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         for verb in verbs.replace(" or ", ", ").split(", ") {
             assert!(text.contains(&format!("`{verb}`")), "{folder}: {verb}");
         }
+
         let messages: Vec<_> = first_column_code(&text)
             .into_iter()
             .filter(|row| row.starts_with("{switchyard: 1"))
@@ -250,6 +254,7 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
                     if fence.len() >= 3 && (open_fence.is_empty() || open_fence == fence) {
                         open_fence = if open_fence.is_empty() { fence } else { String::new() };
                     }
+
                     let numbered = line
                         .split_once(". ")
                         .filter(|(number, _)| number.bytes().all(|byte| byte.is_ascii_digit()));
@@ -259,12 +264,11 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
                         .next()
                         .unwrap_or_default();
                     let is_exempt = is_code || line.starts_with('<') || line.starts_with("{{");
-                    unmarked.extend(
-                        (!is_exempt
-                            && unmarked_number(&marker::strip(line).replace("SCORM 1.2", ""))
-                                .is_some())
-                        .then(|| format!("{file}: {line}")),
-                    );
+                    if !is_exempt
+                        && unmarked_number(&marker::strip(line).replace("SCORM 1.2", "")).is_some()
+                    {
+                        unmarked.push(format!("{file}: {line}"));
+                    }
                 }
             }
         }

@@ -26,12 +26,14 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
     let types =
         schema["$defs"].as_object().unwrap().iter().map(|(key, inner)| (key.as_str(), inner));
     let types: Vec<_> = types.chain([("Scenario", &schema)]).collect();
+
     for (lang, folder) in LANGUAGES {
         let (top_level, pages) = fields::pages(lang, &BOOK.new_run_cache()).unwrap();
         let text = pages.iter().fold(top_level, |text, page| text + &page.content);
         let anchors: Vec<_> =
             text.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
         let policies = reference::all_policies(lang);
+
         for (key, inner) in &types {
             let mut names = BTreeSet::new();
             properties(inner, &mut names);
@@ -53,6 +55,7 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
                 assert!(has_entry, "{folder}: {name} of {key}");
             }
         }
+
         for key in fields::read_chinese_descriptions()
             .unwrap()
             .keys()

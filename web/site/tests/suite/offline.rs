@@ -19,6 +19,7 @@ fn html_output_is_a_self_contained_figure() {
         assert!(command.status().expect("the program starts").success(), "{arguments:?}");
         fs::read_to_string(&file).expect("the figure")
     };
+
     let page = "https://example.org/s/play/";
     // The view `lanes` is the space-time diagram of messages.
     let lanes = export(&[
@@ -47,6 +48,7 @@ fn html_output_is_a_self_contained_figure() {
     assert_eq!(parts[3], parts[6]);
     assert_eq!(parts[4], parts[6]);
     assert_eq!(parts[8], "rest");
+
     let chinese = export(&["first-election", "--language", "zh"]);
     assert!(chinese.starts_with("zh-CN|scenario=first-election&amp;at="), "{chinese}");
 }

@@ -57,7 +57,7 @@ fn demo_scenario(policy: &PolicyInfo) -> (&'static str, Scenario) {
     let key = policy
         .demo_scenario()
         .unwrap_or_else(|| panic!("{}: no built-in scenario shows it", policy.page_stem()));
-    (key, builtin::scenario(key).expect("it is built in"))
+    (key, builtin::scenario(key).expect("the scenario is built in"))
 }
 
 #[test]
@@ -107,6 +107,7 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
                 !policy.source.is_empty() || (policy.family, policy.key) == ("consensus", "none"),
                 "{page_name}: no source"
             );
+
             for param in policy.params {
                 let rest = page
                     .split_once(&format!("<code>{}</code></th>", param.key))
@@ -125,6 +126,7 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
                     param.key
                 );
             }
+
             let family = &pages[policy.family];
             assert!(
                 family.contains(&format!(
@@ -152,6 +154,7 @@ fn assert_figure_is_complete(page_name: &str, page: &str) {
         link.open().is_ok_and(|(_, divergence)| divergence.is_none()),
         "{page_name}: the figure is another run"
     );
+
     let (static_fallback, _) =
         element.split_once("</switchyard-figure>").expect("an element has an end");
     let svgs: Vec<_> = static_fallback
@@ -168,6 +171,7 @@ fn assert_figure_is_complete(page_name: &str, page: &str) {
         assert!(shapes > 3, "{page_name}: a still with {shapes} marks is empty");
         assert_tags_are_balanced(page_name, svg);
     }
+
     let (_, transcript) =
         static_fallback.split_once("<details class=\"transcript\">").expect("a transcript");
     assert!(transcript.matches("<li>").count() > 0, "{page_name}: nothing has happened");

@@ -83,6 +83,7 @@ impl CheckedCase {
         let judged = check_recording(recording, source.consistency)?;
         let Recording { history, broken: violation, question: requested_check, .. } =
             &judged.recording;
+
         // For such a run (a security threat, for example), the checker's explanation has no verdict
         // and its headline only counts messages.
         let has_no_violation =
@@ -91,6 +92,7 @@ impl CheckedCase {
             en: judged.caption(Lang::En).summary,
             zh: judged.caption(Lang::Zh).summary,
         });
+
         let holds = has_no_violation.then_some(true).or(judged.caption(Lang::En).holds);
         let mut facts = ClaimResults::from([
             ("yes".to_owned(), holds == Some(true)),
@@ -103,12 +105,11 @@ impl CheckedCase {
                 .all(|operation| matches!(operation.outcome, Outcome::Ok(_)));
             facts.insert("answered".to_owned(), is_answered);
         }
-        let view = judged
-            .views()
-            .first()
-            .copied()
-            .filter(|_| source.view != "messages")
-            .unwrap_or(View::Messages);
+
+        let view = match judged.views().first() {
+            Some(view) if source.view != "messages" => *view,
+            _ => View::Messages,
+        };
         Ok(Self {
             judged,
             view,
@@ -204,9 +205,13 @@ impl CheckedCase {
     /// Returns the reasons for the verdict as HTML. They refer to operation bars, so they are
     /// omitted for a space-time diagram.
     pub fn reasons_html(&self, lang: Lang) -> String {
-        let reasons =
-            self.judged.caption(lang).reasons.into_iter().filter(|_| self.view == View::Operations);
-        reasons
+        if self.view != View::Operations {
+            return String::new();
+        }
+        self.judged
+            .caption(lang)
+            .reasons
+            .into_iter()
             .map(|(question, answer)| {
                 format!(
                     "<p class=\"reason\"><b>{}</b> {}</p>",

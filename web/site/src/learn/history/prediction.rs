@@ -77,11 +77,14 @@ impl Prediction {
         let mut correct_choices = Vec::new();
         for (number, choice) in self.choices.iter().enumerate() {
             let case = self.case(&choice.values)?;
-            correct_choices.extend(case.claims_hold(&choice.claims)?.then_some((number, case)));
+            if case.claims_hold(&choice.claims)? {
+                correct_choices.push((number, case));
+            }
         }
         let [(correct_index, case)] = &correct_choices[..] else {
             bail!("{} choices are right", correct_choices.len())
         };
+
         let before = self.preview_values.as_deref().map(|values| self.case(values)).transpose()?;
         let before = before
             .map(|case| case.stills_html(lang) + &case.transcript_html(lang))
@@ -92,6 +95,7 @@ impl Prediction {
         } else {
             case.stills_html(lang)
         };
+
         Ok(format!(
             "<section class=\"question judged\" data-place=\"{question_id}\"><p class=\"kind\">{}</p>{before}\
              <fieldset><legend>{}</legend>{}</fieldset><details data-right=\"{correct_index}\"><summary>{}</summary>\

@@ -103,6 +103,7 @@ fn evaluate_combinations(
     let text = fs::read_to_string(lessons_folder().join(format!("puzzles/{key}.yaml")))
         .context("no file")?;
     let spec: PuzzleSpec = from_text(&text).map_err(|error| anyhow!("{error}"))?;
+
     let combinations = spec.choices.iter().fold(vec![Vec::new()], |prefixes, choice| {
         let extend = |prefix: Vec<u8>| {
             (0..choice.options.len() as u8).map(move |last| [&prefix[..], &[last]].concat())
@@ -113,6 +114,7 @@ fn evaluate_combinations(
         .into_iter()
         .map(|chosen| spec.attempt(chosen, runs, lang))
         .collect::<Result<_>>()?;
+
     let solved: Vec<_> = attempts
         .iter()
         .filter(|attempt| attempt.is_solved())
@@ -134,6 +136,7 @@ impl PuzzleSpec {
             .zip(&chosen)
             .map(|(choice, index)| &*choice.options[usize::from(*index)].0);
         let values = &values.collect::<Vec<_>>().join(";");
+
         let mut goals = Vec::new();
         let picture_html = match &self.topic {
             Topic::History { history, tolerates } => {
@@ -194,6 +197,7 @@ pub fn html(key: &str, runs: &RunCache, lang: Lang) -> Result<String> {
             options.collect::<String>()
         )
     };
+
     let goal = |GoalResult { description, is_met }: &GoalResult| {
         let (class, symbol, name) = if *is_met {
             ("met", '✓', lang.pick("met", "已达成"))
@@ -205,6 +209,7 @@ pub fn html(key: &str, runs: &RunCache, lang: Lang) -> Result<String> {
             escape_xml(description)
         )
     };
+
     let mut goals = String::new();
     let mut pictures = String::new();
     for (number, Attempt { chosen, picture_html, goals: results }) in attempts.iter().enumerate() {
@@ -223,6 +228,7 @@ pub fn html(key: &str, runs: &RunCache, lang: Lang) -> Result<String> {
         );
         pictures += &format!("<div {attributes}>{picture_html}</div>");
     }
+
     let html = format!(
         "<section class=\"exercise puzzle\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p><p>{}</p>\
          <div class=\"board\"><div>{}<div class=\"goals\" role=\"status\">{goals}</div></div><div class=\"still\">{pictures}</div></div>\

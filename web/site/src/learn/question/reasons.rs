@@ -53,10 +53,12 @@ fn list_item(frame: &Frame, event: &Event, lang: Lang) -> String {
     let sentence = escape_xml(&wording::sentence(frame, lang, event));
     // `among` is the number of candidates that the decision had.
     let is_choice = decision_reason(&event.kind).is_some_and(|reason| reason.among > 1);
-    let compared = brief_explanation(frame, lang, event.seq)
-        .filter(|_| is_choice)
-        .map(|(_, values)| format!("<small>{}</small>", escape_xml(&values)))
-        .unwrap_or_default();
+    let compared = if is_choice && let Some((_, values)) = brief_explanation(frame, lang, event.seq)
+    {
+        format!("<small>{}</small>", escape_xml(&values))
+    } else {
+        String::new()
+    };
     format!("<li><time>{}</time> {sentence}{compared}</li>", format_time(event.at))
 }
 

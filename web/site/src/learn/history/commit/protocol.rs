@@ -18,7 +18,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use std::mem::take;
 use switchyard_diagram::{Mark, Message, Recording, Severity, Span, Text, TimeScale, text};
 
-/// The coordinator's node index, which is also its lane (its timeline) in the diagram.
+/// The coordinator's node index.
 pub const COORDINATOR: usize = 0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -65,9 +65,9 @@ pub struct CommitRun {
 impl CommitRun {
     /// Runs the comma-separated steps of `script`, starting after the participants have locked
     /// their data and Prepare has been sent.
-    pub fn run(lanes: Vec<String>, commits_early: bool, script: &str) -> Result<Self> {
-        let nodes = vec![Node::default(); lanes.len()];
-        let recording = Recording { scale: TimeScale::Steps, lanes, ..Recording::default() };
+    pub fn run(names: Vec<String>, commits_early: bool, script: &str) -> Result<Self> {
+        let nodes = vec![Node::default(); names.len()];
+        let recording = Recording { scale: TimeScale::Steps, lanes: names, ..Recording::default() };
         let mut run = Self {
             nodes,
             recording,
@@ -76,19 +76,26 @@ impl CommitRun {
             in_flight: Vec::new(),
             now: 1,
         };
-        run.participants().for_each(|lane| run.lock(lane, text!("locks its data", "给数据加锁")));
+
+        for node in run.participants() {
+            run.lock(node, text!("locks its data", "给数据加锁"));
+        }
         run.now += 1;
-        run.participants().for_each(|lane| run.send(COORDINATOR, lane, MessageKind::Prepare));
+        for node in run.participants() {
+            run.send(COORDINATOR, node, MessageKind::Prepare);
+        }
+
         for step in script.split(',') {
             run.tick();
             run.step(step).with_context(|| format!("the step {step:?}"))?;
         }
+
         run.tick();
-        for lane in run.participants() {
+        for node in run.participants() {
             // Without the mark, a bar that ends with the picture would look like a release.
-            if let Some(span) = run.nodes[lane].lock_span {
+            if let Some(span) = run.nodes[node].lock_span {
                 run.recording.spans[span].to = run.now;
-                run.mark(lane, text!("still holds its locks", "仍然持有锁"), Severity::Plain);
+                run.mark(node, text!("still holds its locks", "仍然持有锁"), Severity::Plain);
             }
         }
         Ok(run)
@@ -113,25 +120,40 @@ impl CommitRun {
         let mut words = step.split_whitespace();
         // A step is empty if a placeholder in the script was replaced by nothing.
         let Some(verb) = words.next() else { return Ok(()) };
-        let lane = |name| {
+        let index_of = |name| {
             self.recording
                 .lanes
                 .iter()
                 .position(|candidate| candidate == name)
                 .context("no such node")
         };
-        let lanes: Vec<_> = words.map(lane).collect::<Result<_>>()?;
-        let is_down = |lane: &usize| self.nodes[*lane].is_down;
-        ensure!(verb != "crash" || !lanes.iter().any(is_down), "it is down already");
-        ensure!(verb != "restart" || lanes.iter().all(is_down), "it is not down");
+        let nodes: Vec<_> = words.map(index_of).collect::<Result<_>>()?;
+
+        let is_down = |node: &usize| self.nodes[*node].is_down;
+        ensure!(verb != "crash" || !nodes.iter().any(is_down), "it is down already");
+        ensure!(verb != "restart" || nodes.iter().all(is_down), "it is not down");
+
         match verb {
-            "fail" => lanes.into_iter().for_each(|lane| self.nodes[lane].cannot_commit = true),
-            "crash" => lanes.into_iter().for_each(|lane| self.crash(lane)),
-            "restart" => lanes.into_iter().for_each(|lane| self.restart(lane)),
-            "deliver" => self
-                .take_messages(&lanes)
-                .into_iter()
-                .for_each(|(message_index, kind)| self.receive(message_index, kind)),
+            "fail" => {
+                for node in nodes {
+                    self.nodes[node].cannot_commit = true;
+                }
+            }
+            "crash" => {
+                for node in nodes {
+                    self.crash(node);
+                }
+            }
+            "restart" => {
+                for node in nodes {
+                    self.restart(node);
+                }
+            }
+            "deliver" => {
+                for (message_index, kind) in self.take_messages(&nodes) {
+                    self.receive(message_index, kind);
+                }
+            }
             "decide" | "timeout" => {
                 ensure!(!self.nodes[COORDINATOR].is_down, "the coordinator is down");
                 let needed = if self.commits_early { 1 } else { self.participants().len() };
@@ -156,6 +178,7 @@ impl CommitRun {
     fn receive(&mut self, message_index: usize, kind: MessageKind) {
         let Message { from, to, .. } = self.recording.messages[message_index];
         self.recording.messages[message_index].arrived = Some(self.now);
+
         match kind {
             MessageKind::Prepare
                 if self.nodes[to].cannot_commit || self.nodes[to].disk.is_some() =>
@@ -208,7 +231,9 @@ impl CommitRun {
             text!("writes {decision:?} to disk", "把 {decision:?} 写入磁盘"),
             severity,
         );
-        self.participants().for_each(|lane| self.send_decision(lane));
+        for node in self.participants() {
+            self.send_decision(node);
+        }
     }
 
     /// Sends the coordinator's decision to `to`, if there is one.
@@ -222,36 +247,36 @@ impl CommitRun {
 
     /// Commits or aborts at a participant. The outcome is final, so a repeated decision has no
     /// effect.
-    fn finish(&mut self, lane: usize, outcome: DiskRecord) {
-        if matches!(self.nodes[lane].disk, Some(DiskRecord::Commit | DiskRecord::Abort)) {
+    fn finish(&mut self, node: usize, outcome: DiskRecord) {
+        if matches!(self.nodes[node].disk, Some(DiskRecord::Commit | DiskRecord::Abort)) {
             return;
         }
-        self.nodes[lane].disk = Some(outcome);
-        self.unlock(lane);
+        self.nodes[node].disk = Some(outcome);
+        self.unlock(node);
         match outcome {
             DiskRecord::Commit => {
-                self.mark(lane, text!("commits and unlocks", "提交并释放锁"), Severity::Good)
+                self.mark(node, text!("commits and unlocks", "提交并释放锁"), Severity::Good)
             }
-            _ => self.mark(lane, text!("aborts and unlocks", "中止并释放锁"), Severity::Plain),
+            _ => self.mark(node, text!("aborts and unlocks", "中止并释放锁"), Severity::Plain),
         }
     }
 
-    fn crash(&mut self, lane: usize) {
-        self.nodes[lane].is_down = true;
-        self.take_messages(&[lane]);
-        self.unlock(lane);
-        if lane == COORDINATOR {
+    fn crash(&mut self, node: usize) {
+        self.nodes[node].is_down = true;
+        self.take_messages(&[node]);
+        self.unlock(node);
+        if node == COORDINATOR {
             self.replies.clear();
         }
-        self.mark(lane, text!("crashes", "宕机"), Severity::Fault);
+        self.mark(node, text!("crashes", "宕机"), Severity::Fault);
     }
 
-    fn restart(&mut self, lane: usize) {
-        self.nodes[lane].is_down = false;
-        self.mark(lane, text!("restarts", "重启"), Severity::Plain);
+    fn restart(&mut self, node: usize) {
+        self.nodes[node].is_down = false;
+        self.mark(node, text!("restarts", "重启"), Severity::Plain);
         // Advance the clock, or the lock's label would be drawn above the restart's.
         self.tick();
-        match (lane, self.nodes[lane].disk) {
+        match (node, self.nodes[node].disk) {
             (COORDINATOR, None) => self.decide(DiskRecord::Abort),
             (COORDINATOR, Some(record)) => {
                 self.mark(
@@ -259,21 +284,23 @@ impl CommitRun {
                     text!("finds {record:?} on disk", "从磁盘读到 {record:?}"),
                     Severity::Plain,
                 );
-                self.participants().for_each(|lane| self.send_decision(lane));
+                for participant in self.participants() {
+                    self.send_decision(participant);
+                }
             }
-            (_, None) => self.finish(lane, DiskRecord::Abort),
+            (_, None) => self.finish(node, DiskRecord::Abort),
             (_, Some(DiskRecord::Prepared)) => {
-                self.lock(lane, text!("finds Prepared, locks again", "读到 Prepared，重新加锁"));
-                self.send(lane, COORDINATOR, MessageKind::DecisionQuery);
+                self.lock(node, text!("finds Prepared, locks again", "读到 Prepared，重新加锁"));
+                self.send(node, COORDINATOR, MessageKind::DecisionQuery);
             }
             _ => {}
         }
     }
 
-    fn lock(&mut self, lane: usize, text: Text) {
-        self.nodes[lane].lock_span = Some(self.recording.spans.len());
+    fn lock(&mut self, node: usize, text: Text) {
+        self.nodes[node].lock_span = Some(self.recording.spans.len());
         self.recording.spans.push(Span {
-            lane,
+            lane: node,
             from: self.now,
             to: self.now,
             text,
@@ -281,8 +308,8 @@ impl CommitRun {
         });
     }
 
-    fn unlock(&mut self, lane: usize) {
-        if let Some(span) = self.nodes[lane].lock_span.take() {
+    fn unlock(&mut self, node: usize) {
+        if let Some(span) = self.nodes[node].lock_span.take() {
             self.recording.spans[span].to = self.now;
         }
     }
@@ -300,20 +327,20 @@ impl CommitRun {
         });
     }
 
-    /// Removes and returns the in-flight messages from or to `lanes`, or all of them if `lanes` is
+    /// Removes and returns the in-flight messages from or to `nodes`, or all of them if `nodes` is
     /// empty.
-    fn take_messages(&mut self, lanes: &[usize]) -> Vec<(usize, MessageKind)> {
+    fn take_messages(&mut self, nodes: &[usize]) -> Vec<(usize, MessageKind)> {
         let (taken, remaining) =
             take(&mut self.in_flight).into_iter().partition(|(message_index, _)| {
                 let Message { from, to, .. } = &self.recording.messages[*message_index];
-                lanes.is_empty() || lanes.contains(from) || lanes.contains(to)
+                nodes.is_empty() || nodes.contains(from) || nodes.contains(to)
             });
         self.in_flight = remaining;
         taken
     }
 
-    /// Labels the current moment on `lane`. The severity sets the label's colour (its `tone`).
-    fn mark(&mut self, lane: usize, text: Text, severity: Severity) {
-        self.recording.marks.push(Mark { lane, at: self.now, text, tone: severity });
+    /// Labels the current moment on `node`. The severity sets the label's colour (its `tone`).
+    fn mark(&mut self, node: usize, text: Text, severity: Severity) {
+        self.recording.marks.push(Mark { lane: node, at: self.now, text, tone: severity });
     }
 }
