@@ -24,6 +24,11 @@ pub fn list_files(folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(found)
 }
 
+/// Returns the path of `file` below `folder`, with forward slashes on every platform.
+pub fn relative_name(folder: &Path, file: &Path) -> Result<String> {
+    Ok(file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/"))
+}
+
 /// Returns a hexadecimal hash of `contents`, for use in file names.
 pub fn content_hash(contents: &[&[u8]]) -> String {
     let mut hasher = DefaultHasher::new();

@@ -16,7 +16,7 @@ use crate::{
     programs::Profile,
     server::{BUILD_STATUS_FILE, Server},
     site::{self, Site, copy_changed_files, dist_dir},
-    sources,
+    sources::{self, SourceHashes},
 };
 
 /// The script that shows the build's progress on the playground.
@@ -35,9 +35,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     let server = Server::start(&dist, port)?;
     let address = server.address();
 
-    let source_hash = sources::source_hash(root, sources::SITE_SOURCES)?;
-    let built_from = fs::read_to_string(sources::built_source_hash_path(root)).unwrap_or_default();
-    if !watch && built_from == source_hash && dist.join("index.html").is_file() {
+    if !watch && reuse_last_build(root)? {
         println!("\nSwitchyard is at {address} (Ctrl-C stops it)");
         open_browser_if(&address, open);
         park();
@@ -79,6 +77,17 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     park();
 }
 
+/// Brings `dist/` up to date if at most books were edited. Returns whether it is up to date.
+fn reuse_last_build(root: &Path) -> Result<bool> {
+    let hashes = SourceHashes::scan(root)?;
+    let built_from = SourceHashes::load(&sources::built_source_hash_path(root));
+    if built_from == hashes && dist_dir(root).join("index.html").is_file() {
+        return Ok(true);
+    }
+    // An error in a book recurs in the caller's build, which reports it and serves the playground.
+    Ok(site::has_current_programs(root, &hashes) && site::build(root, Profile::Dev).is_ok())
+}
+
 fn park() -> ! {
     loop {
         thread::park();
@@ -102,21 +111,20 @@ fn write_playground(root: &Path, write: fn(&Site) -> Result<()>) -> Result<()> {
     copy_changed_files(&folder, &dist_dir(root))
 }
 
-/// Builds all programs, and rebuilds them after each change of the sources.
+/// Builds all programs, and rebuilds them after each change of the sources outside the books.
 fn watch_and_rebuild(root: &Path, status: &BuildStatus) -> ! {
     let mut version = 1;
-    let mut last_hash = String::new();
+    let mut last_hashes = SourceHashes::default();
     loop {
         thread::sleep(POLL_INTERVAL);
         // A file may be deleted during a scan. The next scan then picks up the change.
-        let Some(hash) = sources::source_hash(root, sources::SITE_SOURCES)
-            .ok()
-            .filter(|hash| *hash != last_hash)
-        else {
+        let Ok(hashes) = SourceHashes::scan(root) else { continue };
+        if hashes.edited_books(&last_hashes).is_some() {
             continue;
-        };
+        }
+
         version += 1;
-        last_hash = hash;
+        last_hashes = hashes;
         if let Err(error) =
             write_playground(root, Site::write_programs).and_then(|()| status.write(version, false))
         {

@@ -13,7 +13,7 @@ use anyhow::{Context, Result};
 use crate::{
     files::list_files,
     programs::{INTERPRETER_SUFFIX, Profile, Program, build_tool, compile},
-    sources,
+    sources::{self, SourceHashes},
     step::{run, step},
     tools,
 };
@@ -42,6 +42,9 @@ pub fn first_paint_budget(path: &str) -> usize {
 const BUNDLER: &str = "switchyard-bundle";
 /// The name of the program in `web/site`.
 const GENERATOR: &str = "switchyard-site";
+
+/// The folder in which the site is assembled, relative to the workspace's root.
+const STAGING_FOLDER: &str = "target/build";
 
 /// A site that is being built.
 pub struct Site {
@@ -94,11 +97,27 @@ impl Site {
     pub fn write_all(&self) -> Result<()> {
         let bundler = self.while_compiling_wasm(&Program::ALL, || {
             let bundler = build_tool(&self.root, BUNDLER)?;
-            let mut books = Command::new(build_tool(&self.root, GENERATOR)?);
-            books.current_dir(&self.root).args(["build", "--out"]).arg(&self.folder);
+            let mut books = self.generator()?;
             step("writing the books: about a minute", || run(&mut books)).map(|()| bundler)
         })?;
         self.bundle(&bundler, "site")
+    }
+
+    /// Updates a finished site after an edit of `books`, and leaves its programs as they are.
+    fn rewrite_books(&self, books: &[&str]) -> Result<()> {
+        let mut generator = self.generator()?;
+        generator.arg("--edited").args(books);
+        step(&format!("rewriting the edited books ({})", books.join(", ")), || {
+            run(&mut generator)
+        })?;
+        self.bundle(&build_tool(&self.root, BUNDLER)?, "books")
+    }
+
+    /// Compiles the generator of the books, and returns the command that runs it.
+    fn generator(&self) -> Result<Command> {
+        let mut command = Command::new(build_tool(&self.root, GENERATOR)?);
+        command.current_dir(&self.root).args(["build", "--out"]).arg(&self.folder);
+        Ok(command)
     }
 
     /// Runs `native` while compiling `programs` to wasm, since each alone leaves a core idle at
@@ -124,40 +143,68 @@ impl Site {
 }
 
 /// Builds the whole site into `dist/`. It is assembled elsewhere first, so that a server of `dist/`
-/// always has a complete site. A development build of the same sources is not assembled again.
+/// always has a complete site. A development build reuses the last one, unless sources outside the
+/// books have changed.
 ///
 /// # Errors
 /// Returns an error if a part of the site cannot be built.
 pub fn build(root: &Path, profile: Profile) -> Result<()> {
-    let source_hash = sources::source_hash(root, sources::SITE_SOURCES)?;
-    let folder = root.join("target/build");
-    // A published build is never reused, because it also depends on the installed `wasm-opt`.
-    let key = (profile == Profile::Dev).then_some(source_hash.as_str());
-    write_unless_current(&folder, key, || Site::begin(root, &folder, profile)?.write_all())?;
+    let hashes = SourceHashes::scan(root)?;
+    let folder = root.join(STAGING_FOLDER);
+    update_folder(&folder, &hashes, profile, |edited_books| match edited_books {
+        Some(books) => {
+            Site { root: root.to_owned(), folder: folder.clone(), profile }.rewrite_books(books)
+        }
+        None => Site::begin(root, &folder, profile)?.write_all(),
+    })?;
+
+    remove_stamp(root)?;
     copy_changed_files(&folder, &dist_dir(root))?;
     remove_stale_files(&folder, &dist_dir(root))?;
-    Ok(fs::write(sources::built_source_hash_path(root), source_hash)?)
+    hashes.save(&sources::built_source_hash_path(root))
 }
 
-/// Calls `write` to fill `folder`, unless the last call succeeded and had the same `key`. Without a
-/// key, `write` is always called.
-fn write_unless_current(
+/// Returns whether a development build of the sources with `hashes` would write at most some books.
+pub fn has_current_programs(root: &Path, hashes: &SourceHashes) -> bool {
+    outdated_books(&root.join(STAGING_FOLDER), hashes).is_some()
+}
+
+/// Returns the outdated books of the site in `folder`, or `None` if it needs a full build.
+fn outdated_books(folder: &Path, hashes: &SourceHashes) -> Option<Vec<&'static str>> {
+    if !folder.is_dir() {
+        return None;
+    }
+    hashes.edited_books(&SourceHashes::load(&key_file(folder)))
+}
+
+/// Returns the file with the hashes of the sources from which `folder` was built.
+fn key_file(folder: &Path) -> PathBuf {
+    folder.with_extension("key")
+}
+
+/// Calls `write` unless `folder` is up to date. The argument lists the books to rewrite, or is
+/// `None` for a full build.
+fn update_folder(
     folder: &Path,
-    key: Option<&str>,
-    write: impl FnOnce() -> Result<()>,
+    hashes: &SourceHashes,
+    profile: Profile,
+    write: impl FnOnce(Option<&[&str]>) -> Result<()>,
 ) -> Result<()> {
-    let key_file = folder.with_extension("key");
-    if let Ok(last_key) = fs::read_to_string(&key_file) {
-        if key == Some(&last_key) && folder.is_dir() {
-            return Ok(());
-        }
-        fs::remove_file(&key_file)?;
+    // A published build is never reused, because it also depends on the installed `wasm-opt`.
+    let is_reusable = profile == Profile::Dev;
+    let books = if is_reusable { outdated_books(folder, hashes) } else { None };
+
+    // If `write` fails, its part must stay outdated even after the edit is undone.
+    let key_file = key_file(folder);
+    match &books {
+        Some(books) if books.is_empty() => return Ok(()),
+        Some(books) => hashes.with_outdated(books).save(&key_file)?,
+        None if key_file.exists() => fs::remove_file(&key_file)?,
+        None => {}
     }
-    write()?;
-    if let Some(key) = key {
-        fs::write(key_file, key)?;
-    }
-    Ok(())
+
+    write(books.as_deref())?;
+    if is_reusable { hashes.save(&key_file) } else { Ok(()) }
 }
 
 /// Copies new and changed files, each atomically, so that a browser never gets a partial file.
@@ -246,25 +293,55 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_finished_build_with_the_same_key_is_reused() -> Result<()> {
+    fn a_build_writes_only_what_is_outdated() -> Result<()> {
         let root = std::env::temp_dir().join(format!("switchyard-reuse-{}", std::process::id()));
         let folder = root.join("build");
-        let is_written = |key| {
-            let mut was_called = false;
-            let write = || {
-                was_called = true;
-                Ok(fs::create_dir_all(&folder)?)
-            };
-            write_unless_current(&folder, key, write).unwrap();
-            was_called
+        let edit = |name: &str, text: &str| {
+            let file = root.join("static").join(name);
+            fs::create_dir_all(file.parent().unwrap()).unwrap();
+            fs::write(file, text).unwrap();
         };
-        let keys = [Some("a"), Some("a"), Some("b"), None, None, Some("b")];
-        assert_eq!(keys.map(is_written), [true, false, true, true, true, true]);
+        let hashes = || SourceHashes::scan_paths(&root, &["static"]).unwrap();
+        let fail = || {
+            update_folder(&folder, &hashes(), Profile::Dev, |_| anyhow::bail!("interrupted"))
+                .unwrap_err()
+        };
+        let build = |profile| {
+            let mut written = "nothing".to_owned();
+            update_folder(&folder, &hashes(), profile, |books| {
+                written = books.unwrap_or(&["all"]).join(" ");
+                Ok(fs::create_dir_all(&folder)?)
+            })
+            .unwrap();
+            written
+        };
 
-        write_unless_current(&folder, Some("c"), || anyhow::bail!("interrupted")).unwrap_err();
-        assert!(is_written(Some("b")), "the interrupted build may have changed the folder");
+        for (name, expected) in [
+            ("book/book.css", "all"),
+            ("book/book.css", "nothing"),
+            ("manual/en/a.md", "manual"),
+            ("manual/en/b.md", "manual"),
+            ("learn/en/a.md", "learn"),
+            ("learn/exercises/a.yaml", "all"),
+        ] {
+            edit(name, "1");
+            assert_eq!(build(Profile::Dev), expected, "{name}");
+        }
+
+        fs::remove_file(root.join("static/manual/en/b.md"))?;
+        edit("guide/en/a.md", "1");
+        assert_eq!(build(Profile::Dev), "manual guide");
+
+        for (name, expected) in [("manual/en/a.md", "manual"), ("book/book.css", "all")] {
+            edit(name, "2");
+            fail();
+            edit(name, "1");
+            assert_eq!(build(Profile::Dev), expected, "the failed build changed the folder");
+        }
+
+        assert_eq!([Profile::Release, Profile::Release, Profile::Dev].map(build), ["all"; 3]);
         fs::remove_dir_all(&folder)?;
-        assert!(is_written(Some("b")), "the folder is gone");
+        assert_eq!(build(Profile::Dev), "all", "the folder is gone");
         Ok(fs::remove_dir_all(root)?)
     }
 

@@ -33,6 +33,8 @@ enum Part {
     Programs,
     /// The same beside the books, and what is made of both
     Site,
+    /// Offline support for a finished site in which books were rewritten
+    Books,
     /// The ES module
     Module,
     /// Nothing is written: prints the sizes, and fails over a budget
@@ -58,6 +60,7 @@ fn main() -> Result<()> {
             offline::write(root, &site)?;
             if profile == Profile::Release { check_no_local_paths(root, &site) } else { Ok(()) }
         }
+        Part::Books => offline::write(root, &site),
         Part::Module => module::write(root, &site, profile),
         Part::Sizes => {
             let sizes = Sizes::measure(&site)?;

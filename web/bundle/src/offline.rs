@@ -10,7 +10,7 @@ use base64::{Engine as _, engine::general_purpose::STANDARD};
 use sha2::{Digest as _, Sha256};
 
 use xtask::{
-    files::list_files,
+    files::{list_files, relative_name},
     minify::minify_script,
     programs::{INTERPRETER_SUFFIX, Program},
     site::SCREENSHOTS_FOLDER,
@@ -77,7 +77,8 @@ fn is_uncached(name: &str) -> bool {
             && !sizes::MODULE_FILES.contains(&name)
 }
 
-/// Adds offline support to the finished site in `dist`.
+/// Adds offline support to the finished site in `dist`. It can be called again after some pages
+/// were replaced.
 ///
 /// # Errors
 /// Returns an error if a page's `<head>` or Content Security Policy has an unexpected form.
@@ -98,12 +99,15 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
         .iter()
         .filter(|file| file.extension().is_some_and(|extension| extension == "html"))
     {
-        let name = file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/");
+        let name = relative_name(dist, file)?;
         if is_uncached(&name) {
             continue;
         }
         let page = fs::read_to_string(file).with_context(|| name.clone())?;
-        fs::write(file, make_installable(&name, &page).with_context(|| name.clone())?)?;
+        let installable = make_installable(&name, &page).with_context(|| name.clone())?;
+        if installable != page {
+            fs::write(file, installable)?;
+        }
     }
     write_worker(root, dist)
 }
@@ -115,7 +119,7 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
 pub fn write_worker(root: &Path, dist: &Path) -> Result<()> {
     let mut listed = Vec::new();
     for file in list_files(dist)? {
-        let name = file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/");
+        let name = relative_name(dist, &file)?;
         if !is_uncached(&name) {
             listed.push((name, fs::read(&file)?));
         }
@@ -126,8 +130,8 @@ pub fn write_worker(root: &Path, dist: &Path) -> Result<()> {
     Ok(fs::write(dist.join(SERVICE_WORKER_FILE), lists + &worker)?)
 }
 
-/// Adds the tags that load the manifest and the offline scripts to `page`. Embedded figures and
-/// redirect pages are returned unchanged.
+/// Adds the tags that load the manifest and the offline scripts to `page`. Embedded figures,
+/// redirect pages and pages that already have the tags are returned unchanged.
 fn make_installable(name: &str, page: &str) -> Result<String> {
     // Check only the `<html>` tag, because style sheets mention `data-embed` too.
     let root = page
@@ -140,6 +144,10 @@ fn make_installable(name: &str, page: &str) -> Result<String> {
 
     let to_root = "../".repeat(name.matches('/').count());
     let mut lines = format!("<link rel=\"manifest\" href=\"{to_root}manifest.webmanifest\">\n");
+    if page.contains(&lines) {
+        return Ok(page.to_owned());
+    }
+
     // Books omit these tags: they are read in a browser and are large enough already.
     if !BOOKS.iter().any(|book| name.starts_with(book)) {
         lines += &format!(
@@ -252,6 +260,27 @@ mod tests {
         }
         assert!(make_installable("index.html", "connect-src 'self'; base-uri 'none'").is_err());
         Ok(())
+    }
+
+    #[test]
+    fn an_updated_site_equals_a_fresh_one() -> Result<()> {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let site = std::env::temp_dir().join(format!("switchyard-offline-{}", std::process::id()));
+        let add_pages = |names: &[&str]| -> Result<String> {
+            for name in names {
+                fs::create_dir_all(site.join(name).with_file_name(""))?;
+                fs::write(site.join(name), HEAD)?;
+            }
+            write(&root, &site)?;
+            // The service worker has the digest of every page.
+            Ok(fs::read_to_string(site.join(SERVICE_WORKER_FILE))?)
+        };
+
+        let fresh = add_pages(&["play/index.html", "manual/en/a.html"])?;
+        assert_ne!(add_pages(&["manual/en/b.html"])?, fresh);
+        fs::remove_dir_all(site.join("manual"))?;
+        assert_eq!(add_pages(&["manual/en/a.html"])?, fresh);
+        Ok(fs::remove_dir_all(&site)?)
     }
 
     #[test]

@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 
 pub use flate2::Compression;
 use xtask::{
-    files::list_files,
+    files::{list_files, relative_name},
     programs::{INTERPRETER_SUFFIX, Program},
     site::{SCREENSHOTS_FOLDER, first_paint_budget},
 };
@@ -81,7 +81,7 @@ impl Sizes {
                 COMPRESSED_EXTENSIONS.iter().any(|packed| extension == *packed)
             });
             rows.push(Row {
-                name: file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/"),
+                name: relative_name(folder, &file)?,
                 raw: content.len(),
                 gzip: if packed { content.len() } else { gzip_size(&content)? },
             });

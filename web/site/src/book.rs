@@ -41,6 +41,8 @@ pub struct Book {
     pub source_folder: &'static str,
     /// Loads the chapters in a language, with placeholders for simulation results still unexpanded.
     pub load_chapters: fn(Lang, &RunCache) -> Result<Chapters>,
+    /// Whether the book lists lessons, so that an edit of a lesson changes it too.
+    pub lists_lessons: bool,
     /// Whether to also generate a single page for printing.
     pub is_printable: bool,
     /// The template strings specific to this book.
@@ -81,6 +83,11 @@ impl Book {
     pub fn root_path(&self) -> String {
         "../".repeat(self.section.folder().split('/').count() + 1)
     }
+
+    /// Returns whether this book's pages depend on the sources of the book in `folder`.
+    fn depends_on(&self, folder: &str) -> bool {
+        folder == self.source_folder || self.lists_lessons && folder == learn::BOOK.source_folder
+    }
 }
 
 /// Reads the Markdown chapters for `lang` from `folder`, which is relative to the `static` folder.
@@ -114,12 +121,24 @@ pub fn build(out: &Path) -> Result<()> {
     )?;
     guide::copy_tools(out)?;
     for book in &BOOKS {
-        let out = recreate_folder(&out.join(book.section.folder()))?;
-        write_redirect(&out, book.section, &assets)?;
-        write_both_languages(book, &out, &assets, book.load_chapters)?;
+        write_book(book, out, &assets)?;
     }
-    development::write_redirects(out, &assets)?;
-    manual::copy_files(out)
+    Ok(())
+}
+
+/// Replaces those books of the finished site at `out` that depend on the `edited` source folders.
+///
+/// # Errors
+/// Returns an error in the same cases as [`build`].
+pub fn rewrite(out: &Path, edited: &[String]) -> Result<()> {
+    // The folder is not emptied, because it also has the assets of the landing page.
+    let assets = write_assets(&out.join("book"))?;
+    for book in &BOOKS {
+        if edited.iter().any(|folder| book.depends_on(folder)) {
+            write_book(book, out, &assets)?;
+        }
+    }
+    Ok(())
 }
 
 /// Writes only the lessons `keys` into the site at `out`, even if they are not in the table of
@@ -138,6 +157,18 @@ pub fn preview(out: &Path, keys: &[String]) -> Result<()> {
         }
         learn::formula::typeset_book(chapters)
     })
+}
+
+/// Replaces the whole folder of `book` in the site at `out`.
+fn write_book(book: &Book, out: &Path, assets: &[(&str, String)]) -> Result<()> {
+    let folder = recreate_folder(&out.join(book.section.folder()))?;
+    write_redirect(&folder, book.section, assets)?;
+    write_both_languages(book, &folder, assets, book.load_chapters)?;
+    if book.section == SiteSection::Manual {
+        development::write_redirects(out, assets)?;
+        manual::copy_files(out)?;
+    }
+    Ok(())
 }
 
 /// Writes the chapters of a book, each language on a thread of its own.

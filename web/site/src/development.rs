@@ -14,6 +14,7 @@ pub const BOOK: Book = Book {
     section: SiteSection::Development,
     source_folder: SOURCE_FOLDER,
     load_chapters: |lang, runs| manual::chapters(SOURCE_FOLDER, lang, runs),
+    lists_lessons: false,
     is_printable: false,
     translations: &[(
         "tagline",

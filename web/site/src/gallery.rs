@@ -72,12 +72,12 @@ const TOOLS: [(&str, &str, [[&str; 2]; 2]); 4] = [
     ),
 ];
 
-/// Writes the gallery in both languages into the site at `out`.
+/// Writes the pages and data of the gallery in both languages into the site at `out`.
 ///
 /// # Errors
 /// Returns an error if a source cannot be read, a scenario cannot be run or a file cannot be
 /// written.
-pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
+pub fn write_pages(out: &Path, featured: &FeaturedCards) -> Result<()> {
     let style = thumbnail::style()?;
     for (lang, folder) in LANGUAGES {
         let topics = card::topics(lang)?;
@@ -108,13 +108,24 @@ pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
         let related: BTreeMap<_, _> =
             cards.iter().map(|(address, card)| (address, &card.related)).collect();
         let out = out.join(SiteSection::Scenarios.folder()).join(folder);
-        poster::write_all(&out.join("posters"), lang)?;
         fs::write(out.join("featured.json"), featured.to_json(lang, &style).to_string())?;
         fs::write(out.join("search.json"), serde_json::to_vec(&search_entries)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
         fs::write(out.join("headlines.json"), headlines::to_json(lang)?.to_string())?;
     }
-    thumbnail::write_all(&out.join(SiteSection::Scenarios.folder()), &style)
+    Ok(())
+}
+
+/// Writes the posters and thumbnails of the scenarios into the site at `out`.
+///
+/// # Errors
+/// Returns an error in the same cases as [`write_pages`].
+pub fn write_images(out: &Path) -> Result<()> {
+    let out = out.join(SiteSection::Scenarios.folder());
+    for (lang, folder) in LANGUAGES {
+        poster::write_all(&out.join(folder).join("posters"), lang)?;
+    }
+    thumbnail::write_all(&out, &thumbnail::style()?)
 }
 
 fn body(topics: &[Topic], featured: &FeaturedCards, description: &str, lang: Lang) -> String {

@@ -22,6 +22,7 @@ pub const BOOK: Book = Book {
     section: SiteSection::Guide,
     source_folder: "guide",
     load_chapters: chapters,
+    lists_lessons: true,
     is_printable: true,
     translations: &[
         (

@@ -34,6 +34,7 @@ pub const BOOK: Book = Book {
     section: SiteSection::Lessons,
     source_folder: "learn",
     load_chapters: |lang, _| formula::typeset_book(read_chapters("learn", lang)?),
+    lists_lessons: true,
     is_printable: true,
     translations: &[
         (

@@ -11,8 +11,9 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard_site::featured::FeaturedCards;
-use switchyard_site::learn::{exercise, lint};
+use switchyard_site::learn::{self, exercise, lint};
 use switchyard_site::{book, gallery, landing, stills};
+use xtask::sources::BOOK_FOLDERS;
 
 #[derive(Parser)]
 #[command(name = "switchyard-site", version, about = "Builds the site around the playground")]
@@ -29,6 +30,9 @@ enum Command {
         /// The folder of the site; each book has a folder in it
         #[arg(long, default_value = "dist")]
         out: PathBuf,
+        /// Rewrite only what depends on these books, in a finished site
+        #[arg(long, value_name = "BOOK", num_args = 1.., value_parser = BOOK_FOLDERS)]
+        edited: Vec<String>,
     },
     /// Check lessons against the standard of the course, solve their exercises, and write their
     /// pages
@@ -46,10 +50,25 @@ enum Command {
 
 fn build_site(out: &Path) -> Result<()> {
     book::build(out)?;
+    write_landing_and_gallery(out)?;
+    gallery::write_images(out)?;
+    stills::build(&out.join("embed/stills"))
+}
+
+/// Rewrites the pages that depend on the books in the `edited` source folders.
+fn update_site(out: &Path, edited: &[String]) -> Result<()> {
+    book::rewrite(out, edited)?;
+    // The landing page counts the lessons, and the gallery links to them.
+    if edited.iter().any(|folder| folder == learn::BOOK.source_folder) {
+        write_landing_and_gallery(out)?;
+    }
+    Ok(())
+}
+
+fn write_landing_and_gallery(out: &Path) -> Result<()> {
     let featured = FeaturedCards::draw()?;
     landing::build(out, &featured)?;
-    gallery::build(out, &featured)?;
-    stills::build(&out.join("embed/stills"))
+    gallery::write_pages(out, &featured)
 }
 
 /// Checks the lessons `keys` and writes their pages. The pages are written even if checks fail, so
@@ -73,7 +92,8 @@ fn main() -> ExitCode {
     // Clap exits the process for `--help`, `--version` and invalid arguments.
     let Cli { command } = Cli::parse();
     let result = match command {
-        Command::Build { out } => build_site(&out),
+        Command::Build { out, edited } if edited.is_empty() => build_site(&out),
+        Command::Build { out, edited } => update_site(&out, &edited),
         Command::Lesson { keys, out } => check_and_preview_lessons(&keys, &out),
         Command::Figure(options) => figure::export_figure(&options),
     };

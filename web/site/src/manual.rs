@@ -30,6 +30,7 @@ pub const BOOK: Book = Book {
     section: SiteSection::Manual,
     source_folder: SOURCE_FOLDER,
     load_chapters: |lang, runs| chapters(SOURCE_FOLDER, lang, runs),
+    lists_lessons: false,
     is_printable: false,
     translations: &[(
         "tagline",

@@ -27,6 +27,7 @@ pub const BOOK: Book = Book {
     section: SiteSection::Reference,
     source_folder: "reference",
     load_chapters: chapters,
+    lists_lessons: true,
     is_printable: false,
     translations: &[
         (
