@@ -20,6 +20,8 @@ mod doc_comments;
 mod untranslated;
 mod source_search;
 pub mod lint;
+pub mod plan;
+pub mod changed;
 pub mod test;
 pub mod summary;
 pub mod stopwatch;

@@ -10,7 +10,7 @@ use crate::{
     programs::{Program, target_dir},
     tools::{self, WASM_TARGET},
     untranslated,
-    workspace::Workspace,
+    workspace::{Workspace, select_packages},
 };
 
 /// Clippy's arguments. With `refuse_old_names`, a name from a `compat.rs` is an error too.
@@ -40,7 +40,7 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
         if let Some(name) = name {
             let workspace = Workspace::read(root)?;
             let package = workspace.find_package(name)?;
-            lint_rust(checks, name, &["-p", &package.name], &package.cargo_arguments());
+            lint_rust(checks, name, &["-p", &package.name], &select_packages(&[&package.name]));
             return Ok(());
         }
 

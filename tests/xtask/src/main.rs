@@ -108,6 +108,13 @@ enum Task {
         /// Only this crate, natively: `policies`, or `switchyard-policies`
         #[arg(value_name = "CRATE", conflicts_with_all = ["all", "native_only"])]
         name: Option<String>,
+        /// Only the tests that the uncommitted changes can fail, or all changes since REVISION
+        #[arg(long, value_name = "REVISION", num_args = 0..=1, default_missing_value = "HEAD")]
+        #[arg(conflicts_with_all = ["name", "all", "only", "native_only"])]
+        changed: Option<String>,
+        /// Print what --changed chooses, and run nothing
+        #[arg(long, requires = "changed", conflicts_with_all = ["name", "all", "only", "native_only"])]
+        dry_run: bool,
         /// Add what takes long or needs other programs, and fail where one is missing
         #[arg(long)]
         all: bool,
@@ -173,7 +180,10 @@ fn run_task(task: Task) -> Result<ExitCode> {
         }
         Task::Lint { name, all } => return Ok(exit_code(lint(root, name.as_deref(), all))),
         Task::Test { name: Some(name), .. } => return Ok(exit_code(test::test_crate(root, &name))),
-        Task::Test { name: None, all, only, native_only } => {
+        Task::Test { changed: Some(revision), dry_run, .. } => {
+            return test::test_changed(root, &revision, dry_run).map(exit_code);
+        }
+        Task::Test { all, only, native_only, .. } => {
             let parts = if native_only {
                 &[test::Part::Native]
             } else if !all {

@@ -1,6 +1,9 @@
 //! Searches Rust files for the lints that work on source text.
 
-use std::{fs, path::Path};
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
 
 use anyhow::Result;
 
@@ -14,24 +17,30 @@ type Finder = fn(&str) -> Vec<(usize, &str)>;
 /// lines of the form `FILE:LINE: TEXT`.
 pub fn search_rust_files(folders: &[impl AsRef<Path>], find: Finder) -> Result<Vec<String>> {
     let mut findings = Vec::new();
-    for folder in folders {
-        search_folder(folder.as_ref(), find, &mut findings)?;
+    for path in rust_files(folders)? {
+        for (number, text) in find(&fs::read_to_string(&path)?) {
+            findings.push(format!("{}:{number}: {text}", path.display()));
+        }
     }
     findings.sort();
     Ok(findings)
 }
 
-fn search_folder(folder: &Path, find: Finder, findings: &mut Vec<String>) -> Result<()> {
-    for entry in fs::read_dir(folder)? {
-        let entry = entry?;
-        let path = entry.path();
-        if entry.file_type()?.is_dir() && !SKIPPED_FOLDERS.iter().any(|name| path.ends_with(name)) {
-            search_folder(&path, find, findings)?;
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            for (number, text) in find(&fs::read_to_string(&path)?) {
-                findings.push(format!("{}:{number}: {text}", path.display()));
+/// Returns the Rust files in and below `folders`.
+pub fn rust_files(folders: &[impl AsRef<Path>]) -> Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
+    for folder in folders {
+        for entry in fs::read_dir(folder)? {
+            let entry = entry?;
+            let path = entry.path();
+            if entry.file_type()?.is_dir()
+                && !SKIPPED_FOLDERS.iter().any(|name| path.ends_with(name))
+            {
+                files.extend(rust_files(&[path])?);
+            } else if path.extension().is_some_and(|extension| extension == "rs") {
+                files.push(path);
             }
         }
     }
-    Ok(())
+    Ok(files)
 }

@@ -4,7 +4,7 @@
 use std::{
     ffi::OsStr,
     io::{BufRead, BufReader, Read},
-    path::PathBuf,
+    path::{Path, PathBuf},
     process::{Command, Stdio},
     sync::Mutex,
     thread,
@@ -109,6 +109,15 @@ fn lines(stream: impl Read) -> impl Iterator<Item = String> {
 pub fn output_of(program: impl AsRef<OsStr>, arguments: &[&str]) -> Option<String> {
     let output = Command::new(program).args(arguments).stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+/// Runs `program` in `folder` and returns its standard output. Its errors go to the terminal.
+pub fn checked_output(program: &str, folder: &Path, arguments: &[&str]) -> Result<String> {
+    let mut command = Command::new(program);
+    command.args(arguments).current_dir(folder).stderr(Stdio::inherit());
+    let output = command.output().with_context(|| format!("cannot start `{program}`"))?;
+    ensure!(output.status.success(), "`{}` ended with {}", command_line(&command), output.status);
+    Ok(String::from_utf8(output.stdout)?)
 }
 
 /// Returns the first program called `name` on PATH.

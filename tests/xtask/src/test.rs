@@ -8,16 +8,18 @@ use clap::ValueEnum;
 
 use crate::{
     browser::Browser,
+    changed::{Selection, changed_paths},
     checks::Checks,
+    plan::{Plan, TestRun},
     programs::{Profile, Program, build_tool, compile, dev_wasm_arguments, target_dir},
     site,
     step::find_on_path,
     stopwatch, tools,
-    workspace::Workspace,
+    workspace::{Workspace, select_packages},
 };
 
-/// The tests that count instructions under Valgrind. They take a minute, and run only with the
-/// workspace.
+/// The tests that count instructions under Valgrind. They take a minute, so `test CRATE` skips
+/// them.
 const INSTRUCTION_COUNT_TESTS: &str = "growth::no_cost_bends_upwards";
 /// The test of 20,000 systems with tiers, which runs only when it is named.
 const MANUAL_SOAK_TEST: &str = "soak::many_combinations_of_tiers_satisfy_the_laws";
@@ -60,66 +62,56 @@ pub const DEFAULT_PARTS: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
 /// Runs the tests of one crate natively. Returns whether all passed.
 pub fn test_crate(root: &Path, name: &str) -> bool {
     Checks::run(root, false, |checks| {
-        let mut tests = checks.cargo(&[&["test", "--no-fail-fast"]]);
-        tests.args(Workspace::read(root)?.find_package(name)?.cargo_arguments()).args([
-            "--",
-            "--skip",
-            INSTRUCTION_COUNT_TESTS,
+        let workspace = Workspace::read(root)?;
+        let selection = select_packages(&[&workspace.find_package(name)?.name]);
+        let tests = checks.cargo(&[
+            &["test", "--no-fail-fast"],
+            &selection,
+            &["--", "--skip", INSTRUCTION_COUNT_TESTS],
         ]);
         checks.run_tests("tests", tests, stopwatch::test_threads());
         Ok(())
     })
 }
 
+/// Runs the tests that the changes since `revision` can fail, or with `is_dry_run` only lists them.
+/// Returns whether all passed.
+///
+/// # Errors
+/// Returns an error if git or cargo cannot describe the workspace.
+pub fn test_changed(root: &Path, revision: &str, is_dry_run: bool) -> Result<bool> {
+    let paths = changed_paths(root, revision)?;
+    let workspace = Workspace::read(root)?;
+    let selection = Selection::new(&workspace, paths.iter().map(String::as_str));
+    let plan = selection.plan(&workspace)?;
+    println!("{selection}");
+
+    if is_dry_run || paths.is_empty() {
+        return Ok(true);
+    }
+    Ok(Checks::run(root, false, |checks| run_plan(checks, &plan)))
+}
+
 /// Runs the given `parts` of the tests. Returns whether all passed.
 pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
     Checks::run(root, all, |checks| {
-        let has = |part| parts.contains(&part);
-        let mut browser = None;
-        if has(Part::Wasm) || has(Part::Site) || has(Part::Firefox) {
-            tools::add_wasm_target(root)?;
-            browser = checks.step("the browser", Browser::find_or_install);
+        let mut plan = Plan { has_wasm_tests: parts.contains(&Part::Wasm), ..Plan::everything() };
+        if !parts.contains(&Part::Native) {
+            plan.native.clear();
         }
-        // The site's build and the tests often keep only one core busy, so they run in parallel.
-        // Real-time tests run alone afterwards.
-        let profile = if all { Profile::Release } else { Profile::Dev };
-        let has_site = has(Part::Site) && browser.is_some();
-        let is_built = thread::scope(|threads| {
-            // The result can be ignored, because a compiler error recurs when the site is built.
-            let wasm = has_site.then(|| threads.spawn(|| compile(root, profile, &Program::ALL)));
-            // Compile the native tests first, or cargo would wait for its lock while the site's
-            // tools are compiled.
-            let compiles = !has(Part::Native) || compile_native(checks);
-            let site = wasm.filter(|_| compiles).map(|wasm| {
-                threads.spawn(move || {
-                    drop(wasm.join());
-                    site::build(root, profile)
-                })
-            });
-            if has(Part::Native) && compiles {
-                checks.run_tests(
-                    "native tests",
-                    checks.cargo(&[&["test", "--no-fail-fast", "--workspace"]]),
-                    stopwatch::test_threads(),
-                );
-            }
-            if let Some(browser) = browser.as_ref().filter(|_| has(Part::Wasm)) {
-                test_in_chrome(checks, browser);
-            }
-            site.and_then(|site| {
-                checks.step("waiting for the site", || {
-                    site.join().expect("a build ends without a panic")
-                })
-            })
-        });
-        if let Some((browser, ())) = browser.zip(is_built) {
-            end_to_end(checks, &browser);
+        if !parts.contains(&Part::Site) {
+            plan.end_to_end.clear();
         }
+        run_plan(checks, &plan)?;
+
         for part in parts {
             match part {
                 Part::Native if all => test_deferred_natively(checks),
                 Part::Native | Part::Wasm | Part::Site => {}
-                Part::Firefox => test_in_firefox(checks),
+                Part::Firefox => {
+                    tools::add_wasm_target(root)?;
+                    test_in_firefox(checks);
+                }
                 Part::Peers => test_peers(checks)?,
                 Part::Instructions => check_instruction_count(checks),
                 Part::Soak => long_soak(checks),
@@ -133,8 +125,9 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
 pub fn make_pictures(root: &Path) -> bool {
     Checks::run(root, false, |checks| {
         site::build(root, Profile::Dev)?;
-        let mut tests = end_to_end_command(checks, &Browser::find_or_install()?);
-        tests.args(["--", "--ignored", "screenshots::documentation"]).env("BLESS", "1");
+        let mut tests =
+            end_to_end_command(checks, &TestRun::all_end_to_end(), &Browser::find_or_install()?);
+        tests.args(["--ignored", "screenshots::documentation"]).env("BLESS", "1");
         checks.run_tests("the pictures", tests, 1);
         Ok(())
     })
@@ -157,9 +150,70 @@ pub fn soak_command(root: &Path, options: &[&str]) -> Command {
     command
 }
 
-fn compile_native(checks: &mut Checks) -> bool {
-    let tests = checks.cargo(&[&["test", "--no-run", "--workspace"]]);
-    checks.check("compiling the native tests: 5 to 15 minutes the first time", tests)
+fn run_plan(checks: &mut Checks, plan: &Plan) -> Result<()> {
+    let root = checks.root;
+    let mut browser = None;
+    if plan.has_wasm_tests || !plan.end_to_end.is_empty() {
+        tools::add_wasm_target(root)?;
+        browser = checks.step("the browser", Browser::find_or_install);
+    }
+
+    // The site's build and the tests often keep only one core busy, so they run in parallel.
+    // Real-time tests run alone afterwards.
+    let profile = if checks.is_full_run() { Profile::Release } else { Profile::Dev };
+    let has_site = !plan.end_to_end.is_empty() && browser.is_some();
+    let is_built = thread::scope(|threads| {
+        // The result can be ignored, because a compiler error recurs when the site is built.
+        let wasm = has_site.then(|| threads.spawn(|| compile(root, profile, &Program::ALL)));
+
+        // Compile the native tests first, or cargo would wait for its lock while the site's tools
+        // are compiled.
+        let mut site = None;
+        if plan.native.iter().all(|run| compile_native(checks, run)) {
+            site = wasm.map(|wasm| {
+                threads.spawn(move || {
+                    drop(wasm.join());
+                    site::build(root, profile)
+                })
+            });
+            for run in &plan.native {
+                run_tests(checks, run, run.command(checks));
+            }
+        }
+        if plan.has_wasm_tests
+            && let Some(browser) = &browser
+        {
+            test_in_chrome(checks, browser);
+        }
+
+        let Some(site) = site else { return false };
+        checks
+            .step("waiting for the site", || site.join().expect("a build ends without a panic"))
+            .is_some()
+    });
+
+    if is_built && let Some(browser) = &browser {
+        for run in &plan.end_to_end {
+            end_to_end(checks, run, browser);
+        }
+    }
+    Ok(())
+}
+
+/// Checks the filters of `run`, and then starts its `command`.
+fn run_tests(checks: &mut Checks, run: &TestRun, command: Command) {
+    let root = checks.root;
+    if !run.filters.is_empty() {
+        checks.step(&format!("listing the {}", run.description), || run.check_filters(root));
+    }
+    checks.run_tests(&run.description, command, stopwatch::test_threads());
+}
+
+fn compile_native(checks: &mut Checks, run: &TestRun) -> bool {
+    let mut tests = checks.cargo(&[&["test", "--no-run"]]);
+    tests.args(&run.arguments);
+    checks
+        .check(&format!("compiling the {}: 5 to 15 minutes the first time", run.description), tests)
 }
 
 /// Runs the native tests that are marked `#[ignore = "with --all"]`. [`REAL_TIME_TEST`] runs alone.
@@ -226,21 +280,21 @@ fn wasm_test_command(root: &Path) -> Result<Command> {
     Ok(tests)
 }
 
-fn end_to_end_command(checks: &Checks, browser: &Browser) -> Command {
-    let mut tests = checks.cargo(&[&["test", "--no-fail-fast", "--workspace", "--test", "e2e"]]);
+fn end_to_end_command(checks: &Checks, run: &TestRun, browser: &Browser) -> Command {
+    let mut tests = run.command(checks);
     tests.env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
     tests
 }
 
-fn end_to_end(checks: &mut Checks, browser: &Browser) {
+fn end_to_end(checks: &mut Checks, run: &TestRun, browser: &Browser) {
     let root = checks.root;
-    let mut tests = end_to_end_command(checks, browser);
+    let mut tests = end_to_end_command(checks, run, browser);
     if checks.is_full_run() {
         checks.step("the site's budgets", || site::report_sizes(root));
         // Tests that measure time cannot share the machine with others.
-        tests.args(["--", "--include-ignored", "--skip", "::timed_edit"]);
+        tests.args(["--include-ignored", "--skip", "::timed_edit"]);
     }
-    checks.run_tests("end-to-end tests", tests, stopwatch::test_threads());
+    run_tests(checks, run, tests);
 }
 
 fn test_peers(checks: &mut Checks) -> Result<()> {

@@ -1,13 +1,15 @@
 //! The crates of the workspace, read from `cargo metadata` so that no list needs updating for a new
 //! crate.
 
-use std::{
-    path::Path,
-    process::{Command, Stdio},
-};
+use std::path::Path;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use serde_json::Value;
+
+use crate::{files::relative_name, step::checked_output};
+
+/// The empty package that gives the packages selected beside it the features of `--workspace`.
+const FEATURES_PACKAGE: &str = "switchyard-features";
 
 /// The members of the workspace.
 pub struct Workspace(Vec<Package>);
@@ -16,9 +18,28 @@ pub struct Workspace(Vec<Package>);
 pub struct Package {
     /// The cargo package name.
     pub name: String,
+    /// The package's folder, relative to the workspace's root.
+    pub folder: String,
     is_published: bool,
-    features: Vec<String>,
-    dependencies: Vec<String>,
+    dependencies: Vec<Dependency>,
+    targets: Vec<Target>,
+}
+
+struct Dependency {
+    name: String,
+    /// Whether only tests, examples and benchmarks use the dependency.
+    is_dev: bool,
+}
+
+/// A binary or an integration test of a package.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub struct Target {
+    /// The cargo option that selects the target: `--bin` or `--test`.
+    pub option: &'static str,
+    /// The value of that option.
+    pub name: String,
+    /// The top source file, relative to the workspace's root.
+    source: String,
 }
 
 impl Workspace {
@@ -31,30 +52,40 @@ impl Workspace {
             root,
             &["metadata", "--no-deps", "--format-version", "1"],
         )?)?;
-        let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-        let package = |package: &Value| Package {
-            name: text(&package["name"]),
-            is_published: package["publish"].is_null(),
-            features: package["features"]
-                .as_object()
-                .into_iter()
-                .flat_map(|features| features.keys().cloned())
-                .collect(),
-            dependencies: package["dependencies"]
-                .as_array()
-                .into_iter()
-                .flatten()
-                .map(|dependency| text(&dependency["name"]))
-                .collect(),
-        };
-        Ok(Self(
-            metadata["packages"]
-                .as_array()
-                .context("cargo lists packages")?
-                .iter()
-                .map(package)
-                .collect(),
-        ))
+        let root = Path::new(text(&metadata["workspace_root"]));
+        let packages =
+            items(&metadata["packages"]).map(|package| Package::from_json(root, package));
+        Ok(Self(packages.collect::<Result<_>>()?))
+    }
+
+    /// Returns the innermost package whose folder contains `path`.
+    pub fn owner(&self, path: &str) -> Option<&Package> {
+        let ancestors =
+            self.0.iter().filter(|package| Path::new(path).starts_with(&package.folder));
+        ancestors.max_by_key(|package| package.folder.len())
+    }
+
+    /// Returns the packages whose code or tests link to `library`, directly or indirectly.
+    pub fn dependents(&self, library: &Package) -> Vec<&Package> {
+        // A dev-dependency is not passed on to the users of a package.
+        let mut libraries = vec![&library.name];
+        while let Some(user) = self.0.iter().find(|package| {
+            !libraries.contains(&&package.name)
+                && package
+                    .dependencies
+                    .iter()
+                    .any(|used| !used.is_dev && libraries.contains(&&used.name))
+        }) {
+            libraries.push(&user.name);
+        }
+
+        self.0
+            .iter()
+            .filter(|package| package.name != FEATURES_PACKAGE)
+            .filter(|package| {
+                package.dependencies.iter().any(|used| libraries.contains(&&used.name))
+            })
+            .collect()
     }
 
     /// Returns the package called `name`, with or without the prefix `switchyard-`.
@@ -78,20 +109,50 @@ impl Workspace {
     /// Returns the names of the packages whose tests can run in a browser.
     pub fn tested_in_wasm(&self) -> impl Iterator<Item = &str> {
         let has_runner = |package: &&Package| {
-            package.dependencies.iter().any(|name| name == "wasm-bindgen-test")
+            package.dependencies.iter().any(|used| used.name == "wasm-bindgen-test")
         };
         self.0.iter().filter(has_runner).map(|package| package.name.as_str())
     }
 }
 
 impl Package {
-    /// Returns the cargo arguments that select only this package, with the features that its tests
-    /// need.
-    pub fn cargo_arguments(&self) -> Vec<&str> {
-        let features =
-            self.features.iter().filter(|feature| ["cli", "history"].contains(&feature.as_str()));
-        let features = features.flat_map(|feature| ["--features", feature]);
-        ["-p", &self.name].into_iter().chain(features).collect()
+    /// Returns the target that contains the source `file`, and the prefix of the names of the
+    /// file's tests, such as `hostile::markup::`. The prefix is empty for the target's top file.
+    pub fn find_module(&self, file: &str) -> Option<(&Target, String)> {
+        self.targets.iter().find_map(|target| {
+            if target.source == file {
+                return Some((target, String::new()));
+            }
+            let folder = target.source.strip_suffix("main.rs")?;
+            let module = file.strip_prefix(folder)?.strip_suffix(".rs")?;
+            Some((target, module.replace('/', "::") + "::"))
+        })
+    }
+
+    fn from_json(root: &Path, package: &Value) -> Result<Self> {
+        let mut targets = Vec::new();
+        for target in items(&package["targets"]) {
+            let option = match text(&target["kind"][0]) {
+                "bin" => "--bin",
+                "test" => "--test",
+                _ => continue,
+            };
+            let source = relative_name(root, Path::new(text(&target["src_path"])))?;
+            targets.push(Target { option, name: text(&target["name"]).to_owned(), source });
+        }
+
+        let manifest = Path::new(text(&package["manifest_path"]));
+        let dependencies = items(&package["dependencies"]).map(|dependency| Dependency {
+            name: text(&dependency["name"]).to_owned(),
+            is_dev: dependency["kind"] == "dev",
+        });
+        Ok(Self {
+            name: text(&package["name"]).to_owned(),
+            folder: relative_name(root, manifest.parent().context("a manifest is in a folder")?)?,
+            is_published: package["publish"].is_null(),
+            dependencies: dependencies.collect(),
+            targets,
+        })
     }
 
     fn short_name(&self) -> &str {
@@ -99,28 +160,57 @@ impl Package {
     }
 }
 
+/// Returns the cargo arguments that select the packages `names` and reuse the workspace's build.
+pub fn select_packages<'a>(names: &[&'a str]) -> Vec<&'a str> {
+    names.iter().chain(&[FEATURES_PACKAGE]).flat_map(|name| ["-p", name]).collect()
+}
+
 /// Runs cargo with `arguments` and returns its standard output.
 ///
 /// # Errors
 /// Returns an error if cargo fails.
 pub fn cargo_output(root: &Path, arguments: &[&str]) -> Result<String> {
-    let output = Command::new("cargo")
-        .args(arguments)
-        .current_dir(root)
-        .stderr(Stdio::inherit())
-        .output()?;
-    ensure!(
-        output.status.success(),
-        "`cargo {}` ended with {}",
-        arguments.join(" "),
-        output.status
-    );
-    Ok(String::from_utf8(output.stdout)?)
+    checked_output("cargo", root, arguments)
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn items(array: &Value) -> impl Iterator<Item = &Value> {
+    array.as_array().into_iter().flatten()
 }
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
+
+    /// Returns a line with the features of each crate that the tests of `selection` compile.
+    fn features(selection: &[&str]) -> Result<BTreeSet<String>> {
+        let tree = ["tree", "--color", "never", "--prefix", "none", "--format", "{p} [{f}]"];
+        let tree =
+            cargo_output(Path::new(env!("CARGO_MANIFEST_DIR")), &[&tree, selection].concat())?;
+        Ok(tree
+            .lines()
+            .filter(|line| !line.is_empty())
+            .map(|line| line.replace(" (*)", ""))
+            .collect())
+    }
+
+    #[test]
+    fn the_features_package_has_the_features_of_the_workspace() -> Result<()> {
+        let mut missing = &features(&["--workspace"])? - &features(&select_packages(&[]))?;
+        // Our programs cannot be dependencies, and have no features to unify.
+        missing.retain(|line| !(line.starts_with("switchyard-") && line.ends_with("[]")));
+        assert!(
+            missing.is_empty(),
+            "`cargo xtask test CRATE` would compile these crates again. Add them with these \
+             features, or the crate that uses them, to tests/features/Cargo.toml: {missing:#?}"
+        );
+        Ok(())
+    }
 
     #[test]
     fn a_crate_is_found_by_either_name_and_by_its_folder() -> Result<()> {
@@ -132,10 +222,6 @@ mod tests {
         ] {
             assert_eq!(workspace.find_package(query)?.name, name);
         }
-        assert_eq!(
-            workspace.find_package("switchyard")?.cargo_arguments(),
-            ["-p", "switchyard", "--features", "cli", "--features", "history"]
-        );
         assert!(
             workspace
                 .find_package("histroy")
