@@ -40,7 +40,9 @@ fn counted_sizes() -> &'static [u32] {
 /// Calls `decide` `iterations` times. Valgrind counts only the instructions inside this function.
 #[inline(never)]
 pub fn counted(iterations: u64, decide: &mut dyn FnMut()) {
-    (0..iterations).for_each(|_| decide());
+    for _ in 0..iterations {
+        decide();
+    }
     // Prevent a tail call, after which Valgrind would keep counting.
     std::hint::black_box(());
 }

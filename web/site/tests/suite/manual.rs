@@ -17,7 +17,9 @@ fn properties(schema: &Value, found: &mut BTreeSet<String>) {
         .into_iter()
         .flat_map(|map| map.iter().filter(|(keyword, _)| *keyword != "$defs"));
     let inner = members.map(|(_, inner)| inner).chain(schema.as_array().into_iter().flatten());
-    inner.for_each(|inner| properties(inner, found));
+    for schema in inner {
+        properties(schema, found);
+    }
 }
 
 #[test]
