@@ -293,6 +293,7 @@ mod tests {
         let is_word = |word: &str| {
             word.len() > 1 && word != "zxid" && word.bytes().all(|b| b.is_ascii_lowercase())
         };
+
         for (key, profile) in
             Consensus::TABLE.iter().filter_map(|entry| Some((entry.key, profile(entry.key)?)))
         {
@@ -311,6 +312,7 @@ mod tests {
                     "{key}: {english}"
                 );
             }
+
             for (reason, english) in profile.reasons {
                 let chinese = reason_template(Lang::Zh, key, reason).unwrap_or_default();
                 assert!(chinese != *english, "{key}/{reason}");

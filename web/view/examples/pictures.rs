@@ -31,6 +31,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         FLAGS.map(|flag| names.iter().any(|name| name == flag));
     let colour_scheme = if dark { ColourScheme::Dark } else { ColourScheme::Light };
     let lang = if zh { Lang::Zh } else { Lang::En };
+
     fs::create_dir_all(folder)?;
     for name in names.iter().filter(|name| !FLAGS.contains(&name.as_str())) {
         let (wanted, seconds) =
@@ -40,8 +41,10 @@ fn main() -> Result<(), Box<dyn Error>> {
             let kind = if stage { PictureKind::Cluster } else { frame.picture_kind };
             let picture =
                 if alone { Picture::RING_ONLY } else { Picture::of_kind(kind).main_only_if(main) };
+
             let caption = (picture.caption)(&frame, lang);
             println!("{key} at {} µs: {} | {}", frame.view.now.0, caption.text, caption.detail);
+
             let title = format!("{key}: {}", caption.text);
             let time_suffix = seconds.map_or(String::new(), |at| format!("@{at}"));
             for size in sizes.split(',') {
@@ -79,15 +82,19 @@ fn render(picture: Picture, canvas: &Canvas, colour_scheme: ColourScheme, title:
 }
 
 fn scenarios(name: &str) -> Result<Vec<(String, RunConfig)>, Box<dyn Error>> {
-    if let Some(stem) = Path::new(name).file_stem().filter(|_| Path::new(name).is_file()) {
+    if let Some(stem) = Path::new(name).file_stem()
+        && Path::new(name).is_file()
+    {
         return Ok(vec![(
             stem.to_string_lossy().into_owned(),
             RunConfig::parse(&fs::read_to_string(name)?)?,
         )]);
     }
+
     if let Some(scenario) = builtin::config(name) {
         return Ok(vec![(name.to_owned(), scenario)]);
     }
+
     let of_kind: Vec<_> = builtin::ALL_SCENARIOS
         .iter()
         .filter_map(|(key, _)| Some(((*key).to_owned(), builtin::config(key)?)))

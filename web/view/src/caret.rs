@@ -16,6 +16,7 @@ pub fn field_at(text: &str, caret: usize) -> String {
         .flat_map(|(offset, ch)| std::iter::repeat_n(offset, ch.len_utf16()))
         .nth(caret);
     let caret = byte_offset.unwrap_or(text.len());
+
     let mut open = Vec::new();
     let mut depth = 0;
     let mut line_start = 0;
@@ -72,6 +73,7 @@ pub fn field_at(text: &str, caret: usize) -> String {
             _ => {}
         }
     }
+
     let keys = open
         .iter()
         .filter_map(|open| if let Scope::Key(key, _) = open { Some(*key) } else { None });

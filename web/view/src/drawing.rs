@@ -125,9 +125,11 @@ pub fn draw_with_emphasis(
     part: &str,
     part_style: TextStyle,
 ) {
-    let Some((before, after)) = text.rsplit_once(part).filter(|_| !part.is_empty()) else {
-        return svg.text(x, y, style, text);
+    let (before, after) = match text.rsplit_once(part) {
+        Some(sides) if !part.is_empty() => sides,
+        _ => return svg.text(x, y, style, text),
     };
+
     let spans = [(style, before), (part_style, part), (style, after)];
     let width = spans.iter().map(|(style, text)| text_width(*style, text)).sum();
     let mut x = aligned_left(x, width, style.anchor);

@@ -93,6 +93,7 @@ impl EmbedOptions {
                 )),
             },
         };
+
         // The knob adjusts one parameter of the scenario. `transport` asks for the playback
         // controls only.
         let shows_knob = value("controls")?.as_deref() != Some("transport");
@@ -101,6 +102,7 @@ impl EmbedOptions {
         let exercise = value("exercise")?;
         // An exercise has its own task and buttons.
         let headline = views.headline && exercise.is_none();
+
         let at = match value("at")? {
             None => None,
             Some(text) => {
@@ -114,6 +116,7 @@ impl EmbedOptions {
             one_of("theme", &["light", "dark"])?.map(|index| [Theme::Light, Theme::Dark][index]);
         let lang = one_of("language", &["en", "zh", "zh-CN"])?
             .map(|index| [Lang::En, Lang::Zh, Lang::Zh][index]);
+
         Ok(Self {
             layout: EmbedLayout { headline, controls, knob: shows_knob, ..views },
             scenario: value("scenario")?.unwrap_or_default(),
@@ -141,6 +144,13 @@ impl EmbedOptions {
             self.layout.panel.map(Tab::key),
         ];
         let views = views.into_iter().flatten().collect::<Vec<_>>().join(",");
+
+        let controls = match self.layout {
+            EmbedLayout { controls: false, .. } => Some("false"),
+            EmbedLayout { knob: false, .. } => Some("transport"),
+            _ => None,
+        };
+
         let params = [
             ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
             ("exercise", self.exercise.clone()),
@@ -149,13 +159,7 @@ impl EmbedOptions {
             ("at", self.at.map(|at| at.to_string())),
             ("autoplay", self.autoplay.then(|| "true".to_owned())),
             ("speed", self.speed.map(Speed::ratio)),
-            (
-                "controls",
-                (!self.layout.controls)
-                    .then_some("false")
-                    .or((!self.layout.knob).then_some("transport"))
-                    .map(str::to_owned),
-            ),
+            ("controls", controls.map(str::to_owned)),
             ("theme", self.theme.map(|theme| theme.key().to_owned())),
             ("language", self.lang.map(|lang| lang.tag().to_owned())),
         ];
@@ -312,6 +316,7 @@ fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
             }
         }
     }
+
     // The headline is about the scenario's own picture, which also draws the run that it compares.
     if layout.headline && !layout.stage {
         layout.stage = true;
@@ -342,6 +347,7 @@ mod tests {
             defaults.open().unwrap().0.session().borrow().scenario().title,
             builtin::scenario("playground").unwrap().title
         );
+
         // `lanes` is the panel with the space-time diagram.
         let pairs = [
             ("scenario", "leader-crash"),
@@ -356,6 +362,7 @@ mod tests {
         assert_eq!(options.theme, Some(Theme::Dark));
         assert_eq!(options.lang, Some(Lang::Zh));
         assert!(options.autoplay);
+
         let (player, view_request) = options.open().unwrap();
         assert_eq!(
             view_request.embed,
@@ -367,6 +374,7 @@ mod tests {
         );
         assert_eq!(player.session().borrow().now(), Time(2_500_000));
         assert!(player.is_playing());
+
         let inline = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
         assert_eq!(inline.open().unwrap().0.view().workers.len(), 3);
     }

@@ -72,10 +72,11 @@ impl EmbedLayout {
 
     /// Returns the kind of static figure that corresponds to this layout.
     pub fn figure_kind(self) -> FigureKind {
-        self.panel.filter(|_| !self.stage).map_or(
-            if self.starts_with_picture { FigureKind::TopicPicture } else { FigureKind::Stage },
-            Tab::still,
-        )
+        match self.panel {
+            Some(tab) if !self.stage => tab.still(),
+            _ if self.starts_with_picture => FigureKind::TopicPicture,
+            _ => FigureKind::Stage,
+        }
     }
 
     /// Returns the layout that shows the same content as a static figure of this `kind`.

@@ -108,6 +108,7 @@ fn current_step(frame: &Frame) -> Option<TaskStep> {
     let trace = frame.trace();
     let event = last_transition(&trace, &frame.view, task)?;
     let receiver = request_receiver(&frame.view, task);
+
     let entry_step = |kind| {
         let Some(leader) = frame.effective_leader() else { return Some(TaskStep::Stalled) };
         if is_proposing(frame) && receiver.is_none() {
@@ -116,6 +117,7 @@ fn current_step(frame: &Frame) -> Option<TaskStep> {
         let entry = uncommitted(leader).find(|it| it.task == Some(task) && it.what == kind)?;
         Some(replication_step(&frame.view, leader, entry))
     };
+
     Some(match (&event.kind, event.site) {
         (EventKind::TaskArrived { .. }, _) => match (receiver, entry_step(EntryKind::Submit)) {
             (Some(Site::Gateway), _) => TaskStep::Arriving,

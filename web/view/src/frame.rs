@@ -203,10 +203,15 @@ impl Frame {
 
     /// Returns the world that the frame shows. Each of two compared branches has its own.
     pub fn world(&self) -> Ref<'_, World> {
-        Ref::map(self.session(), |session| {
-            let compared = session.compared_world().filter(|_| self.side == StageSide::Compared);
-            compared.unwrap_or_else(|| session.world())
-        })
+        Ref::map(self.session(), |session| self.world_in(session))
+    }
+
+    /// Returns the world of `session` that the frame shows, for callers that hold the session.
+    pub(crate) fn world_in<'a>(&self, session: &'a Session) -> &'a World {
+        match session.compared_world() {
+            Some(compared) if self.side == StageSide::Compared => compared,
+            _ => session.world(),
+        }
     }
 
     /// Returns the user's last input up to the frame's time, on the current branch. Cancelling the
@@ -262,10 +267,10 @@ impl Frame {
     /// Returns the name of a task.
     pub fn task_name(&self, id: TaskId) -> String {
         let arrives_later = u64::from(id.0) >= self.view.tally.arrived;
-        arrives_later
-            .then(|| self.future_task_name(id))
-            .flatten()
-            .unwrap_or_else(|| self.session().task_name(id))
+        if arrives_later && let Some(name) = self.future_task_name(id) {
+            return name;
+        }
+        self.session().task_name(id)
     }
 
     /// Returns the name that the scenario gives to a task whose simulated arrival is after the

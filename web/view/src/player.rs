@@ -124,6 +124,7 @@ impl Player {
         let timeline = Timeline::new(session.revision());
         let picture_kind = PictureKind::from_scenario(session.scenario());
         let session = Rc::new(RefCell::new(session));
+
         Self {
             session,
             run_id: 0,

@@ -214,11 +214,12 @@ impl LaneSessions {
         let from = self.lanes[index].next;
         for event in session.trace().since(from) {
             self.lanes[index].next = Seq(event.seq.0 + 1);
-            match index {
-                0 => self.lanes[1..]
-                    .iter_mut()
-                    .for_each(|other| other.divergence.record_event(0, event)),
-                _ => self.lanes[index].divergence.record_event(1, event),
+            if index == 0 {
+                for other in &mut self.lanes[1..] {
+                    other.divergence.record_event(0, event);
+                }
+            } else {
+                self.lanes[index].divergence.record_event(1, event);
             }
         }
     }

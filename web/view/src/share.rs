@@ -36,8 +36,11 @@ pub fn encode(mut run_link: RunLink, player: &Player) -> String {
         player.stop_conditions().filter(|text| text.len() <= STOP_CONDITION_BYTES_MAX).enumerate();
     link.view.extend(stops.map(|(index, text)| (format!("{STOP}{index}"), text.to_owned())));
     // If the link already has the maximum number of parameters, the speed is omitted.
-    let speed = player.speed_override().filter(|_| link.view.len() < PARAMS_MAX);
-    link.view.extend(speed.map(|speed| (SPEED_PARAM.to_owned(), speed.label())));
+    if link.view.len() < PARAMS_MAX
+        && let Some(speed) = player.speed_override()
+    {
+        link.view.insert(SPEED_PARAM.to_owned(), speed.label());
+    }
     run_link.encode()
 }
 

@@ -175,6 +175,7 @@ fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String 
             &FigureOptions { kind: FigureKind::Stage, ..request.clone() },
         );
     }
+
     let picture = request.kind.picture(&frame);
     let min_width = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTH_RANGE.start() };
     let width = f64::from(request.width.clamp(min_width, *WIDTH_RANGE.end()));
@@ -187,6 +188,7 @@ fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String 
         }
         _ => Vec::new(),
     };
+
     let title = format!(
         "{} · {} · {}",
         title(&frame, lang),
@@ -195,7 +197,9 @@ fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String 
     );
     let sentence = summary_sentence(&frame, request);
     let alt_text = transcript::transcript(player, &frame, request, &events, sentence.clone());
+    // The transcript of a storyboard moves the playhead.
     player.seek(at);
+
     let mut bottom = match request.kind {
         FigureKind::Stage | FigureKind::TopicPicture => match picture {
             Some(picture) => picture::draw(&mut svg, picture, &frame, request, width),
@@ -210,6 +214,7 @@ fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String 
     for element in svg.take_elements() {
         svg.group_from(svg.element_count(), strip_interactivity(element));
     }
+
     for line in broken_rules(&frame, lang).iter().flat_map(|text| wrap(text, 13.0, width - 48.0, 3))
     {
         bottom += 20.0;
@@ -224,6 +229,7 @@ fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String 
     } else {
         bottom
     };
+
     let background = if matches!(request.kind, FigureKind::Stage | FigureKind::TopicPicture) {
         Colour::StageBackground
     } else {
@@ -297,6 +303,7 @@ fn draw_caption(
     const MARGIN: f64 = 24.0;
     let max_width = width - 2.0 * MARGIN;
     svg.line([MARGIN, top, width - MARGIN, top], Style::line(Colour::Line, 1.0));
+
     let mut y = top + 24.0;
     for line in wrap(title, 14.0, max_width, 2) {
         svg.text(MARGIN, y, TextStyle::new(14.0, Colour::Text).bold(), &line);
@@ -306,6 +313,7 @@ fn draw_caption(
         svg.text(MARGIN, y, TextStyle::new(13.0, Colour::MutedText), &line);
         y += 18.0;
     }
+
     if let Some(link) = link {
         // The fragment encodes the whole run, so leave it out of the visible text.
         let display_url = link.split(['#', '?']).next().unwrap_or_default();

@@ -43,6 +43,7 @@ impl TermHistory {
         if self.0.len() >= SPANS_MAX {
             return;
         }
+
         let previous = self.0.iter().rev().find(|span| span.node == node);
         // Protocols other than Raft number their ballots or epochs in their own way.
         let ordinal = |period: Term| match &event.kind {
@@ -57,6 +58,7 @@ impl TermHistory {
             }
             _ => return,
         };
+
         if previous.is_none_or(|span| (span.term, span.role) != (period, role)) {
             self.0.push(RoleSpan {
                 node,

@@ -85,7 +85,7 @@ impl TimelineMark {
 
     /// Returns the marked event, if `trace` has it.
     pub fn event<'a>(&self, trace: &'a Trace) -> Option<&'a Event> {
-        trace.get(self.seq).filter(|_| !self.is_flush())
+        if self.is_flush() { None } else { trace.get(self.seq) }
     }
 }
 
@@ -210,15 +210,19 @@ impl Timeline {
         }
         self.counts[index] += 1;
         self.last_event_at = event.at;
+
         if let EventKind::TaskArrived { task, class, .. } = event.kind
             && task.index() == self.arrivals.len()
             && task.index() < ARRIVALS_MAX
         {
             self.arrivals.push((class, event.at));
         }
-        if let Some((kind, name)) = marks::for_event(&event.kind).filter(|_| self.marks.len() < MARKS_MAX)
-            // Mark only the first violation, because it causes many more.
-            && (name != Text::MarkViolation || self.marks.iter().all(|earlier| earlier.label != name))
+
+        // Mark only the first violation, because it causes many more.
+        if let Some((kind, name)) = marks::for_event(&event.kind)
+            && self.marks.len() < MARKS_MAX
+            && (name != Text::MarkViolation
+                || self.marks.iter().all(|earlier| earlier.label != name))
         {
             let Event { at, seq, site, .. } = *event;
             self.marks.push(TimelineMark {

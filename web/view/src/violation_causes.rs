@@ -17,6 +17,7 @@ const STEPS_MAX: usize = 6;
 /// ending with the violation. Returns `None` if that event is not a violation.
 pub fn explain_violation(trace: &Trace, violation_seq: Seq) -> Option<Vec<Seq>> {
     let EventKind::Broken { violation } = trace.get(violation_seq)?.kind else { return None };
+
     let commits = |kind: &EventKind| {
         let EventKind::Consensus { note: raft_decision } = kind else { return false };
         matches!(**raft_decision, Why::CommitAdvanced { from, to, .. } if from < violation.index && violation.index <= to)
@@ -46,6 +47,7 @@ pub fn explain_violation(trace: &Trace, violation_seq: Seq) -> Option<Vec<Seq>> 
         // A crash lost writes that the disk had confirmed.
         &|kind| matches!(kind, EventKind::DiskForgot { .. }),
     ];
+
     let find_last = |predicate: &&dyn Fn(&EventKind) -> bool| {
         trace.until(violation_seq).rev().find(|event| predicate(&event.kind)).map(|it| it.seq)
     };
@@ -92,9 +94,9 @@ mod tests {
             "safety",
         ];
         assert_eq!(steps.len(), prefixes.len());
-        sentences
-            .zip(prefixes)
-            .for_each(|(sentence, start)| assert!(sentence.starts_with(start), "{sentence}"));
+        for (sentence, start) in sentences.zip(prefixes) {
+            assert!(sentence.starts_with(start), "{sentence}");
+        }
         assert_eq!(explain_violation(&trace, steps[0]), None);
     }
 

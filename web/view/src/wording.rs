@@ -53,6 +53,7 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let task_name = |id: TaskId| frame.task_name(id);
     let node_name = |id: NodeId| frame.node_name(id);
     let fill_template = |text: Text, values: &[&str]| lang.translate_with(text, values);
+
     match event.kind {
         // Only a call is submitted and assigned at a worker: that of its caller.
         EventKind::TaskSubmitted { task } if let Site::Worker(caller) = event.site => {
@@ -353,6 +354,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
             lang.translate_with(Text::NarratePlaybackLags, &[&frame.speed.label()]),
         );
     }
+
     let trace = frame.trace();
     // A mark is a notable event on the timeline, and `view.next` is the sequence number of the next
     // event.
@@ -364,6 +366,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     {
         return Narration { text: event_headline(frame, lang, event), reports_event: true };
     }
+
     if view.next == Seq(0) {
         // A caption stays long enough to be read, so this one must remain true after the first
         // events.
@@ -376,8 +379,9 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
             ),
         });
     }
-    if let Some(text) =
-        view.metrics.resilience.as_ref().and_then(|_| incident::clients_caption(frame, lang))
+
+    if view.metrics.resilience.is_some()
+        && let Some(text) = incident::clients_caption(frame, lang)
     {
         return status_text(text);
     }
@@ -388,6 +392,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
             [tally.ready + tally.completed, tally.desired].map(|count| count.to_string());
         return status_text(lang.translate_with(Text::NarrateContainers, &[&ready, &desired]));
     }
+
     let [running, waiting, done] =
         [tally.running, tally.waiting, tally.completed].map(|count| count.to_string());
     status_text(lang.translate_with(Text::NarrateTaskCounts, &[&running, &waiting, &done]))

@@ -52,6 +52,7 @@ fn check_family<F: PolicySlot>(unmet: &mut UnmetRequirements) {
         let Entry { key, summary, source, .. } = *entry;
         let module_source =
             fs::read_to_string(directory.join(format!("{key}.rs"))).unwrap_or_default();
+
         let docs = docs(&module_source);
         let author = source.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default();
         unmet.require(
@@ -60,12 +61,14 @@ fn check_family<F: PolicySlot>(unmet: &mut UnmetRequirements) {
             "its docs do not name its source",
         );
         unmet.require(docs.split(". ").count() > 2, key, "its docs do not say what it does");
+
         let tests = module_source.split_once("#[cfg(test)]").map_or("", |(_, tests)| tests);
         unmet.require(
             tests.contains("#[test]") && tests.contains("assert"),
             key,
             "it has no case of its own",
         );
+
         unmet.require(is_one_sentence(summary), key, "its summary is not one sentence");
         let name = policy_name::<F>(Lang::Zh, entry);
         let chinese_summary = policy_summary::<F>(Lang::Zh, entry);
@@ -74,6 +77,7 @@ fn check_family<F: PolicySlot>(unmet: &mut UnmetRequirements) {
             key,
             "it has no Chinese",
         );
+
         let has_chinese_title = |name: &&str| scenario_title(Lang::Zh, name).is_some();
         let names = SCENARIOS.iter().map(|(name, _)| *name).filter(has_chinese_title);
         let neighbour_keys: Vec<_> = neighbours::<F>(index).map(|entry| entry.key).collect();

@@ -26,16 +26,11 @@ pub fn draw_capacity_curve(
     else {
         return;
     };
-    let means = || {
-        findings
-            .trials
-            .iter()
-            .filter_map(|(_, trials)| trials.estimate())
-            .map(|estimate| estimate.mean)
-    };
+
+    let means = findings.trials.iter().filter_map(|(_, trials)| Some(trials.estimate()?.mean));
     // The axis covers at least 1.6 times the goal, and has a margin of 15 % on top.
     let y_max =
-        means().filter(|mean| *mean <= HEADROOM * goal.max).fold(1.6 * goal.max, f64::max) * 1.15;
+        means.filter(|mean| *mean <= HEADROOM * goal.max).fold(1.6 * goal.max, f64::max) * 1.15;
     let plotted_value = |mean: Option<f64>| mean.filter(|mean| *mean <= y_max).unwrap_or(f64::NAN);
     let points = findings
         .trials
@@ -45,11 +40,13 @@ pub fn draw_capacity_curve(
         })
         .collect();
     let series = [Series::new("", points, Style::line(Colour::MutedText, 1.5))];
+
     // Drop tick labels that are within about 44 px of the previous one.
     let step = (f64::from(high - low + 1) * 44.0 / area.width).ceil();
     let mut ticks: Vec<_> =
         findings.trials.iter().map(|(value, _)| (f64::from(*value), value.to_string())).collect();
     ticks.dedup_by(|(later, _), (previous, _)| *later - *previous < step);
+
     let title = lang.translate_with(
         Text::BuildCurveTitle,
         &[LatencyGoal::statistic_name(lang, goal.statistic()), &variable.label(lang)],
@@ -59,6 +56,7 @@ pub fn draw_capacity_curve(
     let scale =
         LineChart { title: &title, series: &series, span, x_ticks: &ticks, x_name: "", y_ticks }
             .draw(svg, area);
+
     let plot_area = scale.area;
     let goal_y = scale.y(goal.max);
     svg.rect(
@@ -73,6 +71,7 @@ pub fn draw_capacity_curve(
         small_style(),
         &lang.translate_with(Text::BuildGoalAt, &[&format_seconds(goal.max)]),
     );
+
     for (value, trials) in &findings.trials {
         let x = scale.x(f64::from(*value));
         let estimate = trials.estimate().filter(|estimate| estimate.mean <= y_max);
@@ -84,6 +83,7 @@ pub fn draw_capacity_curve(
             svg.arrowhead((x, plot_area.y + 16.0), (x, plot_area.y), colour);
             continue;
         };
+
         let y = scale.y(estimate.mean);
         if let Some([low, high]) = estimate.interval {
             svg.line(
@@ -95,6 +95,7 @@ pub fn draw_capacity_curve(
             svg.circle(x, y, 8.5, Style::fill(Colour::Panel).with_outline(colour, 1.5));
         }
         svg.circle(x, y, 4.0, Style::fill(colour));
+
         if step <= 1.0 {
             // Labels of values that meet the goal go above the goal line, where there is space.
             let (position, style) = if y < goal_y - 14.0 {

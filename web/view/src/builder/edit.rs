@@ -72,6 +72,7 @@ impl Edit {
         self.restructure(&mut config, system)?;
         // The summary described the scenario before the edit.
         config.scenario.summary.clear();
+
         let inherited;
         let mut overrides = Vec::new();
         if let Self::Set(path, value) = self {
@@ -83,9 +84,11 @@ impl Edit {
         // The `additions` are the scenario keys added after the first release.
         let mut config =
             RunConfig::new(config.scenario, config.additions).into_overridden(&overrides)?;
+
         // The goal's metric depends on whether there are clients, so move the goal when that
         // changes.
-        if let Some(goal) = system.goal.as_ref().filter(|_| !matches!(self, Self::Goal(..)))
+        if let Some(goal) = &system.goal
+            && !matches!(self, Self::Goal(..))
             && config.scenario.has_clients() != system.scenario().has_clients()
         {
             config.scenario.expect.remove(&goal.metric);
@@ -105,12 +108,14 @@ impl Edit {
             Self::BaseRate(source, _) => format!("workload.{source}.arrivals.table"),
             _ => String::new(),
         };
+
         let mut message = replace_paths(&error.message, system, lang);
         let is_elsewhere =
             path.is_empty() || !(path.starts_with(&error.path) || error.path.starts_with(&path));
-        if let Some(name) = name_of(&error.path, system, lang).filter(|_| is_elsewhere) {
+        if is_elsewhere && let Some(name) = name_of(&error.path, system, lang) {
             message = lang.translate_with(Text::SettingLabelled, &[&name, &message]);
         }
+
         if system.setting(&path, lang).is_none() {
             path.clear();
         }
@@ -174,7 +179,11 @@ impl From<Change> for Edit {
 }
 
 fn edit_load(config: &mut RunConfig, source: usize, edit: &dyn Fn(&mut RateTable)) {
-    config.edit_source(source, |_, additions| additions.arrivals.iter_mut().for_each(edit));
+    config.edit_source(source, |_, additions| {
+        if let Some(table) = &mut additions.arrivals {
+            edit(table);
+        }
+    });
 }
 
 fn set_goal(
@@ -218,7 +227,7 @@ fn replace_paths(message: &str, system: &TieredSystem, lang: Lang) -> String {
     let mut text = String::new();
     for part in message.split_inclusive(is_separator) {
         let word = part.trim_end_matches(is_separator);
-        let name = word.contains('.').then(|| name_of(word, system, lang)).flatten();
+        let name = if word.contains('.') { name_of(word, system, lang) } else { None };
         text += name.as_deref().unwrap_or(word);
         text += &part[word.len()..];
     }

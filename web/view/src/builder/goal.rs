@@ -29,8 +29,8 @@ pub struct LatencyGoal {
 impl LatencyGoal {
     pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
         scenario.expect.iter().find_map(|(metric, bounds)| {
-            let goal =
-                Self { metric: metric.clone(), max: bounds.max.filter(|_| bounds.min.is_none())? };
+            let (None, Some(max)) = (bounds.min, bounds.max) else { return None };
+            let goal = Self { metric: metric.clone(), max };
             STATISTICS.iter().any(|(key, _)| *key == goal.statistic()).then_some(goal)
         })
     }

@@ -55,7 +55,11 @@ impl Outline {
         let count = system.rates.len();
         let is_comparable = count == previous.rates.len()
             && (0..count).all(|it| system.calls(it).count() == previous.calls(it).count());
-        self.settings().filter(|_| is_comparable).find_map(|setting| {
+        if !is_comparable {
+            return None;
+        }
+
+        self.settings().find_map(|setting| {
             previous.setting(&setting.path, lang).filter(|old| old.value != setting.value)
         })
     }

@@ -142,8 +142,9 @@ impl Setting {
             _ if is_none && self.is_optional => Ok("null".to_owned()),
             (_, Unit::Word) if text.is_empty() => Err(expected(Text::SettingExpectsName)),
             (_, Unit::Word) => Ok(quoted(text)),
+            (_, Unit::List) if is_none => Ok("[]".to_owned()),
             (_, Unit::List) => {
-                let entries = text.split([',', '，']).filter(|_| !is_none);
+                let entries = text.split([',', '，']);
                 let entries = entries.map(|entry| to_yaml_scalar(&with_unit(entry, &self.value)));
                 Ok(format!("[{}]", entries.collect::<Vec<_>>().join(", ")))
             }

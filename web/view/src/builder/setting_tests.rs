@@ -99,7 +99,9 @@ fn each_control_shows_its_entry_and_changes_the_run() {
         system = enter(&system, path, text).unwrap();
         assert_eq!(offered(&system, path).value, *text, "{path}");
         let after = fingerprint(&system);
-        without_effect.extend((after == before).then_some(*path));
+        if after == before {
+            without_effect.push(*path);
+        }
         before = after;
     }
     assert_eq!(without_effect, [""; 0]);

@@ -106,7 +106,10 @@ impl TieredSystem {
             .map(|source| std::mem::take(&mut source.tasks).len())
             .collect();
         // The `additions` are the scenario keys added after the first release.
-        config.additions.workload.iter_mut().for_each(|source| source.tasks.clear());
+        for source in &mut config.additions.workload {
+            source.tasks.clear();
+        }
+
         let scenario = &config.scenario;
         let graph = CallGraph::new(scenario, &config.additions).unwrap_or_default();
         let mut system = Self {
@@ -148,8 +151,10 @@ impl TieredSystem {
     /// inherits that policy.
     pub(super) fn inherited_policy<'a>(&self, path: &'a str) -> Option<(&'a str, String)> {
         let (root, _) = split_root(path)?;
-        let is_inherited = root != path && self.written_at(root).is_none();
-        Some((root, self.value_at(root).filter(|_| is_inherited)?.to_string()))
+        if root == path || self.written_at(root).is_some() {
+            return None;
+        }
+        Some((root, self.value_at(root)?.to_string()))
     }
 
     pub(super) fn class(&self, source: usize) -> &str {
@@ -253,6 +258,7 @@ impl TieredSystem {
         // The defaults of the network are written only along with a setting.
         defaults.scenario.network.latency = Some(Distribution::Fixed(Duration::ZERO));
         let defaults = to_json_value(&defaults);
+
         let mut collect_paths = |path: String, defaults: &Value, controlled: &str| {
             let keys = if path.is_empty() {
                 Some(&self.document)
@@ -271,29 +277,25 @@ impl TieredSystem {
         let latency = if self.has_latency_control() { "latency" } else { "" };
         collect_paths("network.".to_owned(), &defaults["network"], latency);
         collect_paths("policies.".to_owned(), &defaults["policies"], CONTROLLED_POLICY_KEYS);
-        (0..scenario.nodes.len()).for_each(|index| {
-            collect_paths(format!("nodes.{index}."), &defaults["nodes"][0], CONTROLLED_GROUP_KEYS)
-        });
-        (0..self.listed_task_counts.len()).for_each(|index| {
-            collect_paths(
-                format!("workload.{index}."),
-                &defaults["workload"][0],
-                CONTROLLED_SOURCE_KEYS,
-            )
-        });
-        let has_labels = |index: &usize| {
-            scenario.nodes[*index].labels.keys().any(|key| !key.starts_with(TIER_LABEL))
-        };
-        paths.extend(
-            (0..scenario.nodes.len())
-                .filter(has_labels)
-                .map(|index| format!("nodes.{index}.labels")),
-        );
-        paths.extend(
-            (0..self.listed_task_counts.len())
-                .filter(|index| self.listed_task_counts[*index] > 0)
-                .map(|index| format!("workload.{index}.tasks")),
-        );
+        for index in 0..scenario.nodes.len() {
+            collect_paths(format!("nodes.{index}."), &defaults["nodes"][0], CONTROLLED_GROUP_KEYS);
+        }
+        for index in 0..self.listed_task_counts.len() {
+            let path = format!("workload.{index}.");
+            collect_paths(path, &defaults["workload"][0], CONTROLLED_SOURCE_KEYS);
+        }
+
+        for (index, group) in scenario.nodes.iter().enumerate() {
+            if group.labels.keys().any(|key| !key.starts_with(TIER_LABEL)) {
+                paths.push(format!("nodes.{index}.labels"));
+            }
+        }
+        for (index, count) in self.listed_task_counts.iter().enumerate() {
+            if *count > 0 {
+                paths.push(format!("workload.{index}.tasks"));
+            }
+        }
+
         let fault_steps: usize = self.faults.iter().map(Fault::step_count).sum();
         let has_services = !scenario.services.iter().all(is_builder_service);
         let exceeds = |list: fn(&Tier) -> &Vec<usize>| {
@@ -418,6 +420,7 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
             ..Tier::default()
         }
     };
+
     // `stages` holds the calls that a source makes.
     let needs_separate_tier =
         |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
@@ -434,6 +437,7 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
             tier.autoscaler = tier.autoscaler.or(autoscaler);
             continue;
         }
+
         let tier = Tier {
             name: source.class.clone(),
             sources: vec![index],
@@ -447,14 +451,15 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
             (&existing.workers, existing.autoscaler) == (&tier.workers, autoscaler)
                 && !needs_separate_tier(existing.sources[0])
         };
-        match tiers.iter_mut().find(can_merge).filter(|_| !needs_separate_tier(index)) {
-            Some(existing) => {
+        match tiers.iter_mut().find(can_merge) {
+            Some(existing) if !needs_separate_tier(index) => {
                 existing.sources.push(index);
                 existing.host = None;
             }
-            None => tiers.push(tier),
+            _ => tiers.push(tier),
         }
     }
+
     if tiers.is_empty() && !names.is_empty() {
         tiers.push(tier_for_selectors(&[]));
     }

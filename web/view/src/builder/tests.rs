@@ -40,6 +40,7 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
             set(&variable.path, (variable.value + 1).to_string(), variable.value.to_string())
         },
     ));
+
     if let Some(node) = system.tiers.first().and_then(|tier| tier.first_replica.clone()) {
         let fault =
             Fault { kind: FaultKind::Slow(0.375), node, from: Time(1_234), to: Some(Time(2_345)) };
@@ -49,6 +50,7 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
         // `Edit::Fault` holds the index of a fault to remove, and a fault to add.
         pairs.push([Edit::Fault(None, Some(fault)), Edit::Fault(Some(index), None)]);
     }
+
     if let Some(source) = scenario.workload.first() {
         let new = scenario.workload.len();
         pairs.extend(
@@ -56,12 +58,9 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
                 .map(|add| [add, Edit::Remove(new)]),
         );
         pairs.push([Edit::Rename(0, "renamed".to_owned()), Edit::Rename(0, source.class.clone())]);
-        pairs.extend(
-            system.tiers[0]
-                .autoscaler
-                .is_none()
-                .then(|| [true, false].map(|is_on| Edit::Autoscale(0, is_on))),
-        );
+        if system.tiers[0].autoscaler.is_none() {
+            pairs.push([true, false].map(|is_on| Edit::Autoscale(0, is_on)));
+        }
         for path in ["workload.0.service", "workload.0.arrivals"] {
             for param in system.settings_of_form(path, Lang::En).iter().skip(1) {
                 pairs.push(
@@ -81,6 +80,7 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         session.seek(Time::NEVER);
         session.fingerprint()
     };
+
     let mut tried = 0;
     let mut failures = Vec::new();
     for (index, (key, _)) in library::builtins().enumerate() {
@@ -90,6 +90,7 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         for outline in (0..system.tiers.len()).map(|tier| system.tier_outline(tier, Lang::Zh)) {
             assert!(outline.settings().next().is_some(), "{key}");
         }
+
         let before = tried;
         for [edit, opposite] in edits_with_inverses(&system) {
             // A rejected edit leaves the scenario unchanged.
@@ -104,6 +105,7 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         }
         assert!(tried > before, "{key}");
     }
+
     assert_eq!(failures, [""; 0]);
     assert!(tried > 4 * library::builtins().count(), "{tried}");
 }

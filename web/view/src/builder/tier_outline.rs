@@ -157,7 +157,9 @@ impl OutlineWriter<'_> {
         let has_tiers = self.system.scenario().has_clients() || self.system.tiers.len() > 1;
         let keys = "balance binding queue_limit queue";
         if tier.host.is_some() && has_tiers {
-            keys.split(' ').for_each(|key| self.add_of_tier(tier, key));
+            for key in keys.split(' ') {
+                self.add_of_tier(tier, key);
+            }
         } else {
             if self.system.tiers.len() > 1 {
                 self.note(Text::PanelDefaultsHint);
@@ -195,6 +197,7 @@ impl OutlineWriter<'_> {
                 let edit = Edit::Connect(source, callee);
                 writer.button("connect-", Text::PanelConnect, system.class(callee), edit);
             }
+
             let calls_others = system.calls(source).next().is_some();
             if system.is_cache(source) && !calls_others {
                 writer.note(Text::PanelReadThroughHint);
@@ -202,6 +205,7 @@ impl OutlineWriter<'_> {
             if calls_others && writer.source_with(tier, "threads").is_none() {
                 writer.add_of_source(source, "holds_worker");
             }
+
             if tier.host != Some(source) {
                 writer.button(
                     "remove-",
@@ -211,10 +215,12 @@ impl OutlineWriter<'_> {
                 );
             }
         });
+
         if let Some(host) = tier.host.filter(|it| system.scenario().workload[*it].service.is_some())
         {
             self.button("add-endpoint", Text::PanelAddEndpoint, "", Edit::AddEndpoint(host));
         }
+
         let calls = tier.sources.iter().flat_map(|source| system.calls(*source));
         let callees = self.names(&mut calls.map(|call| call.callee));
         let text = if callees.is_empty() { Text::PanelCallsNothing } else { Text::PanelCalls };

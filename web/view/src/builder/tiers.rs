@@ -47,9 +47,9 @@ fn replace_calls(config: &mut RunConfig, class: &str, replacement: &dyn Fn(Call)
 /// Adds a tier label to the node groups of `tier`, and returns the label's key.
 fn add_tier_label(scenario: &mut Scenario, tier: &Tier) -> String {
     let key = format!("{TIER_LABEL}{}", tier.name.replace(['=', ' '], "-"));
-    tier.groups.iter().for_each(|group| {
-        _ = scenario.nodes[*group].labels.insert(key.clone(), TIER_LABEL_VALUE.to_owned())
-    });
+    for group in &tier.groups {
+        scenario.nodes[*group].labels.insert(key.clone(), TIER_LABEL_VALUE.to_owned());
+    }
     key
 }
 
@@ -63,12 +63,13 @@ fn tidy_labels(scenario: &mut Scenario) {
         let is_everywhere = |key: String| nodes.iter().all(|spec| spec.labels.contains_key(&key));
         source.nodes.retain(|selector| !key_of(selector).is_some_and(is_everywhere));
     }
+
     let selected = workload.iter().flat_map(|source| &source.nodes).filter_map(key_of);
     let used_keys: Vec<_> =
         selected.chain(services.iter().flat_map(|it| it.node_selector.keys().cloned())).collect();
-    nodes.iter_mut().for_each(|spec| {
-        spec.labels.retain(|key, _| !key.starts_with(TIER_LABEL) || used_keys.contains(key))
-    });
+    for spec in nodes {
+        spec.labels.retain(|key, _| !key.starts_with(TIER_LABEL) || used_keys.contains(key));
+    }
 }
 
 /// Confines the tiers that run on every node to the present nodes, so that a new tier has its nodes
@@ -76,9 +77,9 @@ fn tidy_labels(scenario: &mut Scenario) {
 pub(super) fn pin_to_present_nodes(scenario: &mut Scenario, system: &TieredSystem) {
     for tier in system.tiers.iter().filter(|tier| tier.runs_on_every_node) {
         let selector = format!("{}={TIER_LABEL_VALUE}", add_tier_label(scenario, tier));
-        tier.sources
-            .iter()
-            .for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
+        for source in &tier.sources {
+            scenario.workload[*source].nodes = vec![selector.clone()];
+        }
     }
 }
 
@@ -113,6 +114,7 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
     if is_whole_tier {
         set_autoscaler(config, tier, false);
     }
+
     let class = system.scenario().workload[source].class.clone();
     let calls = config.additions.calls(system.scenario(), source);
     replace_calls(config, &class, &|outer| {
@@ -128,17 +130,23 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
         }
         inner
     });
+
     let (mut old, mut old_additions) = config.remove_source(source);
     let heir = config.scenario.workload.iter().position(|it| {
         it.arrivals.is_none() && calls.first().is_some_and(|call| call.class == it.class)
     });
-    if let Some(heir) = heir.filter(|_| is_whole_tier && system.graph.depths[source] == 0) {
+    if let Some(heir) = heir
+        && is_whole_tier
+        && system.graph.depths[source] == 0
+    {
         swap_clients(config, heir, &mut old, &mut old_additions);
     }
+
     let scenario = &mut config.scenario;
     scenario
         .script
         .retain(|step| step.input.intervention() != Some(Intervention::FlushCache(&class)));
+
     let others = || {
         (0..)
             .zip(&system.tiers)
@@ -174,10 +182,9 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
         .edit_source(source, |source, _| std::mem::replace(&mut source.class, new.to_owned()));
     for added in &mut config.additions.workload {
         let in_calls = added.calls.iter_mut().filter_map(|call| call.on_miss.as_mut());
-        in_calls
-            .chain(&mut added.tier)
-            .filter(|name| **name == old)
-            .for_each(|name| new.clone_into(name));
+        for name in in_calls.chain(&mut added.tier).filter(|name| **name == old) {
+            new.clone_into(name);
+        }
     }
     for step in &mut config.scenario.script {
         if step.input.intervention() == Some(Intervention::FlushCache(&old)) {
@@ -188,15 +195,15 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
         new.clone_into(&mut call.class);
         vec![call]
     });
+
     let scenario = &mut config.scenario;
     if let Some(mut autoscale) = scenario.autoscale.as_deref().cloned() {
-        autoscale
-            .services
-            .iter_mut()
-            .filter(|it| it.class == old)
-            .for_each(|it| new.clone_into(&mut it.class));
+        for scaler in autoscale.services.iter_mut().filter(|it| it.class == old) {
+            new.clone_into(&mut scaler.class);
+        }
         scenario.autoscale = Some(Shared::from(autoscale));
     }
+
     let Some(spec) = scenario.nodes.iter_mut().find(|spec| spec.name.as_ref() == Some(&old)) else {
         return;
     };
@@ -211,7 +218,9 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
         .filter(|name| is_member(name));
     let step_selectors =
         scenario.script.iter_mut().filter_map(|step| step.input.selector_mut(&is_member));
-    source_selectors.chain(step_selectors).for_each(|name| name.replace_range(..old.len(), new));
+    for name in source_selectors.chain(step_selectors) {
+        name.replace_range(..old.len(), new);
+    }
 }
 
 /// Turns autoscaling of `tier` on or off. An autoscaled tier is served by containers, one per node,
@@ -239,6 +248,7 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
             let class = quoted(&scenario.workload[source].class);
             let replicas = tier.workers.len();
             let name = existing_service.as_deref().map_or_else(|| class.clone(), quoted);
+
             if existing_service.is_none() {
                 let key = quoted(&add_tier_label(scenario, tier));
                 let cpu = scenario.nodes[group].cpu;
@@ -247,6 +257,7 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
                 );
                 scenario.services.extend(from_text(&text).ok());
             }
+
             let max = replicas.max(100);
             let text = format!(
                 "{{service: {name}, class: {class}, max: {max}, target: 70, every: 5s, down: {{window: 15s}}}}"
@@ -255,5 +266,6 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
         }
         _ => return,
     }
+
     config.scenario.autoscale = (autoscale != Autoscale::default()).then(|| autoscale.into());
 }

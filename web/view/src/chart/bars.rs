@@ -34,7 +34,9 @@ impl BarRenderer {
     }
 
     pub fn finish(self, svg: &mut SvgBuilder) {
-        self.0.iter().for_each(|(style, data)| svg.path(data, *style));
+        for (style, data) in &self.0 {
+            svg.path(data, *style);
+        }
     }
 }
 

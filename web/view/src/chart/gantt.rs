@@ -182,8 +182,11 @@ impl Gantt<'_> {
         let scale = self.scale;
         let line = Style::line(Colour::Line, 1.0);
         let ticks = self.scale.ticks();
-        ticks.iter().for_each(|(at, _)| scale.draw_vertical_line(svg, *at, line));
+        for (at, _) in &ticks {
+            scale.draw_vertical_line(svg, *at, line);
+        }
         scale.draw_axis(svg, &ticks);
+
         let mut has_outage = false;
         for row in self.rows {
             let area = self.row_area(row);
@@ -201,6 +204,7 @@ impl Gantt<'_> {
                 }
             }
         }
+
         self.draw_bars(svg, spans);
         scale.draw_vertical_line(svg, self.now, Style::line(Colour::Accent, 2.0));
         has_outage
@@ -226,6 +230,7 @@ impl Gantt<'_> {
                 std::mem::take(&mut bars).finish(svg);
                 svg.group_from(first_element, group(span));
             }
+
             // A bar that the playhead divides is labelled on its longer part.
             let is_longer = self
                 .span_area(span, (Time::ZERO, Time::NEVER))
@@ -239,10 +244,13 @@ impl Gantt<'_> {
             }
         }
         bars.finish(svg);
+
         let (_, part_end) = part;
         let colour = if part_end == Time::NEVER { Colour::Text } else { Colour::TextOnFill };
         svg.with_parent(Element::new("g").with("class", "span-names"), |svg| {
-            captions.iter().for_each(|(area, text)| caption_bar(svg, *area, colour, &[text]));
+            for (area, text) in &captions {
+                caption_bar(svg, *area, colour, &[text]);
+            }
         });
     }
 }
@@ -306,6 +314,7 @@ mod tests {
             caption: &|_| String::new(),
             wrap_bar: None,
         };
+
         let parts = |node, lane, end: Option<u64>| {
             let task = TaskId(0);
             let class = ClassId(0);
@@ -329,6 +338,7 @@ mod tests {
             };
             [(Time::ZERO, now), (now, Time::NEVER)].map(|part| chart.span_area(&span, part))
         };
+
         assert_eq!(
             parts(1, 0, Some(60)),
             [Some(Area::new(40.0, 21.0, 10.0, 8.0)), Some(Area::new(50.0, 21.0, 10.0, 8.0))]

@@ -63,6 +63,7 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
             span: self.span,
             range: (end(self.y_ticks.first()), end(self.y_ticks.last())),
         };
+
         for (value, text) in ticks() {
             let y = scale.y(*value);
             svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Line, 1.0));
@@ -74,12 +75,15 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
             scale.draw_axis(svg, self.x_ticks)
         }
         svg.text(inner.middle().0, inner.bottom() + 36.0, heading_style().centred(), self.x_name);
-        self.series.iter().for_each(|series| series.draw(svg, scale));
+
         for series in self.series {
-            series
-                .points
-                .iter()
-                .for_each(|(at, value)| series.draw_marker(svg, (scale.x(*at), scale.y(*value))));
+            series.draw(svg, scale);
+        }
+        // The markers come last, so that no line covers them.
+        for series in self.series {
+            for (at, value) in &series.points {
+                series.draw_marker(svg, (scale.x(*at), scale.y(*value)));
+            }
         }
         scale
     }

@@ -43,7 +43,9 @@ impl MetricLine {
     }
 
     fn per_second(mut self, bucket: Duration) -> Self {
-        self.values.iter_mut().for_each(|count| *count /= bucket.as_secs_f64().max(1e-9));
+        for count in &mut self.values {
+            *count /= bucket.as_secs_f64().max(1e-9);
+        }
         self
     }
 }
@@ -156,6 +158,7 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [MetricChart; 4]
         percentile_line(1, Text::P95, &latency.p95),
         percentile_line(2, Text::P99, &latency.p99),
     ];
+
     let tasks = vec![
         MetricLine::new(1, Some(Text::Waiting), &series.waiting),
         MetricLine::new(0, Some(Text::Running), &series.running),
@@ -167,6 +170,7 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [MetricChart; 4]
         values: series.completed.iter().copied().map(f64::from).collect(),
     };
     let done = vec![done.per_second(series.width)];
+
     [
         chart(Text::TasksOverTime, tasks),
         MetricChart {

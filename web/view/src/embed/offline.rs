@@ -53,6 +53,7 @@ impl OfflinePage<'_> {
             ("{{ALT}}", escape_attribute(self.title)),
             ("{{WORDS}}", transcript(self.svg).to_owned()),
         ];
+
         let mut out = String::with_capacity(template.len() + 2 * self.svg.len());
         let mut rest = template;
         for (placeholder, value) in placeholders {
@@ -63,6 +64,7 @@ impl OfflinePage<'_> {
             out += &value;
             rest = after;
         }
+
         let lines = rest.split_inclusive('\n');
         out.extend(lines.filter(|line| {
             !line.starts_with(INTERPRETER_LINE_PREFIX) || self.options.has_script()

@@ -65,6 +65,7 @@ impl MapLayout {
                 None => regions.push((*region, name, vec![index])),
             }
         }
+
         let has_names = regions.len() > 1 && regions.len() as f64 * NAME_HEIGHT <= 0.7 * height;
         let name_height = if has_names { NAME_HEIGHT } else { 0.0 };
         let total_height = |size: f64| {
@@ -78,6 +79,7 @@ impl MapLayout {
         while size > 1.0 && total_height(size) > height {
             size = if size > 8.0 { size - 1.0 } else { size - 0.25 };
         }
+
         let columns = (width / size).floor().max(1.0) as usize;
         let mut layout = Self {
             tiles: vec![Tile { id: NodeId(0), x: 0.0, y: 0.0, size }; workers.len()],

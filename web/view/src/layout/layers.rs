@@ -98,6 +98,7 @@ impl LayeredLayout {
             |layer: &[Slot]| layer.iter().map(breadth).sum::<u32>().saturating_sub(sizes.gap);
         let max_breadth =
             slots.iter().map(|layer| layer_breadth(layer)).max().unwrap_or(0).max(across);
+
         // The (along, across) coordinates of each item's corner.
         let mut corners = vec![(0, 0); items.len()];
         let mut lanes: BTreeMap<(usize, usize), Vec<(u32, u32)>> = BTreeMap::new();
@@ -120,6 +121,7 @@ impl LayeredLayout {
                 offset += breadth(slot);
             }
         }
+
         let length =
             MARGIN * 2 + (slots.len().max(1) as u32 - 1) * (along + sizes.layer_gap) + along;
         let (width, height) = sizes.orient((length, MARGIN * 2 + max_breadth));
@@ -217,16 +219,19 @@ fn slots(items: &[GraphItem], rows: usize) -> Vec<Vec<Slot>> {
         let all: Vec<Slot> = (0..items.len()).map(Slot::Box).collect();
         return all.chunks(rows).map(<[Slot]>::to_vec).collect();
     }
+
     let mut layers: Vec<Vec<Slot>> = vec![Vec::new(); count];
     for (index, item) in items.iter().enumerate() {
         layers[item.layer].push(Slot::Box(index));
         for from in &item.dependencies {
             let crossed_layers =
                 items.get(*from).map_or(item.layer, |from| from.layer + 1)..item.layer;
-            crossed_layers
-                .for_each(|layer_index| layers[layer_index].push(Slot::Lane(*from, index)));
+            for layer_index in crossed_layers {
+                layers[layer_index].push(Slot::Lane(*from, index));
+            }
         }
     }
+
     // The relative position of each slot within its layer, from 0 to 1.
     let mut positions: BTreeMap<Slot, f64> = BTreeMap::new();
     for (layer_index, layer) in layers.iter_mut().enumerate() {
@@ -249,6 +254,7 @@ fn slots(items: &[GraphItem], rows: usize) -> Vec<Vec<Slot>> {
                     / dependencies.len() as f64
             }
         };
+
         let mut preferences: Vec<(f64, Slot)> =
             layer.iter().map(|slot| (preferred_position(slot), *slot)).collect();
         preferences.order_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
@@ -280,6 +286,7 @@ fn route_edges(
         };
         let mut dependencies = item.dependencies.clone();
         dependencies.order_by_key(|from| (incoming_offset(from), *from));
+
         let count = dependencies.len() as u32;
         for (row, from) in dependencies.into_iter().enumerate() {
             let (start_along, start_across) = corners[from];
@@ -292,6 +299,7 @@ fn route_edges(
                 ]);
             }
             points.push(end);
+
             let (x, y) = sizes.orient(end);
             // In a vertical layout, edges end side by side, so each label gets its own text line.
             let raised =

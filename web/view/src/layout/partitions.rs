@@ -12,16 +12,16 @@ pub fn connected_components(view: &View) -> Vec<usize> {
         let (a, b) = (Site::Control(nodes[a].id), Site::Control(nodes[b].id));
         is_cut(view, a, b) && is_cut(view, b, a)
     };
+
     let mut groups: Vec<usize> = (0..nodes.len()).collect();
     for a in 0..nodes.len() {
         for b in a + 1..nodes.len() {
             if !are_separated(a, b) {
                 let target_group = groups[a].min(groups[b]);
                 let merged_group = groups[a].max(groups[b]);
-                groups
-                    .iter_mut()
-                    .filter(|group| **group == merged_group)
-                    .for_each(|group| *group = target_group);
+                for group in groups.iter_mut().filter(|group| **group == merged_group) {
+                    *group = target_group;
+                }
             }
         }
     }

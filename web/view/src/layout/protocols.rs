@@ -107,6 +107,7 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
             &[name, lang.translate(invariant_text(violation.invariant))],
         ));
     }
+
     lanes.iter().find_map(|lane| probe_metrics(lane).failover)?;
     let names_where = |predicate: &dyn Fn(&Frame) -> bool| {
         let chosen = names.iter().zip(lanes).filter(|(_, lane)| predicate(lane));
@@ -116,12 +117,14 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
         |lane: &Frame| unavailable_for(lane).is_some() || probe_metrics(lane).unavailable;
     let available = names_where(&|lane| !is_unavailable(lane));
     let unavailable = names_where(&is_unavailable);
+
     let outages = || lanes.iter().map(|lane| probe_metrics(lane).last_outage);
     let [shortest, longest] =
         [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(format_short_time);
     let names_with_outage = |time: &str| {
         names_where(&|lane| format_short_time(probe_metrics(lane).last_outage) == time)
     };
+
     Some(if available.is_empty() {
         lang.translate(Text::LanesNoneRecovered).to_owned()
     } else if !unavailable.is_empty() {
@@ -277,6 +280,7 @@ pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         let note = if is_current { lang.translate(Text::JustNow) } else { "" };
         Cell { is_current, note: note.to_owned(), ..text_cell(text) }
     };
+
     let cells = |row| {
         lanes
             .iter()
@@ -298,6 +302,7 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     if !lanes.iter().any(has_probe) {
         return Vec::new();
     }
+
     let measured_row = |label, cell: fn(ProbeMetrics) -> Cell| Row {
         label: lang.translate(label),
         cells: lanes.iter().map(probe_metrics).map(cell).collect(),
@@ -324,6 +329,7 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
             .unwrap_or_default();
         Cell { note, ..text_cell(format_short_time(probe_metrics(lane).total_outage)) }
     };
+
     vec![
         measured_row(Text::LongestOutage, |it| Cell {
             is_bad: it.unavailable,
@@ -368,13 +374,15 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
         .map_or(Duration::from_millis(1), |latency| latency.mean());
     let mut sentences =
         vec![lang.translate_with(Text::SameNetworkNote, &[&format_duration(latency)])];
-    let probed = scenario.compare.iter().filter(|compare| !compare.probe.is_zero());
-    sentences.extend(probed.map(|compare| {
-        lang.translate_with(
+    if let Some(compare) = &scenario.compare
+        && !compare.probe.is_zero()
+    {
+        sentences.push(lang.translate_with(
             Text::ProbeNote,
             &[&format_duration(compare.probe), &format_duration(compare.timeout)],
-        )
-    }));
+        ));
+    }
+
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
     for (control, name) in
         scenario.compared_protocols().iter().zip(protocol_names(&run.protocol_frames, lang))
@@ -389,6 +397,7 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
             }
         }
     }
+
     let format_timer = |(time, lanes): (String, Vec<_>)| {
         if lanes.len() == run.protocol_frames.len() {
             time
@@ -396,16 +405,9 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
             format!("{time} ({})", lang.join_with_and(&lanes))
         }
     };
-    sentences.push(
-        lang.translate_with(
-            Text::Timers,
-            &[&times
-                .into_iter()
-                .map(format_timer)
-                .collect::<Vec<_>>()
-                .join(lang.translate(Text::ListComma))],
-        ),
-    );
+    let timers: Vec<_> = times.into_iter().map(format_timer).collect();
+    let timers = timers.join(lang.translate(Text::ListComma));
+    sentences.push(lang.translate_with(Text::Timers, &[&timers]));
     lang.join_sentences(sentences)
 }
 

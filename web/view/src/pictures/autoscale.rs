@@ -63,6 +63,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
             (top, tiles, history)
         }
     };
+
     cards::draw(svg, &model, top);
     nodes::draw(svg, &model, tiles);
     draw_history(svg, canvas, &model, history);
@@ -96,7 +97,7 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let time_to_ready =
         view.services.iter().filter_map(|service| service.time_to_ready).reduce(f64::max);
     vec![
-        metrics.by_key("elastic_reversals").filter(|_| view.tally.arrived > 0),
+        if view.tally.arrived > 0 { metrics.by_key("elastic_reversals") } else { None },
         metrics.p99_latency(),
         bill.map(|bill| Metric::new(Text::MetricBill, Unit::Money, bill)),
         Some(Metric::count(Text::MetricRestarts, view.container_tally.restarts)),

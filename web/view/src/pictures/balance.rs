@@ -40,6 +40,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let area = canvas.area;
     let recent = RecentPicks::from_frame(canvas.frame);
     let map = map::RegionMap::from_frame(canvas.frame);
+
     let fits_metrics_card = !canvas.is_short() && (map.is_none() || !canvas.is_narrow());
     let main_area = if area.width >= 900.0
         || !canvas.is_narrow() && canvas.is_short() && map.is_none()
@@ -57,6 +58,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         charts::draw_latency_summary(svg, canvas, below);
         main_area
     };
+
     match map {
         None => {
             let (balancer_outlet, rest) = header::draw(svg, canvas, &recent, main_area);

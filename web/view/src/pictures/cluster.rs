@@ -75,6 +75,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout) -> f64 {
     let ring = layout.arrange_ring(view.control.len());
     let workers =
         layout.workers.map(|area| workers::Layout::new(canvas, area, !layout.has_columns));
+
     if layout.has_columns {
         let columns = [
             (layout.clients, Text::RingClientsHeading),
@@ -87,6 +88,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout) -> f64 {
             }
         }
     }
+
     if let Some(area) = layout.clients {
         svg.with_parent(part("clients"), |svg| clients::draw(svg, canvas, area));
     }
@@ -99,6 +101,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout) -> f64 {
     if let Some(area) = layout.logs {
         svg.with_parent(part("logs"), |svg| logs::draw(svg, canvas, area));
     }
+
     // The control plane comes last, so that Tab leads from any node to the messages and wires.
     let routes = Routes::new(layout, &ring, workers.as_ref());
     let test_id = if view.control.is_empty() { "control-plane" } else { "ring" };
@@ -116,6 +119,7 @@ fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
     obstacles.boxes.extend(leaders.map(|node| ring.crown(node.id)));
     // The button ignores the task wires, so that it stays in place when the leader changes.
     let heal_button = HealButton::place(canvas, &partition, &mut obstacles);
+
     if canvas.interaction.is_live && view.control.len() > 1 {
         svg.with_parent(test_group("ring-area").with("data-ring", ""), |svg| {
             svg.rect(ring.area, 0.0, hit_area_style());
@@ -130,6 +134,7 @@ fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
         partition.draw(svg);
         wires.draw(svg);
     });
+
     obstacles.lines.extend(partition.lines.iter().cloned());
     svg.with_parent(part("labels").with("pointer-events", "none"), |svg| {
         node_labels::draw(svg, canvas, ring, &mut obstacles);
@@ -144,6 +149,7 @@ fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
             nodes::draw(svg, canvas, ring);
         }
     });
+
     svg.with_parent(part("messages"), |svg| {
         messages::draw(svg, canvas, routes, &partition, &obstacles)
     });

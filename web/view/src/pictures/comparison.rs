@@ -55,9 +55,13 @@ impl Comparison {
         let style = TextStyle::new(13.0, COLOURS[index]).bold();
         let y = 12.0 - HEADING_HEIGHT;
         let are_too_long = self.names.iter().any(|name| text_width(style, name) > width);
-        let names = self.values.as_ref().filter(|_| are_too_long).unwrap_or(&self.names);
+        let names = match &self.values {
+            Some(values) if are_too_long => values,
+            _ => &self.names,
+        };
         draw_label(svg, (0.0, y), style, width, &names[index]);
         svg.line([0.0, y + 6.0, width, y + 6.0], Style::line(COLOURS[index], 1.5));
+
         let results_fit = names.iter().zip(&self.results).all(|(name, result)| {
             text_width(style, name) + GAP + text_width(small_style(), result) <= width
         });
@@ -109,7 +113,9 @@ fn draw_passive(svg: &mut SvgBuilder, draw: impl FnOnce(&mut SvgBuilder) -> f64)
     let height = draw(&mut scratch);
     let mut group = test_group("baseline").with("class", "baseline");
     group.children = scratch.take_elements();
-    group.children.iter_mut().for_each(make_passive);
+    for child in &mut group.children {
+        make_passive(child);
+    }
     svg.with_parent(group, |_| {});
     height
 }
@@ -122,5 +128,7 @@ fn make_passive(element: &mut Element) {
         }
         !matches!(*name, "data-touch" | "aria-label")
     });
-    element.children.iter_mut().for_each(make_passive);
+    for child in &mut element.children {
+        make_passive(child);
+    }
 }

@@ -85,6 +85,7 @@ fn draw_detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) 
         (Text::FalseAlarms, counts.false_alarms.to_string(), colour),
         (Text::DetectorMessages, format_trimmed(counts.messages, 1), Colour::Text),
     ];
+
     let has_heartbeats = model.method == DetectionMethod::Heartbeats;
     let chart = if has_heartbeats { curve::draw } else { lanes::draw_opinions };
     let area = canvas.area;
@@ -98,6 +99,7 @@ fn draw_detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) 
         chart(svg, canvas, model, upper);
         return lanes::draw_verdicts(svg, canvas, model, lower);
     }
+
     let area = draw_metrics(svg, canvas, &metrics, area);
     match (canvas.is_narrow() || is_tall, canvas.is_short()) {
         (true, true) if has_heartbeats => chart(svg, canvas, model, area),
@@ -126,6 +128,7 @@ fn draw_redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityM
         ),
         (Text::AvailabilityFormula, share(counts.formula), Colour::MutedText),
     ];
+
     let area = canvas.area;
     if area.width >= 1_000.0 && area.height >= 480.0 {
         let (upper, lower) = area.split_top(area.height * 0.53, GAP);
@@ -136,6 +139,7 @@ fn draw_redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityM
         units::draw_spare_options(svg, canvas, counts, right);
         return units::draw_history(svg, canvas, lower);
     }
+
     let area = draw_metrics(svg, canvas, &metrics, area);
     let (first, second) = match (canvas.is_narrow() || area.height >= 400.0, canvas.is_short()) {
         (true, true) => return units::draw(svg, canvas, area),
@@ -157,6 +161,7 @@ fn draw_metrics(
     let has_cards = canvas.area.height >= 480.0 && !canvas.is_narrow();
     let (row, rest) =
         area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
+
     let mut x = row.x;
     for (index, (name, value, colour)) in metrics.iter().enumerate() {
         let name = canvas.translate(*name);
@@ -172,6 +177,7 @@ fn draw_metrics(
                     [name, value, ""],
                 );
             }
+
             let value_x = x + text_width(small_style(), name) + 5.0;
             if value_x + text_width(value_style, value) <= row.right() {
                 svg.text(x, row.y + 16.0, small_style(), name);
@@ -197,6 +203,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             KEY_PARAMS.iter().find(|(detector, ..)| *detector == policy.key())?;
         return parameter_knob(lang, "detect", policy, key, presets);
     };
+
     let needed = f64::from(redundancy.needed);
     let count = scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>();
     if scenario.nodes.len() == 1
@@ -218,6 +225,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             choice,
         ));
     }
+
     if redundancy.zone_mttf.or(redundancy.region_mttf).is_some() && count > 1.0 {
         let presets: Vec<_> =
             (0..5).rev().map(|fewer| count - f64::from(fewer)).filter(|it| *it >= 1.0).collect();
@@ -230,6 +238,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         };
         return Some(Knob::numeric(lang.translate(Text::DetectorNeeded), needed, &presets, choice));
     }
+
     let current = scenario.policies.standby.as_ref().map_or("", StandbyPolicy::key);
     Some(Knob::categorical(
         lang.translate(Text::StandbyFamily),

@@ -53,6 +53,7 @@ impl RecentBars {
         let started =
             &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
         let (older, recent) = started.split_at(started.len().saturating_sub(SPANS_LOOK_BACK));
+
         let mut bars = Vec::new();
         let mut from = None;
         for span in recent.iter().rev().filter(|span| span.node.index() < nodes) {
@@ -66,11 +67,14 @@ impl RecentBars {
                     *span
                 });
             }
-            from = from.or((bars.len() == max_count).then_some(span.start));
+            if from.is_none() && bars.len() == max_count {
+                from = Some(span.start);
+            }
         }
         bars.reverse();
+
         let is_done = view.over && view.tally.running + view.tally.waiting == 0;
-        let last = recent.iter().filter_map(|span| span.end).max().filter(|_| is_done);
+        let last = if is_done { recent.iter().filter_map(|span| span.end).max() } else { None };
         let from = from.or(older.last().map(|span| span.start)).unwrap_or_default();
         Self { bars, from, now: last.unwrap_or(view.now).min(view.now) }
     }
@@ -129,7 +133,9 @@ pub fn axis_ticks(scale: Scale) -> Vec<(Time, String)> {
     let (from, to) = scale.span;
     let mut times = ticks::time_ticks(from, to, (scale.area.width / 70.0).max(2.0) as u64);
     if to.0 < SECONDS_MAX {
-        times.iter_mut().for_each(|(at, text)| *text = format_trimmed(at.as_secs_f64(), 6));
+        for (at, text) in &mut times {
+            *text = format_trimmed(at.as_secs_f64(), 6);
+        }
     }
     times
 }

@@ -51,6 +51,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             }
             _ => None,
         });
+
     disk_knob.or_else(|| repair_knob(scenario, control, lang)).or_else(|| {
         let index =
             control.entry().params.iter().position(|param| param.key == "snapshot_entries")?;
@@ -112,11 +113,16 @@ fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Opti
     if let Some(bug) = control.injected_bug().filter(|bug| *bug != COMMIT_OLD_TERM) {
         return Some(super::paxos::deliberate_bug_knob(control.key(), bug, lang));
     }
-    let control_config = (!scenario.logs.is_empty()).then(|| control.build())?;
+
+    if scenario.logs.is_empty() {
+        return None;
+    }
+    let control_config = control.build();
     let ControlPlaneConfig::Replicas { params: AnyParams::Raft(params), .. } = *control_config
     else {
         return None;
     };
+
     Some(if scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let options =
             [("none", Text::LogsKnobWithNewer), (COMMIT_OLD_TERM, Text::LogsKnobByCounting)];

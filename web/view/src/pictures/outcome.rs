@@ -119,6 +119,7 @@ impl FinalMetrics {
                     &[run_name, &format_metric(*label, value), &non_breaking(old)],
                 )
             };
+
         let differences = self.differences(earlier);
         let Metric { label, value, .. } = self.unchanged_metric(earlier);
         let unchanged_text = || {
@@ -126,6 +127,7 @@ impl FinalMetrics {
         };
         let baseline_text =
             || lang.translate_with(Text::KnobComparedWithBaseline, &[earlier_setting]);
+
         [
             differences.first().map_or_else(unchanged_text, |first| {
                 describe_change(Text::MetricChanged, setting, first)

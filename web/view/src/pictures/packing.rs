@@ -117,7 +117,10 @@ fn draw_narrow(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas, draw_schedu
 
 /// Draws the queue next to either the schedule or the bins.
 fn draw_main(svg: &mut SvgBuilder, model: &Model, area: Area, draw_schedule: Option<DrawSchedule>) {
-    let draw_schedule = draw_schedule.filter(|_| schedule::is_readable(model));
+    let draw_schedule = match draw_schedule {
+        Some(draw) if schedule::is_readable(model) => Some(draw),
+        _ => None,
+    };
     let as_schedule = draw_schedule.is_some();
     let share = if model.nodes.len() == 1 && !as_schedule { 0.4 } else { 0.17 };
     let (queue, rest) =

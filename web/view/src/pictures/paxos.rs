@@ -78,11 +78,13 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     if let Some(bug) = control.injected_bug() {
         return Some(deliberate_bug_knob(control.key(), bug, lang));
     }
+
     let ControlPlaneConfig::Replicas { params: AnyParams::Paxos(params), .. } = *control.build()
     else {
         return None;
     };
     let [min_timeout, max_timeout] = params.common.timeout;
+
     let mut starts =
         scenario.script.iter().enumerate().filter_map(|(index, step)| match &step.input {
             Input::Timeout(name) => Some((index, step.at, name)),
@@ -112,6 +114,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             ));
         }
     }
+
     let choice = |wait: f64| {
         let wait = Duration(wait as u64);
         let label = lang.translate_with(

@@ -67,12 +67,12 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let has_deadlines = view.metrics.all.due > 0;
     let has_priorities = view.queue_policy.key == "priority";
     vec![
-        metrics.labelled(Text::MetricMissedDeadlines, "missed").filter(|_| has_deadlines),
+        if has_deadlines { metrics.labelled(Text::MetricMissedDeadlines, "missed") } else { None },
         // Priorities can starve a task, which the longest wait shows best.
-        metrics.longest_wait().filter(|_| has_priorities),
+        if has_priorities { metrics.longest_wait() } else { None },
         metrics.by_key("wait_mean"),
         metrics.labelled(Text::MetricResponse, "response_mean"),
-        metrics.longest_wait().filter(|_| !has_priorities),
+        if has_priorities { None } else { metrics.longest_wait() },
         metrics.task_time(Text::MetricWeightedTurnaround, view.metrics.all.weighted_turnaround),
         Some(Metric::count(Text::MetricPreemptions, view.tally.preempted)),
     ]

@@ -124,6 +124,7 @@ fn update_faults(frame: &Frame, faults: &mut Vec<Fault>, event: &Event) {
         }
         _ => return,
     };
+
     if let Some(last) =
         faults.iter_mut().rev().take(FAULT_SEARCH_MAX).find(|fault| fault.node == node)
     {

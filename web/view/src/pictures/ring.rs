@@ -54,6 +54,7 @@ fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.draw)(svg, canvas) };
+
     let area = canvas.area;
     let recent = RecentPicks::from_frame(canvas.frame);
     let is_portrait = area.width < 1.3 * area.height;
@@ -63,6 +64,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         area.split_left((area.width * 0.47).min(area.height * 1.35).round(), GAP)
     };
     draw_owners(svg, canvas, &owners, &recent, main);
+
     let (first, second) = if side.height >= 340.0 {
         side.split_top((side.height * 0.56).round(), GAP)
     } else if side.width >= 600.0 {
@@ -77,6 +79,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     } else {
         (rows::draw, loads::draw)
     };
+
     for (draw_content, area) in
         [(upper, first), (lower, second)].into_iter().filter(|(_, area)| area.width > 0.0)
     {
@@ -131,6 +134,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             Some(balancer_knob(scenario, lang, Text::RingKnobMethod, &keys::HASHING_BALANCERS[..6]))
         });
     };
+
     let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
     if nodes >= 3 && scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let choice = |count: f64| {
@@ -143,6 +147,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             choice,
         ));
     }
+
     let partitioners = owners::PARTITIONERS;
     let (current, _) = owners::key_and_label(sharding.partitioner);
     let name = |key: &str| {

@@ -51,7 +51,9 @@ impl RenderedPicture {
         // Colours are written as CSS variables.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
         let mut drawn = Self { height: draw(&mut svg), ..Self::default() };
-        svg.take_elements().iter().for_each(|element| drawn.read(element, (0.0, 0.0), ""));
+        for element in svg.take_elements() {
+            drawn.read(&element, (0.0, 0.0), "");
+        }
         drawn
     }
 
@@ -78,6 +80,7 @@ impl RenderedPicture {
             x += offset[0];
             y += offset[1];
         }
+
         let item_key = element.attribute("data-key");
         self.items.extend(item_key.map(|key| (key.to_owned(), (x, y))));
         if element.name == "text" {
@@ -97,7 +100,10 @@ impl RenderedPicture {
             );
             self.texts.push((element.text.clone(), area.inset(0.5, 0.5), key.to_owned()));
         }
-        element.children.iter().for_each(|child| self.read(child, (x, y), item_key.unwrap_or(key)));
+
+        for child in &element.children {
+            self.read(child, (x, y), item_key.unwrap_or(key));
+        }
     }
 
     pub fn layout_errors(&self, [width, height]: [f64; 2]) -> Vec<String> {
@@ -114,20 +120,19 @@ impl RenderedPicture {
                 self.texts[..index].iter().find(|(_, other, _)| other.overlaps(*area));
             errors.extend(overlapping.map(|(other, ..)| format!("{text:?} meets {other:?}")));
         }
+
         for (index, (key, _)) in self.items.iter().enumerate() {
-            errors.extend(
-                self.items[..index]
-                    .iter()
-                    .any(|(other, _)| other == key)
-                    .then(|| format!("two of {key}")),
-            );
+            if self.items[..index].iter().any(|(other, _)| other == key) {
+                errors.push(format!("two of {key}"));
+            }
         }
-        errors.extend(
-            (!(5..=ELEMENTS_MAX).contains(&self.elements))
-                .then(|| format!("{} elements", self.elements)),
-        );
-        errors
-            .extend((self.height > 1.35 * height).then(|| format!("{} pixels high", self.height)));
+
+        if !(5..=ELEMENTS_MAX).contains(&self.elements) {
+            errors.push(format!("{} elements", self.elements));
+        }
+        if self.height > 1.35 * height {
+            errors.push(format!("{} pixels high", self.height));
+        }
         errors
     }
 }
@@ -185,6 +190,7 @@ pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
                 );
             }
         });
+
         let mut fresh = self::player(key);
         if kind == PictureKind::System {
             // The chart of a system keeps all that has been simulated.
@@ -193,10 +199,11 @@ pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
         fresh.seek(Time::ZERO);
         let [rewound, fresh] = [player, fresh]
             .map(|mut player| RenderedPicture::render(&player.frame(), Lang::En, DESKTOP_SIZE));
-        scenario_errors.extend(
-            (rewound != fresh).then(|| "the start is drawn otherwise after rewinding".to_owned()),
-        );
+        if rewound != fresh {
+            scenario_errors.push("the start is drawn otherwise after rewinding".to_owned());
+        }
         scenario_errors.extend(first.layout_errors(DESKTOP_SIZE));
+
         let name = key.trim().lines().take(2).collect::<Vec<_>>().join(" ");
         errors.extend(scenario_errors.into_iter().take(5).map(|fault| format!("{name}: {fault}")));
     }
@@ -219,10 +226,9 @@ fn text_errors(frame: &Frame) -> Vec<String> {
         {
             errors.push(format!("the caption {:?}", caption.text));
         }
-        errors.extend(
-            (!(1..=40).contains(&description.len()))
-                .then(|| format!("{} sentences", description.len())),
-        );
+        if !(1..=40).contains(&description.len()) {
+            errors.push(format!("{} sentences", description.len()));
+        }
     }
     errors
 }

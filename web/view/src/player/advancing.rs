@@ -20,12 +20,14 @@ impl Player {
         let simulated = speed.to_simulated(elapsed, &mut self.carry);
         let simulated =
             self.pace.map_or(simulated, |pace| simulated.min(pace.to_simulated(elapsed)));
+
         // The run waits for its lanes, so that they are never shown at different times.
         if !self.catch_up(&mut is_out_of_time) {
             self.cannot_keep_up = !self.is_behind_playhead();
             self.carry = TimeRemainder::default();
             return;
         }
+
         let target_cue = self.target_cue.unwrap_or(Time::NEVER);
         let to = (self.session.borrow().now() + simulated).min(limit).min(target_cue);
         let has_pace_ended = self.simulate_until(to, &mut is_out_of_time);
@@ -33,6 +35,7 @@ impl Player {
             self.set_playing(false);
         }
         self.cannot_keep_up |= !self.catch_up(&mut is_out_of_time);
+
         self.playing &= !self.is_over();
         let has_violation = self.session.borrow().world().violation().is_some()
             || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation);
@@ -40,6 +43,7 @@ impl Player {
             self.playing = false;
             self.stopped_at_violation = true;
         }
+
         if has_pace_ended {
             // Building a frame sets the pace, and the caller may not build one before advancing.
             self.frame();
@@ -53,6 +57,7 @@ impl Player {
         let steps = if self.pace.is_some() { 1 } else { BATCH_STEPS };
         let mut has_pace_ended = false;
         self.cannot_keep_up = false;
+
         loop {
             let first = session.world().next_seq();
             let advanced = if !self.stop_conditions.is_empty() {
@@ -62,6 +67,7 @@ impl Player {
             } else {
                 AdvanceOutcome::Paused
             };
+
             let next = session.world().next_seq();
             let mut events = session.trace().since(first).take_while(|event| event.seq < next);
             if self.pace.is_some_and(|pace| events.any(|event| pace.ends_at(event))) {
@@ -73,6 +79,7 @@ impl Player {
                 self.stop_hit = condition.map(|condition| (condition.text().to_owned(), hit.event));
                 self.playing = false;
             }
+
             if advanced != AdvanceOutcome::Paused {
                 return has_pace_ended;
             }

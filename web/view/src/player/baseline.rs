@@ -71,7 +71,7 @@ impl Player {
     /// runs differ in more than one setting.
     pub(super) fn active_baseline(&self) -> Option<&Self> {
         let is_comparable = self.lookahead.is_some() && self.session.borrow().inputs().is_empty();
-        self.baseline.as_deref().filter(|_| is_comparable)
+        if is_comparable { self.baseline.as_deref() } else { None }
     }
 
     /// Returns the baseline's frame at the playhead.

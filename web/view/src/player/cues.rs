@@ -64,12 +64,14 @@ impl Player {
         let cues = self.cues.as_mut()?;
         let mut session = self.session.borrow_mut();
         let mut stop_conditions = self.stop_conditions.clone();
+
         let found = loop {
             cues.update(session.revision(), session.trace());
             let next_time = cues.next_time(now);
             if next_time.is_some() && stop_conditions.is_empty() {
                 break next_time;
             }
+
             match session.advance_until(
                 next_time.unwrap_or(Time::NEVER),
                 BATCH_STEPS,
@@ -95,6 +97,7 @@ impl Player {
                 }
             }
         };
+
         session.seek(now);
         // Drop the fraction of a microsecond that playback carries from frame to frame.
         self.carry = TimeRemainder::default();

@@ -47,9 +47,10 @@ impl NotableTimes {
                     .flat_map(|span| [span.start, span.end.unwrap_or(span.start)]),
             );
         }
+
         let has_only_tasks =
             final_frame.view.control.is_empty() && final_frame.view.services.is_empty();
-        let arrival = final_frame.timeline.arrival(TaskId(0)).filter(|_| has_only_tasks);
+        let arrival = if has_only_tasks { final_frame.timeline.arrival(TaskId(0)) } else { None };
         let opening = arrival.map_or(Time::ZERO, |(_, at, _)| at).min(turning_time);
         switchyard_api::order::sort_by_key(&mut times, |at| (at.0, 0));
         Self { first_activity: opening, times }
@@ -95,13 +96,17 @@ impl Player {
             && !self.is_speed_chosen
             && slowed == self.speed
             && session.inputs().is_empty();
+        if !may_fast_forward {
+            return (slowed, Time::NEVER);
+        }
+
         // Once this run is over, playback goes on only for the highlights of its baseline.
-        let watched = self.active_baseline().filter(|_| session.is_over()).unwrap_or(self);
-        let final_frame = watched
-            .lookahead
-            .as_ref()
-            .and_then(|ahead| ahead.final_frame.as_ref())
-            .filter(|_| may_fast_forward);
+        let watched = match self.active_baseline() {
+            Some(baseline) if session.is_over() => baseline,
+            _ => self,
+        };
+        let final_frame =
+            watched.lookahead.as_ref().and_then(|lookahead| lookahead.final_frame.as_ref());
         final_frame
             .and_then(|(_, highlights)| highlights.speed(session.now(), slowed))
             .unwrap_or((slowed, Time::NEVER))

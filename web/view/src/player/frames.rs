@@ -27,6 +27,7 @@ impl Player {
         if self.protocols.is_some() || self.session.borrow().scenario().compare.is_some() {
             self.sync_protocols();
         }
+
         let session = self.session.borrow();
         let script = &session.scenario().script;
         self.timeline.catch_up(session.revision(), session.trace(), [script, session.inputs()]);
@@ -40,6 +41,7 @@ impl Player {
             None if self.is_sandbox => self.slow_motion.stop(),
             None => self.slow_motion.observe(&view, &self.timeline),
         }
+
         let compared_state = session.compared_branch().and_then(|branch| {
             let revision = session.revision_of(branch)?;
             self.compared_timeline.catch_up(
@@ -54,6 +56,7 @@ impl Player {
                 diff_views(&view, compared_view)
             }),
         );
+
         let simulated_until = session.simulated_until();
         let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
         let system_end = system.as_ref().and_then(|system| Some(system.run.end.as_ref()?.view.now));
@@ -65,6 +68,7 @@ impl Player {
             until if self.timeline_grows => until.min(ticks::doubling_end(simulated_until)),
             until => until,
         };
+
         let data = FrameData {
             // The side tells the pictures of a side-by-side comparison apart.
             side: StageSide::Current,
@@ -103,6 +107,7 @@ impl Player {
             system,
             session: Rc::clone(&self.session),
         };
+
         let compared = compared_state.map(|(branch, revision, view)| ComparedBranch {
             frame: Frame(Rc::new(FrameData {
                 revision,
@@ -116,6 +121,8 @@ impl Player {
         let protocol_frames =
             self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
         let mut frame = Frame(Rc::new(FrameData { compared, protocol_frames, ..data }));
+
+        // The pace depends on the finished frame, whose speed it then limits.
         self.pace = Pace::for_frame(&frame, self.is_sandbox);
         if let Some((pace, data)) = self.pace.zip(Rc::get_mut(&mut frame.0)) {
             data.speed = data.speed.min(pace.speed());

@@ -17,12 +17,14 @@ impl Player {
         self.cannot_keep_up = false;
         self.stopped_at_violation = false;
         self.slow_motion.reset();
+
         // Drop the side runs: those of compared policies, the one simulated ahead, and the one from
         // before a setting was changed.
         self.race_lanes = None;
         self.lookahead = None;
         self.baseline = None;
         self.recordings.clear();
+
         self.is_sandbox = sandbox::is_sandbox(self.session.borrow().scenario());
         self.set_auto_speed();
         self.stop_hit = None;
@@ -31,6 +33,7 @@ impl Player {
         self.link_fingerprints = None;
         // The presentation's cues (key moments) will be collected again for the new run.
         self.cues = None;
+
         // Drop stop conditions that use names which the new scenario lacks.
         let session = self.session.borrow();
         self.picture_kind = switchyard_api::subject::PictureKind::from_scenario(session.scenario());
@@ -119,6 +122,7 @@ impl Player {
         self.playing = false;
         self.seek_target = None;
         self.carry = TimeRemainder::default();
+
         let mut session = self.session.borrow_mut();
         let recorded =
             if forward { session.next_simulated_event(kind) } else { session.previous_event(kind) };
@@ -128,6 +132,7 @@ impl Player {
             }
             return recorded;
         }
+
         let start_time = session.now();
         let mut watch = Watch::new([Predicate::on_event(kind)]);
         loop {

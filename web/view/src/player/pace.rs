@@ -39,6 +39,7 @@ impl Pace {
         if !frame.is_speed_auto || step.is_none() && !is_sandbox && !awaits_write {
             return None;
         }
+
         let is_idle = is_sandbox && step.is_none() && frame.effective_leader().is_some();
         let base_rate = match step {
             Some(
@@ -52,12 +53,14 @@ impl Pace {
             _ if is_idle => IDLE_RATE,
             _ => Duration(frame.chosen_speed.simulated_micros(1)),
         };
+
         let moving = frame.view.messages.iter().filter(|it| !it.lost && it.due != Time::NEVER);
         let rates = moving.filter_map(|message| {
             let followed = step.and_then(|step| followed_time(frame, step, message));
-            let other = is_sandbox.then(|| sandbox_time(frame, message)).flatten();
+            let other = if is_sandbox { sandbox_time(frame, message) } else { None };
             Some(rate_for(message.due.since(message.sent), followed.max(other)?))
         });
+
         let is_replicating = matches!(
             step,
             Some(TaskStep::Replicating(_) | TaskStep::Proposing | TaskStep::Confirming)

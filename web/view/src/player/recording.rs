@@ -153,7 +153,8 @@ impl Recording {
         if Arc::ptr_eq(history.window_at(Time::NEVER), self.run.history.window_at(Time::NEVER)) {
             return;
         }
-        let finished = self.world.take_if(|_| history.is_complete);
+
+        let finished = if history.is_complete { self.world.take() } else { None };
         let goals = self.run.goals.clone();
         let end = finished.map(|world| RunEnd {
             goal_shares: goals.iter().map(|it| world.share_within(&it.metric, it.max)).collect(),
@@ -161,7 +162,12 @@ impl Recording {
             world: *world,
         });
         let explain = |goal: &Goal| Some((goal.metric.clone(), explain_miss(&history, goal)?));
-        let misses = goals.iter().filter(|_| history.is_complete).filter_map(explain).collect();
+        let misses = if history.is_complete {
+            goals.iter().filter_map(explain).collect()
+        } else {
+            Default::default()
+        };
+
         self.run =
             Rc::new(SystemRun { config: Rc::clone(&self.run.config), goals, history, end, misses });
         self.diagnosis = None;

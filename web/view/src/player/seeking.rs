@@ -44,8 +44,11 @@ impl Player {
     /// Returns where the run differs from the shared one, and the engine version that shared it.
     /// The check is made only once, on reaching the link's time.
     pub fn take_divergence(&mut self) -> Option<(ReplayDivergence, String)> {
-        let LinkFingerprints { at, hash, marks, engine } =
-            self.link_fingerprints.take_if(|_| self.seek_target.is_none())?;
+        if self.seek_target.is_some() {
+            return None;
+        }
+
+        let LinkFingerprints { at, hash, marks, engine } = self.link_fingerprints.take()?;
         let session = self.session.borrow();
         let has_arrived = session.now() == at || session.now() < at && session.is_over();
         (has_arrived && hash != session.fingerprint().value())

@@ -151,7 +151,9 @@ pub fn with_builtin(policies: &Policies, role: Role, key: &str) -> Option<Polici
     let mut json = serde_json::to_value(policies).ok()?;
     let fields = json.as_object_mut()?;
     fields.remove(role.key());
-    fields.extend((!key.is_empty()).then(|| (role.key().to_owned(), key.into())));
+    if !key.is_empty() {
+        fields.insert(role.key().to_owned(), key.into());
+    }
     from_text(&json.to_string()).ok()
 }
 
@@ -224,22 +226,25 @@ impl PolicyComparison {
                 self.rows.remove(index);
                 continue;
             };
+
             if session.advance(Time::NEVER, BATCH_STEPS) || session.is_over() {
                 let outcome = outcome(&session, self.role);
                 let is_fcfs = self.role == Role::Queue
                     && self.rows[index].policy == ComparedPolicy::Builtin("fcfs");
-                let best = is_fcfs.then(|| optimum(&session, &outcome)).flatten();
-                self.rows.extend(best.map(|best| Row {
-                    policy: ComparedPolicy::Optimum,
-                    outcome: Some(best),
-                    config,
-                }));
+                if is_fcfs && let Some(best) = optimum(&session, &outcome) {
+                    self.rows.push(Row {
+                        policy: ComparedPolicy::Optimum,
+                        outcome: Some(best),
+                        config,
+                    });
+                }
                 self.rows[index].outcome = Some(outcome);
             } else if steps >= STEPS_MAX {
                 self.rows[index].outcome = Some(Outcome::TooLong);
             } else {
                 self.running = Some((session, steps + BATCH_STEPS));
             }
+
             if is_out_of_time() {
                 break;
             }
@@ -260,7 +265,7 @@ fn outcome(session: &Session, role: Role) -> Outcome {
     let is_small = role == Role::Queue && view.tally.arrived <= JOBS_MAX as u64;
     Outcome::Done {
         values,
-        bars: is_small.then(|| bars(session)).flatten().unwrap_or_default(),
+        bars: if is_small { bars(session).unwrap_or_default() } else { Vec::new() },
         work: WorkCounts::from_view(&view),
     }
 }
@@ -309,6 +314,7 @@ fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
     {
         return None;
     }
+
     let mut jobs = Vec::new();
     let mut free_at = Time::ZERO;
     for bar in bars {
@@ -319,6 +325,7 @@ fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
         jobs.push(Job { release: detail.task.arrival, length: bar.end.since(bar.start) });
         free_at = bar.end;
     }
+
     let starts =
         min_wait_start_times(&jobs).filter(|starts| starts.len() as u64 == view.tally.arrived)?;
     let waits = || starts.iter().zip(&jobs).map(|(start, job)| start.since(job.release));

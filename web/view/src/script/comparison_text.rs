@@ -76,7 +76,7 @@ impl PolicyComparison {
         // The metrics depend on the script's role: the kind of policy that it replaces.
         let text = |value| format_value(&comparison_metrics(self.role)[index], value);
         let eligible_value =
-            |row: &Row| row.value(index).filter(|_| self.unfinished_work(row).is_none());
+            |row: &Row| if self.unfinished_work(row).is_none() { row.value(index) } else { None };
         let best = self.rows.iter().filter_map(eligible_value).reduce(f64::min).map(text);
         eligible_value(row).is_some_and(|value| Some(text(value)) == best)
             && self.rows.iter().any(|other| eligible_value(other).map(text) != best)
@@ -84,8 +84,11 @@ impl PolicyComparison {
 
     /// Returns a sentence on how the script performed, or `None` until all runs have finished.
     pub fn summary_sentence(&self, lang: Lang) -> Option<String> {
-        let script_row =
-            self.rows.first().filter(|_| self.rows.iter().all(|row| row.outcome.is_some()))?;
+        if self.rows.iter().any(|row| row.outcome.is_none()) {
+            return None;
+        }
+
+        let script_row = self.rows.first()?;
         match &script_row.outcome {
             Some(Outcome::Halted(fault)) => {
                 return Some(
@@ -106,6 +109,7 @@ impl PolicyComparison {
                 &[&format_trimmed(work.undone, 0), &format_trimmed(work.offered, 0)],
             ));
         }
+
         let name = |row: &Row| row.policy.name(self.role, lang);
         let builtin = || {
             self.rows.iter().filter(|row| {
@@ -117,6 +121,7 @@ impl PolicyComparison {
         {
             return Some(lang.translate_with(Text::BenchmarkSame, &[name(equal_row)]));
         }
+
         // Compare with the second built-in policy, or with the only one.
         let rival = builtin().take(2).last()?;
         let changes =

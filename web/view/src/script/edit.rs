@@ -91,6 +91,7 @@ pub fn error_range(source: &str, error: &ScriptError) -> Option<Range<usize>> {
         .char_indices()
         .nth((error.column as usize).saturating_sub(1))
         .map_or(line.len(), |(offset, _)| offset);
+
     let (offset, length) = match &error.fix {
         Some((misspelled, _)) => {
             let joins = |left: &str, right: &str| {

@@ -40,7 +40,9 @@ pub fn tokenise_lines(source: &str) -> Vec<Vec<Token<'_>>> {
             if index > 0 {
                 lines.push(std::mem::take(&mut line));
             }
-            line.extend((!text.is_empty()).then_some(Token { kind, text }));
+            if !text.is_empty() {
+                line.push(Token { kind, text });
+            }
         }
         rest = &rest[length..];
     }

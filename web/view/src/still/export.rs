@@ -166,6 +166,7 @@ fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io:
     let config = session.to_config();
     let mut world =
         World::from_config(&config).map_err(|problem| io::Error::other(problem.to_string()))?;
+
     let mut out = Vec::new();
     match data {
         DataExport::Events => {
@@ -205,6 +206,7 @@ fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io:
             };
         }
     }
+
     String::from_utf8(out).map_err(io::Error::other)
 }
 

@@ -27,6 +27,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
         );
         return TOP + 40.0;
     }
+
     let (window, mut spans) = visible_spans(frame, session.spans());
     let rows = rows(&frame.view.workers, &spans);
     spans.retain(|span| span.start < now);
@@ -40,6 +41,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     let scale = Scale::new(area, (window.from, window.to.min(now).max(window.from + Duration(1))));
     let caption = &|span: &Span| frame.task_name(span.task);
     let chart = Gantt { scale, rows: &rows, now, known_until: now, caption, wrap_bar: None };
+
     let mut legend = Legend::new();
     let has_downtime = chart.draw(svg, frame, &spans);
     if has_downtime {
@@ -50,6 +52,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
         let y = chart.row_area(row).middle().1 + 4.2;
         svg.text(area.x - 10.0, y, TextStyle::new(12.0, Colour::Text).right_aligned(), &name);
     }
+
     for span in spans {
         let phase = span.stretch;
         if span.outcome == Outcome::Lost {
@@ -63,6 +66,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
             add_to_legend(&mut legend, lang, Symbol::BlockedOnIo(span.class.0), Text::DoingIo);
         }
     }
+
     let mut full_legend = legend::class_legend(frame, lang);
     let y = area.bottom() + 30.0;
     full_legend.extend(legend);

@@ -26,6 +26,7 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
     let ring_width = (column_width - 12.0).min(RING_WIDTH_MAX);
     let ring_height = ring_width * RING_ASPECT;
     let canvas_width = ring_width.max(RING_WIDTH_MIN);
+
     for (index, (frame, name)) in
         frames.iter().zip(protocols::protocol_names(frames, lang)).enumerate()
     {
@@ -47,6 +48,7 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
         let area = Area::new(left(index), 60.0, ring_width, ring_height);
         draw_fitted(svg, Picture::RING_ONLY, &canvas, area);
     }
+
     let mut y = 68.0 + ring_height;
     for row in rows(frames, lang) {
         svg.line([MARGIN, y, width - MARGIN, y], Style::line(Colour::Line, 1.0));
@@ -73,6 +75,7 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
         }
         y += height + 8.0;
     }
+
     y + draw_wrapped_text(
         svg,
         [MARGIN, y],

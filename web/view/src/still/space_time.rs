@@ -62,6 +62,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     let readable =
         span_indexes.map(read_window).find(|(_, contents)| contents.lines.len() <= LINES_MAX);
     let (window, contents) = readable.unwrap_or_else(|| read_window(0));
+
     let mut classes = TaskClasses::default();
     classes.update(frame);
     let lane_height = (420.0 / rows.participants.len().max(1) as f64).clamp(14.0, 34.0);
@@ -76,6 +77,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
         left: MARGIN + NAMES_WIDTH,
         right: width - MARGIN,
     };
+
     picture.draw_background(svg, lang);
     let mut legend = Legend::new();
     for interval in &picture.intervals {
@@ -85,6 +87,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     for dot in contents.dots.iter().filter(|dot| dot.at >= window.from && dot.at <= now) {
         picture.draw_event(svg, dot);
     }
+
     let bottom = TOP + lane_height * picture.rows.participants.len() as f64;
     svg.line([picture.right, TOP, picture.right, bottom], Style::line(Colour::Accent, 1.5));
     legend.extend(legend::class_legend(frame, lang));
@@ -110,6 +113,7 @@ impl SpaceTimeDiagram<'_> {
             let x = x.clamp(self.left + 14.0, self.right - 14.0);
             svg.text(x, TOP - 10.0, TextStyle::new(11.0, Colour::MutedText).centred(), &label);
         }
+
         let is_unreplicated = self.frame.view.control.is_empty();
         for (row, owner) in self.rows.participants.iter().enumerate() {
             let name = match *owner {
@@ -144,6 +148,7 @@ impl SpaceTimeDiagram<'_> {
         if right <= left {
             return;
         }
+
         let y = self.y(interval.row);
         let vocabulary = Vocabulary::from_view(&self.frame.view, lang);
         let bar = |fraction: f64| {
@@ -154,6 +159,7 @@ impl SpaceTimeDiagram<'_> {
                 self.lane_height * fraction,
             ]
         };
+
         match interval.state {
             NodeActivity::Role(term, Role::Leader) => {
                 svg.rect(bar(0.78), 3.0, Style::fill(Colour::for_term(term)).fill_opacity(0.3));
@@ -199,6 +205,7 @@ impl SpaceTimeDiagram<'_> {
                 svg_number(x2),
                 svg_number(y2)
             ));
+
             let length = ((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1)).sqrt();
             if line.lost && is_end_visible {
                 lost.push([x2, y2]);
@@ -216,19 +223,11 @@ impl SpaceTimeDiagram<'_> {
                 heads.entry(stroke.colour).or_default().push_str(&head);
             }
         }
-        for (
-            Stroke {
-                colour,
-                width_quarter_pixels: width,
-                opacity_percent: opacity,
-                is_dashed: dashed,
-            },
-            path_data,
-        ) in &strokes
-        {
-            let style =
-                Style::line(*colour, f64::from(*width) / 4.0).opacity(f64::from(*opacity) / 100.0);
-            svg.path(path_data, if *dashed { style.dash("4 3") } else { style });
+
+        for (stroke, path_data) in &strokes {
+            let style = Style::line(stroke.colour, f64::from(stroke.width_quarter_pixels) / 4.0)
+                .opacity(f64::from(stroke.opacity_percent) / 100.0);
+            svg.path(path_data, if stroke.is_dashed { style.dash("4 3") } else { style });
         }
         for (colour, path_data) in &heads {
             svg.path(path_data, Style::fill(*colour));

@@ -76,20 +76,15 @@ const FIRST_ROUTINE_RANK: usize = 13;
 pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
     let mut by_rank: [Vec<(Time, Seq)>; RANK_COUNT] = Default::default();
     for Event { seq, at, kind: event_kind, .. } in trace.until(end) {
-        let adjust_rank = |rank: usize| {
-            if rank == FIRST_ELECTION_RANK && !by_rank[FIRST_ELECTION_RANK].is_empty() {
-                FIRST_ELECTION_RANK + 1
-            } else {
-                rank
-            }
-        };
-        if let Some(rank) = event_rank(event_kind)
-            .map(adjust_rank)
-            .filter(|rank| by_rank[*rank].len() < PER_KIND_MAX)
-        {
+        let Some(mut rank) = event_rank(event_kind) else { continue };
+        if rank == FIRST_ELECTION_RANK && !by_rank[rank].is_empty() {
+            rank += 1;
+        }
+        if by_rank[rank].len() < PER_KIND_MAX {
             by_rank[rank].push((*at, *seq));
         }
     }
+
     let mut times = BTreeSet::new();
     let mut chosen = BTreeSet::new();
     for round in 0..PER_KIND_MAX {

@@ -26,6 +26,7 @@ pub fn transcript(
     let mut sentences = vec![caption];
     // The protocol rules that the scenario breaks on purpose.
     sentences.extend(super::broken_rules(frame, lang));
+
     match request.kind {
         FigureKind::Stage | FigureKind::TopicPicture => match request.kind.picture(frame) {
             Some(picture) => {
@@ -53,6 +54,7 @@ pub fn transcript(
             }
         }
     }
+
     let full_stop = lang.translate(Text::FullStop);
     let sentence = |text: &String| {
         if text.ends_with(['.', '。', '?', '？', '!', '！']) {

@@ -152,6 +152,7 @@ fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
         return StageCaption { text: narrate(frame, lang).text, detail: String::new() };
     }
+
     let trace = frame.trace();
     let max_age = caption_duration(frame);
     let past = trace.until(frame.view.next).rev().take(EVENT_WINDOW);
@@ -159,6 +160,7 @@ fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
     let notable_event = recent
         .find(|event| leadership_node(event).is_some() || is_notable(event))
         .filter(|event| leadership_node(event).is_none());
+
     let is_contested = frame.leader().is_none() && frame.view.control.iter().any(is_candidate);
     match notable_event {
         Some(event) if !(is_contested || is_worker_event(event) && is_election_fresh(frame)) => {
@@ -225,11 +227,13 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     if frame.view.control.len() < 2 {
         return None;
     }
+
     let trace = frame.trace();
     let past = || trace.until(frame.view.next).rev().take(EVENT_WINDOW);
     let (node, event) =
         past().find_map(|event| Some((frame.replica(leadership_node(event)?)?, event)))?;
     let since = || past().take_while(|later| later.seq > event.seq);
+
     let caption = match event.kind {
         _ if !still_holds(frame, node, event) => match latest_vote_refusal(since(), node.id) {
             Some(refusal) if is_participating(node) && has_lost(frame, node, event) => {
@@ -259,9 +263,10 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
         _ => {
             // An event has a milestone if it is a consensus decision with a protocol-independent
             // meaning.
-            let last = since()
-                .take_while(|_| frame.leader().is_none())
-                .find(|later| later.kind.milestone().is_some());
+            let last = match frame.leader() {
+                Some(_) => None,
+                None => since().find(|later| later.kind.milestone().is_some()),
+            };
             let detail = last.map_or_else(
                 || task_summary(frame, lang),
                 |last| event_headline(frame, lang, last),
@@ -336,6 +341,7 @@ fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Even
         ),
         None => lang.translate_with(Text::CaptionCampaigns, &[&node.name]),
     };
+
     let supporters = format_names(frame, lang, &counted_voters(past(), node.id));
     let needed = (node.replica.membership.voters.len() / 2 + 1).to_string();
     let detail =

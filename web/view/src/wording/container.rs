@@ -16,6 +16,7 @@ pub fn describe_container_event(frame: &Frame, lang: Lang, kind: &EventKind) -> 
     let node_name = |id: NodeId| frame.node_name(id);
     let service_name = |id: ServiceId| frame.service_name(id);
     let fill_template = |text: Text, values: &[&str]| lang.translate_with(text, values);
+
     Some(match *kind {
         EventKind::ContainerCreated { container, service, version, .. } => fill_template(
             Text::EventContainerCreated,

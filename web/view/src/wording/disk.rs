@@ -18,6 +18,7 @@ pub(super) fn describe_disk_event(
     let describe_result = |text, node, task| {
         lang.translate_with(text, &[&frame.node_name(node), &frame.task_name(task)])
     };
+
     match event {
         DiskEvent::EntryCorrupted { index } => describe_entry(Text::EventEntryCorrupted, index, ""),
         DiskEvent::EntryMisread { index } => describe_entry(Text::EventEntryMisread, index, ""),

@@ -23,15 +23,18 @@ const FINDINGS_MAX: usize = 2;
 pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     // The session's progress describes only the run being played. The frames of runs shown beside
     // it share the session but have their own views.
-    let unfinished = (frame.side == StageSide::Current)
-        .then(|| frame.session().world().progress().unfinished)
-        .flatten();
+    let unfinished = if frame.side == StageSide::Current {
+        frame.session().world().progress().unfinished
+    } else {
+        None
+    };
     let (stuck, in_progress) = if unfinished.as_ref().is_some_and(|unfinished| unfinished.stuck > 0)
     {
         (unfinished, None)
     } else {
         (None, unfinished)
     };
+
     let mut sentences = Vec::new();
     if let Some(violation) = describe_current_violation(frame, lang) {
         sentences.push(violation);
@@ -39,7 +42,9 @@ pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     if let Some(stuck) = stuck {
         sentences.push(unfinished_sentence(lang, &stuck));
-        sentences.extend(stuck.broken.then(|| lang.translate(Text::LivenessViolated).to_owned()));
+        if stuck.broken {
+            sentences.push(lang.translate(Text::LivenessViolated).to_owned());
+        }
     }
     let remaining_slots = FINDINGS_MAX.saturating_sub(sentences.len());
     sentences.extend(findings(frame, lang).into_iter().take(remaining_slots));
@@ -50,6 +55,7 @@ pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     };
     sentences.extend(describe_task_outcome(&frame.view, cancelled, lang));
     sentences.extend(in_progress.map(|unfinished| unfinished_sentence(lang, &unfinished)));
+
     match sentences.split_first() {
         Some((text, rest)) => {
             StageCaption { text: text.clone(), detail: join_sentences(lang, rest) }
@@ -88,12 +94,13 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
         (healing.migrations, Text::EndMigratedOne, Text::EndMigrated),
         (view.container_tally.evicted, Text::EndEvictedOne, Text::EndEvicted),
     ];
+
     let was_read =
         frame.session().scenario().script.iter().any(|step| matches!(step.input, Input::Read(_)));
     let mut found = Vec::new();
-    found.extend(
-        (was_read && control.stale_reads == 0).then(|| lang.translate_with(Text::EndStale, &["0"])),
-    );
+    if was_read && control.stale_reads == 0 {
+        found.push(lang.translate_with(Text::EndStale, &["0"]));
+    }
     found.extend(
         counted
             .iter()
@@ -162,14 +169,16 @@ fn describe_task_outcome(view: &View, cancelled: u64, lang: Lang) -> Option<Stri
         done => fill_text(lang, Text::EndTasks, &[&done, &tally.arrived, &span, &wait]),
     }];
     let rejected = tally.rejected.saturating_sub(cancelled);
-    sentences.extend(
-        (rejected > 0)
-            .then(|| lang.translate_count(rejected, Text::EndRejectedOne, Text::EndRejected)),
-    );
-    sentences
-        .extend((tally.requeued > 0).then(|| {
-            lang.translate_count(tally.requeued, Text::EndRequeuedOne, Text::EndRequeued)
-        }));
+    if rejected > 0 {
+        sentences.push(lang.translate_count(rejected, Text::EndRejectedOne, Text::EndRejected));
+    }
+    if tally.requeued > 0 {
+        sentences.push(lang.translate_count(
+            tally.requeued,
+            Text::EndRequeuedOne,
+            Text::EndRequeued,
+        ));
+    }
     Some(join_sentences(lang, &sentences))
 }
 

@@ -34,6 +34,7 @@ pub fn describe_incident(
             .unwrap_or_default()
     };
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
+
     match incident {
         ResilienceEvent::RequestStarted { request, .. } => {
             fill(Text::EventRequest, &[&request, &location])

@@ -21,6 +21,7 @@ pub(super) fn describe_job_event(
     let spec = |job: u16| scenario.batch.as_ref()?.jobs.get(usize::from(job));
     // Job and stage names are translated like the names of task classes.
     let name = |job| spec(job).map_or("", |job| class_name(lang, &scenario.title, &job.name));
+
     match event {
         JobEvent::StageBegan { job, stage: 0, tasks } => {
             fill(Text::EventJobArrived, &[&name(job), &tasks])

@@ -10,6 +10,7 @@ pub fn policy_name_of_input(lang: Lang, input: &Input) -> String {
     fn names<F: Family>(lang: Lang, policies: &[Policy<F>]) -> Vec<String> {
         policies.iter().map(|policy| policy_name::<F>(lang, policy.entry()).to_owned()).collect()
     }
+
     let names = match input.clone() {
         Input::SetQueue(policy) => names(lang, &[policy]),
         Input::SetBalance(policy) => names(lang, &[policy]),
@@ -36,6 +37,7 @@ pub fn policy_name_of_input(lang: Lang, input: &Input) -> String {
         }
         _ => Vec::new(),
     };
+
     if names.is_empty() {
         lang.translate(Text::NoPolicy).to_owned()
     } else {

@@ -21,6 +21,7 @@ pub fn describe_raft_decision(
     let fill = |text, values: &[&dyn ToString]| {
         fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat())
     };
+
     match *decision {
         Why::BecameFollower { term, leader, reason } => {
             let leader = leader.map_or_else(String::new, name);
@@ -105,6 +106,7 @@ fn secondary_sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why
     let fill = |text, values: &[&dyn ToString]| {
         fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat())
     };
+
     match *decision {
         Why::LogCompacted { base, .. } => fill(Text::WhyCompacted, &[&base]),
         Why::SnapshotSent { peer, last_included_index, .. } => {

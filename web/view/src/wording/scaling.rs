@@ -24,6 +24,7 @@ pub(super) fn sentence(
             .map(|pool| pool.name.clone())
             .unwrap_or_default()
     };
+
     match adjustment {
         ScalingEvent::ReplicasDecided { service, from, to, recommended, load, basis, limit } => {
             let reason = match basis {

@@ -26,6 +26,7 @@ pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
             })
             .to_owned();
     };
+
     let is_rival_leader = |node: &&ControlView| {
         node.id != leader.id && node.replica.role == Role::Leader && is_participating(node)
     };
@@ -39,6 +40,7 @@ pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
         None if is_single_decree_paxos(&frame.view) => Text::StatusHoldsLock,
         None => Text::ControlStatusLeads,
     };
+
     vocabulary.fill(
         text,
         &[

@@ -15,6 +15,7 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
         .or_else(|| followed_write(frame).map(|character| format!("“{character}”")))
         .unwrap_or_default();
     let leader = frame.leader().map_or("", |leader| &leader.name);
+
     let caption = |text, detail, [first, second]: [&str; 2]| {
         let fill = |text: Text| lang.translate_with(text, &[&task, leader, first, second]);
         StageCaption { text: fill(text), detail: fill(detail) }
@@ -22,6 +23,7 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
     let plain = |text, detail| caption(text, detail, ["", ""]);
     let at_worker = |text, detail, node| caption(text, detail, [&frame.node_name(node), ""]);
     let has_backups = uses_lease_election(&frame.view);
+
     match step {
         TaskStep::Arriving => plain(Text::FollowArriving, Text::FollowArrivingWhy),
         TaskStep::Forwarded => plain(Text::FollowForwarded, Text::FollowForwardedWhy),

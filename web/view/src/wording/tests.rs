@@ -167,10 +167,13 @@ fn captions_and_verdicts_are_true_under_random_actions() {
         let mut rng = Rng::stream(seed, "actions");
         let mut check = |sentence: &str, claims: Vec<Claim>| {
             for (phrase, holds) in claims.iter().filter(|(phrase, _)| sentence.contains(phrase)) {
-                failures.extend((!holds).then(|| format!("seed {seed}: {sentence}")));
+                if !holds {
+                    failures.insert(format!("seed {seed}: {sentence}"));
+                }
                 checked.insert(phrase.replace(char::is_numeric, ""));
             }
         };
+
         for _ in 0..300 {
             act_randomly(&mut player, &mut rng);
             let frame = player.frame();
@@ -187,6 +190,7 @@ fn captions_and_verdicts_are_true_under_random_actions() {
             player.seek(message.due + Duration::from_millis(rng.below(60)));
         }
     }
+
     assert!(failures.is_empty(), "these sentences are false: {failures:#?}");
     assert!(checked.len() >= 18, "only these phrases occurred: {checked:?}");
 }
@@ -203,7 +207,8 @@ fn act_randomly(player: &mut Player, rng: &mut Rng) {
         8..12 => frame.view.messages.first().map(|message| Input::Drop(message.id.0)),
         12..16 => Some(Input::Restart("w1".into())),
         16..36 => Some(Input::Restart(node)),
-        _ => frame.session().task_input().filter(|_| frame.followed_task.is_none()),
+        _ if frame.followed_task.is_none() => frame.session().task_input(),
+        _ => None,
     };
     // An action that does not fit the state is rejected.
     _ = input.map(|input| player.apply_input(input));
@@ -224,6 +229,7 @@ fn task_claims(frame: &Frame) -> Vec<Claim> {
     let is_done = detail.as_ref().is_some_and(|it| it.status == TaskStatus::Completed);
     // An earlier attempt may still be running when the task is assigned again.
     let is_retry = detail.as_ref().is_some_and(|it| it.task.attempt > 1);
+
     let mut claims = vec![
         (format!("still holds {task}"), is_held),
         (format!("forwards {task}"), is_held),

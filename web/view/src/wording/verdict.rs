@@ -158,6 +158,7 @@ fn reply_verdict(lang: Lang, message: &MessageView, prediction: &Prediction) -> 
         EventKind::MessageSent { what: MessageKind::Submit, .. } => Some((Text::WillForward, true)),
         _ => None,
     });
+
     match (outcome, &prediction.reply) {
         (Some((text, true)), _)
             if message.what == MessageKind::Order && !is_call(message.what, message.from) =>

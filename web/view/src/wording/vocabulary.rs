@@ -44,8 +44,10 @@ impl Vocabulary {
         let has_own_terminology = view.control.first().is_some_and(|node| node.details.is_some());
         // `rosetta` is the protocol's column in a comparison table. It begins with the words for a
         // term, a leader and a follower.
-        let terminology =
-            protocol_profile(view).filter(|_| has_own_terminology).map(|profile| &profile.rosetta);
+        let terminology = match protocol_profile(view) {
+            Some(profile) if has_own_terminology => Some(&profile.rosetta),
+            _ => None,
+        };
         let period = terminology.map(|&[term_word, ..]| term_word);
         let roles = terminology.map(|&[_, leader, follower, ..]| [leader, follower]);
         Self {

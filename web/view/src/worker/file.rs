@@ -49,7 +49,9 @@ pub fn decode(answer: &str) -> OpenResult {
         serde_json::from_str(answer).map_err(|error| error.to_string())?;
     let EncodedContents { scenario, tasks, additions, ignored } = parts?;
     let mut scenario: Scenario = from_text(&scenario)?;
-    scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
+    for (source, tasks) in scenario.workload.iter_mut().zip(tasks) {
+        source.tasks = tasks;
+    }
     Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored })
 }
 

@@ -35,7 +35,9 @@ pub fn offered_change(setting: &Setting, lang: Lang) -> Option<AllowedChange> {
             change.range =
                 Some(Bounds { min: Some(min.min(value.unwrap_or(min))), max: Some(max) });
             change.whole = is_stepper && value.is_none_or(|value| value.fract() == 0.0);
-            change.choices.extend(setting.is_optional.then_some(Value::Null));
+            if setting.is_optional {
+                change.choices.push(Value::Null);
+            }
         }
     }
     Some(change)
@@ -80,6 +82,7 @@ pub(super) fn allowed_setting(
         };
         Setting::new(path, path, &stored, Control::Field, unit)
     });
+
     setting.is_optional = change.allows(&Value::Null);
     match (range_ends(&setting, change), &setting.control) {
         (Some(ends), Control::Stepper { .. }) => {

@@ -18,9 +18,11 @@ pub fn diagnosed_goal(test: &Test) -> Option<Goal> {
 
 /// Returns the teacher's words for a goal, or else generated ones.
 pub fn goal_label(test: &Test, lang: Lang) -> String {
-    match diagnosed_goal(test).filter(|_| test.say.translate(lang.tag()).is_empty()) {
-        Some(goal) => goal.label().get(lang).to_owned(),
-        None => test.description(lang.tag()).to_owned(),
+    match diagnosed_goal(test) {
+        Some(goal) if test.say.translate(lang.tag()).is_empty() => {
+            goal.label().get(lang).to_owned()
+        }
+        _ => test.description(lang.tag()).to_owned(),
     }
 }
 

@@ -77,7 +77,9 @@ impl ChangeTable {
     fn insert(&mut self, row: usize, setting: Setting) {
         let column = self.free_column(row, &setting.label).unwrap_or_else(|| {
             self.columns.push(setting.label.clone());
-            self.rows.iter_mut().for_each(|row| row.cells.push(Cell::Empty));
+            for row in &mut self.rows {
+                row.cells.push(Cell::Empty);
+            }
             self.columns.len() - 1
         });
         self.rows[row].cells[column] = Cell::Editable(setting);

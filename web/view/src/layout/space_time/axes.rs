@@ -75,9 +75,11 @@ impl Window {
 /// the events in `trace`.
 pub fn default_zoom_index(trace: &Trace) -> usize {
     let times = trace.iter().next().zip(trace.iter().next_back());
-    let Some((first, last)) = times.filter(|_| trace.len() > SHORT_TRACE_EVENTS) else {
+    let Some((first, last)) = times else { return DEFAULT_SPAN_INDEX };
+    if trace.len() <= SHORT_TRACE_EVENTS {
         return DEFAULT_SPAN_INDEX;
-    };
+    }
+
     let target_length =
         u128::from(last.at.since(first.at).0) * u128::from(EVENTS_TARGET) / trace.len() as u128;
     WINDOW_LENGTHS_US
@@ -123,13 +125,15 @@ impl ParticipantRows {
         if !view.workers.is_empty() || !view.classes.is_empty() {
             rows.add(Participant::Gateway, [Site::Gateway]);
         }
+
         if view.control.is_empty() {
             rows.add(Participant::Control(ReplicaId(0)), [Site::Control(ReplicaId(0))])
         } else {
-            view.control
-                .iter()
-                .for_each(|node| rows.add(Participant::Control(node.id), [Site::Control(node.id)]))
+            for node in &view.control {
+                rows.add(Participant::Control(node.id), [Site::Control(node.id)]);
+            }
         }
+
         let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
         for (index, worker) in workers.enumerate() {
             if index < WORKERS_MAX || selected == Some(worker.id) {

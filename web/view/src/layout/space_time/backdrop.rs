@@ -47,6 +47,7 @@ pub fn intervals(frame: &Frame, rows: &ParticipantRows, window: Window) -> Vec<I
     let session = frame.session();
     let from = Time(window.from.0.saturating_sub(window.span.0));
     let to = window.to() + window.span;
+
     let mut intervals = Vec::new();
     for (row, owner) in rows.participants.iter().enumerate() {
         match *owner {
@@ -74,6 +75,7 @@ pub fn intervals(frame: &Frame, rows: &ParticipantRows, window: Window) -> Vec<I
             Participant::Clients | Participant::Gateway => {}
         }
     }
+
     let task_spans = session.spans();
     let started_count = task_spans.partition_point(|span| span.start <= to);
     for span in task_spans[..started_count]

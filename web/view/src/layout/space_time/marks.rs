@@ -82,6 +82,7 @@ impl DiagramContents {
         let first = Seq(begin.0.max(end.0.saturating_sub(EVENTS_MAX)));
         let mut contents =
             Self { range: (first, end), is_truncated: first > begin, ..Self::default() };
+
         // Add each message once: at its delivery or drop if that is in the window, and otherwise at
         // its send event.
         let base = first.0.saturating_sub(LOOK_BACK);
@@ -109,6 +110,7 @@ impl DiagramContents {
                 });
             }
         }
+
         let from = Seq(base.max(trace.first_seq().0));
         for sent in trace.since(from).take(end.0.saturating_sub(from.0) as usize) {
             let is_in_flight = !ended[(sent.seq.0 - base) as usize];
@@ -208,6 +210,7 @@ mod tests {
         let session = player.session().borrow();
         let sent: Vec<_> = contents.lines.iter().map(|line| line.sent).collect();
         assert_eq!(sent.iter().collect::<BTreeSet<_>>().len(), sent.len());
+
         let within = |event: &&Event| event.at >= Time(8_000_000) && event.at <= Time(9_000_000);
         let is_message = |event: &&Event| {
             matches!(
@@ -220,6 +223,7 @@ mod tests {
         let others =
             session.trace().iter().filter(within).filter(|event| !is_message(event)).count();
         assert_eq!(contents.dots.len(), others);
+
         for event in session.trace().iter().filter(within).filter(is_message) {
             let message = match event.kind {
                 EventKind::MessageDelivered { message, .. }

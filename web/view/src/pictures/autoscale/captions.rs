@@ -111,6 +111,7 @@ fn final_caption(model: &AutoscaleModel) -> StageCaption {
         ))
     };
     let detail = stuck.map(|stuck| unfinished_sentence(model.lang, &stuck)).or_else(latency);
+
     let Some(elastic) = model.elastic else {
         let updated: usize =
             view.services.iter().map(|service| updated_ready_count(model, service)).sum();
@@ -121,6 +122,7 @@ fn final_caption(model: &AutoscaleModel) -> StageCaption {
         );
         return StageCaption { text: summary, detail: detail.unwrap_or_default() };
     };
+
     let bill = model.format_money(elastic.bill.total);
     let pools = elastic.pools.unwrap_or_default();
     let summary = match elastic.autoscalers.first() {
@@ -198,6 +200,7 @@ fn node_event_caption(model: &AutoscaleModel) -> Option<StageCaption> {
         };
         Some(fill_text(model, text, &[&shorten(&frame.node_name(*node)), &model.price_label()]))
     };
+
     let noticed = model
         .world
         .retiring_nodes()
@@ -206,8 +209,12 @@ fn node_event_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let notice = noticed.map(|(node, _)| {
         fill_text(model, Text::AutoscaleSpotReclaimed, &[&shorten(&frame.node_name(node))])
     });
-    let summary =
-        notice.or_else(|| model.elastic.and_then(|_| recent().find_map(describe_event)))?;
+
+    let summary = match notice {
+        Some(notice) => notice,
+        None if model.elastic.is_some() => recent().find_map(describe_event)?,
+        None => return None,
+    };
     Some(StageCaption {
         text: summary,
         detail: Some(ordered_nodes_text(model))
@@ -286,12 +293,14 @@ fn scaling_caption(model: &AutoscaleModel) -> Option<StageCaption> {
         );
         return Some(StageCaption { text: summary, detail: cost_text(model) });
     };
+
     let (from, to) = decision.replicas();
     let text = match to.cmp(&from) {
         std::cmp::Ordering::Greater => Text::AutoscaleUp,
         std::cmp::Ordering::Less => Text::AutoscaleDown,
         std::cmp::Ordering::Equal => Text::AutoscaleKeepsReplicas,
     };
+
     let (_, measured_value) = decision.measured();
     let [value, target] =
         [measured_value, spec.target].map(|amount| scaler.format_metric(lang, amount));
@@ -300,17 +309,18 @@ fn scaling_caption(model: &AutoscaleModel) -> Option<StageCaption> {
         Text::AutoscaleMeasured,
         &[&value, &target, &decision.replicas_by_metric(), &lang.translate(metric_name(scaler))],
     );
-    detail.extend(
-        deviation_reason(lang, scaler, decision)
-            .map(|reason| lang.translate_with(Text::AutoscaleExtraClause, &[&reason])),
-    );
+    if let Some(reason) = deviation_reason(lang, scaler, decision) {
+        detail += &lang.translate_with(Text::AutoscaleExtraClause, &[&reason]);
+    }
     detail += lang.translate(Text::FullStop);
+
     let warming =
         model.frame.view.containers.iter().filter(|container| model.is_warming(container)).count();
-    detail.extend(
-        (warming > 0)
-            .then(|| format!(" {}", fill_text(model, Text::AutoscaleWarmNote, &[&warming]))),
-    );
+    if warming > 0 {
+        detail += " ";
+        detail += &fill_text(model, Text::AutoscaleWarmNote, &[&warming]);
+    }
+
     let to = format_replicas(lang, to.into());
     Some(StageCaption {
         text: fill_text(model, text, &[&shorten(&service.name), &from, &to, &service.ready]),

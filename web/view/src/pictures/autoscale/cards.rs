@@ -106,6 +106,7 @@ fn pool_cards(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<Card> {
         .map(|due| lang.translate_with(Text::AutoscaleNextNodeJoins, &[&model.countdown(due)]));
     let unit = lang.translate_with(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
     let pending = if tally.pending > 0 { Colour::Bad } else { Colour::Text };
+
     vec![
         Card::new(lang.translate(Text::AutoscalePriceTitle), model.price_label(), Colour::Orange),
         Card {
@@ -138,6 +139,7 @@ fn rollout_cards(model: &AutoscaleModel, service: &ServiceView) -> Vec<Card> {
         lang.translate_with(Text::AutoscaleAtLeast, &[&min_ready]),
         lang.translate_with(Text::AutoscaleAtMost, &[&max_total]),
     ];
+
     vec![
         Card {
             note: restarts,
@@ -194,6 +196,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &AutoscaleModel, scaler: Scaler, area:
         cells.push(Area { x, width: weight * unit, ..row });
         x += weight * unit + ARROW_WIDTH;
     }
+
     let last = cells.len() - 1;
     let title = |step: usize, text| format!("{}. {}", step + 1, lang.translate(text));
     let tally = model.frame.view.tally;
@@ -210,6 +213,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &AutoscaleModel, scaler: Scaler, area:
     );
     Card { unit: lang.translate(Text::AutoscaleLoadUnit).to_owned(), note, ..load }
         .draw(svg, cells[0]);
+
     if last == 3 {
         draw_measure(svg, lang, scaler, cells[1], &title(1, Text::AutoscaleMeasure));
     }
@@ -220,6 +224,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &AutoscaleModel, scaler: Scaler, area:
         cells[last - 1],
         Some(&title(last - 1, Text::AutoscaleDecide)),
     );
+
     let act = Card::new(&title(last, Text::AutoscaleAct), scaler.service.desired, Colour::Text);
     let note = scaler
         .decision
@@ -230,6 +235,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &AutoscaleModel, scaler: Scaler, area:
         .unwrap_or_default();
     let unit = lang.translate_with(Text::AutoscaleDesired, &[&scaler.service.ready.to_string()]);
     keyed_group(svg, "act", (0.0, 0.0), |svg| Card { unit, note, ..act }.draw(svg, cells[last]));
+
     draw_return_arrow(
         svg,
         model,
@@ -331,6 +337,7 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
         ..Card::new(title, value, colour)
     }
     .draw(svg, area);
+
     let top = if scaler.spec.metric == ScaleMetric::Cpu {
         (1.1 * target).max(100.0)
     } else {
@@ -346,6 +353,7 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
         3.0,
         Style::fill(Colour::Orange),
     );
+
     let x = gauge.x + bar_width(target);
     svg.line([x, gauge.y - 4.0, x, gauge.bottom() + 4.0], Style::line(Colour::Accent, 2.5));
     let style = TextStyle::new(12.0, Colour::Accent).bold();
@@ -401,6 +409,7 @@ fn draw_formula(
         10.0,
         Style::fill(Colour::AccentTint).with_outline(Colour::Accent, 1.0),
     );
+
     let lang = model.lang;
     let inner = area.inset(if title.is_some() { GAP } else { 8.0 }, 0.0);
     let service = scaler.service;
@@ -408,11 +417,12 @@ fn draw_formula(
         Text::AutoscaleDesiredAndReady,
         &[&service.desired.to_string(), &service.ready.to_string()],
     );
-    let explanation = scaler
-        .decision
-        .and_then(|decision| deviation_reason(lang, scaler, decision))
-        .filter(|_| title.is_none())
-        .unwrap_or_default();
+    let explanation = match scaler.decision {
+        Some(decision) if title.is_none() => {
+            deviation_reason(lang, scaler, decision).unwrap_or_default()
+        }
+        _ => String::new(),
+    };
     let y = inner.y + (0.22 * inner.height).max(16.0);
     let title = title.unwrap_or(&standalone_title);
     draw_label(svg, (inner.x, y), heading_style(), inner.width, title);
@@ -423,6 +433,7 @@ fn draw_formula(
         inner.width - text_width(heading_style(), title) - 8.0,
         &explanation,
     );
+
     if model.frame.session().scenario().policies.script(Role::Autoscaler).is_some() {
         // The formula applies only to the built-in autoscaler, so show just the script's result.
         let recommended = scaler
@@ -440,6 +451,7 @@ fn draw_formula(
         });
         return;
     }
+
     let (value, colour) = metric_label(lang, scaler);
     let (result, conclusion) = formula_result(lang, scaler);
     let count = scaler
@@ -457,6 +469,7 @@ fn draw_formula(
         ),
         (result, conclusion.as_str(), Colour::Text, ""),
     ];
+
     let size = (inner.width / 15.0).min(0.29 * inner.height);
     let mut x = inner.x;
     keyed_group(svg, "formula", (0.0, 0.0), |svg| {

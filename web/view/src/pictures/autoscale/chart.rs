@@ -44,6 +44,7 @@ pub fn draw(
     };
     let inner =
         draw_card_background(svg, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
+
     let named_lines = if model.scaler.is_some() {
         container_lines(model, elastic)
     } else {
@@ -64,6 +65,7 @@ pub fn draw(
         ..Series::new(lang.translate(name), points, style)
     };
     lines.extend(named_lines.into_iter().map(line));
+
     // An even number just above the peak: a round one would leave half of the chart empty.
     let top = (Series::peak(&lines, 1.0) * 0.53).ceil() * 2.0;
     let scale = LineChart::new(&title, &lines, (Time::ZERO, model.axis_end()), top, |it| {
@@ -108,6 +110,7 @@ fn container_lines(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<(Text, 
         READY,
         scaled().map(|service| f64::from(service.ready)).sum(),
     );
+
     let mut lines = vec![
         (Text::ChartDesired, desired, Style::line(Colour::Text, 1.5).dash("5 3")),
         (Text::ChartReady, ready, Style::line(Colour::Indigo, 2.5)),
@@ -155,7 +158,10 @@ fn draw_bill(svg: &mut SvgBuilder, model: &AutoscaleModel, elastic: &ElasticView
         Colour::Text,
         [lang.translate(Text::AutoscaleBill), &model.format_money(elastic.bill.total), &note],
     );
-    if let Some(p99) = model.frame.view.metrics.p99().filter(|_| lower.height >= 54.0) {
+
+    if lower.height >= 54.0
+        && let Some(p99) = model.frame.view.metrics.p99()
+    {
         draw_headline_metric(
             svg,
             lower,

@@ -11,24 +11,20 @@ use switchyard_api::scenario::{HorizontalScaling, Input, ScaleMetric, Scenario};
 
 pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     if let Some(autoscale) = &scenario.autoscale {
+        if let Some(spec) = autoscale.services.first() {
+            return Some(scaler_knob(spec, lang));
+        }
+
         let current = if autoscale.nodes.consolidate { "true" } else { "false" };
         let switch = |key: &str| {
             let label =
                 lang.translate(if key == "true" { Text::AutoscaleOn } else { Text::AutoscaleOff });
             KnobChoice::new(label, "autoscale.nodes.consolidate", key)
         };
-        let pools_knob = || {
-            Knob::categorical(
-                lang.translate(Text::AutoscaleKnobConsolidate),
-                current,
-                &["false", "true"],
-                switch,
-            )
-        };
-        return Some(
-            autoscale.services.first().map_or_else(pools_knob, |spec| scaler_knob(spec, lang)),
-        );
+        let name = lang.translate(Text::AutoscaleKnobConsolidate);
+        return Some(Knob::categorical(name, current, &["false", "true"], switch));
     }
+
     let mut services = scenario.services.iter().enumerate();
     // For a service whose containers fail, the knob sets the longest restart back-off.
     if let Some((index, spec)) = services.clone().find(|(_, spec)| spec.fails.is_some()) {
@@ -42,6 +38,7 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             &presets,
         ));
     }
+
     let is_updated = |name: &str| {
         scenario
             .script
@@ -74,6 +71,7 @@ fn scaler_knob(spec: &HorizontalScaling, lang: Lang) -> Knob {
             presets,
         )
     };
+
     match spec.predict {
         Some(predict) => {
             let presets =

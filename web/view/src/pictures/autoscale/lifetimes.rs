@@ -59,14 +59,15 @@ impl Lifetimes {
         let trace = model.frame.trace();
         let mut lifetimes = Self::default();
         let first = Seq(view.next.0.saturating_sub(RECENT_EVENTS_MAX).max(trace.first_seq().0));
-        lifetimes.from = trace
-            .get(first)
-            .filter(|_| first.0 > 0)
-            .map_or(Time::ZERO, |event| event.at.min(view.now));
-        trace
-            .since(first)
-            .take_while(|event| event.seq < view.next)
-            .for_each(|event| lifetimes.on_event(model, event));
+        if first.0 > 0
+            && let Some(event) = trace.get(first)
+        {
+            lifetimes.from = event.at.min(view.now);
+        }
+        for event in trace.since(first).take_while(|event| event.seq < view.next) {
+            lifetimes.on_event(model, event);
+        }
+
         // Add the containers that were created before the first event that was read.
         for container in view.containers.iter().take(LANES_MAX) {
             if lifetimes.lanes.iter().all(|lane| lane.container != Some(container.id)) {
@@ -121,7 +122,9 @@ impl Lifetimes {
             }
             EventKind::ContainerRemoved { container } => {
                 self.set_phase(container, event.at, None);
-                self.lane(container).into_iter().for_each(|lane| lane.container = None);
+                if let Some(lane) = self.lane(container) {
+                    lane.container = None;
+                }
             }
             _ => {}
         }
@@ -173,6 +176,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     if text_width(heading_style(), title) + text_width(small_style(), legend) + GAP <= inner.width {
         svg.text(inner.right(), inner.y + 12.0, small_style().right_aligned(), legend);
     }
+
     let lane_height = (inner.height - 40.0) / lifetimes.lanes.len().max(1) as f64;
     let left = if model.frame.view.services.len() > 1 && lane_height >= 12.0 { 56.0 } else { 0.0 };
     let plot = Area::new(inner.x + left, inner.y + 20.0, inner.width - left, inner.height - 40.0);
@@ -182,16 +186,20 @@ pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
         Style::line(Colour::StrongLine, 1.0),
     );
     scale.draw_default_axis(svg);
-    for (index, lane) in lifetimes.lanes.iter().enumerate().filter(|_| left > 0.0) {
-        let y = plot.y + lane_height * (index as f64 + 0.5) + 4.0;
-        draw_label(
-            svg,
-            (inner.x, y),
-            small_style(),
-            left - 4.0,
-            &model.frame.service_name(lane.service),
-        );
+
+    if left > 0.0 {
+        for (index, lane) in lifetimes.lanes.iter().enumerate() {
+            let y = plot.y + lane_height * (index as f64 + 0.5) + 4.0;
+            draw_label(
+                svg,
+                (inner.x, y),
+                small_style(),
+                left - 4.0,
+                &model.frame.service_name(lane.service),
+            );
+        }
     }
+
     let now = model.frame.view.now;
     for interval in lifetimes.intervals.iter().rev().take(INTERVALS_MAX) {
         let from = scale.x(interval.start);

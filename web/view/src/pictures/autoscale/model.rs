@@ -1,6 +1,6 @@
 //! The model of the autoscaling picture: autoscalers and containers, read from the run.
 
-use crate::frame::{Frame, StageSide};
+use crate::frame::Frame;
 use crate::numbers::{format_decimal, format_duration, format_trimmed};
 use crate::text::{Lang, Text};
 use crate::ticks;
@@ -36,11 +36,7 @@ pub struct Scaler<'a> {
 
 impl<'a> AutoscaleModel<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        // When two branches of a run are shown side by side, use the one that this frame draws.
-        let world = session
-            .compared_world()
-            .filter(|_| frame.side == StageSide::Compared)
-            .unwrap_or(session.world());
+        let world = frame.world_in(session);
         let scenario = session.scenario();
         let scaler =
             scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first()).and_then(
@@ -51,7 +47,7 @@ impl<'a> AutoscaleModel<'a> {
                 },
             );
         let elastic =
-            frame.view.metrics.elastic.as_deref().filter(|_| scenario.autoscale.is_some());
+            if scenario.autoscale.is_some() { frame.view.metrics.elastic.as_deref() } else { None };
         Self { frame, scenario, world, lang, elastic, scaler }
     }
 

@@ -40,19 +40,24 @@ struct Group<'a> {
 
 pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     let groups = groups(model);
-    let Some(cells) = lay_out_groups(&groups, area).filter(|_| !groups.is_empty()) else {
-        return draw_ungrouped(svg, model, area);
+    let cells = match lay_out_groups(&groups, area) {
+        Some(cells) if !groups.is_empty() => cells,
+        _ => return draw_ungrouped(svg, model, area),
     };
+
     for (index, (group, (cell, _))) in groups.iter().zip(&cells).enumerate() {
         keyed_group(svg, &group.key, (cell.x, cell.y), |svg| {
             let draw =
                 |svg: &mut SvgBuilder| draw_group(svg, group, Area { x: 0.0, y: 0.0, ..*cell });
-            match group.node.filter(|_| index < INTERACTIVE_MAX) {
-                Some(node) => clickable_group(svg, ClickAction::Worker(node), &group.name, draw),
-                None => draw(svg),
+            match group.node {
+                Some(node) if index < INTERACTIVE_MAX => {
+                    clickable_group(svg, ClickAction::Worker(node), &group.name, draw)
+                }
+                _ => draw(svg),
             }
         });
     }
+
     for (group, (cell, rows)) in
         groups.iter().zip(cells).filter(|(group, _)| group.countdown.is_none())
     {
@@ -88,6 +93,7 @@ fn groups<'a>(model: &AutoscaleModel<'a>) -> Vec<Group<'a>> {
     if model.nodes().count() + orders.len() > GROUPS_MAX || all_containers.len() > TILES_MAX {
         return Vec::new();
     }
+
     let empty_group = |key: String, name: &str, note: &str, style| {
         let name = name.to_owned();
         let note = note.to_owned();
@@ -102,6 +108,7 @@ fn groups<'a>(model: &AutoscaleModel<'a>) -> Vec<Group<'a>> {
             countdown: None,
         }
     };
+
     let retiring = model.world.retiring_nodes();
     // Resource 0 is the CPU.
     let max_cpu_demand = all_containers.iter().map(|it| it.demand[0]).fold(0.0, f64::max);
@@ -127,6 +134,7 @@ fn groups<'a>(model: &AutoscaleModel<'a>) -> Vec<Group<'a>> {
         }
     };
     let mut groups: Vec<_> = model.nodes().map(node_group).collect();
+
     let is_placed =
         |container: &ContainerView| groups.iter().any(|group| group.node == container.node);
     let pending: Vec<_> = all_containers.iter().filter(|container| !is_placed(container)).collect();
@@ -145,6 +153,7 @@ fn groups<'a>(model: &AutoscaleModel<'a>) -> Vec<Group<'a>> {
         );
         groups.push(Group { slots: pending.len(), containers: pending, ..group });
     }
+
     for (index, (pool, due)) in orders.into_iter().enumerate() {
         let pool = &model.scenario.pools()[pool];
         let progress =
@@ -218,6 +227,7 @@ fn lay_out_groups(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
             {
                 return None;
             }
+
             let stretch = (area.width + MARGIN)
                 / lines.iter().map(|line| line.iter().sum()).fold(1.0, f64::max);
             let mut cells = Vec::new();
@@ -279,6 +289,7 @@ fn draw_ungrouped(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
         );
         area = body(area);
     }
+
     let max_tiles = TILES_MAX.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
     if all_containers.len() > max_tiles {
         let overflow_label = lang.translate_with(
@@ -294,6 +305,7 @@ fn draw_ungrouped(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
         );
         area.width *= 0.75;
     }
+
     let shown =
         if all_containers.len() > max_tiles { max_tiles * 3 / 4 } else { all_containers.len() };
     let rows = ((shown as f64 * area.height / area.width).sqrt().round() as usize).max(1);
@@ -349,6 +361,7 @@ fn draw_tile(svg: &mut SvgBuilder, model: &AutoscaleModel, container: &Container
     let due = container.due.map(|due| model.countdown(due));
     let size = text_size(tile);
     let text_style = TextStyle::new(size, colour);
+
     let mut lines = vec![container.name.as_str(), status_label];
     lines.extend(
         [due.as_deref().unwrap_or_default(), image].into_iter().filter(|line| !line.is_empty()),
@@ -356,15 +369,17 @@ fn draw_tile(svg: &mut SvgBuilder, model: &AutoscaleModel, container: &Container
     if !image.is_empty() && tile.height < 3.0 * (size + 3.0) + 4.0 {
         lines[0] = image;
     }
-    let busy = model.world.container_load(container.id).filter(|_| tile.height >= 26.0);
+    let busy = if tile.height >= 26.0 { model.world.container_load(container.id) } else { None };
     let text_area = tile.split_top(tile.height - if busy.is_some() { 10.0 } else { 0.0 }, 0.0).0;
     lines.truncate(((text_area.height - 4.0) / (size + 3.0)) as usize);
     lines.retain(|line| text_width(text_style.bold(), line) + 4.0 <= text_area.width);
+
     let draw = |svg: &mut SvgBuilder| {
         svg.rect(tile, (tile.width.min(tile.height) / 4.0).min(6.0), tile_style);
         if lines.is_empty() {
-            let tag = image.rsplit(':').next().filter(|_| sign.is_empty());
-            draw_centred_label(svg, text_area, text_style.bold(), &[tag.unwrap_or(sign)]);
+            let tag = image.rsplit(':').next().unwrap_or_default();
+            let label = if sign.is_empty() { tag } else { sign };
+            draw_centred_label(svg, text_area, text_style.bold(), &[label]);
         }
         let text = Area::centred_at(
             text_area.middle(),
@@ -379,12 +394,14 @@ fn draw_tile(svg: &mut SvgBuilder, model: &AutoscaleModel, container: &Container
                 &[line],
             );
         }
+
         if let Some(busy) = busy {
             let bar = Area::new(0.15 * tile.width, tile.height - 11.0, 0.7 * tile.width, 5.0);
             svg.rect(bar, 2.0, Style::fill(colour).fill_opacity(0.3));
             svg.rect(Area { width: bar.width * busy.min(1.0), ..bar }, 2.0, Style::fill(colour));
         }
     };
+
     let is_clickable = model
         .frame
         .view

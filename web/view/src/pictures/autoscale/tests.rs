@@ -67,6 +67,7 @@ fn tiles_and_ordered_nodes_match_the_trace() {
                     _ => {}
                 }
             }
+
             assert_eq!(drawn.items_with_prefix("container-").len(), placements.len());
             assert_eq!(drawn.items_with_prefix("order-").len(), pending_node_orders);
             for (id, (x, y)) in drawn.items_with_prefix("container-") {
@@ -116,6 +117,7 @@ fn the_formula_gives_what_the_autoscaler_recommended() {
             else {
                 continue;
             };
+
             player.seek(event.at + Duration(1));
             let drawn = RenderedPicture::render(&player.frame(), Lang::En, DESKTOP_SIZE);
             let [.., product, conclusion] = drawn.texts_of("formula")[..] else {

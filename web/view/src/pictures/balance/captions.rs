@@ -55,7 +55,9 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     lines.extend(
         recent.shown_pick(frame).map(|pick| PickExplanation::new(frame, lang, pick).sentence),
     );
-    lines.extend((frame.view.metrics.all.tasks > 0).then(|| latency_text(frame, lang)));
+    if frame.view.metrics.all.tasks > 0 {
+        lines.push(latency_text(frame, lang));
+    }
     lines.extend(
         visible_workers(frame, 24, |_| false)
             .into_iter()
@@ -114,13 +116,13 @@ fn worker_state_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String 
             .filter(|worker| predicate(worker))
             .map(|it| Font::plain(1.0).truncate(&it.name, 16.0));
         let mut names: Vec<_> = matching.by_ref().take(5).collect();
-        names.extend(
-            Some(matching.count())
-                .filter(|omitted| *omitted > 0)
-                .map(|omitted| fill(Text::PictureOmittedCount, &[&omitted])),
-        );
+        let omitted = matching.count();
+        if omitted > 0 {
+            names.push(fill(Text::PictureOmittedCount, &[&omitted]));
+        }
         Some(lang.join_with_and(&names)).filter(|list| !list.is_empty())
     };
+
     let failed = recent.count(|pick| pick.has_failed);
     let pick_count = recent.picks.len();
     if let Some(ejected) = names(&|worker| is_ejected(frame, worker.id)) {
@@ -134,6 +136,7 @@ fn worker_state_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String 
             &[&slow.name, &speed, &assigned, &pick_count, &slow.queue.length],
         );
     }
+
     let idle = present_workers(frame)
         .filter(|it| it.running.is_empty() && unavailable_reason(frame, it).is_none())
         .count();
@@ -149,6 +152,7 @@ fn worker_state_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String 
         }
         None => fill(Text::BalanceNowEmpty, &[&idle, &total]),
     };
+
     let down = names(&|worker| worker.health == Health::Crashed);
     down.map_or(String::new(), |down| fill(Text::BalanceNowDown, &[&down]) + " ") + &queues
 }
@@ -182,6 +186,7 @@ fn final_caption(frame: &Frame, lang: Lang) -> StageCaption {
             detail: unfinished_caption(frame, lang).unwrap_or_else(|| latency_text(frame, lang)),
         };
     }
+
     let busy = |worker: &&WorkerView| (worker.utilisation * 1e6) as u64;
     let spread = present_workers(frame)
         .max_by_key(busy)

@@ -80,6 +80,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     let note = canvas.translate_with(text, &[&metrics.all.tasks.to_string()]);
     let area =
         draw_title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
+
     let bars = &metrics.series.latency.bars;
     let bucket = |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0));
     let (Some(&(first_upper_bound, _)), Some(&(last_upper_bound, _))) = (bars.first(), bars.last())
@@ -92,6 +93,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
             canvas.translate(Text::BalanceNoneDone),
         );
     };
+
     let baseline = canvas.other_run.map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
     let end_bucket = bucket(
         baseline
@@ -103,22 +105,25 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     let lowest = baseline.first().map_or(first_upper_bound, |bar| bar.0.min(first_upper_bound));
     let first_bucket =
         (bucket(lowest).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
+
     // Use fractions rather than counts, because the runs may finish different numbers of tasks.
     let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
         let mut shares = vec![0.0; (end_bucket - first_bucket) as usize];
         let total = bars.iter().map(|&(_, count)| f64::from(count)).sum::<f64>();
-        bars.iter().for_each(|(upper_bound, count)| {
-            shares[(bucket(*upper_bound).round() - first_bucket - 1.0) as usize] +=
-                f64::from(*count) / total
-        });
+        for (upper_bound, count) in bars {
+            let index = (bucket(*upper_bound).round() - first_bucket - 1.0) as usize;
+            shares[index] += f64::from(*count) / total;
+        }
         shares
     });
+
     let chart = area.split_top(35.0, 0.0).1;
     let max_share = shares.iter().chain(&baseline).copied().fold(0.0, f64::max);
     let chart = Area { height: (chart.height - 16.0).max(1.0), ..chart };
     let x = |seconds: f64| {
         chart.x + chart.width * ((bucket(seconds) - first_bucket) / (end_bucket - first_bucket))
     };
+
     let mut outline = format!("M{} {}", svg_number(chart.x), svg_number(chart.bottom()));
     for (index, (share, baseline_share)) in shares.iter().zip(&baseline).enumerate() {
         let cell = chart.cell(index, [shares.len(), 1], 1.5);
@@ -139,14 +144,14 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     if canvas.other_run.is_some() {
         svg.path(&outline, baseline_style());
     }
+
     svg.line(
         [chart.x, chart.bottom(), chart.right(), chart.bottom()],
         Style::line(Colour::StrongLine, 1.0),
     );
-    let minor_ticks = [3e-3, 0.03, 0.3, 3.0, 30.0]
-        .into_iter()
-        .filter(|_| chart.width / (end_bucket - first_bucket) >= 17.0);
-    for tick in [1e-4, 1e-3, 0.01, 0.1, 1.0, 10.0, 600.0, 36_000.0].into_iter().chain(minor_ticks) {
+    let is_wide = chart.width / (end_bucket - first_bucket) >= 17.0;
+    let minor_ticks: &[f64] = if is_wide { &[3e-3, 0.03, 0.3, 3.0, 30.0] } else { &[] };
+    for &tick in [1e-4, 1e-3, 0.01, 0.1, 1.0, 10.0, 600.0, 36_000.0].iter().chain(minor_ticks) {
         let text = format_seconds(tick);
         if (x(tick) - chart.middle().0).abs() + text_width(small_style(), &text) / 2.0
             < chart.width / 2.0 + 6.0
@@ -159,6 +164,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
             );
         }
     }
+
     let stat = metrics.all.turnaround;
     let [mean, tail] = latency_labels(canvas);
     for (key, value, text, colour, y) in
@@ -198,6 +204,7 @@ pub fn draw_decision_history(
         scale.draw_vertical_line(svg, frame.view.now, Style::line(Colour::Accent, 1.5));
         return;
     }
+
     let arms = bandit_arm_names(frame, canvas.lang);
     let workers = visible_workers(frame, ((area.height - 20.0) / 7.0) as usize, |_| false);
     let (title, names) = if arms.is_empty() {
@@ -212,6 +219,7 @@ pub fn draw_decision_history(
             bandit_arm_of(frame, pick)
         }
     };
+
     let is_canary_run = has_canary(frame);
     let is_other_policy = |index: usize| {
         Balance::entry_at(index).is_some_and(|it| it.key != frame.view.balance_policy.key)
@@ -235,6 +243,7 @@ pub fn draw_decision_history(
         })
     };
     let area = draw_title_row(svg, area, heading_style(), canvas.translate(title), note);
+
     let rows: Vec<_> = recent.picks.iter().map(row_of).collect();
     let (track, row_height) = draw_history_rows(svg, canvas, area, &names, &rows);
     let pitch = track.width / PICKS_MAX as f64;

@@ -121,6 +121,7 @@ pub fn draw(
         COLUMNS_MAX.min((area.width / COLUMN_WIDTH_MIN) as usize),
         is_important,
     );
+
     let routes_height =
         source.map_or(0.0, |_| if area.height < 200.0 { 12.0 } else { area.height * 0.19 });
     let (score_band, columns_area) = area.split_top(routes_height, 0.0).1.split_top(22.0, 3.0);
@@ -135,6 +136,7 @@ pub fn draw(
         Area { width: cell(0).width, ..body },
         pick.map(|pick| pick.task),
     );
+
     let mut occupied = Vec::new();
     for (index, worker) in workers.iter().enumerate() {
         let x = cell(index).middle().0;
@@ -173,6 +175,7 @@ pub fn draw(
             );
         });
     }
+
     for (rank, (node, text)) in labels.iter().enumerate() {
         if let Some(index) = workers.iter().position(|worker| worker.id == *node) {
             draw_score(svg, score_band, cell(index).middle().0, (rank, text), &mut occupied);
@@ -206,6 +209,7 @@ fn draw_route(
         Some(_) => Style::line(Colour::MutedText, 1.5).dash("4 3"),
         None => Style::line(Colour::StrongLine, 1.0).opacity(0.3),
     };
+
     if let Some(from) = source {
         let half = (from.1 + straight) / 2.0;
         svg.curve(
@@ -213,6 +217,7 @@ fn draw_route(
             style,
         );
     }
+
     match rank {
         Some(0) if end > straight + 36.0 => {
             svg.line([x, straight, x, end - 6.0], style);
@@ -238,6 +243,7 @@ fn draw_score(
     let text = Font::bold(12.0).truncate(text, band.width * 0.6);
     let text = if rank == 0 { format!("{text} ✓").trim().to_owned() } else { text };
     let width = Font::bold(12.0).width(&text) + 17.0;
+
     let area_at = |x: f64| {
         Area::new(
             (x - width / 2.0).min(band.right() - width).max(band.x),
@@ -246,13 +252,12 @@ fn draw_score(
             band.height,
         )
     };
-    let shifted = occupied.first().filter(|_| rank == 1).map(|first| {
-        if x < first.middle().0 {
-            area_at(first.x - width / 2.0 - 1.0)
-        } else {
-            area_at(first.right() + width / 2.0 + 1.0)
-        }
-    });
+    let shifted = match (rank, occupied.first()) {
+        (1, Some(first)) if x < first.middle().0 => Some(area_at(first.x - width / 2.0 - 1.0)),
+        (1, Some(first)) => Some(area_at(first.right() + width / 2.0 + 1.0)),
+        _ => None,
+    };
+
     if let Some(area) = [area_at(x)]
         .into_iter()
         .chain(shifted)
@@ -283,6 +288,7 @@ fn draw_column_labels(
     let lines =
         notes.iter().map(Vec::len).max().unwrap_or(0).min(if area.height < 170.0 { 1 } else { 2 });
     let height = (rows + lines) as f64 * LINE_HEIGHT + 7.0;
+
     for (index, (worker, notes)) in workers.iter().zip(notes).enumerate() {
         let x = area.x + column_width * (index as f64 + 0.5);
         let top = area.bottom() - height + 4.0;
@@ -295,6 +301,7 @@ fn draw_column_labels(
             top + (index % rows + 1) as f64 * LINE_HEIGHT - 1.0,
         );
         draw_label(svg, at, text_style, 2.0 * half + 0.01, &worker.name);
+
         for (line, (colour, [long, brief])) in notes.iter().take(lines).enumerate() {
             let label_area = Area::new(
                 x - column_width / 2.0 - 1.0,
@@ -318,10 +325,10 @@ fn draw_column_labels(
 fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
     let view = &canvas.frame.view;
     let mut notes = Vec::new();
-    notes.extend(
-        unavailable_reason(canvas.frame, worker)
-            .map(|text| (Colour::Bad, [canvas.translate(text).to_owned(), "×".to_owned()])),
-    );
+    if let Some(text) = unavailable_reason(canvas.frame, worker) {
+        notes.push((Colour::Bad, [canvas.translate(text).to_owned(), "×".to_owned()]));
+    }
+
     let errors = view
         .metrics
         .resilience
@@ -334,6 +341,7 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
                 .map(|text| canvas.translate_with(text, &[&share])),
         ));
     }
+
     if worker.health == Health::Slow
         || view.workers.iter().any(|other| other.nominal_speed != worker.nominal_speed)
     {
@@ -341,6 +349,7 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
         let colour = if worker.health == Health::Slow { Colour::Bad } else { Colour::MutedText };
         notes.push((colour, [canvas.translate_with(Text::BalanceSpeed, &[&speed]), speed]));
     }
+
     if view.workers.iter().any(|other| other.weight != worker.weight) {
         notes.push((
             Colour::MutedText,
@@ -382,6 +391,7 @@ impl ColumnLayout {
         let (Some(first), count) = (worker.queue.tasks.first(), worker.queue.length) else {
             return;
         };
+
         let width = self.width * 0.82;
         let top = self.queue_bottom - self.task_height * count as f64;
         if self.task_height < 5.0 || count > 40 {
@@ -401,6 +411,7 @@ impl ColumnLayout {
                 svg.rect(block, (self.task_height / 6.0).min(5.0), self.style(task));
             }
         }
+
         let label_area = Area::centred_at((0.0, top - 9.0), self.width + 8.0, LINE_HEIGHT);
         draw_centred_label(
             svg,
@@ -421,6 +432,7 @@ impl ColumnLayout {
         };
         let margin = self.width.min(self.worker_height) / 8.0;
         svg.rect(area, margin + 1.0, style);
+
         let inner = area.inset(margin, margin);
         let running = worker.running.len().min(8);
         for (index, task) in worker.running.iter().take(running).enumerate() {
@@ -442,6 +454,7 @@ impl ColumnLayout {
                 );
             }
         }
+
         if is_absent {
             svg.hatch(area.inset(2.0, 2.0), 8.0, Style::line(Colour::Bad, 1.0));
         } else if running == 0 {

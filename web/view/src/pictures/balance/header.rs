@@ -39,6 +39,7 @@ pub fn draw(
     };
     let balancer_box = Area::new(x, band.bottom() - box_height + 1.0, box_width, box_height - 1.0);
     draw_balancer(svg, canvas, recent, balancer_box);
+
     let left_area = Area { width: balancer_box.x - band.x - 24.0, ..band };
     let y = balancer_box.middle().1;
     if is_late_binding {
@@ -68,7 +69,8 @@ pub fn draw(
         );
         draw_straight_arrow(svg, (band.x, y), (balancer_box.x - 2.0, y), Colour::StrongLine);
     }
-    if let Some(pick) = recent.shown_pick(frame).filter(|_| !is_late_binding) {
+
+    if !is_late_binding && let Some(pick) = recent.shown_pick(frame) {
         let comparison = PickExplanation::new(frame, canvas.lang, pick).comparison;
         let chosen = frame.node_name(pick.node);
         let texts = if comparison.is_empty() {
@@ -103,6 +105,7 @@ fn draw_balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, ar
             .translate_with(Text::BalanceCanary, &[policy_name::<Balance>(canvas.lang, entry)]),
         None => balancer_name(canvas.lang, current_key).to_owned(),
     };
+
     svg.rect(area, 10.0, Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0));
     let (x, y) = area.middle();
     let is_large = area.height > 50.0;
@@ -137,6 +140,7 @@ fn draw_central_queue(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPick
     if text_width(name_style(), &title) + text_width(small_style(), &arrivals) + 12.0 < area.width {
         svg.text(area.right(), area.y + 14.0, small_style().right_aligned(), &arrivals);
     }
+
     let tray = area.split_top(22.0, 0.0).1.inset(0.5, 0.5);
     svg.rect(tray, 10.0, Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0));
     let inner = tray.inset(7.0, 7.0);

@@ -126,6 +126,7 @@ fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     if policies.binding != Binding::Late {
         return None;
     }
+
     let load_fluctuates = sources
         .iter()
         .any(|it| matches!(it.arrivals, Some(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })));
@@ -140,6 +141,7 @@ fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let presets = [current + (current / 4.0).floor(), (current * 1.5).ceil(), current * 2.0];
         return Some(Knob::numeric(lang.translate(Text::Workers), current, &presets, choice));
     }
+
     let choice = |key: &str| {
         let label = if key == "late" { Text::BalanceKnobLate } else { Text::BalanceKnobEarly };
         KnobChoice::new(lang.translate(label), "policies.binding", key)

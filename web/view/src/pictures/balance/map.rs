@@ -96,6 +96,7 @@ impl<'a> RegionMap<'a> {
         let radius = (gaps.fold(f64::MAX, f64::min) * 0.22)
             .min(inner.height / if self.regions.len() == 2 { 5.0 } else { 7.0 })
             .max(5.0);
+
         let mut labels = Vec::new();
         let mut occupied: Vec<_> =
             points.iter().map(|at| Area::centred_at(*at, 2.0 * radius, 2.0 * radius)).collect();
@@ -139,8 +140,9 @@ impl<'a> RegionMap<'a> {
                         lines: lines.collect(),
                         region: None,
                     });
-                } else if let Some(latency) =
-                    latency.filter(|_| from < to && self.share(recent, to, from) == 0.0)
+                } else if let Some(latency) = latency
+                    && from < to
+                    && self.share(recent, to, from) == 0.0
                 {
                     svg.line(
                         [start.0, start.1, end.0, end.1],
@@ -155,15 +157,16 @@ impl<'a> RegionMap<'a> {
                 }
             }
         }
+
         for (index, region) in self.regions.iter().enumerate() {
             region.draw(svg, canvas.frame, points[index], radius, self.share(recent, index, index));
         }
 
         let regions = labels.iter().filter(|label| label.region.is_some());
         let links = labels.iter().filter(|label| label.region.is_none());
-        regions.chain(links).for_each(|request| {
-            draw_label_near_anchor(svg, area.inset(3.0, 3.0), request, &mut occupied)
-        });
+        for request in regions.chain(links) {
+            draw_label_near_anchor(svg, area.inset(3.0, 3.0), request, &mut occupied);
+        }
     }
 
     /// Returns the fraction of the recent tasks from region `from` that went to region `to`.
@@ -189,6 +192,7 @@ impl<'a> RegionMap<'a> {
             .iter()
             .filter(|worker| unavailable_reason(canvas.frame, worker).is_none())
             .count();
+
         let mut lines = vec![(
             TextStyle::new(14.0, Colour::Text).bold(),
             Font::bold(14.0).truncate(&region.name, 110.0),
@@ -241,6 +245,7 @@ impl<'a> RegionMap<'a> {
         let project = |location: Point| {
             (x + (location.0 - longitude) * scale, y - 8.0 - (location.1 - latitude) * scale)
         };
+
         for degrees in -18..=18 {
             let (x, y) = project((f64::from(degrees) * 10.0, f64::from(degrees) * 10.0));
             let style = Style::line(Colour::Line, 1.0);
@@ -292,14 +297,17 @@ impl Region<'_> {
             radius,
             Style::fill(fill).with_outline(self.colour(), 1.5 + local_share * radius / 7.0),
         );
+
         let count = self.workers.len().min(16);
         let columns = (count as f64).sqrt().ceil().max(1.0) as usize;
         let rows = count.div_ceil(columns);
         let cell_size = radius * 1.25 / columns as f64;
+        if cell_size < 5.0 {
+            return;
+        }
+
         let grid = Area::centred_at((x, y), cell_size * columns as f64, cell_size * rows as f64);
-        for (index, worker) in
-            self.workers.iter().take(count).enumerate().filter(|_| cell_size >= 5.0)
-        {
+        for (index, worker) in self.workers.iter().take(count).enumerate() {
             let cell = grid.cell(index, [columns, rows], cell_size / 6.0);
             if unavailable_reason(frame, worker).is_some() {
                 svg.rect(cell, 2.0, Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.0));
@@ -362,6 +370,7 @@ fn draw_label_near_anchor(
         (1.0, -1.0),
         (-1.0, -1.0),
     ];
+
     for lines in (1..=lines.len()).rev().map(|count| &lines[..count]) {
         let width =
             lines.iter().map(|(style, text)| text_width(*style, text)).fold(0.0, f64::max) + 4.0;
@@ -382,6 +391,7 @@ fn draw_label_near_anchor(
         else {
             continue;
         };
+
         let key = region
             .map_or_else(|| format!("way-{}", occupied.len()), |index| format!("region-{index}"));
         occupied.push(area);

@@ -36,6 +36,7 @@ impl PickExplanation {
             comparison: String::new(),
             sentence: lang.translate_with(sentence, &[&names[0], &names[1], detail]),
         };
+
         if let Some(from) = pick
             .previous_node
             .filter(|from| *from != pick.node && frame.view.binding == Binding::Early)
@@ -47,6 +48,7 @@ impl PickExplanation {
         {
             return compared;
         }
+
         match key {
             _ if frame.view.binding == Binding::Late => simple_reason(
                 Text::BalanceRoutedFreeCapacity,
@@ -158,6 +160,7 @@ fn from_comparison(
     let runner_up =
         others.iter().min_by_key(|(_, value)| value.abs_diff(chosen_value).wrapping_sub(1))?;
     let (runner_up_node, runner_up_value) = *runner_up;
+
     let [chosen_score, runner_up_score] =
         [chosen_value, runner_up_value].map(|value| score(lang, value));
     let sentence = match sentence {
@@ -170,6 +173,7 @@ fn from_comparison(
         Ordering::Equal => lang.translate(Text::BalanceTie).to_owned(),
         Ordering::Greater => format!("{chosen_score} > {runner_up_score}"),
     };
+
     let labelled = |&(node, value): &(NodeId, i64)| {
         let value = score(lang, value);
         (node, label.map_or_else(|| value.clone(), |label| lang.translate_with(label, &[&value])))

@@ -69,6 +69,7 @@ impl RecentPicks {
         let mut failed = Vec::new();
         let mut arrivals = 0;
         let mut first_arrival = frame.view.now;
+
         // `view.next` is the sequence number of the first event that has not happened yet.
         for event in trace.until(frame.view.next).rev().take(LOOK_BACK) {
             if recent.last_event.is_none()
@@ -80,9 +81,9 @@ impl RecentPicks {
             match event.kind {
                 EventKind::TaskAssigned { .. } if recent.picks.len() == PICKS_MAX => break,
                 EventKind::TaskAssigned { task, node, why: reason, .. } => {
-                    recent
-                        .picks_of_task(task)
-                        .for_each(|later| later.previous_node = later.previous_node.or(Some(node)));
+                    for later in recent.picks_of_task(task) {
+                        later.previous_node = later.previous_node.or(Some(node));
+                    }
                     let balancer = if let Rule::Balance(index) = reason.rule {
                         Some(index.into())
                     } else {
@@ -104,7 +105,9 @@ impl RecentPicks {
                     });
                 }
                 EventKind::TaskArrived { task, class, .. } => {
-                    recent.picks_of_task(task).for_each(|pick| pick.class = class);
+                    for pick in recent.picks_of_task(task) {
+                        pick.class = class;
+                    }
                     arrivals += 1;
                     first_arrival = event.at;
                 }
@@ -116,6 +119,7 @@ impl RecentPicks {
                 _ => {}
             }
         }
+
         let span = frame.view.now.since(first_arrival).as_secs_f64();
         recent.arrival_rate = if span > 0.0 { f64::from(arrivals - 1) / span } else { 0.0 };
         recent

@@ -78,7 +78,11 @@ fn two_choices_caption_reports_the_task_counts() {
                 _ => {}
             }
         }
-        let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
+        let Some((node, count)) = last else { return };
+        if frame.view.over {
+            return;
+        }
+
         let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         let caption = (PICTURE.caption)(frame, Lang::En).text;
         assert_eq!(drawn.texts_of("score-0"), vec![&*format!("{count} active ✓")]);

@@ -140,6 +140,7 @@ impl Chip {
             Appearance::Alarming => tinted.with_outline(Colour::Bad, 2.0),
             Appearance::Abandoned => solid.fill_opacity(0.1).with_outline(self.colour, 1.0),
         };
+
         if is_symbol {
             draw_class_symbol(svg, self.symbol, area.middle().into(), SMALL - 1.0, style);
         } else {
@@ -152,6 +153,7 @@ impl Chip {
             let (x, y) = area.middle();
             draw_label(svg, (x, y + 4.2), name_style(ink).centred(), area.width - 2.0, &self.name);
         }
+
         if self.appearance == Appearance::Abandoned {
             let inner = area.inset(2.0, 2.0);
             svg.line(

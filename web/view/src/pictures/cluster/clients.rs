@@ -26,6 +26,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = view.metrics.clients();
     let has_names = view.classes.len() > 1;
     let count = computer_count(view, area);
+
     for position in 0..count {
         let wire = wire(area, position);
         draw_arrow(svg, &wire, wire.length(), TASK_FLOW);
@@ -34,7 +35,11 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         let base = screen.bottom() + 4.0;
         svg.rect(screen, 4.0, Style::fill(Colour::Panel).with_outline(Colour::MutedText, 1.5));
         svg.line([area.x, base, area.x + 40.0, base], Style::line(Colour::MutedText, 1.5));
-        let Some(class) = view.classes.get(position).filter(|_| has_names) else { continue };
+
+        if !has_names {
+            continue;
+        }
+        let Some(class) = view.classes.get(position) else { continue };
         let name = if position + 1 == count && count < view.classes.len() {
             canvas.translate_with(Text::MoreTasks, &[&(view.classes.len() - position).to_string()])
         } else {
@@ -49,6 +54,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         };
         draw_label(svg, (area.x, base + 14.0), small_style(), area.width - 20.0, &name);
     }
+
     let notes = Area::new(
         area.x,
         area.y + PITCH * count as f64 + 16.0,

@@ -45,6 +45,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     } else {
         body.split_top(max_height.min(body.height / queue_count), 0.0)
     };
+
     let cut_off = cut_off_label(canvas.frame, canvas.lang, Site::Gateway);
     let label = format!("{} {}", canvas.translate(Text::Gateway), cut_off.as_deref().unwrap_or(""));
     let card = clickable(ClickAction::Gateway, label.trim_end()).with("data-testid", "gateway");
@@ -59,6 +60,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             draw_policies(svg, canvas, gateway);
         }
     });
+
     // Clicks on anything but a chip reach the card below.
     let overlay = |test_id| test_group(test_id).with("pointer-events", "none");
     if has_backlog {
@@ -159,6 +161,7 @@ fn draw_backlog(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, cut_off: Opti
         Slots::named(canvas, list, &chips).draw(svg, canvas, &chips, backlog.count);
         return;
     }
+
     if list.height >= 70.0 {
         let style =
             TextStyle::new(12.0, if cut_off.is_some() { Colour::Bad } else { Colour::MutedText });
@@ -166,6 +169,7 @@ fn draw_backlog(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, cut_off: Opti
         draw_label(svg, (list.x, list.bottom() - 4.0), style, list.width, note);
         list.height -= 22.0;
     }
+
     let (column, states) = list.split_left(47.0, 5.0);
     let slots = Slots::new(column, column.width, 24.0);
     let shown = slots.draw(svg, canvas, &chips, backlog.count);

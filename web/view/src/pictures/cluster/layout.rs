@@ -59,6 +59,7 @@ impl Layout {
         if view.workers.is_empty() && view.classes.is_empty() {
             return Self::ring_and_logs(canvas);
         }
+
         let keeps_workers = canvas.interaction.keeps_workers;
         let rows_height =
             GATEWAY_STRIP_HEIGHT + RING_SIZE_MIN[1] + BUS_GAP + WORKER_STRIP_HEIGHT_MIN;
@@ -66,6 +67,7 @@ impl Layout {
             |(rest, logs)| Self { logs: Some(logs), ..Self::columns(canvas, rest, RING_SIZE_MIN) };
         let rows =
             |(rest, logs)| Self { logs: Some(logs), ..Self::rows(canvas, rest, RING_SIZE_MIN) };
+
         if area.width >= COLUMNS_WIDTH_MIN
             && let Some(areas) = logs_below(canvas, COLUMNS_HEIGHT_MIN)
         {

@@ -182,6 +182,7 @@ fn labels_of_messages_glide_apart_and_last_until_arrival() {
             let messages = find_all(&player.frame(), size, "message");
             let named = messages.iter().filter(|message| is_named_in_ring(message));
             named_max = named_max.max(named.count());
+
             let boxes: Vec<_> = messages.iter().filter_map(label_box).collect();
             for (index, area) in boxes.iter().enumerate() {
                 assert!(
@@ -189,6 +190,7 @@ fn labels_of_messages_glide_apart_and_last_until_arrival() {
                     "step {step}: {boxes:?}"
                 );
             }
+
             for message in &messages {
                 let is_same = |other: &&Element| {
                     other.attribute("data-touch") == message.attribute("data-touch")
@@ -204,6 +206,7 @@ fn labels_of_messages_glide_apart_and_last_until_arrival() {
             }
             previous = messages;
         }
+
         let expected = if size == LAPTOP { NAMED_MAX..=NAMED_MAX } else { 1..=NAMED_MAX };
         assert!(expected.contains(&named_max), "{named_max} names at once in {size:?}");
     }
@@ -274,6 +277,7 @@ fn dividing_lines_cross_every_cut_wire_and_no_node() {
                 Layout::all_parts(&Canvas::exact(&frame, Lang::En, size)).arrange_ring(count);
             let lines = Partition::new(&frame.view, &ring).lines;
             assert_eq!(lines.len(), line_count, "{groups}");
+
             for cut in &frame.view.cuts {
                 let (Site::Control(a), Site::Control(b)) = *cut else { continue };
                 let (a, b) = (ring.centre(a), ring.centre(b));

@@ -101,6 +101,7 @@ impl<'a> Table<'a> {
         let legend_width = if area.width >= WITH_LEGEND { LEGEND_WIDTH } else { 0.0 };
         let spare_height = (area.height - 36.0 * row_count as f64) / 2.0;
         let body = area.split_left(legend_width, 0.0).1.inset(8.0, margin.max(spare_height));
+
         let is_raft = logs.rows.iter().all(|row| row.node.details.is_none());
         let has_progress = is_raft && area.width >= WITH_PROGRESS;
         let is_wide = area.width >= WIDE;
@@ -110,6 +111,7 @@ impl<'a> Table<'a> {
         let left = name_width + sharing_width + if is_wide { 48.0 } else { 27.0 };
         let mut cells = body.split_left(left, 0.0).1;
         cells.width -= if has_progress { PROGRESS_WIDTH } else { 0.0 };
+
         let highest_commit = logs.rows.iter().map(|row| row.commit_index).max().unwrap_or(0);
         let commit_index = logs.leader().map_or(highest_commit, |leader| leader.commit_index);
         let count = if is_wide { (cells.width - 72.0) / 98.0 } else { cells.width / 74.0 };
@@ -117,6 +119,7 @@ impl<'a> Table<'a> {
         let mut terms =
             logs.rows.iter().flat_map(|row| recent.iter().filter_map(|it| row.term(it.0)));
         let first_term = terms.next();
+
         Self {
             canvas,
             logs,
@@ -155,6 +158,7 @@ impl<'a> Table<'a> {
             self.cells.x - self.body.x + 4.0,
             title,
         );
+
         let followed = canvas.frame.followed_task.and_then(|task| {
             let log = &self.logs.leader()?.node.log;
             log.iter()

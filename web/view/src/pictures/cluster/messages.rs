@@ -48,6 +48,7 @@ pub fn draw(
             flights.push(flight);
         }
     }
+
     let mut naming = Naming::new(canvas.frame, routes, obstacles);
     for priority in Priority::LABELLED {
         for flight in flights.iter_mut().filter(|flight| flight.priority == priority) {
@@ -55,12 +56,13 @@ pub fn draw(
             flight.label = slot.and_then(|(form, offsets)| flight.fit_into_slot(form, offsets));
         }
     }
+
     draw_missing_wires(svg, canvas.frame, routes, &flights);
     let labelled = || flights.iter().filter_map(|flight| Some((flight, flight.label.as_ref()?)));
     svg.with_parent(Element::new("g").with("pointer-events", "none"), |svg| {
-        labelled().for_each(|(flight, label)| {
-            draw_arrow(svg, &flight.track, label.arrow_length, flight.colour)
-        });
+        for (flight, label) in labelled() {
+            draw_arrow(svg, &flight.track, label.arrow_length, flight.colour);
+        }
     });
     for flight in flights.iter().filter(|flight| flight.label.is_none()) {
         svg.with_parent(flight.group(), |svg| flight.draw_dot(svg, partition, obstacles));
@@ -136,6 +138,7 @@ impl<'a> Flight<'a> {
         if ends.far_end == Site::Gateway && routes.layout.gateway.is_none() && is_stream {
             return None;
         }
+
         let track = match ends.far_end {
             Site::Client(class) => clients::track(&frame.view, routes.layout.clients?, class),
             Site::Worker(to) if let (None, Site::Worker(from)) = (ends.hub, message.from) => {
@@ -144,6 +147,7 @@ impl<'a> Flight<'a> {
             site => routes.track(ends.hub?, site)?,
         };
         let track = if message.from == ends.far_end { track.reversed() } else { track };
+
         let stands_still = canvas.interaction.reduced_motion || message.due == Time::NEVER;
         // Messages that stand still in opposite directions must not hide each other.
         let progress = if stands_still {
@@ -151,6 +155,7 @@ impl<'a> Flight<'a> {
         } else {
             super::progress(message.sent, message.due, frame.view.now)
         };
+
         let colour = match (message.from, message.to) {
             (Site::Control(sender), Site::Control(_)) => {
                 // The sender may have moved on to a later term since.
@@ -242,11 +247,13 @@ impl<'a> Flight<'a> {
             offset = offset.min((distance(track.0[0], partition.cut_point(track)) - 17.0).max(7.0));
         }
         let (x, y) = track.point_at(offset);
+
         if self.is_selected() {
             svg.circle(x, y, 11.0, super::selection_style());
         } else if canvas.interaction.is_live {
             svg.circle(x, y, 11.0, super::hit_area_style());
         }
+
         let radius = if self.priority == Priority::Background { 2.8 } else { 5.0 };
         // Labels do not avoid the followers' task wires, so a message may pass behind one.
         if !matches!(self.ends.far_end, Site::Control(_)) && obstacles.covers((x, y)) {
@@ -255,9 +262,10 @@ impl<'a> Flight<'a> {
         if message.lost {
             return draw_cross(svg, (x, y), radius, 1.8);
         }
+
         let is_hollow = is_reply(message.what) || message.granted.is_some();
         let fill = if is_hollow { Colour::Panel } else { colour };
-        let verdict = message.granted.filter(|_| self.priority != Priority::Background);
+        let verdict = if self.priority == Priority::Background { None } else { message.granted };
         svg.circle(
             x,
             y,
@@ -294,8 +302,10 @@ impl<'a> Flight<'a> {
     /// Draws a line that is centred on a point, with the name of the followed task in its colour.
     fn draw_text(&self, svg: &mut SvgBuilder, (x, y): Point, line: &FittedText) {
         let frame = self.canvas.frame;
-        let followed = frame.followed_task.filter(|_| self.priority == Priority::FollowedTask);
-        let name = followed.map_or_else(String::new, |task| frame.task_name(task));
+        let name = match frame.followed_task {
+            Some(task) if self.priority == Priority::FollowedTask => frame.task_name(task),
+            _ => String::new(),
+        };
         let emphasis = TextStyle { colour: FOLLOWED, ..line.style }.bold();
         draw_with_emphasis(
             svg,

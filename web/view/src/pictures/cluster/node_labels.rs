@@ -72,20 +72,25 @@ fn lines(canvas: &Canvas, vocabulary: Vocabulary, ring: &Ring, node: &ControlVie
         lines.extend(detail.map(|detail| Line::Detail(detail.to_owned())));
         return lines;
     }
+
     if !is_notable(node) && !ring.has_label_space() {
         return vec![Line::Title(role, small_style())];
     }
+
     let colour = term_colour(&canvas.frame.view, node);
     let mut lines = vec![if is_notable(node) {
         title(role, colour)
     } else {
         Line::Title(role, TextStyle::new(12.0, Colour::Text).bold())
     }];
+
     let votes = node.replica.votes;
     if matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
         && !votes.granted.is_empty()
     {
-        lines.extend((!ring.is_crowded()).then_some(Line::Votes(votes, colour)));
+        if !ring.is_crowded() {
+            lines.push(Line::Votes(votes, colour));
+        }
         // Only Raft, which needs no `details`, calls the answers votes.
         let text =
             if node.details.is_none() { Text::RingVoteCount } else { Text::RingSupportCount };
@@ -107,6 +112,7 @@ fn detail(
     let (view, replica) = (&canvas.frame.view, &node.replica);
     let newest_term = view.control.iter().map(|other| other.replica.current_term).max()?;
     let open_vote = replica.voted_for.filter(|id| *id != node.id && replica.leader.is_none());
+
     Some(if node.stale && newest_term > replica.current_term {
         vocabulary.fill(Text::RingUnawareOfTerm, &[&vocabulary.term_label(newest_term)])
     } else if node.disk_full {
@@ -122,7 +128,11 @@ fn detail(
         canvas.translate_with(Text::RingVotedFor, &[&canvas.frame.replica_name(candidate)])
     } else if replica.role == Role::Leader && node.lease.is_none() {
         // The disc shows only a number if the protocol's word for a term does not fit.
-        Some(named_term(vocabulary, node)).filter(|term| fit_term(ring, term).is_none())?
+        let term = named_term(vocabulary, node);
+        if fit_term(ring, &term).is_some() {
+            return None;
+        }
+        term
     } else {
         let timer = rim_timer(node)?;
         let digits = if timer.due.since(timer.set) < Duration::SECOND { 2 } else { 1 };

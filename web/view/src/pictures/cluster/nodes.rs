@@ -53,6 +53,7 @@ pub fn draw_ledger(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles
     } else {
         ((view.tally.arrived - view.tally.submitting).to_string(), Text::RecordedShort)
     };
+
     if canvas.is_selected(ClickAction::Ledger) {
         svg.circle(x, y, ring.radius + 7.0, selection_style());
     }
@@ -63,6 +64,7 @@ pub fn draw_ledger(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles
         let size = (2.6 * ring.radius / count.len() as f64).clamp(11.0, 20.0);
         svg.text(x, y + 0.36 * size, TextStyle::new(size, Colour::Text).bold().centred(), &count);
     });
+
     // The name goes below the disc, unless a wire is there.
     let width = text_width(small_style(), unit);
     let middles = [(x, y + ring.radius + 24.0), (x + ring.radius + 10.0 + width / 2.0, y)];
@@ -90,7 +92,7 @@ pub fn wears_crown(node: &ControlView) -> bool {
 
 /// Returns the timer that the rim of `node` counts down: its lease, or else its election timer.
 pub fn rim_timer(node: &ControlView) -> Option<TimerView> {
-    let election = node.election.filter(|_| node.replica.role != Role::Leader);
+    let election = if node.replica.role == Role::Leader { None } else { node.election };
     node.lease.or(election).filter(|timer| timer.due != Time::NEVER && !is_down(node))
 }
 
@@ -198,6 +200,7 @@ impl Disc<'_> {
                 Style::fill(fill).with_outline(line, 1.5).dash("4 3"),
             );
         }
+
         svg.circle(x, y, ring.radius, Style::fill(Colour::Panel));
         let timer = rim_timer(node);
         if node.replica.role != Role::Follower {
@@ -209,6 +212,7 @@ impl Disc<'_> {
             let inset = if timer.is_some() { rim_width + 1.5 } else { 0.5 };
             svg.circle(x, y, ring.radius - inset, Style::fill(colour).opacity(opacity));
         }
+
         let dash = if self.is_voter() { "" } else { "4 3" };
         let Some(timer) = timer else {
             return svg.circle(x, y, ring.radius - 1.0, Style::line(colour, 2.0).dash(dash));

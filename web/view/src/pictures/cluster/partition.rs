@@ -78,6 +78,7 @@ impl HealButton {
         if !canvas.interaction.is_live || canvas.frame.view.cuts.is_empty() {
             return None;
         }
+
         let lines = &partition.lines;
         let name = canvas.translate(if lines.is_empty() {
             Text::HealAll
@@ -90,6 +91,7 @@ impl HealButton {
             (name, "")
         };
         let width = text_width(Self::text_style(), label) + 24.0;
+
         let bounds = obstacles.bounds;
         let (middle_x, middle_y) = bounds.middle();
         let ends = lines.iter().flat_map(|line| [line.0[line.0.len() - 1], line.0[0]]);
@@ -102,6 +104,7 @@ impl HealButton {
             .iter()
             .map(|middle| obstacles.box_near(*middle, width, BUTTON_HEIGHT))
             .collect();
+
         // A button that covers a wire is better than none.
         let clear = areas.iter().find(|area| obstacles.is_clear(**area));
         let area = *clear.or_else(|| areas.iter().find(|area| obstacles.is_free(**area)))?;

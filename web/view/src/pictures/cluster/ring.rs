@@ -156,6 +156,7 @@ impl Ring {
         let (x, y) = area.middle();
         let top = y + CROWN_SPACE * radius / 2.0 - 1.5 - height / 2.0;
         let ellipse = Area::new(x - width / 2.0, top, width, height + overhang);
+
         let (_, y) = ellipse.middle();
         let at_turn = |turn: f64| {
             let (sin, cos) = libm::sincos(TAU * turn);

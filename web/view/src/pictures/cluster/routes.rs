@@ -72,6 +72,7 @@ impl<'a> Routes<'a> {
         // The gateway keeps sending to a stale leader until it learns better.
         let leads = |id: &ReplicaId| frame.replica(*id).is_some_and(super::nodes::wears_crown);
         let addressed = view.gateway_leader.filter(leads).or(leader);
+
         let group = |test_id, node: Option<ReplicaId>| {
             test_group(test_id)
                 .with("data-node", node.map_or_else(String::new, |id| frame.replica_name(id)))
@@ -87,6 +88,7 @@ impl<'a> Routes<'a> {
                 tracks.extend(self.draw_worker_wires(svg, frame, &workers.ports(), leader));
             });
         }
+
         if self.layout.has_columns {
             // Messages keep travelling to and from a node that has just crashed.
             for node in view.control.iter().filter(|node| super::nodes::is_down(node)) {
@@ -128,6 +130,7 @@ impl<'a> Routes<'a> {
             }
             return None;
         };
+
         let view = &frame.view;
         let is_cut_off = workers_in_service(view)
             .all(|worker| is_cut(view, Site::Control(leader), Site::Worker(worker.id)));
@@ -193,6 +196,7 @@ impl<'a> Routes<'a> {
                 turns.extend([near_turn, (self.orient(ring.middle()).0, gap.1)]);
             }
         }
+
         let mut best = (f64::INFINITY, [centre; 3]);
         for turn in turns {
             let corner = self.orient(turn);
@@ -207,6 +211,7 @@ impl<'a> Routes<'a> {
                 best = (cost, corners);
             }
         }
+
         let (_, [start, corner, end]) = best;
         if corner == end { vec![start, end] } else { vec![start, corner, end] }
     }

@@ -75,6 +75,7 @@ pub fn reserve(frame: &Frame, routes: &Routes, obstacles: &Obstacles, hub: Repli
     let sites = peers.chain([Site::Gateway, Site::Worker(NodeId(0))]);
     let mut wires: Vec<_> =
         sites.filter_map(|site| Some((site, routes.track(hub, site)?))).collect();
+
     let is_spacious = routes.ring.radius >= FULL_FORM_FROM_RADIUS;
     for form in [Form::Full, Form::Name, Form::Brief] {
         // Only messages between control nodes have a content line.
@@ -82,6 +83,7 @@ pub fn reserve(frame: &Frame, routes: &Routes, obstacles: &Obstacles, hub: Repli
             |site: Site| form != Form::Full || is_spacious && matches!(site, Site::Control(_));
         wires.retain(|(site, track)| !(suits(*site) && star.add(*site, track, form)));
     }
+
     // The slots grow in turns, so that each gets a share of the free space.
     for _ in 0..STEPS_MAX {
         let mut has_grown = false;

@@ -156,9 +156,13 @@ fn visit(seed: u64, decisions: &mut BTreeSet<String>) -> Check {
 /// Returns one of the actions that the picture offers.
 fn random_action(rng: &mut Rng, frame: &Frame) -> Input {
     let nodes = &frame.view.control;
-    let node = frame.leader().filter(|_| rng.below(3) == 0).unwrap_or_else(|| pick(rng, nodes));
+    let node = match frame.leader() {
+        Some(leader) if rng.below(3) == 0 => leader,
+        _ => pick(rng, nodes),
+    };
     let name = node.name.clone();
     let other = pick(rng, nodes).name.clone();
+
     match (node.health, rng.below(14), random_message(rng, frame)) {
         (Health::Crashed, ..) => Input::Restart(name),
         (Health::Paused, ..) => Input::Resume(name),

@@ -101,6 +101,7 @@ impl<'a> Wires<'a> {
         let Some(wire) = self.wires.iter().find(|wire| Some(wire.action()) == target) else {
             return;
         };
+
         let (x, y) = self.partition.cut_point(&wire.track);
         let is_intact = wire.cuts == INTACT;
         let tip =
@@ -108,6 +109,7 @@ impl<'a> Wires<'a> {
         let style = TextStyle::new(12.0, Colour::Panel).bold();
         let tip_y = if y + 42.0 > self.ring.area.bottom() { y - 29.0 } else { y + 29.0 };
         let tip_area = obstacles.box_near((x, tip_y), text_width(style, tip) + 16.0, 22.0);
+
         svg.with_parent(
             test_group("wire-tip").with("data-part", "wire-tip").with("pointer-events", "none"),
             |svg| {

@@ -33,7 +33,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
                 detail: String::new(),
             },
         };
-    let unfinished = frame.view.over.then(|| frame.world().progress().unfinished).flatten();
+    let unfinished = if frame.view.over { frame.world().progress().unfinished } else { None };
     match unfinished.filter(|work| work.stuck > 0) {
         Some(stuck) => StageCaption { detail: unfinished_sentence(lang, &stuck), ..caption },
         None => caption,
@@ -101,6 +101,7 @@ fn opinion_summary(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let dead = count(Status::Confirm);
     let world = frame.world();
     let now = frame.view.now;
+
     match model.method {
         DetectionMethod::Swim => lang.translate_with(
             Text::DetectorCaptionSwim,
@@ -145,6 +146,7 @@ fn detector_caption(
     let beliefs = opinion_summary(frame, lang, model);
     let false_alarms_text =
         lang.translate_with(Text::DetectorCaptionSoFar, &[&metrics.false_alarms.to_string()]);
+
     let fault = model.focused_fault().filter(|fault| fault.to.is_none());
     let recent_from = model.periods_before(now, 2);
     let is_recent = |at: Time| at >= recent_from && fault.is_none_or(|fault| at > fault.from);
@@ -163,6 +165,7 @@ fn detector_caption(
             detail: false_alarms_text,
         };
     }
+
     let verdict = model
         .focused_verdict()
         .filter(|verdict| verdict.to.is_none())
@@ -184,8 +187,8 @@ fn detector_caption(
 }
 
 fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityMetrics) -> StageCaption {
+    // `formula` is the analytically predicted availability.
     let [measured, formula] =
-        // `formula` is the analytically predicted availability.
         [metrics.measured, metrics.formula].map(|share| format_decimal(share * 100.0, 3));
     if frame.view.over {
         let summary = lang.translate_with(
@@ -200,6 +203,7 @@ fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityMetrics) -> 
             ),
         };
     }
+
     // Units are the workers of the redundant service, serving or spare.
     let units = units::all_units(frame);
     let [serving, needed] = units::serving_counts(frame, &units);
@@ -226,6 +230,7 @@ fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityMetrics) -> 
             &[&serving, &needed, &spares.to_string()],
         ),
     };
+
     let is_notable = |event: &&Event| match &event.kind {
         EventKind::Resilience(resilience_event) => {
             matches!(
@@ -253,6 +258,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let describe_state = |name: &str, state: Text| {
         lang.translate_with(Text::RequestsDescribeState, &[name, lang.translate(state)])
     };
+
     let mut sentences = vec![caption(frame, lang).text];
     if frame.view.metrics.availability().is_some() {
         sentences.extend(

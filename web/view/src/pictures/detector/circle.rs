@@ -36,6 +36,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let (x, y) = inner.middle();
     let radius_x = (inner.width / 2.0).min(inner.height);
     let radius_y = inner.height / 2.0;
+
     let has_hub = model.method == DetectionMethod::Heartbeats;
     let count = (model.drawn_workers.len() + usize::from(!has_hub)) as f64;
     // Offset the members so that none starts directly above the central monitor, where the ellipse
@@ -54,6 +55,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let members =
         [(None, (x, if has_hub { y } else { y - radius_y }))].into_iter().chain(workers).collect();
     let mut circle = Circle { canvas, model, radius, members, label_areas: Vec::new() };
+
     if !has_hub {
         let [left, top, a, b, diameter] =
             [x - radius_x, y, radius_x, radius_y, 2.0 * radius_x].map(svg_number);
@@ -62,12 +64,16 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
             Style::line(Colour::Line, 1.5),
         );
     }
+
     let messages = traffic::recent_messages(canvas.frame, model);
     let probe = traffic::latest_probe_steps(&messages, model);
     circle.draw_traffic(svg, &messages);
     circle.draw_probe(svg, &probe);
-    (0..circle.members.len()).for_each(|index| circle.draw_member(svg, index));
+    for index in 0..circle.members.len() {
+        circle.draw_member(svg, index);
+    }
     circle.label_probe_steps(svg, &probe);
+
     let omitted = canvas.frame.view.workers.len() - model.drawn_workers.len();
     if omitted > 0 {
         draw_label(
@@ -107,21 +113,22 @@ impl Circle<'_> {
     fn draw_traffic(&self, svg: &mut SvgBuilder, messages: &[Message]) {
         let now = self.canvas.frame.view.now;
         let method = self.model.method;
-        for worker in
-            self.model.drawn_workers.iter().filter(|_| method == DetectionMethod::Heartbeats)
-        {
-            let [from, to] = self.segment([Some(worker.id), None]);
-            let style = Style::line(Colour::StrongLine, 1.2);
-            svg.line(
-                [from.0, from.1, to.0, to.1],
-                if is_down(worker) { style.dash("2 5") } else { style },
-            );
-            svg.arrowhead(
-                from,
-                to,
-                if is_down(worker) { Colour::Line } else { Colour::StrongLine },
-            );
+        if method == DetectionMethod::Heartbeats {
+            for worker in &self.model.drawn_workers {
+                let [from, to] = self.segment([Some(worker.id), None]);
+                let style = Style::line(Colour::StrongLine, 1.2);
+                svg.line(
+                    [from.0, from.1, to.0, to.1],
+                    if is_down(worker) { style.dash("2 5") } else { style },
+                );
+                svg.arrowhead(
+                    from,
+                    to,
+                    if is_down(worker) { Colour::Line } else { Colour::StrongLine },
+                );
+            }
         }
+
         for message in messages.iter().rev().take(200) {
             let [from, to] = self.segment([message.from, message.to]);
             if message.is_periodic() && now < message.sent + self.model.period {
@@ -144,6 +151,7 @@ impl Circle<'_> {
                     svg.arrowhead(from, to, colour)
                 }
             }
+
             if now < message.due {
                 let at = lerp(
                     from,
@@ -191,6 +199,7 @@ impl Circle<'_> {
             Text::DetectorStepPing
         };
         let second = if is_small { Text::DetectorStepAskShort } else { Text::DetectorStepAsk };
+
         for (step, text) in [first, second, Text::DetectorStepIndirect].into_iter().enumerate() {
             let text = self.canvas.translate_with(
                 text,
@@ -198,6 +207,7 @@ impl Circle<'_> {
             );
             let colour = if step == 0 && is_unanswered { Colour::Bad } else { Colour::Accent };
             let text_style = TextStyle::new(12.0, colour).bold();
+
             let segments =
                 steps[step].iter().map(|message| self.segment([message.from, message.to]));
             let points = segments.flat_map(|[from, to]| {
@@ -215,6 +225,7 @@ impl Circle<'_> {
                     && area.right() <= self.canvas.area.right()
                     && !self.label_areas.iter().any(|it| it.overlaps(*area))
             };
+
             if let Some(area) = candidates.find(is_free) {
                 svg.rect(
                     area,
@@ -236,6 +247,7 @@ impl Circle<'_> {
         let labelled = |state_style: StateStyle, elapsed| {
             Some((canvas.translate(state_style.label).to_owned(), state_style, elapsed))
         };
+
         if self.model.method == DetectionMethod::Heartbeats {
             let worker = member?;
             // Each silence is a curve of (time, suspicion) that starts at a heartbeat.
@@ -247,6 +259,7 @@ impl Circle<'_> {
             });
             return labelled(StateStyle::of_verdict(is_down(worker), worker.suspected), elapsed);
         }
+
         if let Some(worker) = member.filter(|worker| is_down(worker)) {
             return labelled(
                 StateStyle {
@@ -261,10 +274,15 @@ impl Circle<'_> {
                 0.0,
             );
         }
+
         let id = member.map(|worker| worker.id);
+        if id == Some(focus.id) {
+            return None;
+        }
+
         // The label shows what this member believes about the worker that the picture focuses on.
         // SWIM's `Confirm` means confirmed dead.
-        let opinion = world.membership_opinion(id, focus.id).filter(|_| id != Some(focus.id))?;
+        let opinion = world.membership_opinion(id, focus.id)?;
         let (short_label, state_style) =
             match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method))
             {
@@ -274,6 +292,7 @@ impl Circle<'_> {
                 ),
                 (_, state_style) => (canvas.translate(state_style.label).to_owned(), state_style),
             };
+
         let long_label = canvas.translate_with(
             Text::LabelAndValue,
             &[&Font::bold(12.0).truncate(&focus.name, 30.0), &short_label],
@@ -300,6 +319,7 @@ impl Circle<'_> {
         )
         .bold()
         .centred();
+
         let width = if member.is_some() {
             2.0 * radius
         } else {
@@ -318,6 +338,7 @@ impl Circle<'_> {
             y: it.y + at.1,
             ..it
         }));
+
         let style = match member {
             Some(worker) if is_down(worker) => {
                 Style::fill(Colour::Line).with_outline(Colour::Bad, 1.5).dash("4 3")
@@ -353,8 +374,6 @@ fn draw_timeout_ring(svg: &mut SvgBuilder, disc: Area, share: f64, colour: Colou
     let points = (0..=32)
         .map(angle)
         .map(|angle| (radius_x * libm::sin(angle), -radius_y * libm::cos(angle)));
-    svg.polyline(
-        &points.filter(|_| share > 0.0).collect::<Vec<_>>(),
-        Style::line(colour, (radius_y / 7.0).max(3.0)),
-    );
+    let points = if share > 0.0 { points.collect() } else { Vec::new() };
+    svg.polyline(&points, Style::line(colour, (radius_y / 7.0).max(3.0)));
 }

@@ -43,6 +43,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         &canvas
             .translate_with(title, &[&Font::bold(13.0).truncate(&model.focused_worker.name, 60.0)]),
     );
+
     // Each silence is a curve of (time, suspicion) that starts at a heartbeat.
     let silences = world.heartbeat_gaps(model.focused_worker.id);
     // Stop scrolling the axis soon after a missed deadline.
@@ -55,6 +56,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         Area::new(body.x + left, body.y + 16.0, body.width - left, (body.height - 54.0).max(10.0));
     let scale =
         Scale { area: inner, span: (from, end.max(from + model.periods(14))), range: (0.0, Y_MAX) };
+
     let y = scale.y(1.0);
     svg.line(
         [inner.x, inner.bottom(), inner.right(), inner.bottom()],
@@ -63,6 +65,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     svg.text(inner.x - 6.0, inner.bottom() + 3.0, small_style().right_aligned(), "0");
     svg.text(inner.x - 6.0, y + 4.0, small_style().right_aligned(), &threshold);
     svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
+
     // The same marks as on the workers' timelines (lanes).
     lanes::draw_failure_marks(svg, canvas, model, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
@@ -73,6 +76,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         Colour::Panel,
         canvas.translate(text),
     );
+
     // A dot for each time (`from`) that the worker was declared dead. Without `failed_at`, that was
     // a false alarm.
     for verdict in model
@@ -89,6 +93,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
             Style::fill(if verdict.failed_at.is_some() { Colour::Text } else { Colour::Bad }),
         );
     }
+
     draw_heartbeats(
         svg,
         canvas,

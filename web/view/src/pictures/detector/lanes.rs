@@ -181,6 +181,7 @@ pub fn draw_failure_marks(
         ),
         None => (verdict.from, Colour::Bad, canvas.translate(Text::DetectorFalseAlarm).to_owned()),
     });
+
     let mut occupied = Area::default();
     for (index, mark) in [declared, failed].into_iter().enumerate() {
         let Some((at, colour, text)) =
@@ -192,6 +193,7 @@ pub fn draw_failure_marks(
         let text_style = TextStyle::new(12.0, colour).bold();
         let top = scale.area.y;
         svg.line([x, top - 3.0, x, scale.area.bottom()], Style::line(colour, 1.3).dash("4 3"));
+
         let width = text_width(text_style, &text);
         let left = if index == 0 {
             x - 8.0
@@ -235,6 +237,7 @@ pub fn draw_opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
         .filter(|worker| worker.id != model.focused_worker.id)
         .map(|worker| Some(*worker));
     let lanes: Vec<_> = [None].into_iter().chain(others).map(lane).collect();
+
     let last = lanes
         .iter()
         .filter_map(|lane| lane.changes.last())
@@ -245,6 +248,7 @@ pub fn draw_opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
         .filter(|fault| fault.to.is_none_or(|to| to >= model.periods_before(now, 20)));
     let from =
         fault.map_or(model.periods_before(end, 14), |fault| model.periods_before(fault.from, 4));
+
     let name = Font::bold(13.0).truncate(&model.focused_worker.name, 80.0);
     let body = draw_title(svg, area, &canvas.translate_with(Text::DetectorOpinions, &[&name]));
     let span = (from, end.max(from + model.periods(14)));
@@ -258,6 +262,7 @@ pub fn draw_verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
     // The kinds of transition, which also index `state` below.
     const IS_DOWN: usize = 0;
     const IS_DECLARED_DEAD: usize = 1;
+
     let frame = canvas.frame;
     let start = recent_events::window_start(canvas.frame, &canvas.frame.trace());
     let lane = |worker: &&WorkerView| {
@@ -275,6 +280,7 @@ pub fn draw_verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
             [Some((from, kind, true)), to.map(|to| (to, kind, false))]
         };
         let mut transitions: Vec<_> = faults.chain(verdicts).flat_map(ends).flatten().collect();
+
         // A verdict that is older than the retained trace still applies.
         let mut state = [
             false,
@@ -288,14 +294,14 @@ pub fn draw_verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
             // alarm.
             let has_recovered = kind == IS_DOWN && !is_active && state[IS_DECLARED_DEAD];
             state[kind] = is_active;
-            changes
-                .extend((!has_recovered).then(|| {
-                    (at, StateStyle::of_verdict(state[IS_DOWN], state[IS_DECLARED_DEAD]))
-                }));
+            if !has_recovered {
+                changes.push((at, StateStyle::of_verdict(state[IS_DOWN], state[IS_DECLARED_DEAD])));
+            }
         }
         Lane { name: worker.name.clone(), changes }
     };
     let lanes: Vec<_> = model.drawn_workers.iter().map(lane).collect();
+
     let body = draw_legend(
         svg,
         canvas,

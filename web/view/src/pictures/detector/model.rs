@@ -59,6 +59,7 @@ impl<'a> DetectorModel<'a> {
         // A fault's kind is given by the key of its display text.
         faults.retain(|fault| matches!(fault.kind, Text::Crashed | Text::Paused));
         let verdicts = verdicts(frame, &faults);
+
         let workers = &frame.view.workers;
         let still_down =
             faults.iter().rfind(|fault| fault.to.is_none()).and_then(|fault| fault.node);
@@ -74,6 +75,7 @@ impl<'a> DetectorModel<'a> {
         if focus.id.index() >= DRAWN_MAX {
             drawn_workers[DRAWN_MAX - 1] = focus;
         }
+
         let method = match policy.key() {
             "swim" => DetectionMethod::Swim,
             "gossip" => DetectionMethod::Gossip,

@@ -47,6 +47,7 @@ pub fn recent_messages(frame: &Frame, model: &DetectorModel) -> Vec<Message> {
         Site::Control(_) => Some(None),
         _ => None,
     };
+
     let trace = frame.trace();
     let mut messages = Vec::<Message>::new();
     for event in recent_events::events_since(
@@ -113,6 +114,7 @@ pub fn latest_probe_steps<'a>(
     let Some(ping) = pings().find(|ping| !requests(ping).is_empty()).or(pings().next()) else {
         return Default::default();
     };
+
     let requests = requests(ping);
     let is_indirect_ping = |candidate: &&Message| {
         candidate.kind == PING

@@ -80,6 +80,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let (top, below) =
         area.split_top(if is_small { 38.0 } else { 56.0 }, if is_small { 18.0 } else { 44.0 });
     let service = Area::centred_at(top.middle(), top.width.min(300.0) - 2.0, top.height - 2.0);
+
     let tiles = draw_zones(svg, canvas, &units, below);
     for (unit, tile) in tiles
         .iter()
@@ -95,6 +96,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         svg.curve([from, (from.0, below.y), (x, from.1), (x, below.y)], style);
         svg.line([x, below.y, x, tile.y], style);
     }
+
     for (unit, area) in &tiles {
         let draw = |svg: &mut SvgBuilder| {
             clickable_group(svg, ClickAction::Worker(unit.worker.id), &unit.worker.name, |svg| {
@@ -103,6 +105,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         };
         keyed_group(svg, &format!("unit-{}", unit.worker.id.0), (0.0, 0.0), draw);
     }
+
     let [count, needed] = serving_counts(canvas.frame, &units);
     let (colour, text) = if is_up {
         (Colour::Good, Text::DetectorServiceUp)
@@ -144,10 +147,11 @@ fn draw_zones<'a>(
 ) -> Vec<(&'a Unit<'a>, Area)> {
     let mut zones: Vec<&str> = Vec::new();
     for unit in units {
-        let is_new =
-            !zones.contains(&unit.zone.as_str()) && zones.len() < (area.width / 92.0) as usize;
-        zones.extend(is_new.then_some(unit.zone.as_str()));
+        if !zones.contains(&unit.zone.as_str()) && zones.len() < (area.width / 92.0) as usize {
+            zones.push(&unit.zone);
+        }
     }
+
     let mut tiles = Vec::new();
     for (index, zone) in zones.iter().enumerate() {
         let zone_units: Vec<_> = units.iter().filter(|unit| unit.zone == *zone).collect();
@@ -208,6 +212,7 @@ fn draw_unit(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
         _ => (Colour::Bad, Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5)),
     };
     svg.rect(area.inset(1.0, 1.0), 8.0, style);
+
     // Draw a server rack with as many shelves as fit. Its lamps are lit while the unit serves.
     let shelves = (((area.height - 50.0) / 22.0) as u32).min(3);
     let x = area.middle().0;
@@ -226,6 +231,7 @@ fn draw_unit(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
         );
         y += 22.0;
     }
+
     let bold = TextStyle::new(if shelves > 0 { 15.0 } else { 13.0 }, Colour::Text).bold().centred();
     draw_label(svg, (x, y + 14.0), bold, area.width - 6.0, &unit.worker.name);
     draw_label(
@@ -258,6 +264,7 @@ pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         .into_iter()
         .chain((0..12).zip(&units).map(unit_lane))
         .collect();
+
     let trace = frame.trace();
     for event in recent_events::events_since(frame, &trace, Time::ZERO) {
         // Lane 0 belongs to the service, and the units follow it.
@@ -276,11 +283,11 @@ pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             },
             _ => continue,
         };
-        lanes
-            .get_mut(index)
-            .into_iter()
-            .for_each(|lane| lane.changes.push((event.at, state_style)));
+        if let Some(lane) = lanes.get_mut(index) {
+            lane.changes.push((event.at, state_style));
+        }
     }
+
     let length =
         redundancy.mttf.0.saturating_mul((area.width / 130.0) as u64 + 1).min(frame.view.until.0);
     let from = Time(frame.view.now.0.saturating_sub(length))
@@ -328,6 +335,7 @@ pub fn draw_spare_options(
     let max_nines = metrics.options.iter().map(|option| option.nines).fold(1.0, f64::max);
     let needed = canvas.frame.session().scenario().redundancy.map_or(0, |it| it.needed);
     let current_spares = all_units(canvas.frame).len().saturating_sub(needed as usize);
+
     for (index, option) in metrics.options.iter().enumerate() {
         let row = body.cell(index, [1, metrics.options.len()], 0.0);
         let is_current = option.spares as usize == current_spares;
@@ -340,6 +348,7 @@ pub fn draw_spare_options(
             Text::DetectorManySpares,
         );
         draw_label(svg, (row.x, y), text_style, 70.0, &spares);
+
         let bar =
             Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / max_nines, 20.0);
         svg.rect(

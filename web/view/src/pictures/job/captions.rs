@@ -52,6 +52,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         lang.translate_with(Text::GraphLabel, &[&truncate_name(name), state])
             + lang.translate(Text::FullStop)
     };
+
     let mut sentences = vec![summary, detail];
     match &model.structure {
         JobStructure::Graph(vertices) => {
@@ -91,6 +92,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
             }))
         }
     }
+
     sentences.retain(|sentence| !sentence.is_empty());
     sentences
 }
@@ -165,12 +167,12 @@ fn explain_makespan(model: &JobModel) -> String {
             &[&counts[0], &counts[1], &seconds_label(batch.wasted)],
         );
     }
-    let recent = RecentBars::collect(frame, usize::MAX, 1_000);
-    let Some(last) =
-        recent.bars.iter().max_by_key(|bar| bar.end).filter(|_| model.done == model.total)
-    else {
+    if model.done != model.total {
         return String::new();
-    };
+    }
+
+    let recent = RecentBars::collect(frame, usize::MAX, 1_000);
+    let Some(last) = recent.bars.iter().max_by_key(|bar| bar.end) else { return String::new() };
     let duration = duration_label(last.end.unwrap_or(Time::ZERO).since(last.start));
     lang.translate_with(
         Text::JobLastToFinish,

@@ -74,10 +74,10 @@ pub fn draw(svg: &mut SvgBuilder, chart: &Chart, other: Option<&Chart>, area: Ar
     let Lanes { offsets, recent, window } = chart.lanes(body.height);
     let shown = &workers[..offsets.len() - 1];
     let pitch = body.height / offsets[offsets.len() - 1].max(1) as f64;
+
     let names: Vec<_> = shown.iter().map(node_label).collect();
-    let omitted_label = Some(workers.len() - shown.len())
-        .filter(|count| *count > 0)
-        .map_or(String::new(), |count| format!("+{count}"));
+    let omitted = workers.len() - shown.len();
+    let omitted_label = if omitted > 0 { format!("+{omitted}") } else { String::new() };
     let min_label_width = text_width(small_style(), &omitted_label) + 12.0;
     let left = names
         .iter()
@@ -85,12 +85,14 @@ pub fn draw(svg: &mut SvgBuilder, chart: &Chart, other: Option<&Chart>, area: Ar
         .fold(min_label_width, f64::max)
         .min(0.32 * body.width);
     draw_label(svg, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &omitted_label);
+
     let window = shared_window(*window, other.map(|other| other.lanes(body.height).window));
     let scale = Scale::new(body.split_left(left, 0.0).1, window);
     let lane = |node: usize, lane: usize| {
         let y = body.y + pitch * (offsets[node] + lane).min(offsets[node + 1] - 1) as f64;
         Area { y, height: pitch, ..scale.area }.inset(0.0, (0.07 * pitch).max((pitch - 44.0) / 2.0))
     };
+
     for (node, (worker, name)) in shown.iter().zip(&names).enumerate() {
         let [top, bottom] =
             [offsets[node], offsets[node + 1]].map(|lane| body.y + pitch * lane as f64);
@@ -106,6 +108,7 @@ pub fn draw(svg: &mut SvgBuilder, chart: &Chart, other: Option<&Chart>, area: Ar
             if bottom - top >= 10.0 { name } else { "" },
         );
     }
+
     draw_bars(svg, model, recent, scale, lane);
     svg.line(
         [scale.x(recent.now), body.y - 3.0, scale.x(recent.now), body.bottom()],
@@ -165,6 +168,7 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &JobModel, area: Area) -> Area {
     } else {
         (lang.translate(Text::JobIdle), format!("{idle} / {total}"))
     };
+
     let is_batch = matches!(model.structure, JobStructure::Stages(_));
     if area.width < 800.0 || is_batch && area.height < 108.0 + STRAGGLER_HEIGHT {
         let height = if !is_batch {
@@ -186,6 +190,7 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &JobModel, area: Area) -> Area {
         }
         return rest;
     }
+
     let (rest, side) =
         area.split_left(area.width - 24.0 - if is_batch { SIDEBAR_WIDTH } else { 190.0 }, 24.0);
     svg.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
@@ -194,6 +199,7 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &JobModel, area: Area) -> Area {
     });
     let mut below = side.split_top(62.0, 0.0).1;
     below = below.split_top(draw_notes(svg, model, below), 12.0).1;
+
     let count =
         model.stragglers.len().min(((below.height + 12.0) / (STRAGGLER_HEIGHT + 12.0)) as usize);
     for (index, straggler) in model.stragglers.iter().enumerate().take(count) {
@@ -233,6 +239,7 @@ fn draw_notes(svg: &mut SvgBuilder, model: &JobModel, area: Area) -> f64 {
             ),
         ],
     };
+
     let count = lines.len().min((area.height / 16.0) as usize);
     for (index, line) in lines.iter().enumerate().take(count) {
         draw_label(
@@ -263,6 +270,7 @@ fn draw_bars(
         let input_fetch_width =
             scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - full_bar.x;
         let (fetching, area) = full_bar.split_left(input_fetch_width.min(full_bar.width), 0.0);
+
         let (colour, texts) = bar_colour_and_labels(model, bar);
         let is_running = bar.end.is_none();
         let is_wasted = bar.outcome == Outcome::Lost
@@ -274,6 +282,7 @@ fn draw_bars(
         if is_wasted {
             svg.hatch(area, 7.0, Style::line(colour, 1.0).opacity(0.45));
         }
+
         // Tasks that need less than a processor share a lane, so label only one of them.
         if labelled.iter().any(|other| other.overlaps(full_bar.inset(0.5, 0.5))) {
             continue;
@@ -285,8 +294,8 @@ fn draw_bars(
             if is_running { Colour::TextOnFill } else { Colour::Text },
             &texts.each_ref().map(String::as_str),
         );
-        if let Some(end) = session.world().projected_end(bar.node, bar.task).filter(|_| is_running)
-        {
+
+        if is_running && let Some(end) = session.world().projected_end(bar.node, bar.task) {
             let ahead =
                 Area { x: full_bar.right(), width: scale.x(end) - full_bar.right(), ..lane };
             svg.rect(
@@ -329,9 +338,11 @@ fn bar_colour_and_labels(model: &JobModel, bar: &Span) -> (Colour, [String; 2]) 
             _ => (stage_colour(bar.class), Default::default()),
         };
     }
+
     if let Some(vertex) = model.vertex(bar.task) {
         return (if vertex.critical { Colour::Bad } else { Colour::Accent }, [name, String::new()]);
     }
+
     let work = session.task(bar.task).map(|detail| detail.task.work).unwrap_or_default();
     (
         if work >= model.long_threshold { Colour::Orange } else { Colour::Accent },

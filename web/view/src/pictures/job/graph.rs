@@ -30,6 +30,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: A
         .lang
         .translate_with(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
     let area = draw_title(svg, area, &done, (&critical, Colour::Bad));
+
     let Some((layers, cell)) = fit_layout(vertices, area) else {
         return draw_level_summary(svg, vertices, area);
     };
@@ -62,6 +63,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: A
                 },
             );
         }
+
         for (index, vertex) in vertices.iter().enumerate() {
             let (task, progress) = vertex;
             let corner = layers.position(index).unwrap_or_default();
@@ -74,13 +76,13 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: A
                         Text::GraphLabel,
                         &[&task.name, model.lang.translate(state(vertex).text())],
                     );
-                    match progress.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {
-                        Some(task) => {
+                    match progress.task {
+                        Some(task) if vertices.len() <= CLICKABLE_MAX => {
                             clickable_group(svg, ClickAction::Task(task), &label, |svg| {
                                 draw_task_box(svg, model, vertex, cell)
                             })
                         }
-                        None => draw_task_box(svg, model, vertex, cell),
+                        _ => draw_task_box(svg, model, vertex, cell),
                     }
                 },
             );
@@ -111,6 +113,7 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(LayeredLayout, Area)> 
     {
         return None;
     }
+
     let count = items.iter().map(|item| item.layer + 1).max()?;
     let row_height = |layer: usize| {
         let crossing_edges = |item: &GraphItem| {
@@ -124,6 +127,7 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(LayeredLayout, Area)> 
             / items.iter().filter(|item| item.layer == layer).count().max(1) as f64
     };
     let pitch = (0..count).map(row_height).fold(64.0, f64::min);
+
     let box_width =
         ((area.width + MARGINS) / (count as f64 * 1.25 - 0.25) - 4.0).min(170.0).floor();
     let layer_gap =
@@ -184,6 +188,7 @@ fn draw_level_summary(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
             .unwrap_or(2);
         counts[vertex.0.level as usize * columns / count][part] += 1;
     }
+
     let max_tasks =
         counts.iter().map(|parts| parts.iter().sum::<usize>()).max().unwrap_or(1).max(1);
     for (column, parts) in counts.iter().enumerate() {

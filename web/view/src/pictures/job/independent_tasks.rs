@@ -33,12 +33,14 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, area: Area) {
         lang.translate_with(Text::JobBag, &[&model.done.to_string(), &model.total.to_string()]);
     let area =
         draw_title(svg, area, &title, (lang.translate(Text::JobBagLegend), Colour::MutedText));
+
     let bags: Vec<_> = columns.chunk_by(|a, b| a.arrival == b.arrival).collect();
     let gap = if bags.len() <= 8 { 0.02 * area.width } else { 0.0 };
     let pitch =
         ((area.width - gap * (bags.len() as f64 - 1.0)) / columns.len().max(1) as f64).max(0.0);
     let longest = columns.iter().map(|column| column.work.0).max().unwrap_or(1).max(1) as f64;
     let baseline = area.bottom() - 16.0;
+
     let mut x = area.x;
     for bag in bags {
         let arrival = duration_label(bag[0].arrival.since(Time::ZERO));
@@ -49,6 +51,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, area: Area) {
             small_style(),
             &[&lang.translate_with(Text::JobArrivalAt, &[&arrival]), &arrival],
         );
+
         for column in bag {
             let height = ((baseline - area.y) * column.work.0 as f64 / longest).max(4.0);
             let column_area =
@@ -119,6 +122,7 @@ fn columns(model: &JobModel) -> Vec<Column> {
     };
     let mut columns: Vec<_> =
         (first..arrived).take(COLUMNS_MAX).map(TaskId).filter_map(column).collect();
+
     let mut listed = listed_tasks(session.scenario(), COLUMNS_MAX).unwrap_or_default();
     sort_by_key(&mut listed, |task| (task.arrival.0, 0));
     columns.extend(listed.iter().skip(arrived as usize).map(|task| {

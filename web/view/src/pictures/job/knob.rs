@@ -11,7 +11,9 @@ use switchyard_api::scenario::{Binding, Scenario};
 
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     // Speculative execution requires the scenario to have an end time.
-    if let Some(batch) = scenario.batch.as_ref().filter(|_| scenario.until.is_some()) {
+    if let Some(batch) = &scenario.batch
+        && scenario.until.is_some()
+    {
         let choice_label = |key: &str| {
             lang.translate(if key == "true" { Text::JobKnobSpeculate } else { Text::JobKnobNever })
         };
@@ -23,6 +25,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             choice,
         ));
     }
+
     let policies = &scenario.policies;
     let first = scenario.nodes.first()?;
     let tasks = || scenario.workload.iter().flat_map(|source| &source.tasks);
@@ -30,6 +33,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let placement_knob = |presets: &[&str]| {
         policy_knob::<Place>(lang, Text::PlacementRule, policies.place.key(), presets)
     };
+
     Some(if policies.binding != Binding::Late || tasks().nth(nodes).is_none() {
         let label = lang.translate_with(
             Text::JobKnobSpeed,

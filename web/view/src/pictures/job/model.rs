@@ -68,6 +68,7 @@ impl<'a> JobModel<'a> {
             ),
             None => JobStructure::Independent,
         };
+
         // Resource 0 is the CPU.
         let speeds =
             || view.workers.iter().map(|worker| (worker.nominal_speed, worker.capacity[0]));
@@ -82,6 +83,7 @@ impl<'a> JobModel<'a> {
         } else {
             (2.0 * work / tasks.len() as f64) as u64
         });
+
         let listed_task_count: usize =
             session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
         let mut total = view.tally.arrived.max(listed_task_count as u64);
@@ -92,6 +94,7 @@ impl<'a> JobModel<'a> {
                 (total + u64::from(stage.tasks), done + u64::from(stage.done))
             });
         }
+
         Self {
             frame,
             lang,
@@ -146,6 +149,7 @@ fn stragglers(frame: &Frame) -> Vec<Straggler<'_>> {
             Some(RunningTask { task, job_task, node: worker.id, end })
         }));
     }
+
     let copies: Vec<_> =
         running.iter().filter(|it| it.job_task.is_copy()).take(STRAGGLERS_MAX).copied().collect();
     let copy_index = |original: &RunningTask<'_>| {
@@ -159,6 +163,7 @@ fn stragglers(frame: &Frame) -> Vec<Straggler<'_>> {
             straggler.copy.is_some() || straggler.original.job_task.slowdown() > 1.0
         })
         .collect();
+
     // The top bit puts tasks with a copy first; the other bits sort by descending end time.
     let order = |straggler: &Straggler| {
         (

@@ -53,6 +53,7 @@ fn draw_pipeline(svg: &mut SvgBuilder, model: &JobModel, job: &BatchJobView, are
     let link_width = 0.035 * area.width;
     let barrier_width = (0.1 * area.width).max(78.0);
     let stages_width = area.width + link_width - (barrier_width + 2.0 * link_width) * count as f64;
+
     for (stage_index, (stage, share)) in job.stages.iter().zip(shares(job)).enumerate() {
         let (stage_area, after) = rest.split_left(share * stages_width, link_width);
         let grid = draw_tiles(svg, model, (stage_index, stage), stage_area);
@@ -60,6 +61,7 @@ fn draw_pipeline(svg: &mut SvgBuilder, model: &JobModel, job: &BatchJobView, are
         let y = grid.middle().1;
         let is_done = stage.done == stage.tasks;
         let barrier = Area::new(after.x, y - 28.0, barrier_width - 1.0, 56.0);
+
         for row in 0..4 {
             let edge = grid.cell(row, [1, 4], 0.0).middle().1;
             let mut draw_link = |from: f64, to: f64| {
@@ -74,6 +76,7 @@ fn draw_pipeline(svg: &mut SvgBuilder, model: &JobModel, job: &BatchJobView, are
                 draw_link(stage_area.x - 2.0, stage_area.x - link_width);
             }
         }
+
         let colour = if is_done { TileState::Done } else { TileState::NotReady }.draw(
             svg,
             barrier,
@@ -103,6 +106,7 @@ fn draw_pipeline(svg: &mut SvgBuilder, model: &JobModel, job: &BatchJobView, are
         let barrier_note =
             model.lang.translate_with(Text::JobNeedsAll, &[&stage.tasks.to_string()]);
         draw_centred_label(svg, below, small_style(), &[if is_done { "✓" } else { &barrier_note }]);
+
         rest = after.split_left(barrier_width, link_width).1;
     }
 }
@@ -140,6 +144,7 @@ fn draw_tiles(
         &title(model, &model.frame.class_name(model.lang, stage.class), stage),
         (&note, Colour::Bad),
     );
+
     let mut states = vec![TileState::NotReady; count];
     for job_task in
         session.world().job_tasks().filter(|member| member.indices()[STAGE_INDEX] == stage_index)
@@ -160,6 +165,7 @@ fn draw_tiles(
             *state = task_state;
         }
     }
+
     let rows = ((count as f64 * grid.height / grid.width.max(1.0)).sqrt().round() as usize)
         .clamp(1, count.max(1));
     for (index, state) in states.into_iter().enumerate() {
@@ -217,6 +223,7 @@ fn draw_stage_bars(svg: &mut SvgBuilder, model: &JobModel, batch: &BatchView, ar
         .skip(finished_count.min(stages().count().saturating_sub(max_rows)))
         .take(max_rows)
         .collect();
+
     let titles = shown.iter().map(|(job, stage)| {
         let stage_name = model.frame.class_name(model.lang, stage.class);
         let job = class_name(model.lang, &session.scenario().title, &job.name);
@@ -236,6 +243,7 @@ fn draw_stage_bars(svg: &mut SvgBuilder, model: &JobModel, batch: &BatchView, ar
         .map(|title| text_width(heading_style(), title) + 8.0)
         .fold(0.0, f64::max)
         .min(0.62 * area.width);
+
     for (stage_index, ((_, stage), title)) in shown.iter().zip(&titles).enumerate() {
         let row = area.cell(stage_index, [1, shown.len()], 0.0);
         draw_label(svg, (row.x, row.middle().1 + 4.0), heading_style(), left - 6.0, title);

@@ -26,6 +26,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, straggler: &Straggler, mut a
         );
         area = area.split_top(19.0, 0.0).1;
     }
+
     let rows = [
         (Some(straggler.original), Text::JobOriginalOn, Colour::Bad),
         (straggler.copy, Text::JobCopyOn, Colour::Good),
@@ -43,6 +44,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, straggler: &Straggler, mut a
             );
             continue;
         };
+
         draw_label(
             svg,
             position,

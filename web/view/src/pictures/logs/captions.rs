@@ -27,6 +27,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if let Some(caption) = violation_caption(frame, lang, &logs) {
         return caption;
     }
+
     let commit =
         logs.rows.iter().map(|row| row.commit_index).fold(view.control_tally.entries, u64::max);
     let has_committed_entries = |row: &&Row| {
@@ -39,6 +40,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     ]
     .map(|it| it.to_string());
     let with_counts = |text| lang.translate_with(text, &[&counts[0], &counts[1], &counts[2]]);
+
     let first_note_in = |target_colour: Colour| {
         let notes = logs.rows.iter().map(|row| (row, log_status_note(frame, lang, &logs, row)));
         notes
@@ -51,17 +53,19 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let detail = first_note_in(Colour::Bad)
         .or_else(|| first_note_in(Colour::Good))
         .or_else(|| first_note_in(Colour::Text));
+
     if view.over {
         // Unfinished tasks are reported only for the current run, not for one that is compared with
         // it.
         let unfinished =
-            (frame.side == StageSide::Current).then(|| world.progress().unfinished).flatten();
+            if frame.side == StageSide::Current { world.progress().unfinished } else { None };
         let detail = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(detail);
         return StageCaption {
             text: with_counts(Text::LogsFinalSummary),
             detail: detail.unwrap_or_default(),
         };
     }
+
     let summary = event_caption(frame, lang).unwrap_or_else(|| match logs.leader() {
         Some(leader) => lang.translate_with(
             Text::LogsCaptionCommitted,
@@ -145,9 +149,12 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
             .filter(|event| caption_priority(event) > u8::from(!is_quiet))
     };
     let recent = past().take_while(|event| view.now.since(event.at) <= max_age);
-    let event = recent
-        .min_by_key(|event| u8::MAX - caption_priority(event))
-        .or_else(|| past().next().filter(|_| is_quiet))?;
+    let event = match recent.min_by_key(|event| u8::MAX - caption_priority(event)) {
+        Some(event) => event,
+        None if is_quiet => past().next()?,
+        None => return None,
+    };
+
     if let (EventKind::Consensus { note: raft_decision }, Site::Control(id)) =
         (&event.kind, event.site)
         && let Why::CommitHeldBack { quorum_index, entry_term, term } = **raft_decision
@@ -231,8 +238,10 @@ pub fn log_status_note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Co
         }
         None => node.disk_full.then(|| with_number(Text::LogsFull, 0)),
     };
+
     // The view service and the spares of primary-backup keep no log.
-    let leader = logs.leader_of(row).filter(|_| node.details.is_none() || row.last_index > 0);
+    let keeps_log = node.details.is_none() || row.last_index > 0;
+    let leader = if keeps_log { logs.leader_of(row) } else { None };
     let allowed_lag = if frame.view.classes.is_empty() || row.is_down() { 0 } else { NORMAL_LAG };
     // `flow` is the state of the leader's replication to this node.
     match (damage, logs.peer(row).map(|peer| peer.flow), row.first_conflict, leader, row.repaired) {

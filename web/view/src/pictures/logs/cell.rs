@@ -35,9 +35,9 @@ pub enum EntryState {
 
 impl EntryState {
     pub fn at(row: &Row, store: StorageKind, index: u64) -> Option<Self> {
-        let in_memory = row.term(index).filter(|_| !row.is_down());
+        let in_memory = if row.is_down() { None } else { row.term(index) };
         let on_disk = row.term_on_disk(index);
-        let unsynced = in_memory.filter(|_| in_memory != on_disk).map(Self::Unsynced);
+        let unsynced = if in_memory == on_disk { None } else { in_memory.map(Self::Unsynced) };
         let stored = match on_disk {
             Some(_) if row.node.disk_corrupted.contains(&Index(index)) => Some(Self::Corrupt),
             Some(term) if row.first_conflict.is_some_and(|first| index >= first) => {
@@ -48,6 +48,7 @@ impl EntryState {
             None => (index > row.reported_durable && index <= row.reported_before_loss)
                 .then_some(Self::Forgotten),
         };
+
         match store {
             StorageKind::Memory => unsynced.or(in_memory.map(Self::InMemory)),
             StorageKind::Disk => stored,
@@ -72,6 +73,7 @@ pub fn draw_strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Storage
             &[canvas.translate(Text::LogsMemoryLost)],
         );
     }
+
     let snapshot_end = if store == StorageKind::Disk {
         row.snapshot_index.min(row.reported_durable)
     } else {
@@ -86,6 +88,7 @@ pub fn draw_strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Storage
             Area { width: table.x_after(snapshot_end) - area.x, ..area }.inset(margin, margin),
         );
     }
+
     for (column, (first, last)) in
         table.columns.iter().enumerate().filter(|(_, (_, last))| *last > snapshot_end)
     {
@@ -101,6 +104,7 @@ pub fn draw_strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Storage
         else {
             continue;
         };
+
         // A write from the scenario's script has a one-letter name, which is shown instead of its
         // term.
         let symbol =
@@ -225,6 +229,7 @@ fn draw_entry(
             return svg.polyline(&cross, Style::line(colour, 2.0));
         }
     };
+
     svg.rect(cell_area, 5.0, style);
     if matches!(cell, EntryState::Conflicting(_)) {
         svg.hatch(cell_area.inset(1.0, 1.0), 8.0, Style::line(colour, 1.2).opacity(0.5));

@@ -16,12 +16,13 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
             .map(|index| (index, index))
             .collect();
     }
+
     // Anchors are the indexes that deserve their own column, most important first. The range of a
     // safety violation leads.
     let mut anchors = Vec::new();
-    anchors.extend(
-        logs.violation_range.into_iter().flat_map(|(first, last)| [first, first - 1, last]),
-    );
+    if let Some((first, last)) = logs.violation_range {
+        anchors.extend([first, first - 1, last]);
+    }
     // Each row is one replica's log.
     for row in &logs.rows {
         anchors.extend(
@@ -32,14 +33,18 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
                 .or(row.repaired.map(|(index, _)| index)),
         );
         // The first entry that the disk falsely reports as durable.
-        anchors.extend((row.durable < row.reported_durable).then_some(row.durable + 1));
+        if row.durable < row.reported_durable {
+            anchors.push(row.durable + 1);
+        }
     }
+
     // Always show the last few indexes. Up-to-date logs end there, so the columns do not change
     // with every message.
     anchors.extend((0..(max_columns as u64 / 4).max(1)).map(|back| last_index - back));
     anchors
         .extend(logs.rows.iter().flat_map(|row| [row.last_index, row.first_conflict.unwrap_or(0)]));
     anchors.extend(logs.leader().map(|leader| leader.snapshot_index));
+
     let early_anchors = || {
         anchors.iter().filter(|index| **index > 0 && **index + max_columns as u64 / 4 < last_index)
     };

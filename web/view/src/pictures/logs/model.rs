@@ -58,9 +58,10 @@ impl<'a> Logs<'a> {
         // The world may have moved on since the frame was made.
         let is_shown = world.next_seq() == view.next;
         let row = |node: &'a ControlView| {
-            Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten())
+            Row::new(node, if is_shown { world.replica_log(node.id) } else { None })
         };
         let rows: Vec<_> = view.control.iter().map(row).collect();
+
         // `broken` is the run's first safety violation, if any.
         let mut logs = Self {
             leader: frame.leader().map(|leader| leader.id.index()),
@@ -75,18 +76,18 @@ impl<'a> Logs<'a> {
                 .is_some_and(|violation| violation.invariant == Invariant::LeaderCompleteness),
             rows,
         };
+
         for row_index in 0..logs.rows.len() {
             logs.rows[row_index].first_conflict = logs.conflict(row_index);
             logs.rows[row_index].reported_before_loss = logs.reported_before_loss(row_index);
         }
+
         // Only a run with corruptible disks has repairs.
         if view.metrics.disks.is_some() {
             let trace = frame.trace();
-            trace
-                .until(view.next)
-                .rev()
-                .take(RECENT_EVENTS_MAX)
-                .for_each(|event| logs.record_repair(event));
+            for event in trace.until(view.next).rev().take(RECENT_EVENTS_MAX) {
+                logs.record_repair(event);
+            }
         }
         logs
     }
@@ -138,13 +139,16 @@ impl<'a> Logs<'a> {
         if node.disk_forgot == 0 && node.disk_truncated == 0 {
             return 0;
         }
+
         let peers = self
             .rows
             .iter()
             .flat_map(|row| &row.node.replica.peers)
             .filter(|peer| peer.id == node.id);
-        let lost =
-            self.violation_range.filter(|_| self.has_lost_commits).map_or(0, |(_, last)| last);
+        let lost = match self.violation_range {
+            Some((_, last)) if self.has_lost_commits => last,
+            _ => 0,
+        };
         peers.map(|peer| peer.match_index.0).fold(lost, u64::max)
     }
 
@@ -229,7 +233,13 @@ fn violation_range(frame: &Frame) -> Option<(u64, u64)> {
         },
         _ => None,
     };
-    let at = frame.view.broken_at.filter(|_| violation.invariant == Invariant::LeaderCompleteness);
-    let end = at.and_then(|at| trace.until(at).rev().take(RECENT_EVENTS_MAX).find_map(end_of_log));
-    Some((end.map_or(violation.index.0, |end| violation.index.0.min(end + 1)), violation.index.0))
+
+    let last = violation.index.0;
+    if violation.invariant == Invariant::LeaderCompleteness
+        && let Some(at) = frame.view.broken_at
+        && let Some(end) = trace.until(at).rev().take(RECENT_EVENTS_MAX).find_map(end_of_log)
+    {
+        return Some((last.min(end + 1), last));
+    }
+    Some((last, last))
 }

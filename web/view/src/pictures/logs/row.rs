@@ -33,6 +33,7 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
         + (area.height - height - LINE_HEIGHT * lines) / 2.0
         + if has_title { LINE_HEIGHT + 2.0 } else { 0.0 };
     let strips = Area { y, height, ..area };
+
     let stores: &[StorageKind] = if table.is_split {
         &[StorageKind::Memory, StorageKind::Disk]
     } else {
@@ -41,6 +42,7 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     for (index, store) in stores.iter().enumerate() {
         cell::draw_strip(svg, table, row, *store, strips.cell(index, [1, stores.len()], 2.0));
     }
+
     let label_area = if has_title {
         Area::new(0.0, y - LINE_HEIGHT - 2.0, area.right(), LINE_HEIGHT)
     } else {
@@ -50,6 +52,7 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
         draw_node_label(svg, table, row, label_area)
     });
     draw_index_marks(svg, table, row, strips, if has_marks { LINE_HEIGHT } else { 0.0 });
+
     let (colour, note) = captions::log_status_note(canvas.frame, canvas.lang, table.logs, row);
     if has_note {
         let x = if canvas.is_narrow() { 0.0 } else { area.x };
@@ -87,6 +90,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     let style = Style::fill(colour).opacity(if row.is_down() { 0.45 } else { 1.0 });
     let is_large = radius > 22.0;
     let x = if canvas.is_narrow() { 11.0 } else { 28.0 };
+
     svg.rect(
         Area { width: label_area.width.min(150.0), ..label_area },
         0.0,
@@ -100,6 +104,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
         let width = (0.8 * radius).max(10.0);
         draw_crown(svg, (x, y - radius - 1.0 - 0.3 * width), width, crown);
     }
+
     let term = vocabulary.term_label(node.replica.current_term);
     let term_style = TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::TextOnTerm).bold();
     draw_centred_label(
@@ -116,6 +121,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
             &[&vocabulary.translate(Text::LogsTerm)],
         );
     }
+
     let role = captions::role_label(vocabulary, row);
     let left = 2.0 * x + if canvas.is_narrow() { 3.0 } else { 8.0 };
     let text_style =
@@ -170,6 +176,7 @@ fn draw_index_marks(
             );
         });
     }
+
     let Some(peer) = table.logs.peer(row).filter(|peer| peer.flow == Flow::Probe && !row.is_down())
     else {
         return;

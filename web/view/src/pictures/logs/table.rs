@@ -35,6 +35,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         } else {
             104.0
         };
+
     let left = if canvas.is_narrow() {
         58.0
     } else if is_split {
@@ -48,6 +49,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         .max(if area.width >= 900.0 { 44.0 } else { 24.0 });
     let max_columns =
         ((cells.width / min_column_width) as usize).min(200 / count as usize).clamp(3, 18);
+
     // The protocol's own words for terms, leaders and so on.
     let vocabulary = Vocabulary::from_view(&canvas.frame.view, canvas.lang);
     let table = Table {
@@ -58,6 +60,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         cells,
         is_split,
     };
+
     table.draw_header(svg);
     for (row_index, log_row) in logs.rows.iter().enumerate() {
         row::draw(svg, &table, log_row, table.row_area(row_index));
@@ -93,11 +96,13 @@ impl Table<'_> {
                 ((from + to - label_width) / 2.0).min(canvas.area.width - label_width).max(0.0);
             draw_label(svg, (hint_end, 14.0), style, canvas.area.width, &text);
         }
+
         let hint = self.vocabulary.translate(Text::LogsHint);
         let x = if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 };
         if x + text_width(small_style(), &hint) + 8.0 < hint_end {
             svg.text(x, 13.0, small_style(), &hint);
         }
+
         svg.text(
             self.cells.x - 8.0,
             31.0,
@@ -201,6 +206,7 @@ impl Table<'_> {
             let Some(x) = index.map(|index| self.x_after(index.saturating_sub(1))) else {
                 continue;
             };
+
             let progress = view.now.since(message.sent).0 as f64
                 / message.due.since(message.sent).0.max(1) as f64;
             let [start, end] = [from, to].map(|id| self.row_area(id.index()).middle().1);

@@ -70,6 +70,7 @@ fn cells_and_commit_marks_match_the_view() {
             assert!(columns.len() <= 9);
             assert!(columns[0].0 == 1);
             assert!(columns.windows(2).all(|pair| pair[0].1 + 1 == pair[1].0));
+
             for row in logs.rows.iter().filter(|row| !row.is_down()) {
                 for entry in &row.node.log {
                     assert_eq!(
@@ -77,6 +78,7 @@ fn cells_and_commit_marks_match_the_view() {
                         Some(EntryState::InMemory(entry.term))
                     );
                 }
+
                 let (commit, key) =
                     (row.node.replica.commit_index, format!("commit-{}", row.node.id.0));
                 assert_eq!(drawn.texts_of(&key), [format!("commit index {commit}")]);

@@ -46,7 +46,9 @@ pub fn build(model: &Model) -> Bars {
     };
     if legend.is_none() {
         let longest = rows.iter().map(|row| row.fraction).fold(1.0, f64::max);
-        rows.iter_mut().for_each(|row| row.fraction /= longest);
+        for row in &mut rows {
+            row.fraction /= longest;
+        }
     }
     Bars {
         title: lang.translate(title),
@@ -135,6 +137,7 @@ fn tenant_rows(model: &Model) -> Vec<Row> {
     // Entry 0 holds the resources of the tasks that have no tenant.
     let named_tenants = holdings.len().saturating_sub(1);
     let total = [0, 1, 2].map(|resource| model.total_capacity(resource).max(EPSILON));
+
     let row = |(index, (name, held)): (usize, &(&str, [f64; 3]))| {
         let shares = [0, 1, 2].map(|resource| held[resource] / total[resource]);
         let fraction = shares.into_iter().fold(0.0, f64::max);
@@ -161,6 +164,7 @@ fn tenant_rows(model: &Model) -> Vec<Row> {
             mark: Some(1.0 / named_tenants.max(1) as f64),
         }
     };
+
     let is_shown = |(index, (_, held)): &(usize, &(&str, [f64; 3]))| {
         *index > 0 || named_tenants == 0 || held[CPU] > 0.0
     };
@@ -207,6 +211,7 @@ pub fn draw(svg: &mut SvgBuilder, bars: &Bars, area: Area) {
     {
         svg.text(head.right(), head.y + 12.0, small_style().right_aligned(), legend);
     }
+
     let row_height = (body.height / shown_count.max(1) as f64).min(90.0);
     let rest = body.split_top(row_height * shown_count as f64, 8.0).1;
     if rest.height >= 56.0 {
@@ -219,6 +224,7 @@ pub fn draw(svg: &mut SvgBuilder, bars: &Bars, area: Area) {
             [bars.lang.translate(Text::PackingUtilisation), &busy, ""],
         );
     }
+
     for (index, row) in bars.rows[..shown_count].iter().enumerate() {
         let cell = Area::new(0.0, 0.0, body.width, row_height);
         keyed_group(

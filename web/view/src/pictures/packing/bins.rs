@@ -37,6 +37,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         [..model.nodes.len().min(BINS_MAX).min((bins_area.width / SLOT_WIDTH_MIN) as usize)];
     draw_heading(svg, model, area, model.nodes.len() - shown.len());
     draw_axis(svg, model.largest_capacity(CPU), axis);
+
     let relative_width = |node: &WorkerView| {
         if model.has_memory { node.capacity[MEMORY] / model.largest_capacity(MEMORY) } else { 1.0 }
     };
@@ -49,6 +50,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
             .sum::<f64>()
             .max(1.0);
     let gap = (0.14 * full_slot_width).min(28.0);
+
     // The task at the head of the queue, if it fits on no node.
     let blocked_task = model.blocked_task();
     let mut x = bins_area.x;
@@ -76,6 +78,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         bins.push(bin);
         x += slot;
     }
+
     let Some(blocked_task) = blocked_task else { return };
     let candidates = bins
         .iter()
@@ -210,6 +213,7 @@ impl Bin<'_> {
                 &node.name,
             )
         }
+
         let is_priced = self.model.session.scenario().nodes.iter().any(|spec| spec.price.is_some());
         let detail = match node.health {
             Health::Crashed => lang.translate(Text::Crashed).to_owned(),
@@ -264,6 +268,7 @@ impl Bin<'_> {
                 task.demand,
             )
         });
+
         for (key, name, colour, demand) in held.chain(running).take(max_blocks) {
             let rect = self.block_area(below, demand);
             if rect.y < self.area.y - 0.5 {
@@ -279,6 +284,7 @@ impl Bin<'_> {
             });
             below = [0, 1, 2].map(|resource| below[resource] + demand[resource]);
         }
+
         let rest = [0, 1, 2].map(|resource| self.allocated()[resource] - below[resource]);
         if rest[CPU] > EPSILON && self.node.health != Health::Crashed {
             svg.rect(
@@ -426,6 +432,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
         ],
         Style::line(Colour::StrongLine, 1.5),
     );
+
     if central_queue.length == 0 {
         svg.rect(
             Area { width: queue_area.width - 6.0, ..queue_area }.inset(0.5, 2.0),
@@ -439,6 +446,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
             &[model.lang.translate(Text::PackingQueueEmpty)],
         );
     }
+
     let columns = ((queue_area.width / 70.0) as usize).clamp(1, 6);
     let mut column = 0;
     let mut used = 0.0;
@@ -455,6 +463,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
         }
         used += height;
         drawn += 1;
+
         let cell = Area { width: queue_area.width - 6.0, ..queue_area }.cell(
             columns - 1 - column,
             [columns, 1],
@@ -479,6 +488,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
             },
         );
     }
+
     if drawn < central_queue.length {
         let overflow_note = model.lang.translate_with(
             Text::PictureOmittedCount,

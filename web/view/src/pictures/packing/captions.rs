@@ -111,9 +111,11 @@ fn stuck_caption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
     let view = &model.frame.view;
     let may_be_stuck = view.over || view.tally.running == 0 && holding_gangs(model).count() > 1;
-    let unfinished = may_be_stuck
-        .then(|| model.world.progress().unfinished)?
-        .filter(|unfinished| unfinished.stuck > 0)?;
+    if !may_be_stuck {
+        return None;
+    }
+
+    let unfinished = model.world.progress().unfinished.filter(|unfinished| unfinished.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
         let sentence = lang.translate_with(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
         return view.over.then(|| StageCaption {
@@ -121,6 +123,7 @@ fn stuck_caption(model: &Model) -> Option<StageCaption> {
             detail: unfinished_sentence(lang, &unfinished),
         });
     }
+
     let mut jobs: Vec<_> = holding_gangs(model).map(GangView::job).collect();
     jobs.order_by(Ord::cmp);
     let names: Vec<_> =
@@ -165,6 +168,7 @@ fn result_caption(model: &Model) -> StageCaption {
             detail,
         };
     }
+
     let longest = batch
         .jobs
         .iter()
@@ -190,11 +194,14 @@ fn task_result_caption(model: &Model) -> StageCaption {
             .collect();
         lang.translate_with(text, &[&entries.join(lang.translate(Text::ListComma))])
     };
+
     let mut details = Vec::new();
     if task_classes().count() > 1 {
-        details.extend((model.topic == Topic::Tenants).then(|| {
-            list_by_class(Text::PackingResultCounts, |summary| summary.tasks.to_string())
-        }));
+        if model.topic == Topic::Tenants {
+            details.push(list_by_class(Text::PackingResultCounts, |summary| {
+                summary.tasks.to_string()
+            }));
+        }
         details
             .push(list_by_class(Text::PackingResultWaits, |class| format_seconds(class.wait.mean)));
     }
@@ -204,7 +211,10 @@ fn task_result_caption(model: &Model) -> StageCaption {
             &[&format_trimmed(view.metrics.cost_used, 3)],
         ));
     }
-    details.extend((view.central.length > 0).then(|| state_summary(model)));
+    if view.central.length > 0 {
+        details.push(state_summary(model));
+    }
+
     let sentence = lang.translate_with(
         Text::PackingResult,
         &[
@@ -264,6 +274,7 @@ fn describe_reservation(model: &Model) -> Option<String> {
     if first.start <= model.frame.view.now && model.running_tasks().any(|(_, task)| is_late(task)) {
         return Some(lang.translate_with(Text::PackingOverdue, &[&name]));
     }
+
     let backfilled = model
         .running_tasks()
         .map(|(_, task)| task)

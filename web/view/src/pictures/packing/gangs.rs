@@ -45,6 +45,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
             |x| Area { x, width: card_width, ..row.inset(0.0, if has_arcs { 14.0 } else { 0.0 }) };
         (row.inset(card_width + 2.0 * GAP, 0.0), [card(row.x), card(row.right() - card_width)])
     };
+
     bins::draw(svg, model, middle);
     let height_per_processor = bins::blocks_area(middle).height / model.largest_capacity(CPU);
     for (index, gang) in gangs.iter().enumerate() {
@@ -53,6 +54,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
         keyed_group(svg, &format!("gang-{}", gang.job), (x, y), |svg| {
             draw_card(svg, model, gang, card, height_per_processor)
         });
+
         let Some(other) = gangs.get(1 - index).filter(|other| gang.is_waiting && other.held > 0)
         else {
             continue;
@@ -140,6 +142,7 @@ fn draw_card(
     let (head, mut rest) = area
         .inset(if is_large { 18.0 } else { 9.0 }, if is_large { 16.0 } else { 7.0 })
         .split_top(20.0, 4.0);
+
     let (status, style) = if gang.is_waiting {
         (
             lang.translate(Text::PackingBlocked).to_owned(),
@@ -161,6 +164,7 @@ fn draw_card(
         title_width,
         &lang.translate_with(Text::PackingJob, &[&model.job_name(gang.job)]),
     );
+
     if area.height >= 130.0 {
         let rule = lang.translate_with(Text::PackingGangRule, &[&gang.members.to_string()]);
         let style = TextStyle::new(if is_large { 14.0 } else { 12.0 }, Colour::MutedText);
@@ -170,6 +174,7 @@ fn draw_card(
         }
         rest = rest.split_top(if is_large { 14.0 } else { 4.0 }, 0.0).1;
     }
+
     let (tiles, rest) = rest.split_top(if is_large { 34.0 } else { 22.0 }, 4.0);
     draw_tiles(svg, gang, job.status, tiles);
     if gang.is_waiting {
@@ -232,6 +237,7 @@ fn draw_shortfall(
         area.width / 2.0,
         &missing_label,
     );
+
     let height = gang.processors * height_per_processor;
     let blocks = missing.min(6);
     if height > area.height - 24.0 {

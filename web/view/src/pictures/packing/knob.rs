@@ -39,8 +39,11 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             let has_cpu_demand = |source: &Source| {
                 source.cpu.or(source.tasks.first().and_then(|task| task.cpu)).is_some()
             };
-            let presets = &["fcfs", "easy", "conservative"]
-                [usize::from(!scenario.workload.iter().any(has_cpu_demand))..];
+            let presets: &[&str] = if scenario.workload.iter().any(has_cpu_demand) {
+                &["fcfs", "easy", "conservative"]
+            } else {
+                &["easy", "conservative"]
+            };
             let choice = |key: &str| {
                 KnobChoice::new(policy_name_by_key::<Queue>(lang, key), "policies.queue", key)
             };
@@ -83,6 +86,7 @@ fn batch_knob(batch: &Batch, lang: Lang) -> Knob {
             },
         );
     }
+
     let current = GANG_ADMISSION_CHOICES
         .iter()
         .find(|(_, rule, _)| *rule == batch.gangs)

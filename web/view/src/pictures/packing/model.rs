@@ -1,7 +1,7 @@
 //! The model behind the picture of bin packing: allocations, reservations, and tasks that fit on no
 //! node.
 
-use crate::frame::{Frame, StageSide};
+use crate::frame::Frame;
 use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text, class_name};
 use switchyard_api::clock::Time;
@@ -62,22 +62,19 @@ pub struct Reservation<'a> {
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        // When two branches of a run are shown side by side, each has its own simulated world.
-        let world = session
-            .compared_world()
-            .filter(|_| frame.side == StageSide::Compared)
-            .unwrap_or(session.world());
+        let world = frame.world_in(session);
         let workers = &frame.view.workers;
         let gangs = world.waiting_gangs();
         let mut free: Vec<_> =
             workers.iter().map(|node| subtract(node.capacity, node.used)).collect();
         for gang in &gangs {
             for node in gang.held_nodes() {
-                free.get_mut(node.index())
-                    .into_iter()
-                    .for_each(|free| *free = subtract(*free, gang.demand()));
+                if let Some(free) = free.get_mut(node.index()) {
+                    *free = subtract(*free, gang.demand());
+                }
             }
         }
+
         let nodes = workers.iter().filter(|node| node.health != Health::Removed).collect();
         let topic = topic(frame, session.scenario());
         let has_memory = asks_for_memory(session.scenario());
@@ -124,15 +121,15 @@ impl<'a> Model<'a> {
     /// Returns a task's colour: that of its job, else of its tenant if the topic is `Tenants`, else
     /// of its class. In a scenario with jobs, tasks outside any job get a neutral colour.
     pub fn task_colour(&self, task: TaskId, class: ClassId) -> Colour {
-        let tenant =
-            || self.world.cpu_demand_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
         // The indices are those of the job, its stage and the task.
         match self.world.job_task(task).map(|task| task.indices()) {
             Some([job, ..]) => job_colour(job),
             None if !self.jobs().is_empty() => Colour::StrongLine,
-            None => {
-                tenant().map_or(Colour::for_class(class.0), |(_, tenant)| tenant_colour(tenant))
-            }
+            None if self.topic == Topic::Tenants => self
+                .world
+                .cpu_demand_and_tenant(task)
+                .map_or(Colour::for_class(class.0), |(_, tenant)| tenant_colour(tenant)),
+            None => Colour::for_class(class.0),
         }
     }
 
@@ -151,7 +148,10 @@ impl<'a> Model<'a> {
             Some(Reservation { name: task.name.clone(), task, processors: task.demand[CPU], start })
         };
         let gang_reservation = |gang: &GangView| {
-            let start = gang.reservation().filter(|_| self.is_schedule_main_part())?;
+            let start = gang.reservation()?;
+            if !self.is_schedule_main_part() {
+                return None;
+            }
             let task = waiting().find(|task| {
                 self.world
                     .job_task(task.id)
@@ -161,6 +161,7 @@ impl<'a> Model<'a> {
             let processors = gang.members() as f64 * gang.demand()[CPU];
             Some(Reservation { name: self.job_name(gang.job()), task, processors, start })
         };
+
         self.world
             .reservations()
             .into_iter()

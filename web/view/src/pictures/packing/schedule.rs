@@ -72,6 +72,7 @@ pub fn draw(svg: &mut SvgBuilder, schedule: &Schedule, other: Option<&Schedule>,
     let bars = schedule.bars();
     let workers = &model.frame.view.workers;
     let total_processors: f64 = workers.iter().map(|node| node.capacity[CPU]).sum();
+
     let widest = workers
         .iter()
         .map(|node| text_width(small_style(), &node.name))
@@ -98,14 +99,15 @@ pub fn draw(svg: &mut SvgBuilder, schedule: &Schedule, other: Option<&Schedule>,
     };
     draw_axes(svg, model, scale, left_margin);
     scale.draw_default_axis(svg);
+
     let visible: Vec<_> =
         bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
     let pieces =
         visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
-    pieces
-        .rev()
-        .take(PIECES_MAX)
-        .for_each(|(bar, piece)| draw_piece(svg, model, scale, bar, piece));
+    for (bar, piece) in pieces.rev().take(PIECES_MAX) {
+        draw_piece(svg, model, scale, bar, piece);
+    }
+
     let x = scale.x(now);
     let now_label = model.lang.translate(Text::PackingNow);
     svg.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
@@ -117,6 +119,7 @@ pub fn draw(svg: &mut SvgBuilder, schedule: &Schedule, other: Option<&Schedule>,
             now_label,
         );
     }
+
     let title = model.lang.translate(Text::PackingOverTime);
     draw_label(svg, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
     let legend = if model.is_schedule_main_part() {
@@ -136,9 +139,9 @@ pub fn draw(svg: &mut SvgBuilder, schedule: &Schedule, other: Option<&Schedule>,
 pub fn bars(model: &Model) -> Vec<Bar> {
     let view = &model.frame.view;
     let mut offsets = vec![0.0];
-    view.workers
-        .iter()
-        .for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[CPU]));
+    for node in &view.workers {
+        offsets.push(offsets[offsets.len() - 1] + node.capacity[CPU]);
+    }
     let bar = |task, class, node: usize, (start, end), processors| {
         let colour = model.task_colour(task, class);
         let pieces = vec![(*offsets.get(node)?, *offsets.get(node + 1)?)];
@@ -153,6 +156,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
             was_preempted: false,
         })
     };
+
     let all_spans = spans(model);
     let mut bars = Vec::new();
     let is_running = |span: &Span| {
@@ -177,6 +181,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         let past = bar(span.task, span.class, span.node.index(), (span.start, end), processors);
         bars.extend(past.map(|past| Bar { was_preempted, ..past }));
     }
+
     for (node, task) in model.running_tasks() {
         let end = if model.is_schedule_main_part() {
             predicted_end(task, view.now, node.speed)
@@ -192,6 +197,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         ));
     }
     bars.order_by_key(|bar| (bar.start, bar.task));
+
     for reserved in model.reservations() {
         let task = reserved.task;
         let start = reserved.start.max(view.now);
@@ -204,6 +210,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
             ..planned
         }));
     }
+
     lay_out(&mut bars);
     bars
 }
@@ -234,7 +241,9 @@ fn lay_out(bars: &mut [Bar]) {
         for (from, to) in
             taken.iter().map(|(from, to, _)| (from.min(high), *to)).chain([(high, high)])
         {
-            gaps.extend((from - low > EPSILON).then_some((low, from)));
+            if from - low > EPSILON {
+                gaps.push((low, from));
+            }
             low = low.max(to);
         }
         let fitting_gap = gaps.iter().position(|(from, to)| to - from + EPSILON >= bar.processors);
@@ -291,6 +300,7 @@ fn draw_axes(svg: &mut SvgBuilder, model: &Model, scale: Scale, left_margin: f64
         [plot.x, plot.bottom(), plot.right(), plot.bottom()],
         Style::line(Colour::StrongLine, 1.0),
     );
+
     for node in workers {
         let bottom = scale.y(below);
         let top = scale.y(below + node.capacity[CPU]);
@@ -333,6 +343,7 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
     };
     let past = between(bar.start, bar.end.min(now).max(bar.start));
     let future = between(bar.start.max(now), bar.end.max(now));
+
     if let Some(name) = &bar.reserved_for {
         svg.rect(
             future,
@@ -346,6 +357,7 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
             [name, model.lang.translate(Text::PackingReserved)],
         );
     }
+
     if bar.end > now {
         svg.rect(future, 2.0, Style::fill(bar.colour).fill_opacity(0.25));
     }
@@ -357,6 +369,7 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
             Style::fill(Colour::Bad).with_outline(Colour::Panel, 1.0),
         );
     }
+
     let (area, colour) = if past.width >= future.width {
         (past, Colour::TextOnFill)
     } else {

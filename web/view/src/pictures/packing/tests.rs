@@ -50,6 +50,7 @@ fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
         let running: Vec<_> = session.spans().iter().filter(is_running).collect();
         let blocks = drawn.items_with_prefix("task-");
         assert_eq!(blocks.len(), running.len());
+
         let x = |span: &Span| {
             let (_, (x, _)) =
                 blocks.iter().find(|(key, _)| *key == span.task.0.to_string()).unwrap();
@@ -60,6 +61,7 @@ fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
         {
             assert_eq!(x(left).total_cmp(&x(right)), left.node.cmp(&right.node));
         }
+
         assert!(
             drawn
                 .texts

@@ -95,6 +95,7 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistor
             );
         }
     }
+
     let mut rest = area.split_top(32.0, 0.0).1;
     if rest.height > 200.0 {
         draw_label(
@@ -106,6 +107,7 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistor
         );
         rest.height -= 16.0;
     }
+
     let count =
         ((rest.height / if rest.height > 200.0 { 56.0 } else { 42.0 }) as usize).clamp(1, ROWS_MAX);
     let mut ballots = decree.ballots().rev();
@@ -146,6 +148,7 @@ fn draw_ballot_row(
         TextStyle::new(14.0, Colour::TextOnTerm).bold(),
         &[&attempt.ballot.to_string()],
     );
+
     let votes_area = Area::new(BADGE_WIDTH, row.height / 2.0 - 19.0, row.width - BADGE_WIDTH, 22.0);
     for phase in 0..2 {
         for (index, node) in acceptors.iter().enumerate() {
@@ -168,6 +171,7 @@ fn draw_ballot_row(
             }
         }
     }
+
     let style = if is_chosen { TextStyle::new(12.0, Colour::Good).bold() } else { small_style() };
     let outcome = captions::outcome_text(canvas.frame, canvas.lang, decree, attempt);
     draw_label(

@@ -27,6 +27,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
                 .to_owned(),
         };
     }
+
     let count = decree.ballots().count().to_string() + if decree.is_truncated { "+" } else { "" };
     let since_start = |at: Time| format_duration(at.since(Time::ZERO));
     let holder = lock_holder(frame).map(|(node, count)| {
@@ -54,12 +55,15 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         _ => event_caption(frame, lang, &decree)
             .unwrap_or_else(|| lang.translate(Text::PaxosCaptionIdle).to_owned()),
     };
+
     let node_count = frame.view.control.len().to_string();
     let outbid = decree.ballots().filter(|attempt| attempt.outbid_by.is_some()).count();
     // Unfinished tasks are reported only for the current run, not for one that is compared with it.
-    let unfinished = (frame.view.over && frame.side == StageSide::Current)
-        .then(|| frame.session().world().progress().unfinished)
-        .flatten();
+    let unfinished = if frame.view.over && frame.side == StageSide::Current {
+        frame.session().world().progress().unfinished
+    } else {
+        None
+    };
     let detail = match (unfinished, decree.chosen()) {
         (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
         (_, Some(chosen)) if vocabulary::injected_bug_description(&frame.view, lang).is_none() => {
@@ -126,6 +130,7 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<St
             value_label(lang, attempt.value),
         )
     };
+
     Some(match decree.last_event? {
         LastEvent::Prepared(index) => {
             let (_, proposer, ballot, _) = attempt_details(index);
@@ -188,6 +193,7 @@ pub fn verdict(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> (Colour, [S
     let value_of = |attempt: &BallotAttempt| value_label(lang, attempt.value);
     let rule =
         lang.translate_with(Text::PaxosMajorityRule, &[&decree.majority.to_string(), &node_count]);
+
     match (decree.chosen(), decree.conflicting_choice(), lock_holder(frame)) {
         (Some(first), Some(second), _) => (
             Colour::Bad,
@@ -285,6 +291,7 @@ pub fn message_labels(
     let attempt = &decree.attempts[ballot_event.attempt];
     let short = format!("{name} {}", attempt.ballot);
     let value = value_label(lang, attempt.value);
+
     let (long, note) = match (name, ballot_event.reported_ballot) {
         ("Accept", _) => (format!("{short} {value}"), String::new()),
         ("Chosen", _) => return [format!("{name} {value}"), name.to_owned(), String::new()],

@@ -201,7 +201,9 @@ impl DecreeHistory {
                 Some(node),
             ) => {
                 let ballot_event = self.ballot_event(*message);
-                if let Some(ballot_event) = ballot_event.filter(|_| name.name() == "Chosen") {
+                if let Some(ballot_event) = ballot_event
+                    && name.name() == "Chosen"
+                {
                     self.learn(node, self.attempts[ballot_event.attempt].decree + 1);
                 }
                 ballot_event
@@ -217,9 +219,10 @@ impl DecreeHistory {
             }
             _ => None,
         };
-        self.ballot_events.extend(
-            ballot_event.map(|ballot_event| BallotEvent { seq: event.seq, ..ballot_event }),
-        );
+
+        if let Some(ballot_event) = ballot_event {
+            self.ballot_events.push(BallotEvent { seq: event.seq, ..ballot_event });
+        }
     }
 
     fn on_protocol_note(
@@ -260,9 +263,9 @@ impl DecreeHistory {
             Why::Chosen { acceptors, .. } => {
                 let attempt_index = cause?.attempt;
                 self.attempts[attempt_index].phase = ACCEPT_PHASE;
-                acceptors.iter().for_each(|acceptor| {
-                    self.agree(attempt_index, ACCEPT_PHASE, acceptor, event.at)
-                });
+                for acceptor in acceptors.iter() {
+                    self.agree(attempt_index, ACCEPT_PHASE, acceptor, event.at);
+                }
                 self.learn(node, self.attempts[attempt_index].decree + 1);
             }
             _ => {}
@@ -279,11 +282,15 @@ impl DecreeHistory {
     ) -> BallotEvent {
         // A restarted node may have forgotten values, so identify the decree by its log index if
         // that is known.
-        let same_decree =
-            index.and_then(|_| self.attempts.iter().rfind(|attempt| attempt.index == index));
+        let same_decree = if index.is_some() {
+            self.attempts.iter().rfind(|attempt| attempt.index == index)
+        } else {
+            None
+        };
         let decree =
             same_decree.map_or(self.first_unlearned[proposer.index()], |attempt| attempt.decree);
         self.first_unlearned[proposer.index()] = decree;
+
         let empty = [ReplicaSet::EMPTY; 2];
         let attempt_index = self.attempts.len();
         self.attempts.push(BallotAttempt {
@@ -306,6 +313,7 @@ impl DecreeHistory {
             decree,
             index,
         });
+
         if decree >= self.latest {
             self.latest = decree;
             self.last_event = Some(LastEvent::Prepared(attempt_index));
@@ -330,6 +338,7 @@ impl DecreeHistory {
             "Prepare" | "Accept" if cause.is_none() => latest_from_sender(|_| true)?,
             _ => cause?.attempt,
         };
+
         let attempt = self.attempts[attempt_index];
         let mut reported_ballot = None;
         match name {
@@ -343,6 +352,7 @@ impl DecreeHistory {
             "Values" => self.attempts[attempt_index].is_late = true,
             _ => {}
         }
+
         Some(BallotEvent {
             seq: event.seq,
             attempt: attempt_index,

@@ -36,12 +36,14 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area:
     } else {
         lay_out_in_columns(svg, canvas, area, count)
     };
+
     for (layout, attempt) in layouts.iter().zip(&proposers) {
         draw_links(svg, canvas, layout, attempt.proposer);
     }
     for (node, card) in canvas.frame.view.control.iter().zip(cards) {
         nodes::draw_acceptor(svg, canvas, decree, node, card);
     }
+
     let mut occupied = Vec::new();
     let mut labels = Vec::new();
     for message in canvas
@@ -54,10 +56,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area:
     {
         labels.extend(draw_arrow(svg, canvas, decree, message, (&proposers, &layouts)));
     }
+
     for (index, layout) in layouts.iter().enumerate() {
         nodes::draw_proposer(svg, canvas, decree, proposers.get(index).copied(), layout.area);
     }
-    labels.iter().for_each(|label| label.draw(svg, &mut occupied));
+    for label in &labels {
+        label.draw(svg, &mut occupied);
+    }
 }
 
 /// Returns the latest ballot of each of the `limit` most recently active proposers, in order of
@@ -66,12 +71,11 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area:
 fn proposers(decree: &DecreeHistory, limit: usize) -> Vec<&BallotAttempt> {
     let mut latest: Vec<&BallotAttempt> = Vec::new();
     for attempt in decree.ballots() {
-        let existing = latest.iter().position(|other| other.proposer == attempt.proposer);
-        match existing.or_else(|| {
-            (0..latest.len())
-                .min_by_key(|index| latest[*index].seq)
-                .filter(|_| latest.len() == limit)
-        }) {
+        let mut slot = latest.iter().position(|other| other.proposer == attempt.proposer);
+        if slot.is_none() && latest.len() == limit {
+            slot = (0..latest.len()).min_by_key(|index| latest[*index].seq);
+        }
+        match slot {
             Some(index) => latest[index] = attempt,
             None => latest.push(attempt),
         }
@@ -95,6 +99,7 @@ fn lay_out_in_columns(
     let cards: Vec<_> = (0..count)
         .map(|index| Area::centred_at(card(index).middle(), width, card(index).height.min(150.0)))
         .collect();
+
     match cards.first().filter(|card| nodes::has_inline_fields(**card)) {
         Some(card) => {
             for (field, text) in
@@ -115,6 +120,7 @@ fn lay_out_in_columns(
             canvas.translate(Text::PaxosAcceptors),
         ),
     }
+
     let proposer_width = (0.15 * area.width).clamp(112.0, 150.0);
     let layout = |index: usize| {
         let is_left = index.is_multiple_of(2);
@@ -158,6 +164,7 @@ fn lay_out_in_rows(
         rest.split_top(rest.height - if canvas.is_short() { 72.0 } else { 90.0 }, 2.0);
     let (names, row) = below.split_left(if count <= 5 { 60.0 } else { 0.0 }, 0.0);
     let cards: Vec<_> = (0..count).map(|index| row.cell(index, [count, 1], 3.0)).collect();
+
     draw_label(
         svg,
         (names.x, names.y + 16.0),
@@ -179,6 +186,7 @@ fn lay_out_in_rows(
             canvas.translate(text),
         );
     }
+
     let layout = |index| {
         let proposer_area = above.cell(index, [proposers, 1], 4.0);
         let shift = 8.0 * index as f64 - 4.0;
@@ -244,6 +252,7 @@ fn draw_arrow(
     let layout = &layouts[proposers.iter().position(|attempt| attempt.proposer == proposer)?];
     let end = *layout.acceptor_ports.get(acceptor.index())?;
     let segment = if is_request { [layout.port, end] } else { [end, layout.port] };
+
     let colour =
         if message.granted == Some(false) { Colour::Bad } else { proposer_colour(proposer) };
     svg.line(
@@ -251,6 +260,7 @@ fn draw_arrow(
         Style::line(colour, 1.8).dash(if message.lost { "3 5" } else { "" }),
     );
     svg.arrowhead(segment[0], segment[1], colour);
+
     let progress = canvas.frame.view.now.since(message.sent).0 as f64
         / message.due.since(message.sent).0.max(1) as f64;
     let texts = captions::message_labels(
@@ -300,6 +310,7 @@ impl Label {
             note.map_or(width, |note| width.max(text_width(small_style(), note))),
             height + note.map_or(0.0, |_| 17.0),
         );
+
         let point_at = |fraction: f64| {
             (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction)
         };
@@ -324,6 +335,7 @@ impl Label {
             let (x, y) = point_at(self.progress);
             return svg.circle(x, y, 4.0, Style::fill(self.colour));
         };
+
         occupied.push(area);
         let pill = Area::centred_at((area.middle().0, area.y + height / 2.0), width, height);
         svg.rect(

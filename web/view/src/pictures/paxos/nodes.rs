@@ -69,6 +69,7 @@ pub fn draw_acceptor(
             if is_down { style.with_outline(Colour::Bad, 1.5).dash("5 4") } else { edge },
         );
         draw_title(svg, canvas, decree, node, local_area);
+
         for (phase, (field, ballot)) in
             field_areas(local_area).into_iter().zip(decree.acceptor_ballots(node)).enumerate()
         {
@@ -91,6 +92,7 @@ pub fn draw_acceptor(
                 );
                 continue;
             };
+
             svg.rect(
                 field,
                 5.0,
@@ -116,6 +118,7 @@ pub fn draw_acceptor(
             );
         }
     };
+
     clickable_group(
         svg,
         ClickAction::Replica(node.id),
@@ -143,6 +146,7 @@ fn draw_title(
     if card.width <= 150.0 {
         return draw_centred_label(svg, top, style, &[&node.name]);
     }
+
     let y = top.middle().1 + 5.5;
     draw_label(svg, (12.0, y), name_style(), 40.0, &node.name);
     let (colour, text) = match (node.health, decree.chosen()) {
@@ -197,6 +201,7 @@ pub fn draw_proposer(
         ];
         return draw_disc_labels(svg, area, &lines[..1], &lines[1..]);
     };
+
     let colour = proposer_colour(node.id);
     let ballot = attempt.ballot.to_string();
     let opacity = if node.health == Health::Crashed { 0.45 } else { 1.0 };
@@ -207,6 +212,7 @@ pub fn draw_proposer(
         Style::fill(Colour::Panel).with_outline(colour, 1.0 + radius / 20.0).opacity(opacity),
     );
     svg.circle(x, y, radius - 1.0, Style::fill(colour).opacity(opacity));
+
     let size = (0.62 * radius)
         .min(radius * 1.7 * 12.0 / text_width(small_style().bold(), &ballot))
         .max(11.0)
@@ -226,6 +232,7 @@ pub fn draw_proposer(
             canvas.translate(Text::PaxosBallot),
         );
     }
+
     let proposal = if attempt.adopted.is_some() { Text::PaxosAdopts } else { Text::PaxosWants };
     let proposal =
         canvas.translate_with(proposal, &[&captions::value_label(canvas.lang, attempt.value)]);
@@ -270,6 +277,7 @@ fn progress_labels(
         let text = if node.health == Health::Crashed { Text::Crashed } else { Text::PaxosDone };
         return [canvas.translate(text).to_owned(), String::new(), String::new()];
     }
+
     // Only a proposer that campaigns for leadership exposes which replies it has received.
     let agreed = if node.replica.role == Role::Candidate {
         node.replica.votes.granted
@@ -285,6 +293,7 @@ fn progress_labels(
             &[&received, &needed],
         ),
     };
+
     // The next ballot starts when the node's election timer fires.
     let retry = node.election.map(|timer| {
         // Round up to whole milliseconds.
@@ -320,6 +329,7 @@ fn draw_disc_labels(
         }
         return;
     }
+
     let step = above[0].0.size + 4.0;
     let outer_radius = 1.1 * radius + 3.0;
     let max_lines = ((area.height / 2.0 - outer_radius) / step) as usize;

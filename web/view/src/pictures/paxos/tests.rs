@@ -72,6 +72,7 @@ fn ballots_match_the_durable_state_of_the_acceptors() {
                 assert_eq!(*stored, Datum::Text(highest));
             }
         }
+
         let is_label = |text: &str| {
             ["Prepare ", "Promise ", "Accept ", "Accepted ", "× Nack "]
                 .iter()
@@ -81,6 +82,7 @@ fn ballots_match_the_durable_state_of_the_acceptors() {
             drawn.texts.iter().filter(|(text, ..)| is_label(text)).count(),
             frame.view.messages.len()
         );
+
         assert_eq!(drawn.texts_of("verdict")[0], "Nothing chosen yet");
         let row_ys: Vec<_> =
             drawn.items_with_prefix("ballot-").iter().map(|(_, (_, y))| *y).collect();

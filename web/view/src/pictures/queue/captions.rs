@@ -35,6 +35,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         );
         return result_caption(frame, lang, sentence, row_metrics(&model));
     }
+
     let sentence = latest_ranked_event(frame, caption_priority).map_or_else(
         || lang.translate(Text::QueueNoTaskYet).to_owned(),
         |event| describe_event(&model, &event),
@@ -66,8 +67,12 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
             + lang.translate(Text::FullStop),
     ];
     sentences.extend([sentence, detail]);
-    sentences.extend((!model.waiting.is_empty()).then_some(queue));
-    sentences.extend((!model.blocked.is_empty()).then_some(io));
+    if !model.waiting.is_empty() {
+        sentences.push(queue);
+    }
+    if !model.blocked.is_empty() {
+        sentences.push(io);
+    }
     if !frame.view.over {
         sentences.extend([describe_run_metric(&model), row_metrics(&model)]);
     }
@@ -94,6 +99,7 @@ fn describe_event(model: &Model, event: &Event) -> String {
     let name = |task: TaskId| truncate_name(&frame.task_name(task));
     let waited =
         |task| duration_label(frame.session().world().time_waited(task).unwrap_or_default());
+
     match event.kind {
         EventKind::QueueBoosted => lang.translate(Text::QueueBoost).to_owned(),
         EventKind::TaskCompleted { task, turnaround, late, .. } => {
@@ -121,12 +127,12 @@ fn describe_event(model: &Model, event: &Event) -> String {
                 .waiting_entry(task)
                 .or_else(|| model.running.iter().find(|entry| entry.task.id == task));
             // In a multilevel queue, the sort key is the task's level.
-            match entry.filter(|_| model.order.measure == ScoreUnit::Level) {
-                Some(entry) => lang.translate_with(
+            match entry {
+                Some(entry) if model.order.measure == ScoreUnit::Level => lang.translate_with(
                     Text::QueueDemoted,
                     &[&name(task), &(model.order.level(entry.key) + 1).to_string()],
                 ),
-                None => lang.translate_with(
+                _ => lang.translate_with(
                     Text::QueueSliceOver,
                     &[&name(task), &duration_label(remaining)],
                 ),
@@ -172,6 +178,8 @@ fn row_metrics(model: &Model) -> String {
 fn names(model: &Model, entries: &[KeyedTask]) -> String {
     let mut names: Vec<_> =
         entries.iter().take(NAMED_MAX).map(|entry| truncate_name(&entry.task.name)).collect();
-    names.extend((entries.len() > NAMED_MAX).then(|| "…".to_owned()));
+    if entries.len() > NAMED_MAX {
+        names.push("…".to_owned());
+    }
     names.join(model.lang.translate(Text::ListComma))
 }

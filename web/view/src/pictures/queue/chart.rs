@@ -42,6 +42,7 @@ pub fn draw(
         model,
         if area.height < 200.0 { area.inset(10.0, 7.0) } else { inner },
     );
+
     let (title, rows) = metrics::metric_rows(model);
     // The workload is either a few explicitly listed tasks, or a stream of generated ones.
     let slots = model.listed_tasks.map_or(rows.len(), |listed| listed.count).max(1);
@@ -59,6 +60,7 @@ pub fn draw(
     } else {
         inner.height - AXIS_HEIGHT + 4.0
     };
+
     let names_width = rows
         .iter()
         .map(|row| text_width(heading_style(), &row.name) + 10.0)
@@ -84,6 +86,7 @@ pub fn draw(
     );
     let other_window = other.map(|other| time_window(other, strip.width));
     let scale = Scale::new(strip, shared_window(time_window(model, strip.width), other_window));
+
     svg.text(inner.x, strip.middle().1 + 5.0, TextStyle::new(13.0, Colour::Text).bold(), "CPU");
     draw_gantt_chart(svg, model, scale, levels);
     let now_style = Style::line(Colour::Accent, 1.5);
@@ -96,11 +99,12 @@ pub fn draw(
         ],
         now_style,
     );
+
     if !has_rows {
-        return rows
-            .iter()
-            .filter_map(|row| row.task)
-            .for_each(|detail| draw_estimate(svg, detail, scale));
+        for detail in rows.iter().filter_map(|row| row.task) {
+            draw_estimate(svg, detail, scale);
+        }
+        return;
     }
     draw_metric_heading(
         svg,
@@ -187,6 +191,7 @@ fn draw_footer(
         waiting_chart::draw_chart(svg, canvas, Text::QueueLengthOverRun, below);
         return above;
     }
+
     if area.height >= 17.0 * rows as f64 + 18.0 {
         let legend_suffix = if has_deadlines {
             canvas.translate(Text::QueueLegendDeadlines)
@@ -248,6 +253,7 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
     let lane =
         |bar: &Span| levels.map_or(bar.lane.into(), |levels| model.level_of(bar).min(levels - 1));
     let lanes = levels.unwrap_or_else(|| runs().map(|bar| lane(bar) + 1).max().unwrap_or(1).min(8));
+
     for level in 0..levels.unwrap_or(0) {
         let row = strip.cell(level, [1, lanes], 1.0);
         svg.text(
@@ -262,6 +268,7 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
         3.0,
         pending_style().opacity(0.5),
     );
+
     let mut times = Vec::new();
     for (bar, lane) in runs().map(|bar| (bar, lane(bar))).filter(|(_, lane)| *lane < lanes) {
         let Some(area) = recent.area(scale, bar, strip.cell(lane, [1, lanes], 1.0)) else {
@@ -277,6 +284,7 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
         times.extend([bar.start].into_iter().chain(bar.end).filter(|at| *at >= scale.span.0));
     }
     bars.finish(svg);
+
     times.dedup();
     let labels_fit = model.listed_tasks.is_some()
         && (times.len() as f64) < strip.width / 16.0
@@ -310,6 +318,7 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
             .filter(|detail| belongs_to_row(detail.task.id, detail.task.class))
             .filter(is_visible)
     };
+
     let y = bar_area.middle().1;
     let mut waits = String::new();
     let mut drawn_until = Time::ZERO;
@@ -320,6 +329,7 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
         drawn_until = drawn_until.max(end(detail));
     }
     svg.path(&waits, Style::line(colour, 1.5).dash("1.5 3"));
+
     let mut bars = BarRenderer::default();
     for bar in model.recent_bars.bars.iter().filter(|bar| belongs_to_row(bar.task, bar.class)) {
         let Some(area) = model.recent_bars.area(scale, bar, bar_area) else { continue };
@@ -333,6 +343,7 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
         }
     }
     bars.finish(svg);
+
     let is_sparse = (tasks().count() as f64) < bar_area.width / 24.0 || model.has_deadlines();
     for detail in tasks() {
         if is_sparse && detail.task.arrival >= scale.span.0 {
@@ -354,7 +365,9 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
 /// Outlines a task's predicted run time from its first start, if the prediction differs from its
 /// actual work.
 fn draw_estimate(svg: &mut SvgBuilder, detail: &TaskDetail, scale: Scale) {
-    if let Some(start) = detail.first_run.filter(|_| detail.task.predicted != detail.task.work) {
+    if let Some(start) = detail.first_run
+        && detail.task.predicted != detail.task.work
+    {
         let x = scale.x(start);
         let end = scale.x(start + detail.task.predicted);
         svg.rect(

@@ -46,6 +46,7 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         queue.values().0.get(queue.entry().params.iter().position(|param| param.key == name)?)
     };
     let path = |name| format!("policies.queue.{}.{name}", queue.key());
+
     let (label, name, presets): (_, _, &[f64]) = match queue.key() {
         "mlfq" if value("boost") != Some(&Value::Duration(Duration::ZERO)) => {
             (Text::QueueKnobBoost, "boost", &[0.0, 1.0, 2.0, 5.0, 10.0, 30.0])
@@ -76,6 +77,7 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         "cfs" => (Text::QueueKnobLatency, "sched_latency", &[0.048, 0.2, 0.5, 1.0, 2.0]),
         _ => return None,
     };
+
     let (current, lower_levels) = match value(name)? {
         Value::Duration(current) => (*current, &[][..]),
         Value::Durations(per_level) => {
@@ -83,6 +85,7 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         }
         _ => return None,
     };
+
     let choice = |seconds: f64| {
         let span = Duration::from_secs_f64(seconds).unwrap_or_default();
         let durations: Vec<_> =

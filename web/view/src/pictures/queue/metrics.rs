@@ -69,6 +69,7 @@ pub fn run_metric(model: &Model) -> Metric {
     let overall = &view.metrics.all;
     let format_mean =
         |mean: f64| if overall.tasks == 0 { NO_VALUE.to_owned() } else { seconds_label(mean) };
+
     let mut note = lang.translate_with(Text::QueueDoneCount, &[&overall.tasks.to_string()]);
     let (name, value) = match focus(model) {
         Focus::Deadlines => {
@@ -118,6 +119,7 @@ pub fn run_metric(model: &Model) -> Metric {
             format_mean(overall.wait.mean),
         ),
     };
+
     Metric {
         name: lang.translate(name),
         value,
@@ -197,7 +199,10 @@ fn wait_time(model: &Model, detail: &TaskDetail) -> Duration {
 /// Returns the end of the period over which a task's share is measured. In a round of stride
 /// scheduling, a task that finishes early has only had its turns early, so its period goes on.
 fn share_period_end(model: &Model, detail: &TaskDetail) -> Time {
-    detail.completed.filter(|_| !model.has_whole_rounds).unwrap_or(model.recent_bars.now)
+    match detail.completed {
+        Some(completed) if !model.has_whole_rounds => completed,
+        _ => model.recent_bars.now,
+    }
 }
 
 /// Returns the processor time that a task has received, in microseconds.
@@ -217,14 +222,12 @@ fn entitled_micros(model: &Model, target: &TaskDetail) -> f64 {
     let session = model.frame.session();
     let now = model.recent_bars.now;
     let ignores_weights = model.frame.view.queue_policy.key == "processor_sharing";
-    let weight = |detail: &TaskDetail| {
-        session
-            .world()
-            .task_weight(detail.task.id)
-            .filter(|_| !ignores_weights)
-            .map_or(1.0, f64::from)
+    let weight = |detail: &TaskDetail| match session.world().task_weight(detail.task.id) {
+        Some(weight) if !ignores_weights => f64::from(weight),
+        _ => 1.0,
     };
     let lifetime = |detail: &TaskDetail| detail.task.arrival..share_period_end(model, detail);
+
     let mut at = target.task.arrival;
     let mut sum = 0.0;
     while at < lifetime(target).end {

@@ -69,6 +69,7 @@ impl<'a> Model<'a> {
         };
         let order = QueueOrder::from_view(view);
         let listed = ListedTasks::from_frame(frame);
+
         let mut waiting = keyed_entries(frame, queues().flat_map(|queue| &queue.tasks).collect());
         // The view lists ties in the discipline's storage order, which is the service order only
         // for positional queues such as FCFS.
@@ -83,12 +84,14 @@ impl<'a> Model<'a> {
         let blocked: Vec<_> = blocked
             .map(|blocked| KeyedTask { task: &blocked.task, key: blocked.until.0 as i64 })
             .collect();
+
         let first = view.tally.arrived.saturating_sub(RECENT_TASKS_MAX) as u32;
         let older =
             waiting.iter().chain(&running).map(|entry| entry.task.id).filter(|id| id.0 < first);
         let ids = older.chain((first..view.tally.arrived as u32).map(TaskId));
         let mut tasks: Vec<_> = ids.filter_map(|id| session.task(id)).collect();
         sort_by_key(&mut tasks, |detail| (detail.task.id.0.into(), 0));
+
         let sources = &session.scenario().workload;
         // `additions` holds the settings that `Scenario` has no field for, such as I/O bursts.
         let added = &session.config().additions.workload;
@@ -100,6 +103,7 @@ impl<'a> Model<'a> {
                 source.io.is_some()
                     || source.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some())
             });
+
         let recent_bars = RecentBars::collect(frame, 1, if listed.is_some() { 1_500 } else { 250 });
         let waiting_count = queues().map(|queue| queue.length).sum();
         let levels = match policy_param(&view.queue_policy, "num_queues") {
@@ -155,17 +159,20 @@ impl<'a> Model<'a> {
     /// Returns the device of a task's current I/O, and whether the task is still queued for that
     /// device.
     pub fn device(&self, entry: &KeyedTask) -> Option<(String, bool)> {
+        // The search below is linear, so it is only made in a short list of tasks.
+        self.listed_tasks?;
+
         let session = self.frame.session();
         let task = entry.task;
         let config = session.config();
-        let mut sources =
-            config.scenario.workload.iter().enumerate().filter(|_| self.listed_tasks.is_some());
+        let mut sources = config.scenario.workload.iter().enumerate();
         let (source, index) = sources.find_map(|(source, source_spec)| {
             Some((
                 source,
                 source_spec.tasks.iter().position(|spec| spec.name.as_ref() == Some(&task.name))?,
             ))
         })?;
+
         let done = task.work.saturating_sub(task.remaining);
         let burst = config
             .additions
@@ -206,10 +213,14 @@ impl<'a> Model<'a> {
 
 impl ListedTasks {
     fn from_frame(frame: &Frame) -> Option<Self> {
+        if frame.view.tally.arrived > FEW_TASKS_MAX as u64 {
+            return None;
+        }
+
         let session = frame.session();
-        let mut tasks = listed_tasks(session.scenario(), FEW_TASKS_MAX)
-            .filter(|_| frame.view.tally.arrived <= FEW_TASKS_MAX as u64)?;
+        let mut tasks = listed_tasks(session.scenario(), FEW_TASKS_MAX)?;
         sort_by_key(&mut tasks, |task| (task.arrival.0, 0));
+
         let (speed, processors) = frame
             .worker(DRAWN_NODE)
             .map_or((1.0, 1.0), |worker| (worker.nominal_speed, worker.capacity[0]));
@@ -221,6 +232,7 @@ impl ListedTasks {
             busy_until = busy_until.max(arrival) + run_time / processors.max(1.0);
             latest_end = latest_end.max(arrival + run_time);
         }
+
         let count = tasks.len().max(frame.view.tally.arrived as usize);
         Some(Self {
             count,

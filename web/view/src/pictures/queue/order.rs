@@ -29,6 +29,7 @@ impl QueueOrder {
         let is_negated = is_set("larger_first");
         let is_lrtf = policy_param(&view.queue_policy, "preempt_every")
             .is_some_and(|interval| *interval != Value::Duration(Duration::ZERO));
+
         let (rule, key_name) = match (key, measure) {
             (script::KEY, _) => (Text::ScriptOrder, Text::ScriptKey),
             ("edf", _) => (Text::QueueByDeadline, Text::QueueKeyDeadline),

@@ -74,6 +74,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         model,
         if canvas.is_narrow() { area } else { Area { y: area.y, ..queue } },
     );
+
     let lanes = lanes(canvas, model);
     let lane_area = |lane: usize| {
         let cell = queue.cell(lane, [1, lanes.len()], if is_large { 6.0 } else { 3.0 });
@@ -95,6 +96,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         let blocks_area = draw_title(svg, canvas, lane, lane_area(number));
         draw_blocks(svg, canvas, model, lane, (blocks_area, FULL_BLOCKS_MAX / lanes.len()));
     }
+
     let colour = if next.is_some() { Colour::Accent } else { Colour::StrongLine };
     if is_cpu_below {
         // The arrow starts at the lowest ready lane and passes the I/O lane.
@@ -114,6 +116,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
             colour,
         );
     }
+
     draw_cpu(svg, canvas, model, cpu);
     if is_large {
         draw_return_path(svg, model, cpu, queue);
@@ -148,18 +151,18 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
             };
         Lane { title, subtitle: note, entries, hidden, is_io: false }
     };
-    let io = || {
-        let title = "I/O".to_owned();
-        let note = canvas.translate(Text::QueueNotReady).to_owned();
-        Lane {
-            title,
-            subtitle: note,
+
+    let mut lanes: Vec<_> = (0..count).map(lane).collect();
+    if model.has_io {
+        lanes.push(Lane {
+            title: "I/O".to_owned(),
+            subtitle: canvas.translate(Text::QueueNotReady).to_owned(),
             entries: model.blocked.iter().collect(),
             hidden: 0,
             is_io: true,
-        }
-    };
-    (0..count).map(lane).chain(model.has_io.then(io)).collect()
+        });
+    }
+    lanes
 }
 
 fn draw_heading(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
@@ -217,6 +220,7 @@ fn draw_blocks(
         svg.rect(slot, 5.0, pending_style());
         return draw_centred_label(svg, slot, small_style(), &[canvas.translate(Text::QueueEmpty)]);
     }
+
     let widths = block_widths(canvas, model, lane, (blocks_area.width, max_full));
     let mut x = blocks_area.right();
     for (entry, width) in lane.entries.iter().zip(&widths) {
@@ -248,6 +252,7 @@ fn draw_blocks(
             );
         });
     }
+
     let rest = lane.entries.len() - widths.len() + lane.hidden;
     if rest > 0 {
         keyed_group(
@@ -297,6 +302,7 @@ fn block_widths(
         (pixels_per_second * entry.task.work.as_secs_f64()).min(widest).max(min_width)
     };
     let mut widths: Vec<f64> = lane.entries.iter().take(max_full).map(full).collect();
+
     let sum: f64 = widths.iter().sum();
     let spare = max_width - min_width * widths.len() as f64;
     if sum > max_width && spare >= 0.0 && widths.len() == lane.entries.len() {
@@ -305,6 +311,7 @@ fn block_widths(
             .map(|width| min_width + (width - min_width) * spare / (sum - max_width + spare))
             .collect();
     }
+
     let compact_width = if max_width < COMPACT_WIDTH * lane.entries.len() as f64 + 2.0 * min_width {
         COMPACT_WIDTH / 2.0
     } else {
@@ -316,6 +323,7 @@ fn block_widths(
     while widths.len() > 1 && total_width(&widths) > max_width {
         widths.pop();
     }
+
     let mut remaining = if total_width(&widths) > max_width || lane.hidden > 0 {
         max_width - 62.0
     } else {
@@ -370,6 +378,7 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
             Style::fill(Colour::StrongLine),
         );
     }
+
     let fault = match worker.map(|worker| worker.health) {
         Some(Health::Up | Health::Slow) => None,
         Some(Health::Paused) => Some(Text::Paused),
@@ -381,6 +390,7 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         Style::fill(Colour::Panel)
             .with_outline(if fault.is_some() { Colour::Bad } else { Colour::Text }, 2.0),
     );
+
     let pad = (0.1 * area.height).min(14.0);
     let (top, mut body) = area.inset(pad.max(8.0), pad).split_top(14.0, 0.6 * pad);
     svg.text(top.x, top.y + 12.0, name_style(), "CPU");
@@ -389,6 +399,7 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     if text_width(small_style(), &note) <= top.width - 40.0 {
         svg.text(top.right(), top.y + 12.0, small_style().right_aligned(), &note);
     }
+
     if model.running.is_empty() {
         svg.rect(body, 5.0, pending_style());
         return draw_centred_label(
@@ -398,6 +409,7 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
             &[canvas.translate(fault.unwrap_or(Text::Idle))],
         );
     }
+
     if let [only] = &model.running[..] {
         body.height -= draw_time_slice(svg, canvas, only.task, body);
     }
@@ -476,6 +488,7 @@ fn draw_return_path(svg: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area)
     else {
         return;
     };
+
     let colour = model.colour(entry.task.id, entry.task.class);
     let y = queue.bottom() + RETURN_PATH_SPACE - 11.0;
     let from = cpu.middle().0;
@@ -483,6 +496,7 @@ fn draw_return_path(svg: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area)
     let points = [(from, cpu.bottom() + 6.0), (from, y), (to, y), (to, queue.bottom() + 6.0)];
     svg.polyline(&points, Style::line(colour, 1.5).dash("5 4"));
     svg.arrowhead((to, y), (to, queue.bottom() + 1.0), colour);
+
     let text = if model.order.measure == ScoreUnit::Level {
         Text::QueueRequeuedOnLevel
     } else {

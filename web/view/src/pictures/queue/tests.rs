@@ -65,6 +65,7 @@ fn the_task_at_the_front_runs_next() {
             EventKind::TaskStarted { task, .. } if event.at > Time::ZERO => Some((event.at, task)),
             _ => None,
         });
+
         for (at, task) in starts.take(30) {
             player.seek(Time(at.0 - 1));
             let frame = player.frame();

@@ -128,6 +128,7 @@ impl CaptionContext<'_> {
                 detail: self.goodput(),
             });
         };
+
         let [value, max] = reading.value_and_max;
         let sentence = match reading.circuit? {
             Circuit::Open => {
@@ -164,6 +165,7 @@ impl CaptionContext<'_> {
         {
             return None;
         }
+
         let offered = tier.sent_rate()
             + if loss_point == LOST_AT_GUARD { tier.lost[LOST_AT_GUARD].sum() } else { 0.0 };
         let [lost, offered] = [tier.lost[loss_point].sum(), offered].map(format_per_second);
@@ -182,6 +184,7 @@ impl CaptionContext<'_> {
                 &[&truncate_name(&tier.gauges[loss_point + 1].title), &lost, &offered],
             ),
         };
+
         let [_, reason_explanation] = failure_label_and_explanation(reason);
         let explanation = self.fill(
             Text::RequestsCaptionWhy,
@@ -200,7 +203,11 @@ impl CaptionContext<'_> {
             .workers
             .iter()
             .find_map(|worker| Some((worker, fault_label(worker)?)))?;
-        let tier = Some(self.tier).filter(|tier| tier.nodes.contains(&worker.id))?;
+        let tier = self.tier;
+        if !tier.nodes.contains(&worker.id) {
+            return None;
+        }
+
         let name = truncate_name(&worker.name);
         let state = self.lang.translate(state);
         let sentence = match tier.backing_off {
@@ -214,22 +221,22 @@ impl CaptionContext<'_> {
 
     /// Returns a caption about work wasted on attempts that their clients have abandoned.
     fn wasted_work_caption(&self) -> Option<StageCaption> {
-        let tier = Some(self.tier).filter(|tier| {
-            tier.abandoned_count() > 0 && tier.wasted > 0.0 && tier.hedge.is_none()
-        })?;
+        let tier = self.tier;
+        let wastes_work = tier.abandoned_count() > 0 && tier.wasted > 0.0;
+        if !wastes_work || tier.hedge.is_some() {
+            return None;
+        }
+
         let faults = recent_events::faults(self.frame);
         let [goodput, requested] = [self.tier.answered, self.tier.requested].map(format_per_second);
-        let sentence = match faults
-            .last()
-            .and_then(|fault| fault.to)
-            .filter(|_| 2.0 * tier.answered < tier.requested)
-        {
-            Some(end) => {
+        let sentence = match faults.last().and_then(|fault| fault.to) {
+            Some(end) if 2.0 * tier.answered < tier.requested => {
                 let ago = format_trimmed(self.frame.view.now.since(end).as_secs_f64().floor(), 0);
                 self.fill(Text::RequestsCaptionMetastable, &[&ago, &goodput, &requested])
             }
-            None => self.fill(Text::RequestsCaptionAbandoned, &[]),
+            _ => self.fill(Text::RequestsCaptionAbandoned, &[]),
         };
+
         let rates =
             [tier.sent_rate(), tier.retried, tier.served, tier.wasted].map(format_per_second);
         Some(StageCaption {
@@ -291,6 +298,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         vec![lang.translate_with(Text::RequestsDescribeWindow, &[&format_duration(model.window)])];
     let describe_state =
         |name: &str, state: &str| lang.translate_with(Text::RequestsDescribeState, &[name, state]);
+
     let tier = &model.tier;
     let rates = [tier.requested, tier.sent_rate(), tier.served, tier.answered, tier.wasted]
         .map(format_per_second);
@@ -298,6 +306,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let values: Vec<_> =
         [&tier.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
     sentences.push(lang.translate_with(Text::RequestsDescribeTier, &values));
+
     for gauge in &tier.gauges {
         let circuit = gauge.readings.first().and_then(|reading| reading.circuit);
         sentences.extend(
@@ -307,6 +316,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
             gauge.readings.iter().map(|reading| describe_state(&gauge.title, &reading.text)),
         );
     }
+
     let faulty = frame.view.workers.iter().filter_map(|worker| {
         Some(describe_state(&worker.name, lang.translate(fault_label(worker)?)))
     });

@@ -85,6 +85,7 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area)
     if area.height < 40.0 {
         return draw_note(svg, area);
     }
+
     let (row, below) = area.split_top((area.height - 34.0).clamp(22.0, 52.0), 2.0);
     let count = tier.attempts_max.min((row.width / 24.0) as u32).max(1);
     let step = (row.width / f64::from(count)).min(46.0);
@@ -109,11 +110,9 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area)
 
 fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
     let count = gauge.readings.len().min((area.height / 22.0) as usize).max(1);
-    if let Some(circuit) = gauge
-        .readings
-        .first()
-        .and_then(|reading| reading.circuit)
-        .filter(|_| count == 1 && (area.height >= 42.0 || area.width >= 240.0))
+    if count == 1
+        && (area.height >= 42.0 || area.width >= 240.0)
+        && let Some(circuit) = gauge.readings.first().and_then(|reading| reading.circuit)
     {
         let (states, rest) = match area.height {
             76.0.. => area.split_top(area.height - 26.0, 2.0),
@@ -126,6 +125,7 @@ fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area:
         draw_breaker(svg, canvas, circuit, states);
         area = rest;
     }
+
     for (index, reading) in gauge.readings.iter().take(count).enumerate() {
         let cell = area.cell(index, [1, count], 0.0);
         let text_height = if cell.height >= 56.0 { 32.0 } else { 15.0 };
@@ -157,6 +157,7 @@ pub fn draw_meter(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
     } else {
         reading.colour
     };
+
     let count = if is_discrete { max as usize } else { 1 };
     let step = if is_discrete { (area.width / max).min(area.height + 4.0) } else { area.width };
     for index in 0..count {
@@ -181,7 +182,10 @@ pub fn draw_meter(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
             svg.rect(Area { width: width * share, ..cell }, 2.0, Style::fill(colour));
         }
     }
-    if let Some(mark) = reading.threshold.filter(|_| max > 0.0) {
+
+    if let Some(mark) = reading.threshold
+        && max > 0.0
+    {
         let x = area.x + step * count as f64 * (mark / max).min(1.0) - 1.0;
         svg.line([x, area.y - 3.0, x, area.bottom() + 2.0], Style::line(Colour::Text, 2.0));
     }
@@ -207,6 +211,7 @@ fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: A
         draw_centred_label(svg, pill, style, &[name]);
         pill
     };
+
     if area.height < 48.0 || area.width < 130.0 {
         draw_state(svg, circuit, (0.0, area.y));
         return;
@@ -215,6 +220,7 @@ fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: A
         .map(|(pill_state, x)| draw_state(svg, pill_state, (x, area.y)));
     let half_open =
         draw_state(svg, Circuit::HalfOpen, (0.5, area.y + area.height.min(64.0) - 22.0));
+
     let y = closed.middle().1;
     let low = closed.bottom() + 2.0;
     draw_straight_arrow(svg, (closed.right() + 3.0, y), (open.x - 3.0, y), Colour::StrongLine);

@@ -184,6 +184,7 @@ fn draw_latencies(
     let other_peak = canvas.other_run.map_or(this_peak, |run| peak(&recent_answers(run, classes)));
     // An outlier of the slower run would flatten both plots, so it is drawn at the upper edge.
     let top = ticks::axis_max(this_peak.min(other_peak));
+
     let line =
         |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
     let retry_label = if hedge.is_some() { Text::RequestsHedges } else { Text::RequestsRetries };
@@ -192,10 +193,13 @@ fn draw_latencies(
     let title = canvas.translate(Text::RequestsAnswerChart);
     let mut chart =
         LineChart::new(title, &lines, (Time::ZERO, canvas.axis_end()), top, format_seconds);
-    if let Some((_, label)) = chart.y_ticks.last_mut().filter(|_| canvas.other_run.is_some()) {
+    if canvas.other_run.is_some()
+        && let Some((_, label)) = chart.y_ticks.last_mut()
+    {
         label.insert_str(0, "≥ ");
     }
     let scale = chart.draw(svg, area);
+
     let mut paths = [String::new(), String::new()];
     for (at, latency, is_retried) in answers {
         let shape = if is_retried { "m0 -4l4 4l-4 4l-4 -4z" } else { "m-1 -1h2v2h-2z" };
@@ -208,6 +212,7 @@ fn draw_latencies(
     }
     svg.path(&paths[0], Style::fill(Colour::Indigo));
     svg.path(&paths[1], Style::fill(Colour::Orange));
+
     if let Some(delay) = hedge {
         let y = scale.y(delay.as_secs_f64());
         svg.line(
@@ -270,6 +275,7 @@ fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         area.width,
         canvas.translate(Text::Alarms),
     );
+
     let session = canvas.frame.session();
     let rows = area.split_top(22.0, 0.0).1;
     let count = alarms(canvas).len().min((rows.height / 54.0) as usize);
@@ -278,6 +284,7 @@ fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     {
         let row = rows.cell(index, [1, count.max(2)], 0.0);
         draw_alarm(svg, canvas, index, Area { height: 21.0, ..row });
+
         let threshold = rule.above.or(rule.below).unwrap_or(0.0);
         let value = view.value.unwrap_or(0.0);
         let bar = Area::new(row.x, row.y + 26.0, row.width, 8.0);
@@ -290,6 +297,7 @@ fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         );
         let x = bar.x + bar.width * threshold / max;
         svg.line([x, bar.y - 3.0, x, bar.bottom() + 3.0], Style::line(Colour::Text, 2.0));
+
         let text =
             if rule.above.is_some() { Text::RequestsAlarmAbove } else { Text::RequestsAlarmBelow };
         let value = format_trimmed(view.value.unwrap_or(f64::NAN), 1);

@@ -67,6 +67,7 @@ pub fn tier_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Ve
     let Some(policies) = frame.view.metrics.resilience.as_ref().map(|view| &view.policies) else {
         return Vec::new();
     };
+
     let gauge = |family, names: Vec<&str>, readings| Gauge {
         is_enabled: !names.is_empty(),
         family: lang.translate(family),
@@ -90,6 +91,7 @@ pub fn tier_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Ve
             };
             pairs.filter_map(labelled_reading).take(READINGS_MAX).collect()
         };
+
     // Each class may have its own policies. The first class that has any gives a gauge its title.
     let guards =
         sources.iter().map(|it| it.guard_policies()).find(|it| !it.is_empty()).unwrap_or_default();
@@ -106,10 +108,11 @@ pub fn tier_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Ve
         |name| lang.translate_with(Text::LabelAndValue, &[family, name]),
     );
     let retries = sources.iter().any(|source| source.retry_schedule().attempts > 1);
+
     vec![
         gauge(
             Text::RetryFamily,
-            retries.then_some(retry.as_str()).into_iter().collect(),
+            if retries { vec![retry.as_str()] } else { Vec::new() },
             Vec::new(),
         ),
         gauge(
@@ -155,6 +158,7 @@ fn guard_reading(
         (None, "finagle_budget" | "envoy_budget") => Text::RequestsRetriesLeft,
         (None, _) => Text::RequestsInFlight,
     };
+
     let mut reading = Reading::new(lang, text, level);
     if source.held_request_count() > 0 {
         reading.text = lang.translate_with(
@@ -165,6 +169,7 @@ fn guard_reading(
     if source.count() > 1 {
         reading.text = lang.translate_with(Text::RequestsOfFirstClient, &[&reading.text]);
     }
+
     // gRPC stops retrying when half of its tokens are gone.
     let [_, max] = level;
     Some(Reading {
@@ -204,6 +209,7 @@ fn admission_reading(
                 .max()
                 .unwrap_or_default()
                 .as_secs_f64();
+
             let target = policy.keyed_values().duration("target").as_secs_f64();
             let reading = Reading::new(lang, Text::RequestsOldestWait, [wait, target]);
             Some(Reading {

@@ -153,12 +153,13 @@ fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
         (Text::RequestsNewestFirst, "policies.queue", "lifo"),
     ]
     .map(|(name, path, value)| KnobChoice::new(lang.translate(name), path, value));
+
     // Choice 4 is LIFO. If it is in force, choices 1 to 3 must also switch the queue back to FCFS.
     let chosen = if scenario.policies.queue.key() == "lifo" { 4 } else { 0 };
     if chosen > 0 {
-        choices[1..4].iter_mut().for_each(|choice| {
-            choice.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned()))
-        });
+        for choice in &mut choices[1..4] {
+            choice.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned()));
+        }
     }
     choices[chosen].overrides.clear();
     Knob {

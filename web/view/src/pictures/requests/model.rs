@@ -169,12 +169,15 @@ impl Tier {
     fn new(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Self {
         let mut classes = Vec::new();
         for source in sources {
-            classes.extend(Some(source.class()).filter(|class| !classes.contains(class)));
+            if !classes.contains(&source.class()) {
+                classes.push(source.class());
+            }
         }
         let names: Vec<_> = classes.iter().map(|class| frame.class_name(lang, *class)).collect();
         let serves = |node: &NodeId| {
             sources.iter().any(|source| source.nodes().is_empty() || source.nodes().contains(node))
         };
+
         let attempts_max =
             sources.iter().map(|source| source.retry_schedule().attempts).max().unwrap_or(1);
         let hedge = sources[0].retry_schedule().hedge;
@@ -211,6 +214,7 @@ impl Tier {
                 &[&(classes.len() - STREAMS_MAX + 1).to_string()],
             );
         }
+
         Self {
             name: names.join(lang.translate(Text::ListComma)),
             nodes: frame.view.workers.iter().map(|worker| worker.id).filter(serves).collect(),
@@ -218,11 +222,11 @@ impl Tier {
             is_lifo: sources[0].queue_policy().key() == "lifo",
             timeout: sources[0].timeout(),
             gauges: gauge::tier_gauges(frame, lang, sources),
-            backing_off: sources
-                .iter()
-                .filter(|_| attempts_max > 1)
-                .map(|source| source.backing_off_count())
-                .sum(),
+            backing_off: if attempts_max > 1 {
+                sources.iter().map(|source| source.backing_off_count()).sum()
+            } else {
+                0
+            },
             classes,
             hedge,
             attempts_max,
@@ -241,6 +245,7 @@ impl Tier {
     ) {
         self.input_period = window;
         self.output_period = window;
+
         for event in events {
             match (&event.kind, event.site) {
                 (
@@ -308,8 +313,16 @@ impl RateCounter<'_> {
         match (&event.kind, event.site) {
             (&EventKind::TaskArrived { task, class, .. }, _) => {
                 let cause = event.cause.and_then(|cause| self.trace.get(cause));
-                let is_retry = matches!(cause.map(|cause| &cause.kind), Some(EventKind::Resilience(incident)) if matches!(**incident, ResilienceEvent::RequestRetried { .. }));
-                self.retries.extend(is_retry.then_some(task));
+                let is_retry = cause.is_some_and(|cause| match &cause.kind {
+                    EventKind::Resilience(incident) => {
+                        matches!(**incident, ResilienceEvent::RequestRetried { .. })
+                    }
+                    _ => false,
+                });
+                if is_retry {
+                    self.retries.push(task);
+                }
+
                 let tier = model.tier(class)?;
                 let stream = tier.stream_index(class, 1 + u32::from(is_retry));
                 tier.streams[stream].sent += tier.input_period.rate_of(at);
@@ -327,12 +340,12 @@ impl RateCounter<'_> {
                 else {
                     return None;
                 };
+                if reason == Failure::Cancelled {
+                    return None;
+                }
+
                 // The world discards tasks soon after they end.
-                let class = self
-                    .world
-                    .class_of(task)
-                    .or(model.tier.classes.first().copied())
-                    .filter(|_| reason != Failure::Cancelled)?;
+                let class = self.world.class_of(task).or(model.tier.classes.first().copied())?;
                 let tier = model.tier(class)?;
                 let is_refused = admission_rule.is_some() && site == Site::Gateway;
                 tier.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0

@@ -75,6 +75,7 @@ impl<'a> Pipeline<'a> {
         let body = body.clamp(18.0 * tier.streams.len().max(2) as f64, 150.0);
         let (head, rest) = area.split_top((area.height - footer_height - body).max(15.0), 0.0);
         let (body, foot) = rest.split_top(rest.height - footer_height, 0.0);
+
         let box_width =
             (area.width * 0.09).clamp(if canvas.is_narrow() { 58.0 } else { 78.0 }, 120.0);
         let [clients_width, output_width] = if canvas.is_narrow() {
@@ -88,6 +89,7 @@ impl<'a> Pipeline<'a> {
             rest.split_left(between * if canvas.is_narrow() { 0.66 } else { 0.64 }, 0.0);
         let (queue, rest) = rest.split_left(between - flows.width - 6.0, 6.0);
         let (servers, out) = rest.split_left(box_width, 0.0);
+
         Self {
             canvas,
             model,
@@ -135,12 +137,14 @@ impl<'a> Pipeline<'a> {
         let mut area = Area { x, width: self.flows.right() - x, ..self.header }
             .split_top(self.header.height - 6.0, 0.0)
             .0;
+
         let max_cards = ((area.width / CARD_WIDTH_MIN) as usize).max(1);
         let chosen: Vec<_> = [GUARD_GAUGE, ADMISSION_GAUGE, RETRY_GAUGE]
             .into_iter()
             .filter(|index| gauges[*index].is_enabled)
             .take(max_cards)
             .collect();
+
         // The relative widths of the retry, guard and admission cards.
         let weight = |index: usize| [1.5, 1.8, 1.8][index];
         let unit =
@@ -153,6 +157,7 @@ impl<'a> Pipeline<'a> {
             }
             area = rest;
         }
+
         [
             gates[0].min(gates[1] - if gauges[ADMISSION_GAUGE].is_enabled { 22.0 } else { 0.0 }),
             gates[1],
@@ -171,15 +176,19 @@ impl<'a> Pipeline<'a> {
             Font::bold(size).truncate(&tier.name, self.flows.width / 2.0),
         );
         svg.text(self.flows.x, y, bold, &name);
+
         let mut area = Area { y: y - 11.0, height: 12.0, ..self.flows }
             .split_left(text_width(bold, &name), 4.0)
             .1;
         let reading = tier.gauges.iter().flat_map(|gauge| &gauge.readings).next();
-        if let Some(reading) = reading.filter(|_| area.width > 360.0) {
+        if let Some(reading) = reading
+            && area.width > 360.0
+        {
             let bar;
             (area, bar) = area.split_left(area.width - 130.0, 0.0);
             cards::draw_meter(svg, reading, bar.inset(6.0, 0.0));
         }
+
         let text =
             match reading.map(|reading| (reading.circuit, &reading.text)) {
                 Some((Some(circuit), _)) => canvas
@@ -221,6 +230,7 @@ impl<'a> Pipeline<'a> {
                 );
             });
         }
+
         for (x, _) in gates
             .into_iter()
             .zip(&self.tier.gauges[GUARD_GAUGE..])
@@ -282,6 +292,7 @@ impl<'a> Pipeline<'a> {
                 &outline.map(|(dx, dy)| (x + dx, y + dy)).collect::<Vec<_>>(),
                 Style::fill(Colour::Bad),
             );
+
             let end = x - half - 9.0;
             keyed_group(svg, &format!("lost-{index}"), (0.0, 0.0), |svg| {
                 let short_label = self.canvas.translate_with(
@@ -326,6 +337,7 @@ impl<'a> Pipeline<'a> {
             .map(|text| canvas.translate_with(Text::RequestsFail, &[&text]))
             .unwrap_or_default();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
+
         if tier.attempts_max == 1 {
             let is_already_shown =
                 tier.lost.iter().any(|lost| lost.most_frequent() == tier.failed.most_frequent());
@@ -337,6 +349,7 @@ impl<'a> Pipeline<'a> {
                 if is_already_shown { "" } else { &failure_label },
             );
         }
+
         let thickness =
             self.thickness(tier.retried).min(if canvas.is_narrow() { 18.0 } else { height });
         let [left_x, right_x, top, low] = [left, right, self.footer.y, y - 14.0].map(svg_number);
@@ -351,6 +364,7 @@ impl<'a> Pipeline<'a> {
         };
         svg.path(&path, style);
         svg.arrowhead((left, y), (left, self.footer.y + 1.0), Colour::Orange);
+
         self.draw_retry_labels(
             svg,
             Area::new(left, y - height / 2.0, right - left, height),
@@ -378,6 +392,7 @@ impl<'a> Pipeline<'a> {
             texts.iter().find(|text| text_width(style, text) <= max_width).unwrap_or(&texts[1]);
         let has_two_lines = area.height > 30.0 && !failure_label.is_empty();
         let baseline = y + if has_two_lines { -4.0 } else { 4.0 };
+
         let background = Area::centred_at(
             (middle, baseline - 4.0),
             text_width(style, text).min(max_width) + 10.0,
@@ -400,6 +415,7 @@ impl<'a> Pipeline<'a> {
             max_width,
             if has_two_lines { failure_label } else { "" },
         );
+
         let columns = ((background.x - area.x - 24.0) / 9.0) as usize;
         for index in 0..self.tier.backing_off.min(3 * columns).min(90) {
             let dy = [0.0, -8.0, 8.0][index % 3];
@@ -429,11 +445,10 @@ impl<'a> Pipeline<'a> {
             (0, true) => canvas.translate_with(Text::RequestsRetryRate, &[&rate]),
             (count, _) => canvas.translate_with(Text::RequestsBackingOff, &[&count.to_string()]),
         };
+
         let reason = tier.failed_attempts.most_frequent();
-        let cause = match (
-            tier.hedge.or(tier.timeout.filter(|_| reason == Some(Failure::Timeout))),
-            reason,
-        ) {
+        let timeout = if reason == Some(Failure::Timeout) { tier.timeout } else { None };
+        let cause = match (tier.hedge.or(timeout), reason) {
             (Some(wait), _) => {
                 canvas.translate_with(Text::RequestsNoAnswer, &[&format_duration(wait)])
             }
@@ -472,6 +487,7 @@ impl<'a> Pipeline<'a> {
             (Text::RequestsInTime, tier.answered, Colour::Good),
             (Text::RequestsWasted, tier.wasted, Colour::MutedText),
         ];
+
         for (index, (name, rate, colour)) in outputs.into_iter().enumerate() {
             let y = out.cell(index, [1, 2], 0.0).middle().1;
             let half = self.thickness(rate) / 2.0;
@@ -488,6 +504,7 @@ impl<'a> Pipeline<'a> {
                 &[(end, y - half.max(4.0)), (out.right(), y), (end, y + half.max(4.0))],
                 Style::fill(colour),
             );
+
             if !canvas.is_narrow() {
                 draw_flow_label(
                     svg,
@@ -518,6 +535,7 @@ impl<'a> Pipeline<'a> {
         let area = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.header };
         let name = canvas.translate(Text::RequestsGoodput);
         let value = format_per_second(tier.answered);
+
         if !canvas.is_narrow() {
             let note = canvas
                 .translate_with(Text::RequestsOfRequested, &[&format_per_second(tier.requested)]);

@@ -53,6 +53,7 @@ pub fn draw_clients(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Ar
     );
     let value_style =
         TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
+
     // `each` lists individual clients, each with its task class and its number of `open` requests.
     let all_clients =
         canvas.frame.view.metrics.clients().into_iter().flat_map(|metrics| &metrics.each);
@@ -60,6 +61,7 @@ pub fn draw_clients(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Ar
         all_clients.filter(|client| tier.classes.contains(&client.class)).take(24).collect();
     let has_dots = tier_clients.len() > 2 && area.height >= 110.0;
     let (above, below) = area.split_top(area.height - if has_dots { 34.0 } else { 0.0 }, 0.0);
+
     let title = (TextStyle { size: value_style.size.min(15.0), ..name_style() }, count.as_str());
     draw_centred_lines(
         svg,
@@ -70,7 +72,11 @@ pub fn draw_clients(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Ar
             (small_style(), canvas.translate(Text::Requests)),
         ],
     );
-    for (index, client) in tier_clients.iter().enumerate().filter(|_| has_dots) {
+
+    if !has_dots {
+        return;
+    }
+    for (index, client) in tier_clients.iter().enumerate() {
         let (x, y) =
             below.inset(10.0, 4.0).cell(index, [tier_clients.len().div_ceil(2), 2], 0.0).middle();
         svg.circle(
@@ -100,6 +106,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, tier: &Tier, area: Area) {
     let [columns, rows] = grid(side);
     let width = side - (side / 6.0).max(1.5);
     let top = inner.y + (inner.height - rows as f64 * side + side - width) / 2.0;
+
     // A stream is a flow with its own colour: first attempts, retries, or one task class. An
     // abandoned attempt has none.
     let mut paths = vec![String::new(); tier.streams.len() + 1];
@@ -119,12 +126,15 @@ pub fn draw_queue(svg: &mut SvgBuilder, tier: &Tier, area: Area) {
             let _ = write!(slashes, "M{x} {y}m0 {length}l{length} -{length}");
         }
     }
+
     let styles = tier
         .streams
         .iter()
         .map(|stream| Style::fill(stream.colour))
         .chain([Style::fill(Colour::StrongLine).fill_opacity(0.4)]);
-    paths.iter().zip(styles).for_each(|(path, style)| svg.path(path, style));
+    for (path, style) in paths.iter().zip(styles) {
+        svg.path(path, style);
+    }
     svg.path(&slashes, Style::line(Colour::StrongLine, 1.0));
 }
 
@@ -148,12 +158,14 @@ pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, are
         });
         y -= if area.height >= 80.0 { 24.0 } else { 18.0 };
     }
+
     let text = canvas.translate_with(Text::RequestsWaiting, &[&tier.queue.len().to_string()]);
     let x = area.x + Font::bold(15.0).width(&text);
     let note = canvas.translate_with(Text::RequestsAbandoned, &[&abandoned.to_string()]);
     if area.height < 36.0 && abandoned > 0 && x + text_width(small_style(), &note) <= area.right() {
         svg.text(x, y, small_style(), &note);
     }
+
     let max_size = if area.height >= 80.0 { 24.0 } else { (area.height / 2.0).clamp(12.0, 15.0) };
     let size =
         (max_size * area.width / (Font::bold(max_size).width(&text) + 1.0)).clamp(11.0, max_size);
@@ -224,6 +236,7 @@ fn draw_server(
         None => Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0),
     };
     svg.rect(area.inset(0.5, 0.5), 8.0, style);
+
     let title = (
         TextStyle::new(if area.height < 60.0 { 12.0 } else { 15.0 }, Colour::Text).bold(),
         worker.name.as_str(),
@@ -247,6 +260,7 @@ fn draw_server(
         (TextStyle::new(value_size, Colour::Text).bold(), rate.as_str()),
         (small_style(), canvas.translate(Text::Served)),
     ];
+
     match (tier.nodes.len(), fault_label) {
         (1, None) => draw_centred_lines(svg, area, &[title, served[0], served[1]]),
         (1, Some(_)) => draw_centred_lines(svg, area, &[title, state, served[0]]),

@@ -81,6 +81,7 @@ fn rates_are_the_growth_of_the_counts() {
             let model = Model::from_frame(&frame, Lang::En).unwrap();
             let after = &frame.view.metrics.clients().unwrap().layers;
             let tier = &model.tier;
+
             for (old, new) in before.iter().zip(after) {
                 let increases = [
                     new.requests - old.requests,

@@ -29,6 +29,7 @@ pub fn main_metric(
     } else {
         owners.method.name(lang).to_owned()
     };
+
     if owners.has_membership_changed() {
         let ideal_note = lang.translate_with(
             Text::RingMinimumMovedShare,
@@ -112,6 +113,7 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let copying = shard_metrics(frame)
         .filter(|shards| shards.pending > 0)
         .map(|shards| fill(Text::RingCopying, &[&shards.pending]));
+
     if let Some((down, shards)) = down.zip(shard_metrics(frame)) {
         let sentence =
             fill(Text::RingHolderDown, &[&down.name, &shards.under_replicated, &shards.lost]);
@@ -120,6 +122,7 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
             detail: copying.unwrap_or_else(|| describe_spread(frame, lang, owners)),
         };
     }
+
     if owners.has_membership_changed() {
         let changed = owners.left_and_joined().concat();
         let needless = owners.share_of_items(|item| {
@@ -133,6 +136,7 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         });
         return StageCaption { text: describe_change(frame, lang, owners), detail };
     }
+
     let recent = RecentPicks::from_frame(frame);
     let last =
         recent.shown_pick(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
@@ -171,13 +175,13 @@ fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
             nodes.iter().all(|node| frame.worker(*node).is_some_and(|worker| worker.suspected));
         let text = if text == Text::RingLeft && is_down { Text::RingDeclaredDown } else { text };
         let mut names: Vec<_> = nodes.iter().take(2).map(|node| frame.node_name(*node)).collect();
-        names.extend(
-            (nodes.len() > 2)
-                .then(|| fill_text(lang, Text::PictureOmittedCount, &[&(nodes.len() - 2)])),
-        );
+        if nodes.len() > 2 {
+            names.push(fill_text(lang, Text::PictureOmittedCount, &[&(nodes.len() - 2)]));
+        }
         lang.translate_with(text, &[&lang.join_with_and(&names)])
     });
     let changes_text = changes.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
+
     // The alternative is another assignment method, shown for comparison.
     let [moved, alternative] =
         [owners.share_of_items(RingItem::has_moved), owners.alternative_share()]

@@ -49,22 +49,23 @@ pub fn draw_owner_grid(
         area.width - x,
         &note,
     );
+
     let rest = area.split_top(below, style.size).1;
     let last_requested =
         recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     if owners.items.len() <= TILES_MAX {
         return draw_tiles(svg, canvas, owners, last_requested, rest);
     }
+
     let (grid_area, foot) = rest.split_top(rest.height - 18.0, 0.0);
     let grid = Grid::new(grid_area, owners.items.len(), 60.0);
     let mut dots = Dots::default();
     let grid_area = grid_area.inset((grid_area.width - grid.width()) / 2.0, 0.0);
-    owners
-        .items
-        .iter()
-        .enumerate()
-        .for_each(|(index, item)| dots.add_item(grid.cell_centre(grid_area, index), item));
+    for (index, item) in owners.items.iter().enumerate() {
+        dots.add_item(grid.cell_centre(grid_area, index), item);
+    }
     dots.draw(svg, grid.pitch);
+
     if let Some(index) = last_requested.and_then(|last_requested| {
         owners.items.iter().position(|item| item.number == last_requested.number)
     }) {
@@ -111,6 +112,7 @@ fn draw_tiles(
     let columns = ((count as f64 * area.width / area.height.max(1.0) / 1.3).sqrt().round()
         as usize)
         .clamp(1, count.max(1));
+
     for (index, item) in owners.items.iter().enumerate() {
         let tile =
             area.inset(2.0, 2.0).cell(index, [columns, count.div_ceil(columns)], area.width / 60.0);
@@ -137,6 +139,7 @@ fn draw_tiles(
                 style.with_outline(node_colour(item.to), 1.0)
             },
         );
+
         // `item.to` is the current owner, and `item.from` the previous one.
         let to = canvas.frame.node_name(item.to);
         let size = (tile.height / 4.0).min(tile.width / 5.0).clamp(11.0, 26.0);
@@ -175,6 +178,7 @@ pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
         canvas.translate(Text::RingComparisonTitle),
         &ideal_note,
     );
+
     let actual_moves: Vec<_> = owners.items.iter().map(RingItem::has_moved).collect();
     let (alternative_method, alternative_moves) = &owners.alternative;
     let methods = [
@@ -192,6 +196,7 @@ pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
             dots.add(grid.cell_centre(grid_area, index), colour, size);
         }
         dots.draw(svg, grid.pitch);
+
         let x = grid_area.x + grid.width() + 10.0;
         let y = label_area.middle().1;
         let lines = Font::bold(12.0).wrap(

@@ -42,6 +42,7 @@ pub fn draw(
     ring.draw_arcs(svg, ring.radius, ring_thickness, &|step| Some(node_colour(*after.get(step)?)));
     let changed = |step| (before.get(step)? != after.get(step)?).then_some(MOVED_COLOUR);
     ring.draw_arcs(svg, ring.radius + ring_thickness, ring_thickness * 0.7, &changed);
+
     let mut dots = Dots::default();
     let dot_spacing = ring_thickness * if owners.items.len() > 120 { 0.55 } else { 0.8 };
     let dot_rows = if owners.items.len() > 120 {
@@ -61,19 +62,19 @@ pub fn draw(
         );
     }
     dots.draw(svg, dot_spacing);
-    for (position, node) in owners
-        .current_points()
-        .iter()
-        .filter(|_| owners.current_points().len() <= MARKED_POINTS_MAX)
-    {
-        let at = ring.point_at(*position, ring.radius);
-        svg.circle(
-            at.0,
-            at.1,
-            ring_thickness * 0.9,
-            Style::fill(node_colour(*node)).with_outline(Colour::Panel, 2.0),
-        );
+
+    if owners.current_points().len() <= MARKED_POINTS_MAX {
+        for (position, node) in owners.current_points() {
+            let at = ring.point_at(*position, ring.radius);
+            svg.circle(
+                at.0,
+                at.1,
+                ring_thickness * 0.9,
+                Style::fill(node_colour(*node)).with_outline(Colour::Panel, 2.0),
+            );
+        }
     }
+
     let inner_radius = ring.radius - ring_thickness - dot_spacing * dot_rows as f64;
     let last_requested =
         recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
@@ -86,8 +87,11 @@ pub fn draw(
             svg.circle(at.0, at.1, ring_thickness * 0.8, style);
         }
     }
+
     ring.draw_metric(svg, canvas, owners, recent, inner_radius);
-    if let Some(item) = last_requested.or(owners.items.first()).filter(|_| inner_radius >= 120.0) {
+    if inner_radius >= 120.0
+        && let Some(item) = last_requested.or(owners.items.first())
+    {
         draw_close_up(
             svg,
             canvas,
@@ -100,7 +104,9 @@ pub fn draw(
             ),
         );
     }
-    if let Some(hot) = hot.filter(|_| outer >= 110.0) {
+    if let Some(hot) = hot
+        && outer >= 110.0
+    {
         let text =
             canvas.translate_with(Text::RingHotKey, &[&Key::Numbered(hot.number).to_string()]);
         svg.circle(area.x + 6.0, area.y + 8.0, 6.0, Style::fill(Colour::Bad));
@@ -118,7 +124,7 @@ fn hot_key<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
         .iter()
         .flat_map(|source| &source.keys)
         .any(|keys| keys.skew > 0.0);
-    owners.items.first().filter(|_| is_skewed && owners.item_noun == Text::RingKeys)
+    if is_skewed && owners.item_noun == Text::RingKeys { owners.items.first() } else { None }
 }
 
 /// Returns the owner of each step of the ring, which is the node of the next point clockwise.
@@ -168,7 +174,10 @@ impl RingGeometry {
             }
             start = end;
         }
-        paths.iter().for_each(|(colour, path)| svg.path(path, Style::line(*colour, thickness)));
+
+        for (colour, path) in &paths {
+            svg.path(path, Style::line(*colour, thickness));
+        }
     }
 
     /// Draws the headline metric at the centre, within `inner_radius`.
@@ -190,6 +199,7 @@ impl RingGeometry {
         keyed_group(svg, "figure", (x, y), |svg| {
             svg.text(0.0, 0.0, TextStyle::new(size, colour).bold().centred(), &value)
         });
+
         let font = Font::plain(style.size);
         let lines = font.wrap_evenly(&metric_name, inner_radius * 1.85, 2);
         for (line, text) in (1..).zip(&lines) {
@@ -221,6 +231,7 @@ fn draw_close_up(
     let count = if area.width < 240.0 { 3 } else { 4 };
     let spacing = area.width / count as f64;
     let y = area.y + 40.0;
+
     for index in (0..count).rev() {
         let (_, node) = points[(next + points.len() - 1 + index) % points.len()];
         let x = area.x + spacing * (index as f64 + 0.5);
@@ -238,6 +249,7 @@ fn draw_close_up(
         let name = Font::bold(11.0).truncate(&canvas.frame.node_name(node), badge.width - 4.0);
         draw_centred_label(svg, badge, TextStyle::new(11.0, Colour::TextOnFill).bold(), &[&name]);
     }
+
     let x = area.x + spacing;
     svg.circle(x, y - 19.0, 5.0, Style::line(Colour::Text, 2.0));
     draw_straight_arrow(svg, (x + 7.0, y - 19.0), (x + spacing / 2.0, y - 14.0), Colour::Text);

@@ -38,9 +38,15 @@ thread_local! {
 
 pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
     let view = &frame.view.balance_policy;
-    let mut policy =
-        BalancePolicy::new(view.key).filter(|_| HASHING_BALANCERS.contains(&view.key))?;
-    view.params.iter().try_for_each(|(key, value)| policy.set(key, value.clone())).ok()?;
+    if !HASHING_BALANCERS.contains(&view.key) {
+        return None;
+    }
+
+    let mut policy = BalancePolicy::new(view.key)?;
+    for (key, value) in &view.params {
+        policy.set(key, value.clone()).ok()?;
+    }
+
     let keys = frame
         .session()
         .scenario()
@@ -53,6 +59,7 @@ pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
     let before = nodes_before_change(frame, now.clone())
         .filter(|nodes| nodes.iter().any(|node| node.eligible));
     let query = OwnersQuery { policy, keys, nodes: [before.unwrap_or_else(|| now.clone()), now] };
+
     CACHE.with_borrow_mut(|cache| {
         if let Some((_, cached)) = cache.iter().find(|(cached_query, _)| *cached_query == query) {
             return Some(Rc::clone(cached));
@@ -115,6 +122,7 @@ impl OwnersQuery {
         )?;
         let [[from, to], [other_from, other_to]] = [policy, &other]
             .map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
+
         let circles = nodes.each_ref().map(|nodes| RingLayout::from_policy(policy, nodes));
         let to_item = |(number, (from, to))| {
             let position = circles[1]
@@ -126,6 +134,7 @@ impl OwnersQuery {
             let ring_points = circles[side].iter().flat_map(RingLayout::points);
             collect_ring_points(ring_points.filter(|(_, node)| nodes[side][node.index()].eligible))
         };
+
         Some(Owners {
             method: AssignmentMethod::Balancer(policy.clone()),
             alternative: (

@@ -25,6 +25,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let style =
         if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
     let area = draw_title_row(svg, area, style, canvas.translate(Text::RingLoads), note);
+
     let workers = visible_workers(canvas.frame, COLUMNS_MAX, |_| false);
     let bounds: Vec<_> = workers.iter().map(|worker| bound_of(canvas, owners, worker)).collect();
     let max_load = workers
@@ -40,6 +41,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         } else {
             ticks::axis_max(max_load as f64)
         };
+
     for (index, worker) in workers.iter().enumerate() {
         let column = area.cell(index, [workers.len(), 1], 0.0);
         let x = column.middle().0;
@@ -58,6 +60,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
             svg.line([column.x, y, column.right(), y], Style::line(Colour::Bad, 1.5).dash("5 3"));
         }
     }
+
     if let Some(bound) = bounds.iter().flatten().max() {
         // A node may hold more than the bound, which falls as tasks end.
         let above =
@@ -116,12 +119,16 @@ fn draw_stack(
             &[&load(worker).to_string()],
         );
     }
+
     for (index, task) in worker.running.iter().chain(&worker.queue.tasks).enumerate() {
         let block = Area::new(-width / 2.0, -task_height * (index + 1) as f64, width, task_height)
             .inset(0.0, task_height.min(24.0) / 16.0);
         // The item is the task's key on the ring, and `to` is its current owner.
         let item = owners.item_of(canvas.frame, task.id);
-        let owner = item.filter(|_| owners.has_bounded_loads()).map_or(worker.id, |item| item.to);
+        let owner = match item {
+            Some(item) if owners.has_bounded_loads() => item.to,
+            _ => worker.id,
+        };
         let style = Style::fill(node_colour(owner));
         svg.rect(
             block,

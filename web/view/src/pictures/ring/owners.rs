@@ -1,13 +1,12 @@
 //! Ownership before and after the last membership change. Keys and shard replicas are both treated
 //! as "items".
 
-use crate::frame::{Frame, StageSide};
+use crate::frame::Frame;
 use crate::pictures::balance::reason::balancer_name;
 use crate::text::{Lang, Text};
 use switchyard_api::balance::BalancePolicy;
 use switchyard_api::ids::{NodeId, TaskId};
 use switchyard_api::partition::Partitioner;
-use switchyard_api::world::World;
 use switchyard_diagram::svg::Colour;
 
 /// The maximum number of items that are drawn. Larger sets are sampled.
@@ -136,7 +135,7 @@ impl Owners {
 
     /// Returns the item for the key of `task`, if it is among `items`.
     pub fn item_of(&self, frame: &Frame, task: TaskId) -> Option<&RingItem> {
-        let key = with_world(frame, |world| world.task_detail(task)?.key)?;
+        let key = frame.world().task_detail(task)?.key?;
         // A scenario's `data` section describes its sharded data set.
         let number = match &frame.session().scenario().data {
             Some(data) => switchyard_api::partition::shard_of(&key, data.shards),
@@ -173,18 +172,6 @@ pub fn collect_ring_points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> 
     Some(ring_points.take(POINTS_MAX + 1).collect::<Vec<_>>())
         .filter(|points| points.len() <= POINTS_MAX)
         .unwrap_or_default()
-}
-
-/// Calls `query` with the `World` (the simulation state) that `frame` shows: that of the current
-/// branch of the run, or of the branch that is compared with it side by side.
-pub fn with_world<T>(frame: &Frame, query: impl FnOnce(&World) -> T) -> T {
-    let session = frame.session();
-    query(
-        session
-            .compared_world()
-            .filter(|_| frame.side == StageSide::Compared)
-            .unwrap_or(session.world()),
-    )
 }
 
 pub fn node_colour(node: NodeId) -> Colour {

@@ -22,6 +22,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let max_rows = ROWS_MAX.min(((area.height - 20.0) / ROW_HEIGHT_MIN) as usize);
     let workers = visible_workers(canvas.frame, max_rows, |worker| changed.contains(&worker.id));
     let area = draw_heading(svg, canvas, owners, area, workers.len());
+
     let names_width =
         workers.iter().map(|worker| Font::bold(11.0).width(&worker.name)).fold(0.0, f64::max);
     let left_width = (names_width + 12.0).clamp(26.0, area.width * 0.3);
@@ -38,6 +39,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         }
         .inset(0.0, 1.5)
     };
+
     // An item's `from` and `to` are its owners before and after the change.
     let items_of =
         |node| owners.items.iter().filter(move |item| item.from == node || item.to == node);
@@ -66,6 +68,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     }
     let dot_spacing = grid.pitch;
     dots.draw(svg, dot_spacing);
+
     let y = |node: NodeId| {
         workers.iter().position(|worker| worker.id == node).map(|index| row(index).middle().1)
     };
@@ -144,11 +147,12 @@ fn draw_row_labels(
                     TextStyle::new(11.0, text_colour).bold(),
                     &[&Font::bold(11.0).truncate(&worker.name, left_width - 5.0)],
                 );
-                if let Some(state) = unavailable.filter(|_| has_state) {
+                if has_state && let Some(state) = unavailable {
                     svg.text(0.0, 17.0, TextStyle::new(11.0, Colour::Bad), canvas.translate(state));
                 }
             },
         );
+
         let style = TextStyle::new(row.height.min(14.0) - 1.0, Colour::Text).bold().right_aligned();
         let after = after.to_string();
         svg.text(row.width, 4.5, style, &after);
@@ -173,6 +177,7 @@ fn draw_flows(
         let control_x = area.x + area.width * (0.55 + 0.8 * (end - start).abs() / area.height);
         Some([(area.x, start), (control_x, start), (control_x, end), (area.x + 7.0, end)])
     };
+
     for (from, to) in workers.iter().flat_map(|from| workers.iter().map(move |to| (from.id, to.id)))
     {
         let share = if from == to {
@@ -180,11 +185,14 @@ fn draw_flows(
         } else {
             owners.share_of_items(|item| (item.from, item.to) == (from, to))
         };
-        if let Some(curve) = curve(from, to).filter(|_| share > 0.0) {
+        if share > 0.0
+            && let Some(curve) = curve(from, to)
+        {
             svg.curve(curve, Style::line(MOVED_COLOUR, (0.6 + share * 30.0).min(4.0)).opacity(0.6));
             svg.arrowhead(curve[2], (area.x, curve[3].1), MOVED_COLOUR);
         }
     }
+
     for (curve, progress) in owners
         .transfers
         .iter()

@@ -104,10 +104,12 @@ fn shard_transfers_match_the_trace() {
                 _ => {}
             }
         }
+
         let owners = super::owners_of(frame).unwrap();
         let missing = owners.items.iter().filter(|item| item.state == ItemState::Missing).count();
         assert_eq!(missing, planned - arrived);
         assert_eq!(owners.transfers.len(), begun - arrived);
+
         let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);
         assert_eq!(

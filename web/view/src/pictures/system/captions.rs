@@ -14,11 +14,14 @@ use switchyard_api::system::TierKind;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let clients = frame.view.metrics.clients();
-    if let Some(clients) = clients.filter(|_| frame.view.over) {
+    if frame.view.over
+        && let Some(clients) = clients
+    {
         let result = result_caption(frame, lang, clients);
         let backlog = frame.system().and_then(|system| peak_backlog(&system.run, lang));
         return StageCaption { text: result.text, detail: backlog.unwrap_or(result.detail) };
     }
+
     let counts = clients.map_or([0, 0], |clients| [clients.answered, clients.failed]);
     let [answered, failed] = counts.map(|count| count.to_string());
     let is_leaderless = !frame.view.control.is_empty() && frame.effective_leader().is_none();

@@ -80,6 +80,7 @@ impl SystemDiagram {
         let Some(system) = canvas.frame.system() else { return };
         let Self { graph, layout } = self;
         let peak_rate = flow::peak_rate(system.history(), &graph.links);
+
         for (index, (node, &area)) in graph.nodes.iter().zip(&layout.cards).enumerate() {
             let action = node.tier.map_or(ClickAction::Clients, ClickAction::Tier);
             let card = card::Card {
@@ -93,6 +94,7 @@ impl SystemDiagram {
                 Some(tier) => card.draw(svg, &Readings::new(system, tier, canvas.lang)),
                 None => clients::draw(svg, &card, system, canvas.lang),
             });
+
             for (link, route) in graph.links.iter().zip(&layout.routes) {
                 if link.from == index {
                     let flow = Flow::new(system, link.edge, canvas.lang);
@@ -104,6 +106,7 @@ impl SystemDiagram {
                 }
             }
         }
+
         if graph.omitted > 0 {
             let [width, height] = self.size();
             let text = canvas.translate_with(Text::TierOmitted, &[&graph.omitted.to_string()]);

@@ -12,8 +12,12 @@ use switchyard_api::scenario::{CallGraph, RunConfig, Scenario, Source};
 
 pub fn knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
     let scenario = &config.scenario;
-    (is_design(scenario).then(|| replicas_knob(config, lang)).flatten())
-        .or_else(|| policy_knob(scenario, lang))
+    if is_design(scenario)
+        && let Some(knob) = replicas_knob(config, lang)
+    {
+        return Some(knob);
+    }
+    policy_knob(scenario, lang)
         .or_else(|| control_nodes_knob(scenario, lang))
         .or_else(|| pool_knob(config, lang))
         .or_else(|| cache_knob(config, lang))

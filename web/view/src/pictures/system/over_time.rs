@@ -96,6 +96,7 @@ impl TimeChart {
         let panels = Panel::choose(&self.panels, count.max(1));
         let bounds = Area { width: whole.area.right() - area.x, ..area };
         let mut labels = Labels::new(bounds, whole);
+
         let mut ticks = whole.ticks();
         for (at, label) in &mut ticks {
             *label = time_label(*at);
@@ -103,6 +104,7 @@ impl TimeChart {
         whole.draw_axis(svg, &ticks);
         self.draw_faults(svg, &mut labels, whole);
         whole.draw_vertical_line(svg, self.system.now, Style::line(Colour::Accent, 1.5));
+
         for (index, panel) in panels.iter().enumerate() {
             let axis = panel.axis();
             let scale = Scale {
@@ -118,6 +120,7 @@ impl TimeChart {
                 plot.draw_reading(svg, &mut labels, *point);
             }
         }
+
         if !self.ghost_name.is_empty() {
             let text = self.lang.translate_with(Text::TrendDashed, &[&self.ghost_name]);
             let corner = (whole.area.right() - 1.0, whole.area.y - 4.0);
@@ -207,10 +210,14 @@ impl TimeChart {
         let Some((index, quantile)) = self.summarised_goal(area) else { return };
         let goal = &self.system.run.goals[index];
         let share_of = |run: &SystemRun| {
-            run.end.as_ref().filter(|_| run.goals.get(index) == Some(goal))?.goal_shares[index]
+            if run.goals.get(index) != Some(goal) {
+                return None;
+            }
+            run.end.as_ref()?.goal_shares[index]
         };
         let percent = |share| format_bounded_share(share, f64::floor);
         let Some(share) = share_of(&self.system.run) else { return };
+
         let (sign, colour) =
             if share >= quantile { ("✓", Colour::Good) } else { ("×", Colour::Bad) };
         let note = |text, value: String| self.lang.translate_with(text, &[&value]);
@@ -336,7 +343,9 @@ impl Labels {
     /// Takes `area` if it is free, and returns whether it was.
     fn reserve(&mut self, area: Area) -> bool {
         let is_free = self.0.is_free(area);
-        self.0.boxes.extend(is_free.then_some(area));
+        if is_free {
+            self.0.boxes.push(area);
+        }
         is_free
     }
 

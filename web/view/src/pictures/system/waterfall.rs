@@ -86,6 +86,7 @@ impl Waterfall {
         let start = self.tree.spans[0].start;
         let scale = Scale::new(area, (start, start + self.tree.latency));
         self.draw_axis(svg, area);
+
         let middle = |index: usize| area.y + ROW_HEIGHT * (index as f64 + 0.5);
         for (index, row) in rows.iter().enumerate() {
             keyed_group(svg, &format!("row-{index}"), (0.0, 0.0), |svg| {
@@ -94,6 +95,7 @@ impl Waterfall {
                 self.draw_notes(svg, row, scale, middle(index));
             });
         }
+
         let mut height = area.bottom();
         if self.rows.len() > ROWS_MAX {
             let count = (self.rows.len() - ROWS_MAX).to_string();
@@ -101,6 +103,7 @@ impl Waterfall {
             svg.text(0.0, height + 15.0, small_style(), &text);
             height += ROW_HEIGHT;
         }
+
         // The tips come last, so that no bar covers them.
         let first_tip = svg.element_count();
         for (index, row) in rows.iter().enumerate() {
@@ -163,6 +166,7 @@ impl Waterfall {
         let first = row.segments.first();
         let left = scale.x(first.map_or(row.start, |first| first.start.min(row.start)));
         let mut right = scale.x(row.end);
+
         let length = format_duration(row.end.since(row.start));
         let mut before = first.filter(|first| first.kind == SpanKind::Backoff).map(|backoff| {
             let delay = format_duration(backoff.end.since(backoff.start));
@@ -177,6 +181,7 @@ impl Waterfall {
                 self.lang.translate_with(Text::WaterfallFailure, &[self.name(failure), &length]);
             after = Some((TextStyle::new(12.0, Colour::Bad).bold(), text));
         }
+
         let fits =
             |(style, text): &(TextStyle, String), space| text_width(*style, text) + 7.0 <= space;
         match after {

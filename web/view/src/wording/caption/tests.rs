@@ -132,6 +132,7 @@ fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
         ("The network is partitioned".to_owned(), !view.cuts.is_empty()),
         ("The network has healed".to_owned(), view.cuts.is_empty()),
     ];
+
     for node in &view.control {
         let is_candidate = matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
             && node.health == Health::Up;
@@ -151,10 +152,12 @@ fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
         claims
             .extend(node_claims.map(|(phrase, holds)| (format!("{} {phrase}", node.name), holds)));
     }
+
     for worker in &view.workers {
         let down = ["is down", "crashes"].map(|phrase| format!("{} {phrase}", worker.name));
         claims.extend(down.map(|phrase| (phrase, worker.health == Health::Crashed)));
     }
+
     claims
         .into_iter()
         .filter(|(phrase, holds)| !holds && caption.contains(phrase))
@@ -184,6 +187,7 @@ fn cluster_captions_match_the_state_and_final_captions_are_unique() {
         if PictureKind::from_scenario(&scenario) != PictureKind::Cluster {
             continue;
         }
+
         let mut player = player(key);
         for at in sample_times(&scenario).into_iter().chain([Time::NEVER]) {
             player.seek(at);
@@ -196,16 +200,17 @@ fn cluster_captions_match_the_state_and_final_captions_are_unique() {
                     .map(|phrase| format!("{key} at {at}: {phrase:?} in {text:?} {detail:?}")),
             );
         }
+
         for ending in [Lang::En, Lang::Zh].map(|lang| caption(&player.frame(), lang)) {
             let has_number =
                 ending.text.split(' ').any(|word| word.starts_with(|ch: char| ch.is_ascii_digit()));
-            failures.extend(
-                (!has_number || endings.contains(&ending))
-                    .then(|| format!("{key} ends with {ending:?}")),
-            );
+            if !has_number || endings.contains(&ending) {
+                failures.push(format!("{key} ends with {ending:?}"));
+            }
             endings.push(ending);
         }
     }
+
     assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert!(endings.len() > 20, "{}", failures.join("\n"));
 }

@@ -98,6 +98,7 @@ impl Cell {
             draw_next_mark(svg, (area.x + indent, area.middle().1), self.ink());
             free = free.split_left(indent + 3.0, 0.0).1;
         }
+
         match self {
             Self::Empty => {}
             Self::Hole => draw_centred_label(
@@ -137,6 +138,7 @@ impl Cell {
                 Colour::for_term(table.vocabulary.term_ordinal(term))
             }
         };
+
         let (stack, area) = area.split_left(if is_earlier { 9.0 } else { 0.0 }, 0.0);
         draw_box(svg, area, colour, self.is_solid());
         if let Self::Folded { count, committed, .. } = self
@@ -145,6 +147,7 @@ impl Cell {
             let width = (area.width - 4.0) * committed as f64 / count as f64;
             svg.rect([area.x + 2.0, area.bottom() - 2.0, width, 2.0], 1.0, Style::fill(colour));
         }
+
         if is_earlier {
             for (offset, width, opacity) in [(0.0, 2.0, 0.35), (4.0, 3.0, 0.65)] {
                 svg.rect(
@@ -213,6 +216,7 @@ impl Cell {
             svg.text(free.x + 3.5, y + 4.2, small.bold(), &term);
             free = after_term;
         }
+
         let large = TextStyle { size: 12.0, ..small };
         let style = if area.width >= 80.0 && text_width(large, &label) + 4.0 <= free.width {
             large
@@ -221,6 +225,7 @@ impl Cell {
         };
         let width = text_width(style, &label);
         let x = (middle - width / 2.0).min(free.right() - width).max(free.x);
+
         let followed = entry.task.filter(|task| frame.followed_task == Some(*task));
         let name = followed.map(|task| frame.task_name(task)).unwrap_or_default();
         let colour = if self.is_solid() { style.colour } else { FOLLOWED };
@@ -232,6 +237,7 @@ impl Cell {
             &name,
             TextStyle { colour, ..style.bold() },
         );
+
         if entry.task.is_some_and(|task| table.canvas.is_selected(ClickAction::Task(task))) {
             svg.rect(area.inset(-1.0, -1.0), RADIUS + 1.0, Style::line(Colour::Text, 2.0));
         }

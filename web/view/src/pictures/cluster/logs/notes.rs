@@ -28,6 +28,7 @@ pub(super) fn draw_legend(svg: &mut SvgBuilder, table: &Table, area: Area) {
         inner.width,
         canvas.translate(Text::LogsTitle),
     );
+
     let is_primary_backup = uses_lease_election(&canvas.frame.view);
     let voters = voter_count(table);
     let rule = canvas.translate_with(
@@ -41,6 +42,7 @@ pub(super) fn draw_legend(svg: &mut SvgBuilder, table: &Table, area: Area) {
     let (rule_area, keys) =
         inner.split_top(20.0, 0.0).1.split_top((inner.height - 54.0).min(66.0), 0.0);
     draw_wrapped(svg, rule_area, small_style(), &rule);
+
     for (y, text) in [(keys.y, Text::LogsCommitted), (keys.y + 21.0, Text::LogsUncommitted)] {
         draw_box(
             svg,
@@ -107,6 +109,7 @@ fn draw_key(svg: &mut SvgBuilder, table: &Table, footer: Area) -> f64 {
         Some(_) => &[Text::LogsAcknowledgedMark],
         None => &[],
     };
+
     let width_of = |text: &Text| text_width(small_style(), canvas.translate(*text)) + MARK_WIDTH;
     let width = if table.has_progress {
         footer.right() - table.cells.right()
@@ -121,6 +124,7 @@ fn draw_key(svg: &mut SvgBuilder, table: &Table, footer: Area) -> f64 {
         }
         area = table.header(area);
     }
+
     for (position, text) in texts.iter().enumerate() {
         let (middle, y) = area.cell(position, [texts.len(), 1], 0.0).middle();
         let x = middle - width_of(text) / 2.0 + 8.0;
@@ -142,6 +146,7 @@ fn explain_next_entry(table: &Table) -> Option<String> {
     let replica = &leader.node.replica;
     let index = table.commit_index + 1;
     let entry = leader.entry(index)?;
+
     let voters = replica.membership.voters;
     let holders = table
         .logs
@@ -154,6 +159,7 @@ fn explain_next_entry(table: &Table) -> Option<String> {
         .count();
     let is_from_earlier_term =
         table.is_raft && entry.term < replica.current_term && 2 * copies > voters.len();
+
     let [index, copies, known, voters] =
         [index as usize, copies, known, voters.len()].map(|it| it.to_string());
     let canvas = table.canvas;

@@ -92,12 +92,17 @@ impl Group<'_> {
                 Style::fill(Colour::Accent).fill_opacity(0.08).with_outline(Colour::Accent, 1.0);
             svg.rect(area.inset(-3.0, 0.0), 6.0, style);
         }
+
         let is_member = |id| self.members.iter().any(|row| row.node.id == id);
         let known = table.logs.leader().map_or(&[][..], |leader| &leader.node.replica.peers);
         let peers = || known.iter().filter(|peer| is_member(peer.id));
         let matched: Vec<u64> = peers().map(|peer| peer.match_index.0).collect();
-        let next: Vec<u64> =
-            peers().filter(|_| table.is_raft).map(|peer| peer.next_index.0).collect();
+        let next: Vec<u64> = if table.is_raft {
+            peers().map(|peer| peer.next_index.0).collect()
+        } else {
+            Vec::new()
+        };
+
         for (cell, &((first, last), column)) in self.cells.iter().zip(&table.columns) {
             let gap = if area.height < 22.0 { 1.25 } else { 2.0 };
             let area = Area { y: area.y, height: area.height, ..column }.inset(2.0, gap);
@@ -117,6 +122,7 @@ impl Group<'_> {
                 cell.draw(svg, table, area, is_earlier, marks)
             });
         }
+
         self.draw_name(svg, table, Area { width: table.cells.x - area.x, ..area });
         if table.has_progress {
             let area = area.split_left(table.cells.right() - area.x, 0.0).1;

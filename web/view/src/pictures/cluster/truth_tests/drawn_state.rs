@@ -69,6 +69,7 @@ fn check_row(row: &Element, columns: &[Column], frame: &Frame, node: &ControlVie
         check_cell(cell, *column, frame, node, &log)
             .map_err(|error| format!("{:?} in {column:?}: {error}", text(cell)))?;
     }
+
     let leader = frame.leader();
     let Some(peer) = leader.and_then(|it| it.replica.peers.iter().find(|peer| peer.id == node.id))
     else {
@@ -78,12 +79,14 @@ fn check_row(row: &Element, columns: &[Column], frame: &Frame, node: &ControlVie
     for (position, (shape, Index(index))) in
         [("circle", peer.match_index), ("path", peer.next_index)].into_iter().enumerate()
     {
-        for (cell, column) in cells.iter().zip(columns).filter(|_| !is_shared) {
-            let is_marked = children(cell, shape).next().is_some();
-            ensure!(
-                !is_marked || (column.first..=column.last).contains(&index),
-                "the mark for {index} is in {column:?}"
-            );
+        if !is_shared {
+            for (cell, column) in cells.iter().zip(columns) {
+                let is_marked = children(cell, shape).next().is_some();
+                ensure!(
+                    !is_marked || (column.first..=column.last).contains(&index),
+                    "the mark for {index} is in {column:?}"
+                );
+            }
         }
         for progress in find(row, "log-progress") {
             let (min, max) = parse_range(&progress.children[position].text);
@@ -110,7 +113,9 @@ fn check_cell(
         "it is elsewhere"
     );
     ensure!(label.is_empty() == (column.first > last), "the log ends at {last}");
-    let Some(entry) = log.entry(Index(last)).filter(|_| first <= last) else {
+
+    let entry = if first <= last { log.entry(Index(last)) } else { None };
+    let Some(entry) = entry else {
         let expected = if first > last { "snapshot" } else { "hole" };
         ensure!(
             label.is_empty() || label == expected || column.first < column.last,
@@ -118,12 +123,14 @@ fn check_cell(
         );
         return Ok(());
     };
+
     // Multi-Paxos may have accepted the entry again in a later ballot.
     let accepted = replica.log_terms.iter().rev().nth((replica.last_index.0 - last) as usize);
     let term: Term = accepted.copied().unwrap_or(entry.term);
     let numbering = frame.view.protocol.unwrap().numbering;
     let colour = Colour::for_term(numbering.ordinal(term)).variable();
     ensure!(shape.attribute("fill") == Some(colour), "it lacks the colour of {term:?}");
+
     let is_single = column.first == column.last;
     let is_chosen = node.details.as_ref().is_some_and(|it| it.chosen.contains(&entry.index));
     let is_committed = entry.index <= replica.commit_index || is_single && is_chosen;
@@ -132,6 +139,7 @@ fn check_cell(
         "the commit index is {}",
         replica.commit_index
     );
+
     let term = numbering.label(term);
     if !is_single {
         let count = last + 1 - first;

@@ -85,6 +85,7 @@ impl Outcome {
                 .any(|it| Some((it.id, it.class)) == task)
         };
         let refusals = |view: &View| view.control_tally.refused + view.tally.fenced;
+
         match (decision(verdict), self.message.to) {
             ("answer", _) => {
                 self.reply().is_some_and(|it| verdict.contains(message_name(Lang::En, it.what)))
@@ -114,6 +115,7 @@ impl Outcome {
         let term_at_index = |node: &ControlView| {
             node.log.iter().find(|it| Some(it.index) == index).map(|it| it.term)
         };
+
         match decision(verdict) {
             "not read it yet" => node.health == Health::Paused && before == after,
             "grant its vote" | "accept it" => granted == Some(true),

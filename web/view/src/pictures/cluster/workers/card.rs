@@ -50,7 +50,9 @@ pub(super) fn group(canvas: &Canvas, worker: &WorkerView) -> Element {
     let differs = frame.branch_differences.workers.contains(&worker.id);
     let mut label = vec![describe_worker(worker, &frame.view, canvas.lang)];
     label.extend(cut_off_label(frame, canvas.lang, Site::Worker(worker.id)));
-    label.extend(differs.then(|| canvas.translate(Text::Differs).to_owned()));
+    if differs {
+        label.push(canvas.translate(Text::Differs).to_owned());
+    }
     let group = clickable(ClickAction::Worker(worker.id), &label.join(", "))
         .with("data-testid", format!("worker-{}", worker.name))
         .with("data-health", worker_condition(worker, &frame.view).0);
@@ -132,6 +134,7 @@ impl Card<'_> {
         let inner = area.inset(if is_full { 12.0 } else { 7.0 }, if is_full { 8.0 } else { 5.0 });
         let name_width = if is_full { (name_width + 4.0).max(38.0) } else { 0.87 * name_width }
             .min(0.5 * inner.width);
+
         let mut parts = Parts { is_full, ..Parts::default() };
         let mut activity;
         if area.height >= 46.0 {
@@ -150,6 +153,7 @@ impl Card<'_> {
                 (activity, parts.contents) = activity.split_left(share * activity.width, 5.0);
             }
         }
+
         if is_full && has_tasks {
             (parts.status, parts.bars) = activity.split_top(16.0, 2.0);
         } else if self.trouble.is_some() || !has_tasks {
@@ -159,6 +163,7 @@ impl Card<'_> {
         } else {
             parts.bars = activity;
         }
+
         // The bars of tasks that take one processor each say as much as a meter.
         if self.has_containers || self.worker.capacity[0] > 1.0 || self.worker.capacity[1] > 0.0 {
             self.place_meters(&mut parts, area, inner);
@@ -215,6 +220,7 @@ impl Card<'_> {
             let style = TextStyle::new(12.0, self.trouble_colour()).bold();
             return draw_label_in(svg, area, style, canvas.translate(trouble));
         }
+
         let running = &self.worker.running;
         let followed = running.iter().find(|task| canvas.frame.followed_task == Some(task.id));
         let Some(task) = followed.or(running.first()) else {
@@ -230,6 +236,7 @@ impl Card<'_> {
             }
             return;
         };
+
         let names = match running.len() - 1 {
             0 => task.name.clone(),
             others => {
@@ -287,6 +294,7 @@ impl Card<'_> {
         if area.width <= 0.0 {
             return;
         }
+
         if self.has_containers {
             let containers;
             (containers, area) =
@@ -302,6 +310,7 @@ impl Card<'_> {
                 self.canvas.translate(Text::WorkerQueue),
             );
         }
+
         if self.has_queue {
             let queue = &self.worker.queue;
             let chips = Chip::queue(self.canvas, queue);

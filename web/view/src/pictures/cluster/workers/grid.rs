@@ -37,6 +37,7 @@ pub(super) fn draw(
     let workers: Vec<&WorkerView> = workers_on_page(&canvas.frame.view, page).collect();
     let tiles = tiles_area(area);
     let map = MapLayout::from_view(&canvas.frame.view, page, tiles);
+
     svg.with_parent(test_group("field-key"), |svg| {
         for (name, y) in &map.region_labels {
             draw_label(svg, (tiles.x, *y), key_style(), tiles.width, name);
@@ -49,6 +50,7 @@ pub(super) fn draw(
         let text = summary(canvas, &workers, page, total);
         draw_label(svg, (tiles.x, area.bottom() - 9.0), small_style(), tiles.width, &text);
     });
+
     if workers.len() <= SEPARATE_TILES_MAX {
         for (worker, tile) in workers.iter().zip(&map.tiles) {
             draw_tile(svg, canvas, worker, tile.square());
@@ -60,6 +62,7 @@ pub(super) fn draw(
             .with("aria-label", label);
         svg.with_parent(group, |svg| draw_merged_tiles(svg, canvas, &workers, &map.tiles, tiles));
     }
+
     for action in [canvas.interaction.selected, canvas.interaction.hovered] {
         if let Some(ClickAction::Worker(id)) = action
             && let Some(tile) = map.tile(id)
@@ -112,6 +115,7 @@ fn draw_tile(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: A
     let shows_containers = !canvas.frame.view.services.is_empty() && area.width >= 36.0;
     let (head, body) = area.split_top(if shows_containers { 18.0 } else { area.height }, 0.0);
     let radius = area.width / 8.0;
+
     svg.with_parent(card::group(canvas, worker), |svg| {
         let ink = if level == LoadLevel::Hot { Colour::TextOnFill } else { Colour::Text };
         if level == LoadLevel::Down {
@@ -134,6 +138,7 @@ fn draw_tile(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: A
                 draw_centred_label(svg, head, TextStyle::new(11.0, ink), &[&worker.name, number]);
             }
         }
+
         if worker.queue.length > 0 {
             let share = worker.queue.length.min(FULL_QUEUE) as f64 / FULL_QUEUE as f64;
             svg.rect(
@@ -146,6 +151,7 @@ fn draw_tile(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: A
             draw_difference_mark(svg, area.inset(3.0, 3.0), 0.0);
         }
     });
+
     if shows_containers {
         // The group keeps a new container from shifting the elements of all later tiles.
         svg.with_parent(test_group("tile-containers"), |svg| {

@@ -71,11 +71,14 @@ impl Card<'_> {
         let rest = self.draw_name(svg, inner, y + 5.0, &readings.tier.name);
         let size = self.form.font_size();
         cpu.value.draw(svg, (inner.right(), y + 5.0), Anchor::End, size, rest.width);
+
         let rest = Area { width: rest.width - self.form.pick(46.0, 42.0), ..rest }.inset(4.0, 0.0);
         let width = rest.width.min(0.38 * inner.width);
         if readings.badge().is_some() {
             self.draw_badge(svg, rest, y + 5.0, readings);
-        } else if let Some(meter) = cpu.meter.filter(|_| width >= 16.0) {
+        } else if let Some(meter) = cpu.meter
+            && width >= 16.0
+        {
             meter.draw(svg, Area::new(rest.right() - width, y - 5.0, width, 10.0));
         }
     }
@@ -109,11 +112,13 @@ impl Card<'_> {
             CardKind::Computing => !self.node.is_low(self.form),
             _ => false,
         };
+
         let mut y = inner.y + self.form.pick(26.0, 21.0);
         let rest = self.draw_name(svg, inner, y, &readings.tier.name);
         if self.has_numbered_badge() || !is_detailed {
             self.draw_badge(svg, rest, y, readings);
         }
+
         let mut bottom = inner.bottom() - 4.0;
         if is_detailed {
             y += self.form.pick(20.0, 18.0);
@@ -129,6 +134,7 @@ impl Card<'_> {
         } else if readings.badge().is_none() {
             readings.summary().draw(svg, (rest.right(), y), Anchor::End, 12.0, rest.width - 4.0);
         }
+
         let shown = self.upright_readings(readings);
         self.draw_readings(svg, Area { y: y + 5.0, height: bottom - y - 5.0, ..inner }, &shown);
     }
@@ -172,7 +178,10 @@ impl Card<'_> {
         {
             return;
         }
-        if let Some(number) = badge.number.filter(|_| left >= area.x) {
+
+        if let Some(number) = badge.number
+            && left >= area.x
+        {
             draw_step_number(svg, (left + 11.0, y - 5.0), colour, number);
         }
     }
@@ -191,6 +200,7 @@ impl Card<'_> {
             let note = if reading.notes.is_empty() { 0.0 } else { LINE_HEIGHT * note_lines as f64 };
             VALUE_HEIGHT + meter + note
         };
+
         let has_columns =
             |reading: &Reading| reading.meter.as_ref().is_some_and(Meter::has_columns);
         let gaps = (readings.len() + 1) as f64;
@@ -202,6 +212,7 @@ impl Card<'_> {
             0.0
         };
         let gap = (spare - growth) / gaps;
+
         let mut top = area.y + gap;
         for reading in readings {
             let growth = if has_columns(reading) { growth } else { 0.0 };
@@ -211,6 +222,7 @@ impl Card<'_> {
             let value = if fitted.is_empty() { &reading.value } else { &fitted };
             let width = value.draw(svg, (area.right(), top + 12.0), Anchor::End, size, area.width);
             name.draw(svg, (area.x, top + 12.0), Anchor::Start, size, area.width - width - 2.0);
+
             let mut y = top + VALUE_HEIGHT;
             if let Some(meter) = &reading.meter {
                 let bar = Area { y: y + 3.0, height: meter_height + growth, ..area };

@@ -16,6 +16,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, card: &Card, system: &SystemFrame, lang
     let name = lang.translate(Text::LaneClients);
     let results = results(system, lang);
     let (x, middle) = inner.middle();
+
     if form.is_vertical() {
         let y = middle + 4.5;
         let mut rest = card.draw_name(svg, inner, y, name);
@@ -25,12 +26,14 @@ pub(super) fn draw(svg: &mut SvgBuilder, card: &Card, system: &SystemFrame, lang
         }
         return;
     }
+
     let top = middle - card.node.min_height(form) / 2.0;
     let width = card.area.width - 6.0;
     let bold = |size| TextStyle::new(size, Colour::Text).bold().centred();
     svg.text(x, top + form.pick(26.0, 23.0), bold(form.pick(15.0, 14.0)), name);
     let rate = request_rate(system);
     draw_label(svg, (x, top + form.pick(52.0, 43.0)), bold(form.pick(20.0, 14.0)), width, &rate);
+
     let mut y = top + form.pick(67.5, 54.5);
     svg.line([inner.x + 4.0, y, inner.right() - 4.0, y], Style::line(Colour::Line, 1.0));
     for (name, value) in results {

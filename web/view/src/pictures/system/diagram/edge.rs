@@ -48,6 +48,7 @@ pub(super) fn draw(
         }
         (layout.thickness_max * rate.per_second / peak_rate).max(THICKNESS_MIN)
     };
+
     let requests = thickness(&flow.requests);
     let retries = thickness(&flow.retries);
     let mut half = requests.midpoint(retries);
@@ -61,6 +62,7 @@ pub(super) fn draw(
     if route.has_pool && !form.is_vertical() {
         half = half.max(draw_pool(svg, form, route, flow) / 2.0);
     }
+
     let axis = route.points[1].1;
     let mut sides = [axis - half, axis + half];
     let failures = thickness(&flow.failures).min(layout.thickness_max / 2.0);
@@ -72,6 +74,7 @@ pub(super) fn draw(
         back.draw_head(svg, offset, failures, Colour::Bad);
         sides[1] = axis + offset + failures / 2.0;
     }
+
     if form.is_vertical() {
         draw_labels_beside(svg, route.labels, sides, flow);
     } else {

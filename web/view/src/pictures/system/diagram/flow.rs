@@ -38,6 +38,7 @@ impl Flow {
         let caller = edge
             .from
             .map_or(lang.translate(Text::LaneClients), |tier| topology.tiers[tier].name.as_str());
+
         let remark = |applies: bool, text: Text| {
             Label::muted(if applies { lang.translate(text) } else { "" })
         };
@@ -52,6 +53,7 @@ impl Flow {
                 label: number.and(Label::bold(colour, lang.translate(noun)).optional()),
             }
         };
+
         let per_second = system.window.rate(now.requests);
         let condition = remark(edge.is_on_miss, Text::EdgeOnMiss).optional().optional();
         let is_pool_short = now.pool.is_some_and(|pool| pool.waiting > 0);

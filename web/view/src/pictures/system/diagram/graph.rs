@@ -161,6 +161,7 @@ impl Graph {
         let topology = &history.topology;
         let mut tiers: Vec<usize> = (0..topology.tiers.len()).collect();
         tiers.order_by_key(|tier| topology.tiers[*tier].depth);
+
         let mut nodes = vec![Node {
             tier: None,
             kind: CardKind::Clients,
@@ -185,6 +186,7 @@ impl Graph {
                     > 1,
             });
         }
+
         let node_of = |tier| nodes.iter().position(|node| node.tier == tier);
         let mut links = Vec::new();
         for (index, edge) in topology.edges.iter().enumerate() {
@@ -197,6 +199,7 @@ impl Graph {
                 links.push(Link { edge: index, from, to, is_minor, has_pool });
             }
         }
+
         let omitted = tiers.len().saturating_sub(TIERS_MAX) + topology.edges.len() - links.len();
         Self { nodes, links, omitted }
     }

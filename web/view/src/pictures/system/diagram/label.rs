@@ -36,7 +36,9 @@ impl Label {
 
     /// Raises the label's level of detail by one, so that it is dropped earlier from a longer one.
     pub fn optional(mut self) -> Self {
-        self.0.iter_mut().for_each(|span| span.detail += 1);
+        for span in &mut self.0 {
+            span.detail += 1;
+        }
         self
     }
 

@@ -171,7 +171,9 @@ impl Planner<'_> {
         let Graph { nodes, links, .. } = self.graph;
         let slots = self.slots();
         let mut order = Vec::new();
-        (0..nodes.len()).for_each(|node| self.visit(node, &mut order));
+        for node in 0..nodes.len() {
+            self.visit(node, &mut order);
+        }
         let (mut cards, total) = match self.form {
             Form::List => {
                 order.order_by_key(|index| {
@@ -183,6 +185,7 @@ impl Planner<'_> {
             Form::Rows => share_evenly(&slots, &order, self.width),
             _ => share_evenly(&slots, &order, 0.0),
         };
+
         let lanes = cards.split_off(nodes.len());
         let axes: Vec<f64> =
             links.iter().zip(&lanes).map(|(link, lane)| self.axis(link, *lane, &cards)).collect();
@@ -264,6 +267,7 @@ impl Planner<'_> {
         // The length that each layer may gain, and that of the strip before it.
         let mut growths = vec![0.0; count];
         let mut bends = vec![0.0; count];
+
         for (index, node) in self.graph.nodes.iter().enumerate() {
             let layer = self.layer(index);
             let breadth = breadths.cards[index].length();
@@ -282,6 +286,7 @@ impl Planner<'_> {
                 }
             }
         }
+
         let needed: f64 = lengths.iter().chain(&bends).sum();
         let total = if is_vertical { needed } else { needed.max(self.width) };
         let growth: f64 = growths.iter().sum();

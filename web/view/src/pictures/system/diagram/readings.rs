@@ -70,6 +70,7 @@ impl<'a> Readings<'a> {
             ))
             .and(self.cores_each().optional()),
         };
+
         let mut label = size.optional();
         for (count, text) in
             [(self.now.down_count, Text::TierDown), (self.now.slow_count, Text::TierSlow)]

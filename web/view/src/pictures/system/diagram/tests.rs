@@ -136,6 +136,7 @@ fn random_system(seed: u64, count: usize) -> String {
     let mut below = |bound: usize| rng.below(bound as u64) as usize;
     let names: Vec<_> =
         (0..count).map(|tier| format!("{}{tier}", NAMES[below(NAMES.len())])).collect();
+
     let mut calls = vec![Vec::new(); count];
     for (tier, name) in names.iter().enumerate().skip(1) {
         let first = below(tier);
@@ -147,6 +148,7 @@ fn random_system(seed: u64, count: usize) -> String {
             }
         }
     }
+
     let mut nodes = String::new();
     let mut workload = String::new();
     for (tier, name) in names.iter().enumerate() {
@@ -165,6 +167,7 @@ fn random_system(seed: u64, count: usize) -> String {
             calls[tier].join(", "),
         );
     }
+
     format!(
         "version: 1\nuntil: 5s\nnodes:\n{nodes}workload:\n{workload}\
          script: [{{at: 2s, crash: n{}x}}]\nexpect: {{requests.latency.p99: {{max: 250ms}}}}",

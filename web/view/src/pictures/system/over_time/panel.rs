@@ -108,8 +108,10 @@ impl Panel {
         let mut panels = Vec::new();
         for quantity in [Latency, Errors, BacklogAge, BacklogLength, Load] {
             // A scenario loses its goals when its knob is turned, but its backlog still matters.
-            let is_backlog = matches!(quantity, BacklogAge | BacklogLength);
-            let earlier = system.previous.iter().filter(|_| is_backlog).flat_map(|run| &run.goals);
+            let earlier: &[Goal] = match &system.previous {
+                Some(run) if matches!(quantity, BacklogAge | BacklogLength) => &run.goals,
+                _ => &[],
+            };
             let mut goals = system.run.goals.iter().chain(earlier);
             let goal = goals.find(|goal| Quantity::of_goal(goal) == Some(quantity));
             let is_wanted = match quantity {
@@ -143,12 +145,15 @@ impl Panel {
             let windows = history.windows.iter();
             windows.filter_map(|it| Some((it.end, quantity.read(it, tier)?))).collect()
         };
-        let previous = system.previous.as_ref().filter(|_| quantity != Quantity::Load);
+        let ghost = match &system.previous {
+            Some(run) if quantity != Quantity::Load => points(&run.history),
+            _ => Vec::new(),
+        };
         Self {
             quantity,
             title: lang.translate_with(quantity.title(), &[class]),
             points: points(system.history()),
-            ghost: previous.map(|run| points(&run.history)).unwrap_or_default(),
+            ghost,
             limit: goal.map(|goal| goal.max),
         }
     }

@@ -37,7 +37,10 @@ pub fn rows(tree: &SpanTree, clients: &str) -> Vec<Row> {
     let mut rows = vec![Row { name: clients.to_owned(), depth: 0, ..Row::new(root, root.end) }];
     rows[0].failure = None;
     let mut is_critical = vec![false; tree.spans.len()];
-    tree.critical_path.iter().for_each(|segment| is_critical[segment.span] = true);
+    for segment in &tree.critical_path {
+        is_critical[segment.span] = true;
+    }
+
     // For each span that is shown: its latest row, and the time until which it was awaited.
     let mut placed: Vec<Option<(usize, Time)>> = vec![None; tree.spans.len()];
     for (index, span) in tree.spans.iter().enumerate() {
@@ -45,12 +48,15 @@ pub fn rows(tree: &SpanTree, clients: &str) -> Vec<Row> {
         let Some((mut row, until)) = above.filter(|it| span.start <= it.1 && !span.is_async) else {
             continue;
         };
+
         let end = span.end.min(until);
         let request = span.parent.filter(|parent| tree.spans[*parent].kind == SpanKind::Request);
         if span.kind == SpanKind::Request {
             row = rows.len();
             rows.push(Row::new(span, end));
-        } else if let Some(request) = request.filter(|_| rows[row].has_attempt) {
+        } else if let Some(request) = request
+            && rows[row].has_attempt
+        {
             rows[row].try_number = rows[row].try_number.max(1);
             let try_number = rows[row].try_number + 1;
             row = rows.len();
@@ -61,6 +67,7 @@ pub fn rows(tree: &SpanTree, clients: &str) -> Vec<Row> {
             });
             placed[request] = Some((row, until));
         }
+
         rows[row].add(span, end, is_critical[index]);
         placed[index] = Some((row, end));
     }
@@ -77,7 +84,7 @@ impl Row {
             try_number: 0,
             start: span.start,
             end,
-            failure: span.failure.filter(|_| span.end == end),
+            failure: if span.end == end { span.failure } else { None },
             segments: Vec::new(),
             has_attempt: span.kind == SpanKind::Attempt,
         }
