@@ -2,7 +2,7 @@
 
 // Each row is `Key: "English", "Chinese";`.
 texts! {
-    // The worker map, the charts, the panel controls and the space-time diagram, which has a lane
+    // The worker map, the charts, the panel controls and the space-time diagram, which has a row
     // for each node.
     Log: "Log", "日志";
     Terms: "Terms", "任期";

@@ -196,5 +196,8 @@ fn free_name(scenario: &Scenario, stem: &str) -> String {
         scenario.workload.iter().all(|it| it.class != *name)
             && scenario.nodes.iter().all(|it| it.name.as_ref() != Some(name))
     };
-    std::iter::once(stem.to_owned()).chain(suffixed).find(is_free).expect("the names do not end")
+    std::iter::once(stem.to_owned())
+        .chain(suffixed)
+        .find(is_free)
+        .expect("the sequence of suffixes is infinite")
 }

@@ -33,7 +33,11 @@ fn apply(system: &TieredSystem, edit: &Edit) -> Result<TieredSystem, Refusal> {
     edited.map(TieredSystem::from_config).map_err(|error| edit.refusal(&error, system, Lang::En))
 }
 
-fn enter(system: &TieredSystem, path: &str, text: &str) -> Result<TieredSystem, Refusal> {
+fn type_into_setting(
+    system: &TieredSystem,
+    path: &str,
+    text: &str,
+) -> Result<TieredSystem, Refusal> {
     apply(system, &offered(system, path).change(text, Lang::En)?.into())
 }
 
@@ -96,7 +100,7 @@ fn each_control_shows_its_entry_and_changes_the_run() {
     let mut before = fingerprint(&system);
     let mut without_effect = Vec::new();
     for (path, text) in ENTRIES {
-        system = enter(&system, path, text).unwrap();
+        system = type_into_setting(&system, path, text).unwrap();
         assert_eq!(offered(&system, path).value, *text, "{path}");
         let after = fingerprint(&system);
         if after == before {
@@ -149,7 +153,11 @@ fn a_bare_number_takes_the_unit_that_is_shown() {
         ("workload.0.keys.count", "", ""),
         ("title", "{a: b} # c", "{a: b} # c"),
     ] {
-        assert_eq!(offered(&enter(&system, path, typed).unwrap(), path).value, shown, "{path}");
+        assert_eq!(
+            offered(&type_into_setting(&system, path, typed).unwrap(), path).value,
+            shown,
+            "{path}"
+        );
     }
 }
 
@@ -166,7 +174,7 @@ fn a_refusal_stands_at_the_edited_control() {
         ("workload.1.class", "web", "\"web\" is already in use"),
         ("workload.0.calls.0.async", "true", "Condition of database: this call needs"),
     ] {
-        let refusal = enter(&system, path, typed).map(drop).unwrap_err();
+        let refusal = type_into_setting(&system, path, typed).map(drop).unwrap_err();
         assert_eq!(refusal.path, path);
         assert!(refusal.message.starts_with(message), "{refusal:?}");
     }
@@ -175,14 +183,14 @@ fn a_refusal_stands_at_the_edited_control() {
 #[test]
 fn the_clients_show_the_retries_of_the_tier_that_they_call() {
     let path = "workload.0.retry.full_jitter.attempts";
-    let outline = enter(&shop(), path, "3").unwrap().clients_outline(Lang::En);
+    let outline = type_into_setting(&shop(), path, "3").unwrap().clients_outline(Lang::En);
     let retries = outline.settings().filter(|it| it.label == "Retries");
     assert_eq!(retries.map(|it| it.value.as_str()).collect::<Vec<_>>(), ["3"]);
 }
 
 #[test]
 fn a_balancer_belongs_to_one_tier() {
-    let system = enter(&shop(), "workload.2.balance", "random").unwrap();
+    let system = type_into_setting(&shop(), "workload.2.balance", "random").unwrap();
     assert_eq!(offered(&system, "workload.0.balance").value, "least_connections");
 }
 
@@ -190,19 +198,19 @@ fn a_balancer_belongs_to_one_tier() {
 fn a_class_keeps_the_other_parameters_of_a_policy_that_it_inherits() {
     let default = Edit::Set("policies.admit".into(), "[codel, {token_bucket: {burst: 7}}]".into());
     let system = apply(&shop(), &default).unwrap();
-    let system = enter(&system, "workload.2.admit.1.token_bucket.rate", "5").unwrap();
-    let system = enter(&system, "workload.2.admit", "none").unwrap();
+    let system = type_into_setting(&system, "workload.2.admit.1.token_bucket.rate", "5").unwrap();
+    let system = type_into_setting(&system, "workload.2.admit", "none").unwrap();
     assert_eq!(offered(&system, "workload.2.admit.token_bucket.burst").value, "7");
     assert_eq!(offered(&system, "workload.0.admit").value, "codel");
 }
 
 #[test]
 fn the_request_rate_scales_a_whole_load_table() {
-    let system = enter(&shop(), "workload.0.arrivals", "table").unwrap();
+    let system = type_into_setting(&shop(), "workload.0.arrivals", "table").unwrap();
     let system = apply(&system, &Edit::AddLoadStep(0)).unwrap();
-    let system = enter(&system, "workload.0.arrivals.table.1.at", "20").unwrap();
-    let system = enter(&system, "workload.0.arrivals.table.1.ramp", "true").unwrap();
-    let system = enter(&system, "workload.0.arrivals.table", "100").unwrap();
+    let system = type_into_setting(&system, "workload.0.arrivals.table.1.at", "20").unwrap();
+    let system = type_into_setting(&system, "workload.0.arrivals.table.1.ramp", "true").unwrap();
+    let system = type_into_setting(&system, "workload.0.arrivals.table", "100").unwrap();
     let table = "{table: [{at: 0s, rate: 100}, {at: 20s, rate: 150, ramp: true}]}";
     let expected = edited_template(1, &[Edit::Set("workload.0.arrivals".into(), table.into())]);
     assert_eq!(system.config, expected);
@@ -214,12 +222,12 @@ fn every_distribution_shape_keeps_the_mean() {
     for path in ["workload.0.service", "workload.0.arrivals"] {
         let Control::Select(shapes) = offered(&server, path).control else { panic!("{path}") };
         for Choice { key, .. } in shapes {
-            let system = enter(&server, path, &key).unwrap();
+            let system = type_into_setting(&server, path, &key).unwrap();
             let time = system.scenario().workload[0].service.as_ref().unwrap().mean();
             let load = system.rates[0].unwrap() * time.as_secs_f64();
             assert!((load - 0.5).abs() < 0.005, "{key}: {load}");
             for param in &system.settings_of_form(path, Lang::En)[1..] {
-                let same = enter(&system, &param.path, &param.value).unwrap();
+                let same = type_into_setting(&system, &param.path, &param.value).unwrap();
                 assert_eq!(same.config, system.config, "{}", param.path);
             }
         }
@@ -229,7 +237,7 @@ fn every_distribution_shape_keeps_the_mean() {
 #[test]
 fn the_previous_design_is_named_by_the_edited_setting() {
     let before = shop();
-    let after = enter(&before, "nodes.2.count", "4").unwrap();
+    let after = type_into_setting(&before, "nodes.2.count", "4").unwrap();
     assert_eq!(after.describe_difference(&before, Lang::En).unwrap(), "database with 2 replicas");
     let without_cache = apply(&before, &Edit::Remove(1)).unwrap();
     assert_eq!(without_cache.describe_difference(&before, Lang::En), None);

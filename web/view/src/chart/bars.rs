@@ -6,10 +6,10 @@ use std::fmt::Write as _;
 use switchyard_api::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
 
-/// Returns the part of `lane` (a row of the chart) between two times.
-pub fn bar_area(scale: Scale, lane: Area, (from, to): (Time, Time)) -> Area {
+/// Returns the part of `row` between two times.
+pub fn bar_area(scale: Scale, row: Area, (from, to): (Time, Time)) -> Area {
     let x = scale.x(from);
-    Area { x, width: scale.x(to) - x, ..lane }
+    Area { x, width: scale.x(to) - x, ..row }
 }
 
 /// A renderer for bars. Bars too thin for a label are merged into one path per style, so that

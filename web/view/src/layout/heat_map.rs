@@ -122,11 +122,11 @@ impl MapLayout {
         let x = current.x + columns as f64 * current.size;
         let y = current.y + rows as f64 * current.size;
         let distance = |tile: &Tile| (tile.x - x).abs() + (tile.y - y).abs();
-        let ahead = self.tiles.iter().filter(|tile| {
+        let in_direction = self.tiles.iter().filter(|tile| {
             (columns == 0 || (tile.x - current.x) * columns as f64 > 0.0)
                 && (rows == 0 || (tile.y - current.y) * rows as f64 > 0.0)
         });
-        ahead
+        in_direction
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
             .map_or(Some(current.id), |tile| Some(tile.id))
     }

@@ -1,6 +1,6 @@
 //! Layered layout of a dependency graph: each box is placed in its layer, as near as possible to
-//! its dependencies. An edge that crosses a layer gets its own lane there, so that it runs beside
-//! boxes and never behind them.
+//! its dependencies. An edge that crosses a layer gets its own channel there, so that it runs
+//! beside boxes and never behind them.
 //!
 //! Layers are arranged left to right or top to bottom. Coordinates are computed as (along, across),
 //! where "along" leads from one layer to the next, and are converted to (x, y) on output.
@@ -32,7 +32,7 @@ pub struct LayerSizes {
     pub layer_gap: u32,
     /// The gap between two boxes of a layer.
     pub gap: u32,
-    /// The breadth of a lane.
+    /// The breadth of the channel in which an edge crosses a layer.
     pub lane: u32,
     /// The number of boxes per layer when there are no dependencies.
     pub rows: usize,
@@ -62,12 +62,12 @@ pub struct GraphEdge {
     pub label_position: (u32, u32),
 }
 
-/// An entry of a layer: the box of an item, or the lane of an edge (from, to) that crosses the
+/// An entry of a layer: the box of an item, or the channel of an edge (from, to) that crosses the
 /// layer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Slot {
     Box(usize),
-    Lane(usize, usize),
+    Channel(usize, usize),
 }
 
 /// A computed layout: the positions of all boxes and the edges between them.
@@ -92,7 +92,7 @@ impl LayeredLayout {
         let (along, across) = sizes.extents();
         let breadth = |slot: &Slot| match slot {
             Slot::Box(_) => across + sizes.gap,
-            Slot::Lane(..) => sizes.lane,
+            Slot::Channel(..) => sizes.lane,
         };
         let layer_breadth =
             |layer: &[Slot]| layer.iter().map(breadth).sum::<u32>().saturating_sub(sizes.gap);
@@ -101,7 +101,7 @@ impl LayeredLayout {
 
         // The (along, across) coordinates of each item's corner.
         let mut corners = vec![(0, 0); items.len()];
-        let mut lanes: BTreeMap<(usize, usize), Vec<(u32, u32)>> = BTreeMap::new();
+        let mut channels: BTreeMap<(usize, usize), Vec<(u32, u32)>> = BTreeMap::new();
         for (layer_index, layer) in slots.iter().enumerate() {
             // Short layers are centred, unless there are no dependencies.
             let start = MARGIN + layer_index as u32 * (along + sizes.layer_gap);
@@ -114,8 +114,8 @@ impl LayeredLayout {
             for slot in layer {
                 match *slot {
                     Slot::Box(index) => corners[index] = (start, offset),
-                    Slot::Lane(from, to) => {
-                        lanes.entry((from, to)).or_default().push((start, offset))
+                    Slot::Channel(from, to) => {
+                        channels.entry((from, to)).or_default().push((start, offset))
                     }
                 }
                 offset += breadth(slot);
@@ -128,7 +128,7 @@ impl LayeredLayout {
         let only_boxes =
             |layer: &Vec<Slot>| layer.iter().filter_map(|slot| slot.box_index()).collect();
         let layers = slots.iter().map(only_boxes).collect();
-        let lines = route_edges(items, &corners, &lanes, sizes);
+        let lines = route_edges(items, &corners, &channels, sizes);
         let to_position = |corner: &(u32, u32)| {
             let (x, y) = sizes.orient(*corner);
             Position { x, y }
@@ -143,15 +143,15 @@ impl LayeredLayout {
         }
     }
 
-    /// Returns the number of boxes and lanes that a layout of `items` would have.
+    /// Returns the number of boxes and channels that a layout of `items` would have.
     pub fn slot_count(items: &[GraphItem]) -> usize {
-        let lanes = |item: &GraphItem| {
+        let channels = |item: &GraphItem| {
             let crossed_layers = |from: &usize| {
                 item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1)
             };
             item.dependencies.iter().map(crossed_layers).sum::<usize>()
         };
-        items.iter().map(lanes).sum::<usize>() + items.len()
+        items.iter().map(channels).sum::<usize>() + items.len()
     }
 
     /// Returns the top left corner of the box of `item`.
@@ -207,7 +207,7 @@ impl Slot {
     fn box_index(self) -> Option<usize> {
         match self {
             Self::Box(index) => Some(index),
-            Self::Lane(..) => None,
+            Self::Channel(..) => None,
         }
     }
 }
@@ -227,7 +227,7 @@ fn slots(items: &[GraphItem], rows: usize) -> Vec<Vec<Slot>> {
             let crossed_layers =
                 items.get(*from).map_or(item.layer, |from| from.layer + 1)..item.layer;
             for layer_index in crossed_layers {
-                layers[layer_index].push(Slot::Lane(*from, index));
+                layers[layer_index].push(Slot::Channel(*from, index));
             }
         }
     }
@@ -238,13 +238,13 @@ fn slots(items: &[GraphItem], rows: usize) -> Vec<Vec<Slot>> {
         let predecessor_position = |from: usize, to: usize| match layer_index {
             0 => 0.0,
             _ => *positions
-                .get(&Slot::Lane(from, to))
+                .get(&Slot::Channel(from, to))
                 .or_else(|| positions.get(&Slot::Box(from)))
                 .unwrap_or(&0.5),
         };
         // Barycentre heuristic: each slot prefers the mean position of its dependencies.
         let preferred_position = |slot: &Slot| match *slot {
-            Slot::Lane(from, to) => predecessor_position(from, to),
+            Slot::Channel(from, to) => predecessor_position(from, to),
             Slot::Box(index) if items[index].dependencies.is_empty() => {
                 index as f64 / items.len() as f64
             }
@@ -270,7 +270,7 @@ fn slots(items: &[GraphItem], rows: usize) -> Vec<Vec<Slot>> {
 fn route_edges(
     items: &[GraphItem],
     corners: &[(u32, u32)],
-    lanes: &BTreeMap<(usize, usize), Vec<(u32, u32)>>,
+    channels: &BTreeMap<(usize, usize), Vec<(u32, u32)>>,
     sizes: LayerSizes,
 ) -> Vec<GraphEdge> {
     let (along, across) = sizes.extents();
@@ -280,8 +280,8 @@ fn route_edges(
         // Order incoming edges by where they come from, so that they do not cross just before the
         // box.
         let incoming_offset = |from: &usize| {
-            let lane = lanes.get(&(*from, to)).and_then(|lane| lane.last());
-            let (_, offset) = lane.copied().unwrap_or(corners[*from]);
+            let channel = channels.get(&(*from, to)).and_then(|channel| channel.last());
+            let (_, offset) = channel.copied().unwrap_or(corners[*from]);
             offset
         };
         let mut dependencies = item.dependencies.clone();
@@ -292,10 +292,11 @@ fn route_edges(
             let (start_along, start_across) = corners[from];
             let end = (target_along, target_across + across * (row as u32 + 1) / (count + 1));
             let mut points = vec![(start_along + along, start_across + across / 2)];
-            for &(lane_along, lane_across) in lanes.get(&(from, to)).into_iter().flatten() {
+            for &(channel_along, channel_across) in channels.get(&(from, to)).into_iter().flatten()
+            {
                 points.extend([
-                    (lane_along, lane_across + sizes.lane / 2),
-                    (lane_along + along, lane_across + sizes.lane / 2),
+                    (channel_along, channel_across + sizes.lane / 2),
+                    (channel_along + along, channel_across + sizes.lane / 2),
                 ]);
             }
             points.push(end);
@@ -311,7 +312,7 @@ fn route_edges(
     lines
 }
 
-/// Returns SVG path data with curves between layers and straight lines through lanes.
+/// Returns SVG path data with curves between layers and straight lines through channels.
 fn path(points: &[(u32, u32)], sizes: LayerSizes) -> String {
     let format_point = |point: (u32, u32)| {
         let (x, y) = sizes.orient(point);
@@ -407,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_passes_a_layer_has_a_lane_beside_its_boxes() {
+    fn a_line_that_passes_a_layer_has_a_channel_beside_its_boxes() {
         let all = items("2:1,2 0 1:1");
         assert_eq!(LayeredLayout::slot_count(&all), 4);
         let layers = LayeredLayout::new(&all, SIZES);

@@ -39,8 +39,8 @@ mod tests {
         let text = format!(
             "version: 1\ncontrol: {{raft: {{nodes: 5}}}}\nnodes: [{{count: 2}}]\nuntil: 2s\nscript: [{{at: 1s, {step}}}]\n"
         );
-        let mut world =
-            World::new(&Scenario::parse(&text).expect("it is sound")).expect("it is sound");
+        let mut world = World::new(&Scenario::parse(&text).expect("the scenario parses"))
+            .expect("the scenario is valid");
         world.run(Time::NEVER, &mut ());
         world.view()
     }

@@ -419,8 +419,8 @@ mod tests {
     use switchyard_api::clock::Time;
 
     fn lanes_at(key: &str, millis: u64) -> Vec<Frame> {
-        let mut player =
-            Player::new(builtin::scenario(key).expect("it is built in")).expect("it is sound");
+        let mut player = Player::new(builtin::scenario(key).expect("the scenario is built in"))
+            .expect("the scenario is valid");
         player.seek(Time(millis * 1_000));
         player.frame_after_catch_up().protocol_frames.clone()
     }

@@ -4,7 +4,7 @@
 //! instead.
 
 mod model;
-mod lanes; // Timelines of opinions and verdicts, one row per node.
+mod timelines; // Timelines of opinions and verdicts, one row per node.
 mod traffic;
 mod circle;
 mod curve;
@@ -87,7 +87,7 @@ fn draw_detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) 
     ];
 
     let has_heartbeats = model.method == DetectionMethod::Heartbeats;
-    let chart = if has_heartbeats { curve::draw } else { lanes::draw_opinions };
+    let chart = if has_heartbeats { curve::draw } else { timelines::draw_opinions };
     let area = canvas.area;
     let is_tall = canvas.area.height >= 480.0;
     if area.width >= 1_000.0 && is_tall {
@@ -97,7 +97,7 @@ fn draw_detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) 
         circle::draw(svg, canvas, model, left);
         let [upper, lower] = [upper, lower].map(|area| draw_card_background(svg, area));
         chart(svg, canvas, model, upper);
-        return lanes::draw_verdicts(svg, canvas, model, lower);
+        return timelines::draw_verdicts(svg, canvas, model, lower);
     }
 
     let area = draw_metrics(svg, canvas, &metrics, area);

@@ -93,11 +93,11 @@ impl RecentBars {
         (self.from, to.min(frame.view.until).max(Time(self.from.0 + 1)))
     }
 
-    /// Returns the rectangle of `bar` within `lane` (a row of the chart), or `None` if it ends
+    /// Returns the rectangle of `bar` within `row`, or `None` if it ends
     /// before the axis begins.
-    pub fn area(&self, scale: Scale, bar: &Span, lane: Area) -> Option<Area> {
+    pub fn area(&self, scale: Scale, bar: &Span, row: Area) -> Option<Area> {
         let end = bar.end.unwrap_or(self.now);
-        (end > scale.span.0).then(|| bar_area(scale, lane, (bar.start, end)))
+        (end > scale.span.0).then(|| bar_area(scale, row, (bar.start, end)))
     }
 }
 

@@ -77,8 +77,9 @@ impl Player {
         self.sync_recordings();
         let enabled = enabled && !self.recordings.is_designing;
         let session = self.session.borrow();
-        let is_current =
-            |ahead: &Lookahead| ahead.run_id == self.run_id && ahead.inputs == session.inputs();
+        let is_current = |lookahead: &Lookahead| {
+            lookahead.run_id == self.run_id && lookahead.inputs == session.inputs()
+        };
         let start = || Lookahead::new(session.to_config(), self.run_id, session.inputs());
         self.lookahead =
             enabled.then(|| self.lookahead.take().filter(is_current).unwrap_or_else(start));

@@ -1,4 +1,4 @@
-//! The static space-time diagram: a lane for each participant, and a slanted line for each message.
+//! The static space-time diagram: a row for each participant, and a slanted line for each message.
 //! It uses the same rows, messages and background as the page's panel, and ends at the figure's
 //! time.
 
@@ -42,7 +42,7 @@ struct SpaceTimeDiagram<'a> {
     intervals: Vec<Interval>,
     /// The workload class of each task, which determines its colour.
     classes: TaskClasses,
-    lane_height: f64,
+    row_height: f64,
     left: f64,
     right: f64,
 }
@@ -65,7 +65,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
 
     let mut classes = TaskClasses::default();
     classes.update(frame);
-    let lane_height = (420.0 / rows.participants.len().max(1) as f64).clamp(14.0, 34.0);
+    let row_height = (420.0 / rows.participants.len().max(1) as f64).clamp(14.0, 34.0);
     let intervals = backdrop::intervals(frame, &rows, window);
     let picture = SpaceTimeDiagram {
         frame,
@@ -73,7 +73,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
         window,
         intervals,
         classes,
-        lane_height,
+        row_height,
         left: MARGIN + NAMES_WIDTH,
         right: width - MARGIN,
     };
@@ -88,7 +88,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
         picture.draw_event(svg, dot);
     }
 
-    let bottom = TOP + lane_height * picture.rows.participants.len() as f64;
+    let bottom = TOP + row_height * picture.rows.participants.len() as f64;
     svg.line([picture.right, TOP, picture.right, bottom], Style::line(Colour::Accent, 1.5));
     legend.extend(legend::class_legend(frame, lang));
     bottom + 12.0 + legend::draw_legend(svg, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN)
@@ -100,12 +100,12 @@ impl SpaceTimeDiagram<'_> {
     }
 
     fn y(&self, row: usize) -> f64 {
-        TOP + self.lane_height * (row as f64 + 0.5)
+        TOP + self.row_height * (row as f64 + 0.5)
     }
 
-    /// Draws the time axis, the lanes and their names.
+    /// Draws the time axis, the rows and their names.
     fn draw_background(&self, svg: &mut SvgBuilder, lang: Lang) {
-        let bottom = TOP + self.lane_height * self.rows.participants.len() as f64;
+        let bottom = TOP + self.row_height * self.rows.participants.len() as f64;
         let max_ticks = ((self.right - self.left) / 110.0).max(2.0) as u64;
         for (at, label) in ticks::time_ticks(self.window.from, self.window.to(), max_ticks) {
             let x = self.x(at);
@@ -154,9 +154,9 @@ impl SpaceTimeDiagram<'_> {
         let bar = |fraction: f64| {
             [
                 left,
-                y - self.lane_height * fraction / 2.0,
+                y - self.row_height * fraction / 2.0,
                 (right - left).max(1.0),
-                self.lane_height * fraction,
+                self.row_height * fraction,
             ]
         };
 

@@ -85,13 +85,13 @@ mod tests {
 
     #[test]
     fn playback_stops_at_a_violation_and_reports_it_with_its_cause() {
-        let scenario = builtin::scenario("lying-disk").expect("it is in the table");
-        let mut player = Player::new(scenario).expect("it is sound");
+        let scenario = builtin::scenario("lying-disk").expect("the scenario is built in");
+        let mut player = Player::new(scenario).expect("the scenario is valid");
         while player.is_playing() {
             player.advance(Duration::from_millis(20), || false);
         }
         let frame = player.frame();
-        let violation = frame.view.broken.expect("it stopped for that");
+        let violation = frame.view.broken.expect("the run stopped at a violation");
         assert_eq!(violation.invariant, Invariant::LeaderCompleteness);
         let description = describe_violation(&frame, Lang::En, &violation);
         let name = frame.replica_name(violation.replica);
@@ -108,8 +108,8 @@ mod tests {
         let session = frame.session();
         let event = session
             .trace()
-            .get(frame.view.broken_at.expect("an event tells of it"))
-            .expect("it is kept");
+            .get(frame.view.broken_at.expect("the violation has an event"))
+            .expect("the trace retains the event");
         let sentence = wording::sentence(&frame, Lang::En, event);
         assert_eq!(sentence, format!("safety violated: leader completeness ({description})"));
     }

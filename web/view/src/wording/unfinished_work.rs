@@ -87,9 +87,11 @@ mod tests {
     #[test]
     fn sentence_uses_the_time_format_of_the_page() {
         let text = "version: 1\nnodes: [{count: 1}]\nworkload: [{tasks: [{work: 9s}]}]\nscript: [{at: 2s, crash: w1}]";
-        let mut world = World::new(&Scenario::parse(text).expect("it reads")).expect("it is sound");
+        let mut world = World::new(&Scenario::parse(text).expect("the scenario parses"))
+            .expect("the scenario is valid");
         world.run(Time::NEVER, &mut ());
-        let unfinished = world.progress().unfinished.expect("its worker is down");
+        let unfinished =
+            world.progress().unfinished.expect("the task cannot finish while its worker is down");
         assert_eq!(
             [Lang::En, Lang::Zh].map(|lang| unfinished_sentence(lang, &unfinished)),
             [

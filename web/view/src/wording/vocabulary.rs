@@ -209,8 +209,9 @@ mod tests {
             .filter(|profile| profile.rosetta[0] != "term")
             .flat_map(|profile| profile.mistakes)
         {
-            let mut player = Player::new(Scenario::parse(mistake.example).expect("it reads"))
-                .expect("it is sound");
+            let mut player =
+                Player::new(Scenario::parse(mistake.example).expect("the scenario parses"))
+                    .expect("the scenario is valid");
             player.seek(Time::NEVER);
             let frame = player.frame();
             let next_event_seq = frame.view.next;

@@ -1,4 +1,4 @@
-//! The axes of the space-time diagram: the order of lanes (one row per participant), and the
+//! The axes of the space-time diagram: the order of the participants' rows, and the
 //! visible time range.
 
 use crate::frame::Frame;
@@ -29,7 +29,7 @@ pub const WINDOW_LENGTHS_US: [u64; 16] = [
 ];
 /// The approximate number of events shown at the initial zoom level.
 const EVENTS_TARGET: u64 = 420;
-/// The maximum number of workers that get a lane.
+/// The maximum number of workers that get a row.
 pub const WORKERS_MAX: usize = 40;
 /// The position of the current time, as a fraction of the width.
 const NOW_FRACTION: f64 = 0.72;
@@ -89,7 +89,7 @@ pub fn default_zoom_index(trace: &Trace) -> usize {
         .max(MIN_SPAN_INDEX)
 }
 
-/// The participant that a lane represents.
+/// The participant that a row represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Participant {
     /// All clients together.
@@ -102,17 +102,17 @@ pub enum Participant {
     Worker(NodeId),
 }
 
-/// The lanes, from top to bottom.
+/// The rows, from top to bottom.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ParticipantRows {
-    /// The participant of each lane.
+    /// The participant of each row.
     pub participants: Vec<Participant>,
-    /// The lane of each site, which is a place where events happen.
+    /// The row of each site, which is a place where events happen.
     indices: BTreeMap<Site, usize>,
 }
 
 impl ParticipantRows {
-    /// Creates a lane for each participant of the run. Only the first [`WORKERS_MAX`] workers and
+    /// Creates a row for each participant of the run. Only the first [`WORKERS_MAX`] workers and
     /// the `selected` one are included.
     pub fn new(frame: &Frame, selected: Option<NodeId>) -> Self {
         let view = &frame.view;
@@ -149,12 +149,12 @@ impl ParticipantRows {
         self.participants.push(owner);
     }
 
-    /// Returns the index of the lane of `site`, counted from the top.
+    /// Returns the index of the row of `site`, counted from the top.
     pub fn index_of(&self, site: Site) -> Option<usize> {
         self.indices.get(&site).copied()
     }
 
-    /// Returns the height of one lane, given `height` pixels for all lanes.
+    /// Returns the height of one row, given `height` pixels for all rows.
     pub fn row_height(&self, height: f64) -> f64 {
         const HEIGHT_MIN: f64 = 12.0;
         const HEIGHT_MAX: f64 = 34.0;
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn every_site_has_a_lane_and_the_initial_zoom_is_readable() {
+    fn every_site_has_a_row_and_the_initial_zoom_is_readable() {
         let mut player = Player::new(builtin::scenario("playground").unwrap()).unwrap();
         player.seek(Time(10_000_000));
         let frame = player.frame();

@@ -1,5 +1,5 @@
-//! The contents of the space-time diagram in a time range: messages between lanes, and events on
-//! each lane. A lane, or row, is the horizontal time line of one participant, such as a node.
+//! The contents of the space-time diagram in a time range: messages between rows, and events on
+//! each row. A row is the horizontal time line of one participant, such as a node.
 
 use super::axes::{ParticipantRows, Window};
 use switchyard_api::clock::Time;
@@ -21,7 +21,7 @@ pub struct MessageLine {
     pub end: Option<Seq>,
     /// The times of sending and of arrival.
     pub times: (Time, Time),
-    /// The lanes of the sender and of the receiver.
+    /// The rows of the sender and of the receiver.
     pub rows: (usize, usize),
     /// The kind of message.
     pub kind: MessageKind,
@@ -31,7 +31,7 @@ pub struct MessageLine {
     pub lost: bool,
 }
 
-/// The visual emphasis of an event on a lane.
+/// The visual emphasis of an event on a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventEmphasis {
     /// A message endpoint or a minor step.
@@ -46,14 +46,14 @@ pub enum EventEmphasis {
     Recovery,
 }
 
-/// An event on a lane.
+/// An event on a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct EventDot {
     /// The event's sequence number.
     pub seq: Seq,
     /// The event's time.
     pub at: Time,
-    /// The index of the event's lane.
+    /// The index of the event's row.
     pub row: usize,
     /// The event's visual emphasis.
     pub emphasis: EventEmphasis,

@@ -17,7 +17,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 /// The maximum number of recent events that are read.
 const RECENT_EVENTS_MAX: u64 = 50_000;
 /// The maximum number of rows in the chart.
-const LANES_MAX: usize = 32;
+const ROWS_MAX: usize = 32;
 const INTERVALS_MAX: usize = 300;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub enum Phase {
 }
 
 pub struct Interval {
-    lane: usize,
+    row: usize,
     colour: Colour,
     pub phase: Phase,
     start: Time,
@@ -37,7 +37,7 @@ pub struct Interval {
 }
 
 /// A row of the chart. A new container takes the first free row of its service.
-struct Lane {
+struct Row {
     service: ServiceId,
     version: u16,
     container: Option<ContainerId>,
@@ -47,7 +47,7 @@ struct Lane {
 
 #[derive(Default)]
 pub struct Lifetimes {
-    lanes: Vec<Lane>,
+    rows: Vec<Row>,
     pub intervals: Vec<Interval>,
     /// The start of the chart's time axis.
     from: Time,
@@ -69,8 +69,8 @@ impl Lifetimes {
         }
 
         // Add the containers that were created before the first event that was read.
-        for container in view.containers.iter().take(LANES_MAX) {
-            if lifetimes.lanes.iter().all(|lane| lane.container != Some(container.id)) {
+        for container in view.containers.iter().take(ROWS_MAX) {
+            if lifetimes.rows.iter().all(|row| row.container != Some(container.id)) {
                 lifetimes.add(container.id, container.service, container.version);
                 let is_ready = container.status == ContainerStatus::Ready;
                 lifetimes.set_phase(
@@ -90,8 +90,8 @@ impl Lifetimes {
             }
             EventKind::ContainerStarted { container, .. } => {
                 let spec = self
-                    .lane(container)
-                    .and_then(|lane| model.scenario.services.get(lane.service.index()));
+                    .row(container)
+                    .and_then(|row| model.scenario.services.get(row.service.index()));
                 let has_health_check = spec.is_some_and(|it| {
                     it.health.is_some() || it.readiness.is_some() || it.startup.is_some()
                 });
@@ -111,7 +111,7 @@ impl Lifetimes {
                 self.set_phase(container, event.at, Some(Phase::BackingOff(delay)))
             }
             EventKind::ContainerExited { container, exit, .. } => {
-                if let Some(open) = self.lane(container).and_then(|lane| lane.open) {
+                if let Some(open) = self.row(container).and_then(|row| row.open) {
                     self.intervals[open].has_failed =
                         matches!(exit, ExitReason::Error | ExitReason::Unhealthy);
                 }
@@ -122,41 +122,39 @@ impl Lifetimes {
             }
             EventKind::ContainerRemoved { container } => {
                 self.set_phase(container, event.at, None);
-                if let Some(lane) = self.lane(container) {
-                    lane.container = None;
+                if let Some(row) = self.row(container) {
+                    row.container = None;
                 }
             }
             _ => {}
         }
     }
 
-    fn lane(&mut self, container: ContainerId) -> Option<&mut Lane> {
-        self.lanes.iter_mut().find(|lane| lane.container == Some(container))
+    fn row(&mut self, container: ContainerId) -> Option<&mut Row> {
+        self.rows.iter_mut().find(|row| row.container == Some(container))
     }
 
     fn add(&mut self, container: ContainerId, service: ServiceId, version: u16) {
-        let lane = Lane { service, version, container: Some(container), open: None };
-        match self.lanes.iter().position(|lane| lane.service == service && lane.container.is_none())
-        {
-            Some(free) => self.lanes[free] = lane,
-            None if self.lanes.len() < LANES_MAX => self.lanes.push(lane),
+        let row = Row { service, version, container: Some(container), open: None };
+        match self.rows.iter().position(|row| row.service == service && row.container.is_none()) {
+            Some(free) => self.rows[free] = row,
+            None if self.rows.len() < ROWS_MAX => self.rows.push(row),
             None => {}
         }
     }
 
     /// Ends the container's current interval, and begins a new one if `phase` is given.
     fn set_phase(&mut self, container: ContainerId, at: Time, phase: Option<Phase>) {
-        let Some(index) = self.lanes.iter().position(|lane| lane.container == Some(container))
-        else {
+        let Some(index) = self.rows.iter().position(|row| row.container == Some(container)) else {
             return;
         };
-        let lane = &mut self.lanes[index];
-        if let Some(open) = std::mem::replace(&mut lane.open, phase.map(|_| self.intervals.len())) {
+        let row = &mut self.rows[index];
+        if let Some(open) = std::mem::replace(&mut row.open, phase.map(|_| self.intervals.len())) {
             self.intervals[open].end = Some(at);
         }
-        let colour = service_version_colour(lane.service, lane.version);
+        let colour = service_version_colour(row.service, row.version);
         self.intervals.extend(phase.map(|phase| Interval {
-            lane: index,
+            row: index,
             colour,
             phase,
             start: at,
@@ -177,8 +175,8 @@ pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
         svg.text(inner.right(), inner.y + 12.0, small_style().right_aligned(), legend);
     }
 
-    let lane_height = (inner.height - 40.0) / lifetimes.lanes.len().max(1) as f64;
-    let left = if model.frame.view.services.len() > 1 && lane_height >= 12.0 { 56.0 } else { 0.0 };
+    let row_height = (inner.height - 40.0) / lifetimes.rows.len().max(1) as f64;
+    let left = if model.frame.view.services.len() > 1 && row_height >= 12.0 { 56.0 } else { 0.0 };
     let plot = Area::new(inner.x + left, inner.y + 20.0, inner.width - left, inner.height - 40.0);
     let scale = Scale::new(plot, (lifetimes.from, model.axis_end()));
     svg.line(
@@ -188,14 +186,14 @@ pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     scale.draw_default_axis(svg);
 
     if left > 0.0 {
-        for (index, lane) in lifetimes.lanes.iter().enumerate() {
-            let y = plot.y + lane_height * (index as f64 + 0.5) + 4.0;
+        for (index, row) in lifetimes.rows.iter().enumerate() {
+            let y = plot.y + row_height * (index as f64 + 0.5) + 4.0;
             draw_label(
                 svg,
                 (inner.x, y),
                 small_style(),
                 left - 4.0,
-                &model.frame.service_name(lane.service),
+                &model.frame.service_name(row.service),
             );
         }
     }
@@ -204,9 +202,8 @@ pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     for interval in lifetimes.intervals.iter().rev().take(INTERVALS_MAX) {
         let from = scale.x(interval.start);
         let to = scale.x(interval.end.unwrap_or(now));
-        let bar =
-            Area::new(from, plot.y + lane_height * interval.lane as f64, to - from, lane_height)
-                .inset(0.0, lane_height / 9.0);
+        let bar = Area::new(from, plot.y + row_height * interval.row as f64, to - from, row_height)
+            .inset(0.0, row_height / 9.0);
         draw_interval(svg, interval, bar);
     }
     svg.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Style::line(Colour::Text, 1.0));

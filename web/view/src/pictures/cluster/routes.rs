@@ -1,6 +1,6 @@
 //! The wires on which tasks travel: from the gateway to the leader, and on to the workers.
 //!
-//! A wire runs straight along a lane from the edge of the ring's area, and turns at most once to
+//! A wire runs straight from the edge of the ring's area, and turns at most once to
 //! reach its node. It takes the shortest route that stays clear of the other nodes.
 
 use super::geometry::{Track, distance, distance_to_segment, towards};
@@ -58,8 +58,8 @@ impl<'a> Routes<'a> {
     pub fn between_workers(&self, from: NodeId, to: NodeId) -> Option<Track> {
         let (start, end) = (self.workers?.port(from), self.workers?.port(to));
         let turn = |port| {
-            let (along, lane) = self.orient(port);
-            self.orient((along - BUS_GAP / 2.0, lane))
+            let (along, across) = self.orient(port);
+            self.orient((along - BUS_GAP / 2.0, across))
         };
         (start != end).then(|| Track::rounded(&[start, turn(start), turn(end), end]))
     }
@@ -125,8 +125,8 @@ impl<'a> Routes<'a> {
     ) -> Option<Track> {
         let Some(leader) = leader else {
             for port in ports {
-                let (along, lane) = self.orient(*port);
-                svg.polyline(&[*port, self.orient((along - LOOSE_END, lane))], loose_style());
+                let (along, across) = self.orient(*port);
+                svg.polyline(&[*port, self.orient((along - LOOSE_END, across))], loose_style());
             }
             return None;
         };
@@ -166,11 +166,11 @@ impl<'a> Routes<'a> {
 
     /// Returns the track along `trunk` and on to a worker's `port`.
     fn branch(&self, trunk: &[Point], port: Point) -> Track {
-        let (bus, trunk_lane) = self.orient(trunk[trunk.len() - 1]);
-        let (end, lane) = self.orient(port);
+        let (bus, trunk_across) = self.orient(trunk[trunk.len() - 1]);
+        let (end, across) = self.orient(port);
         // A step of a few pixels would look like a mistake.
-        let lane = if (lane - trunk_lane).abs() < 8.0 { trunk_lane } else { lane };
-        Track::rounded(&[trunk, &[self.orient((bus, lane)), self.orient((end, lane))]].concat())
+        let across = if (across - trunk_across).abs() < 8.0 { trunk_across } else { across };
+        Track::rounded(&[trunk, &[self.orient((bus, across)), self.orient((end, across))]].concat())
     }
 
     /// Returns the corners of the best route from the edge of a node's disc to the position `edge`
@@ -178,14 +178,15 @@ impl<'a> Routes<'a> {
     fn route(&self, node: ReplicaId, edge: f64) -> Vec<Point> {
         let ring = self.ring;
         let centre = ring.centre(node);
-        let (along, lane) = self.orient(centre);
-        let mut turns = vec![(edge, lane)];
+        let (along, across) = self.orient(centre);
+        let mut turns = vec![(edge, across)];
         if ring.centres.len() > 1 {
             let reach = ring.radius + 22.0;
             for side in [-reach, reach] {
-                turns.push((along, lane + side));
+                turns.push((along, across + side));
                 if (edge - along).abs() > 1.5 * reach {
-                    turns.push((along + (0.8 * reach).copysign(edge - along), lane + 0.75 * side));
+                    turns
+                        .push((along + (0.8 * reach).copysign(edge - along), across + 0.75 * side));
                 }
             }
             for index in 0..ring.centres.len() {
@@ -232,11 +233,11 @@ impl<'a> Routes<'a> {
             |peer: &Point| CLEARANCE - distance_to_segment(outset, ring.centre(node), *peer);
         let wires = others.map(closeness).fold(0.0, f64::max);
         let crown = intrusion(ring.crown(node).middle(), 0.2 * ring.radius);
-        // A lane must end on the gateway's card, clear of its corners.
+        // A wire must end on the gateway's card, clear of its corners.
         let card = self.layout.gateway.unwrap_or(ring.area).inset(10.0, 10.0);
-        let lane = self.orient(end).1;
-        let outside = (self.orient((card.x, card.y)).1 - lane)
-            .max(lane - self.orient((card.right(), card.bottom())).1);
+        let across = self.orient(end).1;
+        let outside = (self.orient((card.x, card.y)).1 - across)
+            .max(across - self.orient((card.right(), card.bottom())).1);
         let length = distance(start, corner) + distance(corner, end);
         length + 12.0 * wires + 100.0 * (discs + crown + outside.max(0.0))
     }

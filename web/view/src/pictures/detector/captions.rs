@@ -1,7 +1,7 @@
 //! The captions and the descriptions of failure detectors and of redundant services.
 
-use super::lanes::StateStyle;
 use super::model::{DetectionMethod, DetectorModel, is_down};
+use super::timelines::StateStyle;
 use super::units::{self, DAY};
 use crate::frame::Frame;
 use crate::numbers::{format_decimal, format_duration, format_seconds, format_trimmed};

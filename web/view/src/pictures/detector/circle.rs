@@ -2,8 +2,8 @@
 //! in SWIM and gossip the monitor is an ordinary member. A ring around a member fills as its
 //! timeout elapses.
 
-use super::lanes::{ALIVE, StateStyle};
 use super::model::{DetectionMethod, DetectorModel, is_down};
+use super::timelines::{ALIVE, StateStyle};
 use super::traffic::{self, Member, Message};
 use crate::drawing::{
     Point, draw_centred_label, draw_cross, draw_label, lerp, small_style, text_width,

@@ -3,7 +3,7 @@
 
 use super::circle::draw_heart;
 use super::model::DetectorModel;
-use super::{draw_title, lanes};
+use super::{draw_title, timelines};
 use crate::chart::Scale;
 use crate::drawing::{small_style, text_width};
 use crate::numbers::{format_seconds, format_trimmed};
@@ -66,8 +66,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     svg.text(inner.x - 6.0, y + 4.0, small_style().right_aligned(), &threshold);
     svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
 
-    // The same marks as on the workers' timelines (lanes).
-    lanes::draw_failure_marks(svg, canvas, model, scale);
+    // The same marks as on the workers' timelines.
+    timelines::draw_failure_marks(svg, canvas, model, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
     svg.polyline(&clip_curve(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
     svg.haloed_text(

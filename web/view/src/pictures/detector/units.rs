@@ -2,7 +2,7 @@
 //! recent history, and the availability with other numbers of spares.
 
 use super::draw_title;
-use super::lanes::{self, Lane, StateStyle};
+use super::timelines::{self, StateStyle, Timeline};
 use crate::chart::Scale;
 use crate::drawing::{draw_centred_label, draw_label, name_style, small_style, text_width};
 use crate::frame::Frame;
@@ -243,7 +243,7 @@ fn draw_unit(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     );
 }
 
-/// Draws the state timelines (lanes) of the service and its first units, over a period in which a
+/// Draws the state timelines of the service and its first units, over a period in which a
 /// few dozen failures are expected.
 pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let frame = canvas.frame;
@@ -253,21 +253,21 @@ pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         frame.view.metrics.resilience.as_ref().and_then(|view| view.policies.standby.as_ref());
     // Under some standby policies, a spare serves tasks even while it is not needed.
     let idle = if standby.is_some_and(|policy| policy.build().serves) { SERVING } else { SPARE };
-    let lane = |name: &str, state_style| Lane {
+    let timeline = |name: &str, state_style| Timeline {
         name: name.to_owned(),
         changes: vec![(Time::ZERO, state_style)],
     };
-    let unit_lane = |(index, unit): (u32, &Unit)| {
-        lane(&unit.worker.name, if index < redundancy.needed { SERVING } else { idle })
+    let unit_timeline = |(index, unit): (u32, &Unit)| {
+        timeline(&unit.worker.name, if index < redundancy.needed { SERVING } else { idle })
     };
-    let mut lanes: Vec<_> = [lane(canvas.translate(Text::DetectorService), UP)]
+    let mut timelines: Vec<_> = [timeline(canvas.translate(Text::DetectorService), UP)]
         .into_iter()
-        .chain((0..12).zip(&units).map(unit_lane))
+        .chain((0..12).zip(&units).map(unit_timeline))
         .collect();
 
     let trace = frame.trace();
     for event in recent_events::events_since(frame, &trace, Time::ZERO) {
-        // Lane 0 belongs to the service, and the units follow it.
+        // Timeline 0 belongs to the service, and the units follow it.
         let (index, state_style) = match event.kind {
             EventKind::NodeCrashed { node, .. } | EventKind::NodePaused { node } => {
                 (node.index() + 1, DOWN)
@@ -283,8 +283,8 @@ pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             },
             _ => continue,
         };
-        if let Some(lane) = lanes.get_mut(index) {
-            lane.changes.push((event.at, state_style));
+        if let Some(timeline) = timelines.get_mut(index) {
+            timeline.changes.push((event.at, state_style));
         }
     }
 
@@ -293,14 +293,14 @@ pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let from = Time(frame.view.now.0.saturating_sub(length))
         .max(recent_events::window_start(frame, &trace));
     let span = (from, if from == Time::ZERO { Time(length) } else { frame.view.now });
-    let body = lanes::draw_legend(
+    let body = timelines::draw_legend(
         svg,
         canvas,
         canvas.translate(Text::DetectorHistory),
         &[SERVING, SPARE, DOWN, OUTAGE],
         area,
     );
-    let scale = lanes::draw(svg, canvas, ("history", &lanes), span, body);
+    let scale = timelines::draw(svg, canvas, ("history", &timelines), span, body);
     if span.1.since(span.0).0 < 3 * DAY {
         scale.draw_default_axis(svg)
     } else {

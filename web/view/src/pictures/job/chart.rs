@@ -1,4 +1,4 @@
-//! The Gantt chart of a job, with a lane for each processor. The job's key metric and its
+//! The Gantt chart of a job, with a row for each processor. The job's key metric and its
 //! stragglers (slow tasks, which may race a speculative copy) are drawn beside or below it.
 
 use super::model::{JobModel, JobStructure, RunningTask};
@@ -23,23 +23,23 @@ use switchyard_api::view::{Health, Outcome, Span, TaskPhase, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const BARS_MAX: usize = 280;
-/// The maximum number of lanes for one node.
-const NODE_LANES_MAX: usize = 8;
-/// The maximum number of lanes in total.
-const LANES_MAX: usize = 64;
-const LANE_HEIGHT_MIN: f64 = 3.5;
-/// The width of the metrics beside the lanes.
+/// The maximum number of rows for one node.
+const NODE_ROWS_MAX: usize = 8;
+/// The maximum number of rows in total.
+const ROWS_MAX: usize = 64;
+const ROW_HEIGHT_MIN: f64 = 3.5;
+/// The width of the metrics beside the rows.
 const SIDEBAR_WIDTH: f64 = 260.0;
 const STRAGGLER_HEIGHT: f64 = 68.0;
 
-/// A run's model with its lanes, which both charts of a comparison read.
+/// A run's model with its rows, which both charts of a comparison read.
 pub struct Chart<'a> {
     pub model: JobModel<'a>,
-    lanes: OnceCell<Lanes>,
+    rows: OnceCell<Rows>,
 }
 
-struct Lanes {
-    /// The result of [`lane_offsets`].
+struct Rows {
+    /// The result of [`row_offsets`].
     offsets: Vec<usize>,
     recent: RecentBars,
     /// The ends of the time axis that the run has on its own.
@@ -48,18 +48,18 @@ struct Lanes {
 
 impl<'a> Chart<'a> {
     pub fn new(canvas: &Canvas<'a>) -> Self {
-        Self { model: JobModel::new(canvas.frame, canvas.lang), lanes: OnceCell::new() }
+        Self { model: JobModel::new(canvas.frame, canvas.lang), rows: OnceCell::new() }
     }
 
-    /// Returns the lanes that fit into `height`, which is the same for both charts of a comparison.
-    fn lanes(&self, height: f64) -> &Lanes {
-        self.lanes.get_or_init(|| {
+    /// Returns the rows that fit into `height`, which is the same for both charts of a comparison.
+    fn rows(&self, height: f64) -> &Rows {
+        self.rows.get_or_init(|| {
             let frame = self.model.frame;
-            let max_lanes = ((height / LANE_HEIGHT_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX);
-            let offsets = lane_offsets(&frame.view.workers, max_lanes);
+            let max_rows = ((height / ROW_HEIGHT_MIN) as usize).clamp(NODE_ROWS_MAX, ROWS_MAX);
+            let offsets = row_offsets(&frame.view.workers, max_rows);
             let recent = RecentBars::collect(frame, offsets.len() - 1, BARS_MAX);
             let window = recent.window(frame, expected_end(&self.model));
-            Lanes { offsets, recent, window }
+            Rows { offsets, recent, window }
         })
     }
 }
@@ -71,7 +71,7 @@ pub fn draw(svg: &mut SvgBuilder, chart: &Chart, other: Option<&Chart>, area: Ar
         draw_metrics(svg, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
     let workers = &model.frame.view.workers;
     let body = inner.split_top(inner.height - 18.0, 0.0).0;
-    let Lanes { offsets, recent, window } = chart.lanes(body.height);
+    let Rows { offsets, recent, window } = chart.rows(body.height);
     let shown = &workers[..offsets.len() - 1];
     let pitch = body.height / offsets[offsets.len() - 1].max(1) as f64;
 
@@ -86,16 +86,16 @@ pub fn draw(svg: &mut SvgBuilder, chart: &Chart, other: Option<&Chart>, area: Ar
         .min(0.32 * body.width);
     draw_label(svg, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &omitted_label);
 
-    let window = shared_window(*window, other.map(|other| other.lanes(body.height).window));
+    let window = shared_window(*window, other.map(|other| other.rows(body.height).window));
     let scale = Scale::new(body.split_left(left, 0.0).1, window);
-    let lane = |node: usize, lane: usize| {
-        let y = body.y + pitch * (offsets[node] + lane).min(offsets[node + 1] - 1) as f64;
+    let row_area = |node: usize, row: usize| {
+        let y = body.y + pitch * (offsets[node] + row).min(offsets[node + 1] - 1) as f64;
         Area { y, height: pitch, ..scale.area }.inset(0.0, (0.07 * pitch).max((pitch - 44.0) / 2.0))
     };
 
     for (node, (worker, name)) in shown.iter().zip(&names).enumerate() {
         let [top, bottom] =
-            [offsets[node], offsets[node + 1]].map(|lane| body.y + pitch * lane as f64);
+            [offsets[node], offsets[node + 1]].map(|row| body.y + pitch * row as f64);
         svg.line([body.x, bottom, body.right(), bottom], Style::line(Colour::Line, 1.0));
         let colour =
             if matches!(worker.health, Health::Up) { Colour::MutedText } else { Colour::Bad };
@@ -109,7 +109,7 @@ pub fn draw(svg: &mut SvgBuilder, chart: &Chart, other: Option<&Chart>, area: Ar
         );
     }
 
-    draw_bars(svg, model, recent, scale, lane);
+    draw_bars(svg, model, recent, scale, row_area);
     svg.line(
         [scale.x(recent.now), body.y - 3.0, scale.x(recent.now), body.bottom()],
         Style::line(Colour::Accent, 1.5),
@@ -117,16 +117,16 @@ pub fn draw(svg: &mut SvgBuilder, chart: &Chart, other: Option<&Chart>, area: Ar
     draw_time_labels(svg, scale, body.bottom(), recent.now, &axis_ticks(scale));
 }
 
-/// Returns the index of the first lane of each node that fits within `max_lanes`, followed by the
-/// total number of their lanes.
-fn lane_offsets(workers: &[WorkerView], max_lanes: usize) -> Vec<usize> {
-    let mut lane_count = 0;
+/// Returns the index of the first row of each node that fits within `max_rows`, followed by the
+/// total number of their rows.
+fn row_offsets(workers: &[WorkerView], max_rows: usize) -> Vec<usize> {
+    let mut row_count = 0;
     // Resource 0 is the CPU.
     let bottoms = workers.iter().map(|worker| {
-        lane_count += (worker.capacity[0].ceil() as usize).clamp(1, NODE_LANES_MAX);
-        lane_count
+        row_count += (worker.capacity[0].ceil() as usize).clamp(1, NODE_ROWS_MAX);
+        row_count
     });
-    [0].into_iter().chain(bottoms.take_while(|bottom| *bottom <= max_lanes)).collect()
+    [0].into_iter().chain(bottoms.take_while(|bottom| *bottom <= max_rows)).collect()
 }
 
 fn node_label(worker: &WorkerView) -> String {
@@ -146,7 +146,7 @@ fn expected_end(model: &JobModel) -> Time {
     let running = view
         .workers
         .iter()
-        .take(LANES_MAX)
+        .take(ROWS_MAX)
         .flat_map(|it| it.running.iter().map(|task| (it.id, task.id)));
     let ends = running.filter_map(|(node, task)| session.world().projected_end(node, task));
     let min_end = match model.structure {
@@ -258,15 +258,15 @@ fn draw_bars(
     model: &JobModel,
     recent: &RecentBars,
     scale: Scale,
-    lane: impl Fn(usize, usize) -> Area,
+    row_area: impl Fn(usize, usize) -> Area,
 ) {
     let session = model.frame.session();
     let mut bars = BarRenderer::default();
     let mut labelled = Vec::<Area>::new();
     // A bar is a stretch of either running or I/O.
     for bar in recent.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run) {
-        let lane = lane(bar.node.index(), bar.lane.into());
-        let Some(full_bar) = recent.area(scale, bar, lane) else { continue };
+        let row = row_area(bar.node.index(), bar.lane.into());
+        let Some(full_bar) = recent.area(scale, bar, row) else { continue };
         let input_fetch_width =
             scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - full_bar.x;
         let (fetching, area) = full_bar.split_left(input_fetch_width.min(full_bar.width), 0.0);
@@ -283,7 +283,7 @@ fn draw_bars(
             svg.hatch(area, 7.0, Style::line(colour, 1.0).opacity(0.45));
         }
 
-        // Tasks that need less than a processor share a lane, so label only one of them.
+        // Tasks that need less than a processor share a row, so label only one of them.
         if labelled.iter().any(|other| other.overlaps(full_bar.inset(0.5, 0.5))) {
             continue;
         }
@@ -296,14 +296,14 @@ fn draw_bars(
         );
 
         if is_running && let Some(end) = session.world().projected_end(bar.node, bar.task) {
-            let ahead =
-                Area { x: full_bar.right(), width: scale.x(end) - full_bar.right(), ..lane };
+            let projection =
+                Area { x: full_bar.right(), width: scale.x(end) - full_bar.right(), ..row };
             svg.rect(
-                ahead.inset(0.0, 0.5),
+                projection.inset(0.0, 0.5),
                 2.0,
                 Style::fill(colour).fill_opacity(0.07).with_outline(colour, 1.0).dash("4 3"),
             );
-            draw_projected_end(svg, model, bar, ahead, colour);
+            draw_projected_end(svg, model, bar, projection, colour);
         }
     }
     bars.finish(svg);
@@ -355,7 +355,7 @@ fn draw_projected_end(
     svg: &mut SvgBuilder,
     model: &JobModel,
     bar: &Span,
-    ahead: Area,
+    projection: Area,
     colour: Colour,
 ) {
     let mut runners = model
@@ -369,7 +369,7 @@ fn draw_projected_end(
     let end = duration_label(end.since(Time::ZERO));
     draw_centred_label(
         svg,
-        ahead,
+        projection,
         TextStyle::new(11.0, colour).bold(),
         &[&model.lang.translate_with(Text::JobWouldEnd, &[&end]), &end],
     );

@@ -11,7 +11,7 @@ use crate::pictures::gantt_helpers::duration_label;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// The maximum total number of boxes, edges, and lanes (the gaps through which edges cross a
+/// The maximum total number of boxes, edges, and channels (the gaps through which edges cross a
 /// level).
 const PARTS_MAX: usize = 400;
 /// The number of boxes up to which they are clickable.
@@ -19,7 +19,7 @@ const CLICKABLE_MAX: usize = 24;
 /// The sum of the two margins that [`LayeredLayout`] adds.
 const MARGINS: f64 = 16.0;
 /// The space reserved for an edge that crosses a level.
-const LANE_HEIGHT: u32 = 6;
+const CHANNEL_HEIGHT: u32 = 6;
 
 pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: Area) {
     let critical = model.lang.translate_with(
@@ -122,8 +122,9 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(LayeredLayout, Area)> 
                 .filter(|dependency| items[**dependency].layer < layer && layer < item.layer)
                 .count()
         };
-        let lanes = f64::from(LANE_HEIGHT) * items.iter().map(crossing_edges).sum::<usize>() as f64;
-        (area.height - lanes)
+        let channels =
+            f64::from(CHANNEL_HEIGHT) * items.iter().map(crossing_edges).sum::<usize>() as f64;
+        (area.height - channels)
             / items.iter().filter(|item| item.layer == layer).count().max(1) as f64
     };
     let pitch = (0..count).map(row_height).fold(64.0, f64::min);
@@ -138,7 +139,7 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(LayeredLayout, Area)> 
         cell: (box_width as u32, cell.height as u32),
         layer_gap: layer_gap as u32,
         gap,
-        lane: LANE_HEIGHT,
+        lane: CHANNEL_HEIGHT,
         rows: 1,
         is_vertical: false,
     };

@@ -246,6 +246,7 @@ fn lay_out(bars: &mut [Bar]) {
             }
             low = low.max(to);
         }
+
         let fitting_gap = gaps.iter().position(|(from, to)| to - from + EPSILON >= bar.processors);
         let mut remaining = bar.processors;
         bar.pieces.clear();

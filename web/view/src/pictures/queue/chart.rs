@@ -249,18 +249,19 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
     let runs = || recent.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
     let levels = Some(levels)
         .filter(|levels| *levels > 1 && strip.height >= ROW_HEIGHT_MIN * *levels as f64);
-    // A lane is a row of the strip: a queue level, or else a processor.
-    let lane =
+    // Each row of the strip is a queue level, or else a processor.
+    let row_of =
         |bar: &Span| levels.map_or(bar.lane.into(), |levels| model.level_of(bar).min(levels - 1));
-    let lanes = levels.unwrap_or_else(|| runs().map(|bar| lane(bar) + 1).max().unwrap_or(1).min(8));
+    let row_count =
+        levels.unwrap_or_else(|| runs().map(|bar| row_of(bar) + 1).max().unwrap_or(1).min(8));
 
     for level in 0..levels.unwrap_or(0) {
-        let row = strip.cell(level, [1, lanes], 1.0);
+        let row = strip.cell(level, [1, row_count], 1.0);
         svg.text(
             strip.x - 5.0,
             row.middle().1 + 4.0,
             small_style().right_aligned(),
-            &model.level_label(level, lanes),
+            &model.level_label(level, row_count),
         );
     }
     svg.rect(
@@ -270,8 +271,8 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
     );
 
     let mut times = Vec::new();
-    for (bar, lane) in runs().map(|bar| (bar, lane(bar))).filter(|(_, lane)| *lane < lanes) {
-        let Some(area) = recent.area(scale, bar, strip.cell(lane, [1, lanes], 1.0)) else {
+    for (bar, row) in runs().map(|bar| (bar, row_of(bar))).filter(|(_, row)| *row < row_count) {
+        let Some(area) = recent.area(scale, bar, strip.cell(row, [1, row_count], 1.0)) else {
             continue;
         };
         bars.add(svg, area, Style::fill(model.colour(bar.task, bar.class)));

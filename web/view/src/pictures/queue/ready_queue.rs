@@ -22,31 +22,31 @@ const HEADING_HEIGHT: f64 = 20.0;
 const RETURN_PATH_SPACE: f64 = 30.0;
 /// The height of the CPU and its arrow when they are drawn below the queue.
 const CPU_BELOW_HEIGHT: f64 = 76.0;
-/// The maximum number of full-size blocks over all lanes (rows of blocks).
+/// The maximum number of full-size blocks over all rows.
 const FULL_BLOCKS_MAX: usize = 18;
 /// The width of a block that is not drawn at full size.
 const COMPACT_WIDTH: f64 = 18.0;
 
 /// A row of task blocks: one level of the queue, or the tasks that are blocked on I/O.
-struct Lane<'a> {
+struct Row<'a> {
     title: String,
     subtitle: String,
     /// The tasks, each with the key by which the queue sorts it.
     entries: Vec<&'a KeyedTask<'a>>,
-    /// The number of tasks in the lane beyond those in `entries`.
+    /// The number of tasks in the row beyond those in `entries`.
     hidden: usize,
     is_io: bool,
 }
 
 /// Returns the height that the queue and the CPU take up on `canvas`.
 pub fn height(canvas: &Canvas, model: &Model) -> f64 {
-    let lanes = (model.level_rows(canvas.area.height) + usize::from(model.has_io)) as f64;
+    let rows = (model.level_rows(canvas.area.height) + usize::from(model.has_io)) as f64;
     let (preferred, share) = match (canvas.is_short(), canvas.is_narrow()) {
-        (true, _) => (HEADING_HEIGHT + (lanes * 40.0).max(66.0), 0.57),
-        (_, true) => (HEADING_HEIGHT + (lanes * 54.0).max(72.0) + CPU_BELOW_HEIGHT, 0.6),
+        (true, _) => (HEADING_HEIGHT + (rows * 40.0).max(66.0), 0.57),
+        (_, true) => (HEADING_HEIGHT + (rows * 54.0).max(72.0) + CPU_BELOW_HEIGHT, 0.6),
         _ => (
             HEADING_HEIGHT
-                + (lanes * 76.0).max(0.25 * canvas.area.height).max(100.0)
+                + (rows * 76.0).max(0.25 * canvas.area.height).max(100.0)
                 + RETURN_PATH_SPACE,
             0.56,
         ),
@@ -54,7 +54,7 @@ pub fn height(canvas: &Canvas, model: &Model) -> f64 {
     preferred.min(share * canvas.area.height)
 }
 
-/// Draws the lanes of the queue, the CPU and the arrows between them.
+/// Draws the rows of the queue, the CPU and the arrows between them.
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let is_large = !canvas.is_short() && !canvas.is_narrow();
     let is_cpu_below = !canvas.is_short() && canvas.is_narrow();
@@ -75,32 +75,32 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         if canvas.is_narrow() { area } else { Area { y: area.y, ..queue } },
     );
 
-    let lanes = lanes(canvas, model);
-    let lane_area = |lane: usize| {
-        let cell = queue.cell(lane, [1, lanes.len()], if is_large { 6.0 } else { 3.0 });
+    let rows = queue_rows(canvas, model);
+    let row_area = |row: usize| {
+        let cell = queue.cell(row, [1, rows.len()], if is_large { 6.0 } else { 3.0 });
         Area {
-            width: cell.width - if is_cpu_below && lanes[lane].is_io { 28.0 } else { 0.0 },
+            width: cell.width - if is_cpu_below && rows[row].is_io { 28.0 } else { 0.0 },
             ..cell
         }
     };
-    let next = lanes.iter().position(|lane| !lane.is_io && !lane.entries.is_empty());
-    for (number, lane) in lanes.iter().enumerate() {
+    let next = rows.iter().position(|row| !row.is_io && !row.entries.is_empty());
+    for (number, row) in rows.iter().enumerate() {
         let (fill, edge) = if next == Some(number) {
             (Colour::AccentTint, Colour::Accent)
         } else {
             (Colour::Panel, Colour::Line)
         };
         let style =
-            if lane.is_io { pending_style() } else { Style::fill(fill).with_outline(edge, 1.0) };
-        svg.rect(lane_area(number).inset(0.5, 0.5), 8.0, style);
-        let blocks_area = draw_title(svg, canvas, lane, lane_area(number));
-        draw_blocks(svg, canvas, model, lane, (blocks_area, FULL_BLOCKS_MAX / lanes.len()));
+            if row.is_io { pending_style() } else { Style::fill(fill).with_outline(edge, 1.0) };
+        svg.rect(row_area(number).inset(0.5, 0.5), 8.0, style);
+        let blocks_area = draw_title(svg, canvas, row, row_area(number));
+        draw_blocks(svg, canvas, model, row, (blocks_area, FULL_BLOCKS_MAX / rows.len()));
     }
 
     let colour = if next.is_some() { Colour::Accent } else { Colour::StrongLine };
     if is_cpu_below {
-        // The arrow starts at the lowest ready lane and passes the I/O lane.
-        let from = lane_area(lanes.len() - 1 - usize::from(model.has_io)).bottom();
+        // The arrow starts at the lowest ready row and passes the I/O row.
+        let from = row_area(rows.len() - 1 - usize::from(model.has_io)).bottom();
         draw_straight_arrow(
             svg,
             (queue.right() - 14.0, from),
@@ -108,7 +108,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
             colour,
         );
     } else {
-        let y = next.map_or(cpu.middle().1, |next| lane_area(next).middle().1);
+        let y = next.map_or(cpu.middle().1, |next| row_area(next).middle().1);
         draw_straight_arrow(
             svg,
             (queue.right(), y),
@@ -123,10 +123,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     }
 }
 
-fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
+fn queue_rows<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Row<'a>> {
     let count = model.level_rows(canvas.area.height);
     let policy = &canvas.frame.view.queue_policy;
-    let lane = |level: usize| {
+    let row = |level: usize| {
         let is_last = level + 1 == count;
         // `order.measure` is the unit of the queue's sort key. Only a multilevel queue has titled
         // levels.
@@ -149,12 +149,12 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
                 LevelDiscipline::Fcfs => "FCFS".to_owned(),
                 LevelDiscipline::Sjf => "SJF".to_owned(),
             };
-        Lane { title, subtitle: note, entries, hidden, is_io: false }
+        Row { title, subtitle: note, entries, hidden, is_io: false }
     };
 
-    let mut lanes: Vec<_> = (0..count).map(lane).collect();
+    let mut rows: Vec<_> = (0..count).map(row).collect();
     if model.has_io {
-        lanes.push(Lane {
+        rows.push(Row {
             title: "I/O".to_owned(),
             subtitle: canvas.translate(Text::QueueNotReady).to_owned(),
             entries: model.blocked.iter().collect(),
@@ -162,7 +162,7 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
             is_io: true,
         });
     }
-    lanes
+    rows
 }
 
 fn draw_heading(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
@@ -182,56 +182,56 @@ fn draw_heading(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area
     }
 }
 
-/// Draws the title of a lane and returns the area left for its blocks.
-fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) -> Area {
+/// Draws the title of a row and returns the area left for its blocks.
+fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, row: &Row, area: Area) -> Area {
     let inner = area.inset(8.0, (0.1 * area.height).min(8.0).max((area.height - 84.0) / 2.0));
-    if lane.title.is_empty() {
+    if row.title.is_empty() {
         return inner;
     }
     let width = if canvas.is_narrow() { 28.0 } else { 88.0 };
     let y = area.middle().1;
     let has_note = !canvas.is_narrow() && area.height >= 38.0;
     let style = if canvas.is_narrow() { heading_style() } else { name_style() };
-    draw_label(svg, (inner.x, y + if has_note { -2.0 } else { 5.0 }), style, width, &lane.title);
+    draw_label(svg, (inner.x, y + if has_note { -2.0 } else { 5.0 }), style, width, &row.title);
     draw_label(
         svg,
         (inner.x, y + 14.0),
         small_style(),
         width,
-        if has_note { &lane.subtitle } else { "" },
+        if has_note { &row.subtitle } else { "" },
     );
     inner.split_left(width, 2.0).1
 }
 
-/// Draws the tasks of a lane: up to `max_full` at full size with their keys, the following ones as
+/// Draws the tasks of a row: up to `max_full` at full size with their keys, the following ones as
 /// narrow blocks, and the rest as a count.
 fn draw_blocks(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
     model: &Model,
-    lane: &Lane,
+    row: &Row,
     (blocks_area, max_full): (Area, usize),
 ) {
     let height =
         if blocks_area.height >= 36.0 { blocks_area.height - 16.0 } else { blocks_area.height };
-    if lane.entries.is_empty() && lane.hidden == 0 {
+    if row.entries.is_empty() && row.hidden == 0 {
         let slot = Area::new(blocks_area.right() - 64.0, blocks_area.y, 64.0, blocks_area.height)
             .inset(0.0, 0.12 * blocks_area.height);
         svg.rect(slot, 5.0, pending_style());
         return draw_centred_label(svg, slot, small_style(), &[canvas.translate(Text::QueueEmpty)]);
     }
 
-    let widths = block_widths(canvas, model, lane, (blocks_area.width, max_full));
+    let widths = block_widths(canvas, model, row, (blocks_area.width, max_full));
     let mut x = blocks_area.right();
-    for (entry, width) in lane.entries.iter().zip(&widths) {
+    for (entry, width) in row.entries.iter().zip(&widths) {
         x -= width;
-        let value = if lane.is_io {
+        let value = if row.is_io {
             duration_label(Duration(entry.key as u64))
         } else {
             model.order.format_key(entry.task, entry.key)
         };
         // The flag beside an I/O device is set while the task is still queued for it.
-        let [long_label, value] = match lane.is_io.then(|| model.device(entry)) {
+        let [long_label, value] = match row.is_io.then(|| model.device(entry)) {
             None => [model.order.key_label(canvas.lang, &value), value],
             Some(None) => [canvas.translate_with(Text::QueueUntil, &[&value]), value],
             Some(Some((device, true))) => [
@@ -253,11 +253,11 @@ fn draw_blocks(
         });
     }
 
-    let rest = lane.entries.len() - widths.len() + lane.hidden;
+    let rest = row.entries.len() - widths.len() + row.hidden;
     if rest > 0 {
         keyed_group(
             svg,
-            &format!("more-{}", lane.title),
+            &format!("more-{}", row.title),
             (blocks_area.x, blocks_area.y + height / 2.0 + 4.0),
             |svg| {
                 draw_label(
@@ -272,11 +272,11 @@ fn draw_blocks(
     }
 }
 
-/// Returns the widths, including gaps, of the blocks of `lane` that fit into `max_width`.
+/// Returns the widths, including gaps, of the blocks of `row` that fit into `max_width`.
 fn block_widths(
     canvas: &Canvas,
     model: &Model,
-    lane: &Lane,
+    row: &Row,
     (max_width, max_full): (f64, usize),
 ) -> Vec<f64> {
     let sample = if matches!(model.order.measure, ScoreUnit::Priority) { "0" } else { "000.0 s" };
@@ -301,35 +301,35 @@ fn block_widths(
     let full = |entry: &&KeyedTask| {
         (pixels_per_second * entry.task.work.as_secs_f64()).min(widest).max(min_width)
     };
-    let mut widths: Vec<f64> = lane.entries.iter().take(max_full).map(full).collect();
+    let mut widths: Vec<f64> = row.entries.iter().take(max_full).map(full).collect();
 
     let sum: f64 = widths.iter().sum();
     let spare = max_width - min_width * widths.len() as f64;
-    if sum > max_width && spare >= 0.0 && widths.len() == lane.entries.len() {
+    if sum > max_width && spare >= 0.0 && widths.len() == row.entries.len() {
         return widths
             .iter()
             .map(|width| min_width + (width - min_width) * spare / (sum - max_width + spare))
             .collect();
     }
 
-    let compact_width = if max_width < COMPACT_WIDTH * lane.entries.len() as f64 + 2.0 * min_width {
+    let compact_width = if max_width < COMPACT_WIDTH * row.entries.len() as f64 + 2.0 * min_width {
         COMPACT_WIDTH / 2.0
     } else {
         COMPACT_WIDTH
     };
     let total_width = |widths: &[f64]| {
-        widths.iter().sum::<f64>() + compact_width * (lane.entries.len() - widths.len()) as f64
+        widths.iter().sum::<f64>() + compact_width * (row.entries.len() - widths.len()) as f64
     };
     while widths.len() > 1 && total_width(&widths) > max_width {
         widths.pop();
     }
 
-    let mut remaining = if total_width(&widths) > max_width || lane.hidden > 0 {
+    let mut remaining = if total_width(&widths) > max_width || row.hidden > 0 {
         max_width - 62.0
     } else {
         max_width + 0.5
     };
-    widths.resize(lane.entries.len(), compact_width);
+    widths.resize(row.entries.len(), compact_width);
     widths.retain(|width| {
         remaining -= width;
         remaining >= 0.0

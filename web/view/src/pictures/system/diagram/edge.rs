@@ -16,7 +16,7 @@ const THICKNESS_MIN: f64 = 2.0;
 /// The space that labels need on one side of a vertical edge.
 const SIDE_WIDTH: f64 = 96.0;
 /// The length from which a horizontal edge has its labels near the callee.
-const LONG_LANE: f64 = 230.0;
+const LONG_CHANNEL: f64 = 230.0;
 
 /// Draws the area in which a click selects the edge, which is visible if it is selected.
 pub(super) fn draw_target(
@@ -128,14 +128,18 @@ fn band_style(colour: Colour, thickness: f64) -> Style {
 
 /// Draws the pool of connections on a horizontal edge, and returns its height.
 fn draw_pool(svg: &mut SvgBuilder, form: Form, route: &Route, flow: &Flow) -> f64 {
-    let lane = route.labels;
-    let label = flow.pool.fitted(12.0, lane.width - 34.0);
+    let channel = route.labels;
+    let label = flow.pool.fitted(12.0, channel.width - 34.0);
     if label.is_empty() {
         return 0.0;
     }
     let height = form.pick(22.0, 18.0);
-    let area =
-        Area::new(lane.x + 8.0, route.points[1].1 - height / 2.0, label.width(12.0) + 16.0, height);
+    let area = Area::new(
+        channel.x + 8.0,
+        route.points[1].1 - height / 2.0,
+        label.width(12.0) + 16.0,
+        height,
+    );
     svg.rect(area, height / 2.0, Style::fill(Colour::Panel).with_outline(flow.pool_colour, 1.0));
     let (x, y) = area.middle();
     label.draw(svg, (x, y + 4.3), Anchor::Middle, 12.0, area.width);
@@ -146,22 +150,22 @@ fn draw_pool(svg: &mut SvgBuilder, form: Form, route: &Route, flow: &Flow) -> f6
 fn draw_labels_around(
     svg: &mut SvgBuilder,
     form: Form,
-    lane: Area,
+    channel: Area,
     [top, bottom]: [f64; 2],
     flow: &Flow,
 ) {
     let size = form.font_size();
     let margin = form.pick(10.0, 5.0);
-    let width = lane.width - margin - 2.0;
-    let is_long = lane.width >= LONG_LANE;
+    let width = channel.width - margin - 2.0;
+    let is_long = channel.width >= LONG_CHANNEL;
     let (x, anchor) = if is_long {
-        (lane.right() - margin, Anchor::End)
+        (channel.right() - margin, Anchor::End)
     } else {
-        (lane.x + margin, Anchor::Start)
+        (channel.x + margin, Anchor::Start)
     };
     let mut draw = |label: &Label, y: f64| label.draw(svg, (x, y), anchor, size, width);
     let y = top - form.pick(6.0, 4.0);
-    let has_second_line = y - LINE_HEIGHT - 0.72 * size >= lane.y;
+    let has_second_line = y - LINE_HEIGHT - 0.72 * size >= channel.y;
     if has_second_line && !is_long && !flow.retries.label.is_empty() {
         draw(&flow.requests.label, y - LINE_HEIGHT);
         draw(&flow.retries.label, y);
@@ -169,18 +173,18 @@ fn draw_labels_around(
         draw(&flow.tries(), y);
     }
     let below = if flow.failures.label.is_empty() { &flow.manner } else { &flow.failures.label };
-    draw(below, (bottom + LINE_HEIGHT).min(lane.bottom() - 2.0));
+    draw(below, (bottom + LINE_HEIGHT).min(channel.bottom() - 2.0));
 }
 
 /// Draws the labels on one or both sides of vertical arrows that span `left` to `right`.
-fn draw_labels_beside(svg: &mut SvgBuilder, lane: Area, [left, right]: [f64; 2], flow: &Flow) {
-    let max_lines = (lane.height / LINE_HEIGHT) as usize;
-    let left = (left - 7.0, Anchor::End, left - lane.x - 8.0);
-    let right = (right + 6.0, Anchor::Start, lane.right() - right - 7.0);
+fn draw_labels_beside(svg: &mut SvgBuilder, channel: Area, [left, right]: [f64; 2], flow: &Flow) {
+    let max_lines = (channel.height / LINE_HEIGHT) as usize;
+    let left = (left - 7.0, Anchor::End, left - channel.x - 8.0);
+    let right = (right + 6.0, Anchor::Start, channel.right() - right - 7.0);
     let mut draw = |(x, anchor, width): (f64, Anchor, f64), labels: &[&Label]| {
         let shown =
             labels.iter().filter(|label| !label.fitted(12.0, width).is_empty()).take(max_lines);
-        let mut y = lane.middle().1 - LINE_HEIGHT * shown.clone().count() as f64 / 2.0 + 11.5;
+        let mut y = channel.middle().1 - LINE_HEIGHT * shown.clone().count() as f64 / 2.0 + 11.5;
         for label in shown {
             label.draw(svg, (x, y), anchor, 12.0, width);
             y += LINE_HEIGHT;

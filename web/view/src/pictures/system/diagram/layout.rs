@@ -1,9 +1,9 @@
 //! The positions of the cards and edges of a system's diagram.
 //!
 //! Layers of cards alternate with gaps. Lengths are measured along the calls, and breadths across
-//! them. Each edge has a straight lane through all layers between its cards, which also holds its
-//! labels. A card moves and grows to meet its lanes. Where it cannot, the edge bends in a strip
-//! between two layers, which has neither cards nor labels.
+//! them. Each edge has a straight channel through all layers between its cards, which also holds
+//! its labels. A card moves and grows to meet its channels. Where it cannot, the edge bends in a
+//! strip between two layers, which has neither cards nor labels.
 
 use super::graph::{CardKind, Form, Graph, Link};
 use super::packing::{Interval, Slot, share_evenly, share_greedily};
@@ -15,11 +15,11 @@ use switchyard_diagram::svg::Area;
 const BEND_LENGTH: f64 = 32.0;
 /// The distance that an edge keeps from the corners of a card.
 const CORNER_MARGIN: f64 = 20.0;
-/// The maximum height that a card gains to meet its lanes.
+/// The maximum height that a card gains to meet its channels.
 const CARD_GROWTH_MAX: f64 = 100.0;
-/// The width from which a vertical lane has labels on both sides.
+/// The width from which a vertical channel has labels on both sides.
 const TWO_SIDED_WIDTH: f64 = 260.0;
-/// The width that the lanes of a list leave to its cards.
+/// The width that the channels of a list leave to its cards.
 const LIST_CARD_WIDTH_MIN: f64 = 200.0;
 
 #[derive(Debug, PartialEq)]
@@ -37,11 +37,11 @@ pub(super) struct Layout {
 
 #[derive(Debug, PartialEq)]
 pub(super) struct Route {
-    /// The points (along, across) on the caller, at both ends of the lane, and on the callee.
+    /// The points (along, across) on the caller, at both ends of the channel, and on the callee.
     pub points: [Point; 4],
-    /// The part of the lane that holds the labels. No other edge enters it.
+    /// The part of the channel that holds the labels. No other edge enters it.
     pub labels: Area,
-    /// Whether the lane has space for a pool of connections.
+    /// Whether the channel has space for a pool of connections.
     pub has_pool: bool,
 }
 
@@ -57,13 +57,15 @@ impl Layout {
         let (layers, length) = planner.layers(&breadths);
         let card = |node| planner.area(layers[planner.layer(node)], breadths.cards[node]);
         let route = |link| planner.route(link, &breadths, &layers);
-        let lanes = graph.links.iter().map(|link| planner.lane_breadth(link));
+        let channels = graph.links.iter().map(|link| planner.channel_breadth(link));
         Self {
             form,
             size: orient(form, (length, breadths.total)).into(),
             cards: (0..graph.nodes.len()).map(card).collect(),
             routes: (0..graph.links.len()).map(route).collect(),
-            thickness_max: lanes.map(|lane| lane / 4.0).fold(form.pick(19.0, 12.0), f64::min),
+            thickness_max: channels
+                .map(|channel| channel / 4.0)
+                .fold(form.pick(19.0, 12.0), f64::min),
         }
     }
 }
@@ -76,8 +78,8 @@ pub(super) fn orient(form: Form, (along, across): Point) -> Point {
 /// The positions of all parts across the calls.
 struct Breadths {
     cards: Vec<Interval>,
-    lanes: Vec<Interval>,
-    /// The position of each edge within its lane.
+    channels: Vec<Interval>,
+    /// The position of each edge within its channel.
     axes: Vec<f64>,
     total: f64,
 }
@@ -95,8 +97,8 @@ impl Planner<'_> {
         2 * self.ranks[node]
     }
 
-    /// Returns the first and the last layer of the lane of `link`.
-    fn lane_layers(&self, link: &Link) -> (usize, usize) {
+    /// Returns the first and the last layer of the channel of `link`.
+    fn channel_layers(&self, link: &Link) -> (usize, usize) {
         (self.layer(link.from) + 1, self.layer(link.to) - 1)
     }
 
@@ -109,7 +111,7 @@ impl Planner<'_> {
         if self.form.is_vertical() { node.min_width(self.form) } else { node.min_height(self.form) }
     }
 
-    fn lane_breadth(&self, link: &Link) -> f64 {
+    fn channel_breadth(&self, link: &Link) -> f64 {
         match self.form {
             Form::List => {
                 let passing = self.graph.links.iter().filter(|link| self.skips_cards(link)).count();
@@ -124,8 +126,8 @@ impl Planner<'_> {
         }
     }
 
-    /// Returns the distance of a horizontal edge above the middle of its lane. A long edge has only
-    /// one line of labels above it, and needs more space for the failures below.
+    /// Returns the distance of a horizontal edge above the middle of its channel. A long edge has
+    /// only one line of labels above it, and needs more space for the failures below.
     fn lift(&self, link: &Link) -> f64 {
         if self.skips_cards(link) && !link.is_minor { 4.0 } else { 0.0 }
     }
@@ -140,9 +142,9 @@ impl Planner<'_> {
             slots.push(Slot { first_layer: layer, last_layer: layer, breadth, is_card: true });
         }
         for link in links {
-            let (first_layer, last_layer) = self.lane_layers(link);
-            let mut breadth = self.lane_breadth(link);
-            // A card's only lane is as broad as the card, so that the two line up.
+            let (first_layer, last_layer) = self.channel_layers(link);
+            let mut breadth = self.channel_breadth(link);
+            // A card's only channel is as broad as the card, so that the two line up.
             let is_only = links.iter().filter(|other| other.to == link.to).count() == 1;
             if is_only && self.form != Form::List {
                 breadth = breadth.max(self.card_breadth(link.to));
@@ -186,36 +188,41 @@ impl Planner<'_> {
             _ => share_evenly(&slots, &order, 0.0),
         };
 
-        let lanes = cards.split_off(nodes.len());
-        let axes: Vec<f64> =
-            links.iter().zip(&lanes).map(|(link, lane)| self.axis(link, *lane, &cards)).collect();
+        let channels = cards.split_off(nodes.len());
+        let axes: Vec<f64> = links
+            .iter()
+            .zip(&channels)
+            .map(|(link, channel)| self.axis(link, *channel, &cards))
+            .collect();
         if !self.form.is_vertical() {
             for (node, cell) in cards.iter_mut().enumerate() {
-                *cell = self.meet_lanes(node, *cell, &axes);
+                *cell = self.meet_channels(node, *cell, &axes);
             }
         }
-        Breadths { cards, lanes, axes, total }
+        Breadths { cards, channels, axes, total }
     }
 
-    /// Returns the position of an edge in its `lane`, if possible within the `cells` of both cards.
-    fn axis(&self, link: &Link, lane: Interval, cells: &[Interval]) -> f64 {
+    /// Returns the position of an edge in its `channel`, if possible within the `cells` of both
+    /// cards.
+    fn axis(&self, link: &Link, channel: Interval, cells: &[Interval]) -> f64 {
         let common = cells[link.from].intersection(cells[link.to]);
-        let breadth = self.lane_breadth(link);
+        let breadth = self.channel_breadth(link);
         if !self.form.is_vertical() {
-            return lane.nearest(common.middle(), breadth / 2.0) - self.lift(link);
+            return channel.nearest(common.middle(), breadth / 2.0) - self.lift(link);
         }
-        let straight = common.intersection(lane);
+        let straight = common.intersection(channel);
         if straight.length() >= TWO_SIDED_WIDTH {
             return straight.middle();
         }
         // The arrow of failures and the labels are on the right.
         let margin = (breadth / 4.0).min(12.0);
-        let allowed = Interval { start: lane.start + margin, end: lane.end - breadth + margin };
+        let allowed =
+            Interval { start: channel.start + margin, end: channel.end - breadth + margin };
         allowed.nearest(common.start + CORNER_MARGIN, 0.0)
     }
 
     /// Returns the part of its `cell` in which a card best covers the `axes` of its edges.
-    fn meet_lanes(&self, node: usize, cell: Interval, axes: &[f64]) -> Interval {
+    fn meet_channels(&self, node: usize, cell: Interval, axes: &[f64]) -> Interval {
         let mut reach = Interval { start: cell.end, end: cell.start };
         for (link, axis) in self.graph.links.iter().zip(axes) {
             if link.from == node || link.to == node {
@@ -236,7 +243,7 @@ impl Planner<'_> {
         let link = &self.graph.links[index];
         let axis = breadths.axes[index];
         // An edge comes somewhat closer to a corner rather than bend by a few pixels.
-        let margin = (self.lane_breadth(link) / 2.0).min(12.0);
+        let margin = (self.channel_breadth(link) / 2.0).min(12.0);
         [link.from, link.to].map(|node| {
             let card = breadths.cards[node];
             if card.nearest(axis, margin) == axis {
@@ -277,7 +284,7 @@ impl Planner<'_> {
             growths[layer] = if node.kind == CardKind::Clients { 0.0 } else { 56.0 };
         }
         for (index, link) in self.graph.links.iter().enumerate() {
-            let (first, last) = self.lane_layers(link);
+            let (first, last) = self.channel_layers(link);
             lengths[last] = lengths[last].max(self.gap_length(link));
             growths[last] = 100.0;
             for (port, layer) in self.ports(index, breadths).into_iter().zip([first, last + 1]) {
@@ -302,7 +309,7 @@ impl Planner<'_> {
 
     fn route(&self, index: usize, breadths: &Breadths, layers: &[Interval]) -> Route {
         let link = &self.graph.links[index];
-        let (first, last) = self.lane_layers(link);
+        let (first, last) = self.channel_layers(link);
         let axis = breadths.axes[index];
         let [from, to] = self.ports(index, breadths);
         let points = [
@@ -311,20 +318,22 @@ impl Planner<'_> {
             (layers[last].end, axis),
             (layers[last + 1].start, to),
         ];
-        let lane = breadths.lanes[index];
+        let channel = breadths.channels[index];
         let unbroken = longest_unbroken(&layers[first..=last]);
         let labels = match self.form {
-            Form::Rows => self.area(unbroken, lane),
+            Form::Rows => self.area(unbroken, channel),
             Form::List => {
-                // The lanes are too narrow for labels, which use the space above the callee.
-                let lanes = self.graph.links.iter().zip(&breadths.lanes);
+                // The channels are too narrow for labels, which use the space above the callee.
+                let channels = self.graph.links.iter().zip(&breadths.channels);
                 let earlier =
-                    lanes.filter(|(other, cell)| other.to == link.to && cell.end < lane.end);
+                    channels.filter(|(other, cell)| other.to == link.to && cell.end < channel.end);
                 let start = earlier.map(|(_, cell)| cell.end).fold(0.0, f64::max);
-                self.area(layers[last], Interval { start, ..lane })
+                self.area(layers[last], Interval { start, ..channel })
             }
-            _ => self
-                .area(unbroken, Interval::around(axis + self.lift(link), self.lane_breadth(link))),
+            _ => self.area(
+                unbroken,
+                Interval::around(axis + self.lift(link), self.channel_breadth(link)),
+            ),
         };
         Route { points, labels, has_pool: link.has_pool }
     }

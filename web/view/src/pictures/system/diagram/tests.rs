@@ -215,7 +215,7 @@ fn words(frame: &Frame, part: ClickAction) -> String {
     texts.map(|(text, ..)| text + " ").collect()
 }
 
-/// Returns the texts that overlap, are cut short, or leave their card or lane.
+/// Returns the texts that overlap, are cut short, or leave their card or channel.
 fn text_errors(diagram: &SystemDiagram, canvas: &Canvas) -> Vec<String> {
     let SystemDiagram { graph, layout } = diagram;
     let mut errors = render(diagram, canvas).layout_errors(diagram.size());

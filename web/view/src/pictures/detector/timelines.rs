@@ -15,8 +15,7 @@ use switchyard_api::policy_internals::Status;
 use switchyard_api::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// The maximum number of intervals drawn in a lane (one row of a timeline). Earlier ones are left
-/// blank.
+/// The maximum number of intervals drawn in a timeline. Earlier ones are left blank.
 const INTERVALS_MAX: usize = 40;
 
 /// The appearance of a state.
@@ -73,34 +72,38 @@ impl StateStyle {
     }
 }
 
-pub struct Lane {
+pub struct Timeline {
     pub name: String,
     /// The state changes in chronological order. Each state lasts until the next, and the last one
     /// until now.
     pub changes: Vec<(Time, StateStyle)>,
 }
 
-/// Draws as many lanes as fit, leaving 20 pixels below them for an axis.
+/// Draws as many timelines as fit, leaving 20 pixels below them for an axis.
 pub fn draw(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    (key, lanes): (&str, &[Lane]),
+    (key, timelines): (&str, &[Timeline]),
     span: (Time, Time),
     area: Area,
 ) -> Scale {
     let bold = TextStyle::new(12.0, Colour::Text).bold();
     let height = (area.height - 20.0).max(12.0);
-    let lanes = &lanes[..lanes.len().min((height / 11.5) as usize)];
-    let left =
-        lanes.iter().map(|lane| text_width(bold, &lane.name)).fold(0.0, f64::max).min(80.0) + 8.0;
+    let timelines = &timelines[..timelines.len().min((height / 11.5) as usize)];
+    let left = timelines
+        .iter()
+        .map(|timeline| text_width(bold, &timeline.name))
+        .fold(0.0, f64::max)
+        .min(80.0)
+        + 8.0;
     let scale = Scale::new(Area::new(area.x + left, area.y, area.width - left, height), span);
-    for (index, lane) in lanes.iter().enumerate() {
-        let row = scale.area.cell(index, [1, lanes.len()], 0.0);
+    for (index, timeline) in timelines.iter().enumerate() {
+        let row = scale.area.cell(index, [1, timelines.len()], 0.0);
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
-        draw_label(svg, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
+        draw_label(svg, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &timeline.name);
         svg.rect(row, 2.0, Style::fill(Colour::Line).fill_opacity(0.3));
         keyed_group(svg, &format!("{key}-{index}"), (0.0, 0.0), |svg| {
-            draw_intervals(svg, canvas, lane, scale, row)
+            draw_intervals(svg, canvas, timeline, scale, row)
         });
     }
     let x = scale.x(canvas.frame.view.now);
@@ -110,9 +113,15 @@ pub fn draw(
     scale
 }
 
-fn draw_intervals(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, row: Area) {
-    let ends = lane.changes.iter().skip(1).map(|(at, _)| *at).chain([canvas.frame.view.now]);
-    let intervals = lane
+fn draw_intervals(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    timeline: &Timeline,
+    scale: Scale,
+    row: Area,
+) {
+    let ends = timeline.changes.iter().skip(1).map(|(at, _)| *at).chain([canvas.frame.view.now]);
+    let intervals = timeline
         .changes
         .iter()
         .zip(ends)
@@ -218,7 +227,7 @@ pub fn draw_failure_marks(
 pub fn draw_opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     let world = canvas.frame.world();
     let now = canvas.frame.view.now;
-    let lane = |member: Option<&WorkerView>| {
+    let timeline = |member: Option<&WorkerView>| {
         let opinion = world
             .membership_opinion(member.map(|worker| worker.id), model.focused_worker.id)
             .unwrap_or_default();
@@ -229,18 +238,18 @@ pub fn draw_opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
         let name = member
             .map_or(canvas.translate(Text::DetectorMonitor), |worker| &worker.name)
             .to_owned();
-        Lane { name, changes: [(Time::ZERO, ALIVE)].into_iter().chain(changes).collect() }
+        Timeline { name, changes: [(Time::ZERO, ALIVE)].into_iter().chain(changes).collect() }
     };
     let others = model
         .drawn_workers
         .iter()
         .filter(|worker| worker.id != model.focused_worker.id)
         .map(|worker| Some(*worker));
-    let lanes: Vec<_> = [None].into_iter().chain(others).map(lane).collect();
+    let timelines: Vec<_> = [None].into_iter().chain(others).map(timeline).collect();
 
-    let last = lanes
+    let last = timelines
         .iter()
-        .filter_map(|lane| lane.changes.last())
+        .filter_map(|timeline| timeline.changes.last())
         .map(|&(at, state_style)| if state_style == DEAD { at } else { now });
     let end = (last.max().unwrap_or(now) + model.periods(3)).min(now) + model.period;
     let fault = model
@@ -252,7 +261,7 @@ pub fn draw_opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
     let name = Font::bold(13.0).truncate(&model.focused_worker.name, 80.0);
     let body = draw_title(svg, area, &canvas.translate_with(Text::DetectorOpinions, &[&name]));
     let span = (from, end.max(from + model.periods(14)));
-    let scale = draw(svg, canvas, ("opinions", &lanes), span, body.split_top(16.0, 0.0).1);
+    let scale = draw(svg, canvas, ("opinions", &timelines), span, body.split_top(16.0, 0.0).1);
     scale.draw_default_axis(svg);
     draw_failure_marks(svg, canvas, model, scale);
 }
@@ -265,7 +274,7 @@ pub fn draw_verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
 
     let frame = canvas.frame;
     let start = recent_events::window_start(canvas.frame, &canvas.frame.trace());
-    let lane = |worker: &&WorkerView| {
+    let timeline = |worker: &&WorkerView| {
         let faults = model
             .faults
             .iter()
@@ -298,9 +307,9 @@ pub fn draw_verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
                 changes.push((at, StateStyle::of_verdict(state[IS_DOWN], state[IS_DECLARED_DEAD])));
             }
         }
-        Lane { name: worker.name.clone(), changes }
+        Timeline { name: worker.name.clone(), changes }
     };
-    let lanes: Vec<_> = model.drawn_workers.iter().map(lane).collect();
+    let timelines: Vec<_> = model.drawn_workers.iter().map(timeline).collect();
 
     let body = draw_legend(
         svg,
@@ -317,5 +326,5 @@ pub fn draw_verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
             frame.view.until
         },
     );
-    draw(svg, canvas, ("verdicts", &lanes), span, body).draw_default_axis(svg);
+    draw(svg, canvas, ("verdicts", &timelines), span, body).draw_default_axis(svg);
 }
