@@ -168,6 +168,21 @@ fn renaming_a_class_renames_the_keys_that_refer_to_it() {
 }
 
 #[test]
+fn renaming_a_class_leaves_another_group_with_the_same_prefix() {
+    let text = "version: 1
+until: 2s
+nodes: [{name: db}, {name: db2}]
+workload:
+  - {class: db, nodes: [db], arrivals: {poisson: {rate: 1}}, service: {fixed: 1ms}}
+  - {class: db2, nodes: [db2], arrivals: {poisson: {rate: 1}}, service: {fixed: 1ms}}";
+    let config = RunConfig::parse(text).unwrap();
+
+    let renamed = apply_edit(&config, &Edit::Rename(0, "store".to_owned())).unwrap();
+    assert_eq!(renamed.scenario.workload[0].nodes, ["store"]);
+    assert_eq!(renamed.scenario.workload[1].nodes, ["db2"]);
+}
+
+#[test]
 fn a_tier_in_front_takes_over_the_table_of_rates() {
     let config = RunConfig::parse(LOOK_ASIDE).unwrap();
     let edited = apply_edit(&config, &Edit::AddUpstream(0)).unwrap();

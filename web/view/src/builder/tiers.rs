@@ -204,12 +204,16 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
         scenario.autoscale = Some(Shared::from(autoscale));
     }
 
+    let index_before = scenario.node_index();
     let Some(spec) = scenario.nodes.iter_mut().find(|spec| spec.name.as_ref() == Some(&old)) else {
         return;
     };
     spec.name = Some(new.to_owned());
+    // A name such as `db2` may belong to another group than `db`.
+    let members = index_before.select(&old);
     let is_member = |name: &str| {
         name.strip_prefix(&old).is_some_and(|rest| rest.bytes().all(|b| b.is_ascii_digit()))
+            && index_before.select(name).iter().all(|worker| members.contains(worker))
     };
     let source_selectors = scenario
         .workload
