@@ -197,16 +197,14 @@ impl CaptionContext<'_> {
     }
 
     fn fault_caption(&self) -> Option<StageCaption> {
-        let (worker, state) = self
-            .frame
-            .view
-            .workers
-            .iter()
-            .find_map(|worker| Some((worker, fault_label(worker)?)))?;
         let tier = self.tier;
-        if !tier.nodes.contains(&worker.id) {
-            return None;
-        }
+        let (worker, state) = tier.nodes.iter().find_map(|node| {
+            let worker = self.frame.worker(*node)?;
+            match fault_label(worker)? {
+                Text::Removed => None,
+                state => Some((worker, state)),
+            }
+        })?;
 
         let name = truncate_name(&worker.name);
         let state = self.lang.translate(state);
@@ -215,8 +213,7 @@ impl CaptionContext<'_> {
             0 => self.fill(Text::RequestsCaptionFaultQueue, &[&name, &state]),
             _ => self.fill(Text::RequestsCaptionFaultBackoff, &[&name, &state]),
         };
-        (state != self.lang.translate(Text::Removed))
-            .then(|| StageCaption { text: sentence, detail: self.goodput() })
+        Some(StageCaption { text: sentence, detail: self.goodput() })
     }
 
     /// Returns a caption about work wasted on attempts that their clients have abandoned.

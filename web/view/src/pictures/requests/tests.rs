@@ -216,3 +216,15 @@ fn each_knob_changes_the_result() {
         );
     }
 }
+
+#[test]
+fn a_removed_worker_does_not_hide_the_fault_of_another() {
+    let text = "version: 1
+until: 9s
+nodes: [{count: 3}]
+workload: [{arrivals: {poisson: {rate: 5}}, service: {fixed: 10ms}}]
+policies: {client: {timeout: 1s}}
+script: [{at: 1s, remove_node: w1}, {at: 2s, pause: w2}]";
+    let caption = (PICTURE.caption)(&frame_at(&mut player(text), 5_000), Lang::En).text;
+    assert!(caption.starts_with("w2 is paused"), "{caption}");
+}
