@@ -214,6 +214,7 @@ mod tests {
                     .expect("the scenario is valid");
             player.seek(Time::NEVER);
             let frame = player.frame();
+
             let next_event_seq = frame.view.next;
             for lang in [Lang::En, Lang::Zh] {
                 assert!(injected_bug_description(&frame.view, lang).is_some());
@@ -225,6 +226,7 @@ mod tests {
                     assert!(!is_malformed, "{}: {description}", mistake.key);
                 }
             }
+
             let vocabulary = Vocabulary::from_view(&frame.view, Lang::Zh);
             assert!(
                 frame.view.control.iter().all(|node| !vocabulary.role_label(node).is_ascii()),

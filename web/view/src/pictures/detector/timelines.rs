@@ -97,6 +97,7 @@ pub fn draw(
         .min(80.0)
         + 8.0;
     let scale = Scale::new(Area::new(area.x + left, area.y, area.width - left, height), span);
+
     for (index, timeline) in timelines.iter().enumerate() {
         let row = scale.area.cell(index, [1, timelines.len()], 0.0);
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
@@ -106,6 +107,7 @@ pub fn draw(
             draw_intervals(svg, canvas, timeline, scale, row)
         });
     }
+
     let x = scale.x(canvas.frame.view.now);
     if canvas.frame.view.now <= span.1 {
         svg.line([x, area.y, x, scale.area.bottom()], Style::line(Colour::Accent, 1.5));
@@ -127,6 +129,7 @@ fn draw_intervals(
         .zip(ends)
         .filter(|((from, _), to)| *to > scale.span.0 && *from < scale.span.1);
     let intervals: Vec<_> = intervals.collect();
+
     // Draw solid intervals last, because very short ones are widened.
     for is_solid in [false, true] {
         for ((from, state_style), to) in intervals

@@ -318,6 +318,7 @@ impl Planner<'_> {
             (layers[last].end, axis),
             (layers[last + 1].start, to),
         ];
+
         let channel = breadths.channels[index];
         let unbroken = longest_unbroken(&layers[first..=last]);
         let labels = match self.form {
