@@ -151,11 +151,13 @@ impl Component for App {
         let mut ui =
             Ui { lang: Lang::from_tag(&lang), theme, layout: Layout::load(), ..Ui::default() };
         select_language(ui.lang);
+
         let (mut player, embedding) = embedding::initial_player(&mut ui).unwrap_or_else(|| {
             (command_handling::initial_playground_player(&mut ui), Embedding::default())
         });
         // The address of an embedded page may name another language.
         select_language(ui.lang);
+
         if ui.embed.is_none() && browser::prefers_reduced_motion() {
             player.set_playing(false);
         }
@@ -165,10 +167,12 @@ impl Component for App {
             ui.presentation.is_some(),
         );
         knob::set_up_lookahead(&mut player, &ui);
+
         let frame = player.frame();
         let embedded = ui.embed.is_some();
         let mut knob_comparison = KnobComparison::default();
         knob_comparison.update(&frame, ui.knob.as_ref(), ui.base_builtin_key(), ui.lang);
+
         let app = Self {
             frame,
             knob_comparison,
@@ -208,6 +212,7 @@ impl Component for App {
         if panic_report::has_panicked() {
             return false;
         }
+
         match msg {
             // Yew yields after a long update, and then runs new messages before `rendered`, which
             // paints. A series of long ticks would therefore keep the old pictures on screen.
@@ -291,6 +296,7 @@ impl Component for App {
             }
             Msg::FromSweepWorker(message) => self.on_sweep_message(message),
         }
+
         self.settle_picture();
         self.render_start_ms = browser::now_ms();
         let branch = self.frame.branch;
@@ -305,6 +311,7 @@ impl Component for App {
             // The selected sequence number may refer to a different event on the new branch.
             self.ui_mut().forget_event();
         }
+
         self.announcer.update(&self.frame, self.ui.lang, self.render_start_ms);
         self.request_animation_frame();
         true
@@ -379,6 +386,7 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     let (Some(window), Some(document)) = (browser::window(), browser::document()) else {
         return Vec::new();
     };
+
     let link = cx.link().clone();
     let on_keydown = EventListener::new_with_options(
         &document,
@@ -394,11 +402,13 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
             }
         },
     );
+
     let link = cx.link().clone();
     let watched_document = document.clone();
     let on_visibility_change = EventListener::new(&document, "visibilitychange", move |_| {
         link.send_message(Msg::TabHidden(watched_document.hidden()));
     });
+
     let link = cx.link().clone();
     let on_hash_change = EventListener::new(&window, "hashchange", move |_| {
         link.send_future(async {
@@ -406,12 +416,18 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
             Msg::HashChanged
         });
     });
+
     let link = cx.link().clone();
     let on_reload = EventListener::new(&window, "switchyard-reload", move |_| {
         link.send_message(Msg::Reloading)
     });
+
     let mut listeners = vec![on_keydown, on_visibility_change, on_hash_change, on_reload];
-    listeners.extend(embedded.then(|| embedding::host_command_listener(cx)).flatten());
-    listeners.extend(page_url::is_on_slide().then(|| keyboard::forward_slide_keys(&document)));
+    if embedded {
+        listeners.extend(embedding::host_command_listener(cx));
+    }
+    if page_url::is_on_slide() {
+        listeners.push(keyboard::forward_slide_keys(&document));
+    }
     listeners
 }

@@ -26,11 +26,14 @@ const DATE_LIMIT_MS: u64 = 8_640_000_000_000_000;
 pub fn set_fullscreen(enable: bool) {
     let receiver = if enable {
         root_element().map(JsValue::from)
+    } else if is_fullscreen() {
+        document().map(JsValue::from)
     } else {
-        document().filter(|_| is_fullscreen()).map(JsValue::from)
+        return;
     };
     let name = if enable { "requestFullscreen" } else { "exitFullscreen" };
     let Some(receiver) = receiver else { return };
+
     let method = Reflect::get(&receiver, &name.into())
         .ok()
         .and_then(|function| function.dyn_into::<js_sys::Function>().ok());

@@ -197,10 +197,9 @@ pub async fn preload_interpreter() {
         if is_embedded() {
             drop(embed_options().map(|options| options.has_script()))
         } else {
-            [Some(fragment()), exercise_parameter()]
-                .iter()
-                .flatten()
-                .for_each(|text| library::probe_for_script(text))
+            for text in [Some(fragment()), exercise_parameter()].iter().flatten() {
+                library::probe_for_script(text);
+            }
         }
     })
     .await;

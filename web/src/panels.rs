@@ -35,6 +35,7 @@ pub fn panels(scene: &Scene) -> Html {
                 data-testid={format!("tab-{}", pane.key())} onclick={scene.command_callback(Command::ShowPane(pane))}>{ scene.translate(label) }</button>
         }
     };
+
     html! {
         <section class="panels" aria-label={scene.translate(Text::Panels)}>
             { splitter::height_splitter(scene) }
@@ -105,6 +106,7 @@ fn pin(scene: &Scene) -> Html {
             </span>
         };
     }
+
     let emit = scene.emit.clone();
     let chosen = scene.ui.tab;
     let next = available_tabs(scene).into_iter().find(|tab| *tab != chosen);

@@ -74,15 +74,18 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
         element.set_text_content(Some(text));
         Ok(element)
     };
+
     let dialog = create_element("div", "crash", "")?;
     dialog.set_attribute("role", "alertdialog")?;
     dialog.set_attribute("data-testid", "crash-box")?;
     dialog.append_child(&*create_element("h2", "", lang.translate(Text::PanicTitle))?)?;
     dialog.append_child(&*create_element("p", "", lang.translate(Text::PanicText))?)?;
+
     let text: HtmlTextAreaElement = create_element("textarea", "", "")?.unchecked_into();
     text.set_value(report);
     text.set_read_only(true);
     dialog.append_child(&text)?;
+
     let copy = create_element("button", "plain boxed", lang.translate(Text::CopyText))?;
     let on_copy = Closure::<dyn Fn()>::new(move || {
         text.select();
@@ -92,6 +95,7 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     copy.add_event_listener_with_callback("click", on_copy.as_ref().unchecked_ref())?;
     on_copy.forget();
     dialog.append_child(&copy)?;
+
     let reload = create_element("button", "plain", lang.translate(Text::Reload))?;
     let on_reload = Closure::<dyn Fn()>::new(|| {
         if let Some(window) = browser::window() {
@@ -101,6 +105,7 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     reload.add_event_listener_with_callback("click", on_reload.as_ref().unchecked_ref())?;
     on_reload.forget();
     dialog.append_child(&reload)?;
+
     document.body().ok_or(JsValue::NULL)?.append_child(&dialog)?;
     Ok(())
 }

@@ -24,8 +24,11 @@ impl Palette {
         for pixel in pixels {
             let (count, sums) = &mut cells[cell(pixel)];
             *count += 1;
-            sums.iter_mut().zip(pixel).for_each(|(sum, channel)| *sum += u64::from(channel));
+            for (sum, channel) in sums.iter_mut().zip(pixel) {
+                *sum += u64::from(channel);
+            }
         }
+
         cells.retain(|(count, _)| *count > 0);
         cells.sort_unstable_by_key(|(count, _)| Reverse(*count));
         let mean =

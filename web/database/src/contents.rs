@@ -182,6 +182,7 @@ fn read_runs(
             scenario: String::new(),
         })
     })?;
+
     // The columns are the run, the format and the content.
     for_each_row_of(reader, "documents", &mut runs, |run, row| {
         if text(row, 1)? == "scenario" {
@@ -189,6 +190,7 @@ fn read_runs(
         }
         Ok(())
     })?;
+
     // Column 1 is the metric, and column 5 is whether the expectation was met.
     for_each_row_of(reader, "claims", &mut runs, |run, row| {
         run.expectations.push((text(row, 1)?.to_owned(), count(row, 5)? > 0));
@@ -209,6 +211,7 @@ fn read_sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sw
         estimates: BTreeMap<String, BTreeMap<String, EstimateRow>>,
         shortfalls: BTreeMap<String, f64>,
     }
+
     let design = |row: &[Value]| {
         Ok(StoredSweep {
             design: text(row, 2)?.to_owned(),
@@ -217,12 +220,14 @@ fn read_sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sw
         })
     };
     let mut sweeps = latest_rows(reader, "sweeps", unlisted, design)?;
+
     // Column 5 lists the unmet expectations, and is NULL if there are none.
     for_each_row_of(reader, "trial_rows", &mut sweeps, |sweep, row| {
         sweep.trials += 1;
         sweep.unmet += usize::from(text(row, 5).is_ok());
         Ok(())
     })?;
+
     // Column 1 is the metric.
     for_each_row_of(reader, "estimates", &mut sweeps, |sweep, row| {
         let setting = text(row, 2)?.to_owned();
@@ -243,6 +248,7 @@ fn read_sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sw
             .insert(parsed.setting.clone(), parsed);
         Ok(())
     })?;
+
     if reader.root_page("shortfalls")?.is_some() {
         // The columns are the sweep, the setting and the fraction of work left undone.
         for_each_row_of(reader, "shortfalls", &mut sweeps, |sweep, row| {
@@ -250,12 +256,14 @@ fn read_sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sw
             Ok(())
         })?;
     }
+
     let sweep = |(
         number,
         StoredSweep { design, scenario, trials, unmet: unmet_trials, mut estimates, shortfalls },
     )| {
         let design: SweepDesign = from_text(&design).map_err(|_| CorruptFile)?;
         design.check().map_err(|_| CorruptFile)?;
+
         let comparison = |metric: &String| {
             let mut rows = estimates.remove(metric)?;
             let rows =

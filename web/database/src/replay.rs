@@ -29,8 +29,10 @@ pub enum ReplayOutcome {
 impl StoredRun {
     /// Simulates `config` for as many events as the stored run has, and compares the fingerprints.
     pub fn replay(&self, config: &RunConfig) -> ReplayOutcome {
-        let world = (self.events <= EVENTS_MAX).then(|| World::from_config(config).ok()).flatten();
-        let Some(mut world) = world else { return ReplayOutcome::Skipped };
+        if self.events > EVENTS_MAX {
+            return ReplayOutcome::Skipped;
+        }
+        let Ok(mut world) = World::from_config(config) else { return ReplayOutcome::Skipped };
         // Request one extra event from a finished run, to check that none follows.
         let remaining = self.events + u64::from(self.state == RunState::Finished);
         let mut prefix = PrefixFingerprint { remaining, fingerprint: Fingerprint::default() };

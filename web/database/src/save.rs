@@ -86,6 +86,7 @@ fn build_database(batches: &[&Batch]) -> Option<Vec<u8>> {
     // Only one migration is supported, because a second would alter tables and there is no SQL
     // engine here.
     let [schema] = MIGRATIONS;
+
     let mut writer = Writer::default();
     for sql in schema
         .split_inclusive(";\n")
@@ -94,6 +95,7 @@ fn build_database(batches: &[&Batch]) -> Option<Vec<u8>> {
         let name = sql.split_whitespace().nth(2)?;
         let table = Table::all().find(|table| table.name() == name);
         let mut rows = table.map(|table| rows(batches, table)).unwrap_or_default();
+
         match name {
             _ if sql.starts_with("CREATE VIEW") => writer.add_view(name, sql),
             "runs" => {
@@ -110,6 +112,7 @@ fn build_database(batches: &[&Batch]) -> Option<Vec<u8>> {
             }
         }
     }
+
     writer.finish((APPLICATION_ID, MIGRATIONS.len() as i32))
 }
 

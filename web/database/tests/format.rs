@@ -109,12 +109,14 @@ fn sqlite_reads_and_changes_trees_of_every_shape() {
         samples((0..40).map(|i| i * 517)),
         samples((0..3_000).map(|i| i % 9)),
     ];
+
     for (index, mut samples) in shapes.chain(edges).enumerate() {
         let scratch = TempDatabase::new("shapes");
         fs::write(&scratch.0, write_database(&samples)).unwrap();
         let db = scratch.open();
         let context = format!("shape {index}");
         assert_integrity(&db, &context);
+
         let lines =
             |samples: &[_]| rows(samples).iter().map(|row| format!("{row:?}")).collect::<Vec<_>>();
         assert!(
@@ -123,6 +125,7 @@ fn sqlite_reads_and_changes_trees_of_every_shape() {
         );
         samples.sort();
         assert!(query_sqlite(&db, "SELECT * FROM keyed") == lines(&samples), "{context}");
+
         db.execute_batch(
             "INSERT INTO keyed SELECT number, 'new' || text, real FROM plain; DELETE FROM plain WHERE rowid % 2",
         )

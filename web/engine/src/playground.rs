@@ -75,9 +75,9 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
         }
         WorkerJob::Write(request) => request.render().map(WorkerMessage::Written),
         WorkerJob::Frames { request, times_us: times } => {
-            request
-                .frames(times.into_iter().map(Time).collect())?
-                .for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
+            for frame in request.frames(times.into_iter().map(Time).collect())? {
+                reply(Ok(WorkerMessage::Written(frame)));
+            }
             Ok(WorkerMessage::Ready)
         }
     }

@@ -136,6 +136,7 @@ impl Component for Lab {
             on("dragover", |event| dropped_file(event).and(None)),
             on("drop", |event| dropped_file(event).map(Message::OpenFile)),
         ];
+
         Self {
             language: browser::language(),
             embedded: browser::is_embedded(),
@@ -162,12 +163,11 @@ impl Component for Lab {
             }
             Message::Open(source, origin) => {
                 // An edited history is checked against the same model.
-                let consistency = self
-                    .requested
-                    .query
-                    .consistency
-                    .clone()
-                    .filter(|_| origin == InputOrigin::Editor);
+                let consistency = if origin == InputOrigin::Editor {
+                    self.requested.query.consistency.clone()
+                } else {
+                    None
+                };
                 let query = Query { consistency, ..Query::default() };
                 self.request_view(cx, ViewSettings { source, origin, query, window: None });
             }
@@ -340,9 +340,11 @@ impl Lab {
                 generation,
             });
         }
+
         if self.embedded && self.displayed.is_none() {
             host::report_ready(rendered.caption.as_ref());
         }
+
         let adds_history_entry = is_new && view_settings.origin != InputOrigin::Address;
         let drawing = rendered.drawing.take().map(Rc::new);
         self.displayed = Some(Displayed { view_settings, rendered, drawing });

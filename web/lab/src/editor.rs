@@ -30,14 +30,19 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
     let draft = use_state_eq(|| text.clone());
     let reset = draft.setter();
     use_effect_with(text.clone(), move |text| reset.set(text.clone()));
+
     let lines = draft.split('\n').count();
     let error_line =
         error.as_deref().and_then(error_line_number).filter(|line| (1..=lines).contains(line));
+
     let field = node.clone();
     // Move the caret to the start, because setting a field's value puts it at the end.
     use_effect_with((), move |()| {
-        drop(field.cast::<HtmlTextAreaElement>().map(|area| area.set_selection_range(0, 0)))
+        if let Some(area) = field.cast::<HtmlTextAreaElement>() {
+            let _ = area.set_selection_range(0, 0);
+        }
     });
+
     let field = node.clone();
     use_effect_with((error_line, error.clone()), move |(error_line, _)| {
         if let (Some(line), Some(field)) = (error_line, field.cast::<HtmlTextAreaElement>()) {
@@ -50,6 +55,7 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
             let _ = field.set_selection_range(caret, caret).and_then(|()| field.focus());
         }
     });
+
     let write = draft.setter();
     let oninput = move |event: InputEvent| {
         write.set(event.target_unchecked_into::<HtmlTextAreaElement>().value())
@@ -64,6 +70,7 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
             run.emit(());
         }
     };
+
     let numbers =
         |from: usize, to: usize| (from..=to).map(|line| format!("{line}\n")).collect::<String>();
     let marked = error_line.unwrap_or(lines + 1);

@@ -89,6 +89,7 @@ impl Component for Explore {
             event.prevent_default();
             Message::Pressed
         });
+
         let running = matches!(self.state, State::Running { .. });
         let result = match &self.state {
             State::Finished(exploration) => exploration_result(cx.props(), exploration),
@@ -98,6 +99,7 @@ impl Component for Explore {
             }
             _ => Html::default(),
         };
+
         html! {
             <section aria-labelledby="explore-title">
                 <h2 id="explore-title">{ translate!(language, "Explore all interleavings", "遍历所有交错") }</h2>
@@ -178,6 +180,7 @@ fn property(props: &Props, outcome: &PropertyOutcome) -> Html {
         Some(false) => translate!(language, "{expected}: no", "{expected}：否"),
         None => translate!(language, "{expected}: not decided", "{expected}：未能判定"),
     };
+
     let (id, label) = match outcome.holds {
         Some(false) => (
             "counterexample",
@@ -188,6 +191,7 @@ fn property(props: &Props, outcome: &PropertyOutcome) -> Html {
             translate!(language, "Show the {steps}-step example", "显示例子（{steps} 步）"),
         ),
     };
+
     html! {
         <li>
             { verdict_icon(outcome.holds) }

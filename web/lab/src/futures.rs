@@ -100,6 +100,7 @@ impl Component for Futures {
             (Some(_), None) => translate!(language, "Cancel", "取消"),
             (Some(_), Some(_)) => translate!(language, "Close", "关闭"),
         };
+
         html! {
             <section class="card futures" aria-labelledby="futures-title">
                 <header>

@@ -109,6 +109,7 @@ impl Component for Hunt {
             Message::Pressed
         });
         let running = matches!(self.state, State::Running { .. });
+
         html! {
             <section aria-labelledby="hunt-title">
                 <h2 id="hunt-title">{ translate!(language, "Hunt for a run", "搜寻一次运行") }</h2>

@@ -80,6 +80,7 @@ impl<'p> Pager<'p> {
         let value = if self.is_on_a_page() { first.to_string() } else { String::new() };
         let placeholder =
             if first == last { first.to_string() } else { format!("{first}–{last}") };
+
         let pages = self.pages.to_vec();
         let show_page = show.clone();
         let onchange = move |event: Event| {
@@ -93,6 +94,7 @@ impl<'p> Pager<'p> {
         let button = |id, label, path, page: Option<Window>| {
             icon_button(id, label, path, page.map(|page| show.reform(move |_| page)))
         };
+
         html! {
             <div class="pager" role="group" aria-label={translate!(language, "Pages", "分页")}>
                 <label>

@@ -36,6 +36,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     let is_list_open = use_state_eq(|| false);
     let reset = selected.setter();
     use_effect_with(drawing.stops.clone(), move |_| reset.set(None));
+
     let stop = selected.and_then(|index| drawing.stops.get(index));
     let picture_ref = node.clone();
     use_effect_with((stop.map(|stop| stop.id), Rc::clone(drawing)), move |(id, _)| {
@@ -44,6 +45,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
         let _ = classes.as_ref().map(|classes| classes.add_1("at"));
         move || drop(classes.map(|classes| classes.remove_1("at")))
     });
+
     let select_target = {
         let selected = selected.setter();
         let drawing = Rc::clone(drawing);
@@ -68,6 +70,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             leave.set(None);
         }
     };
+
     let onkeydown = {
         let node = node.clone();
         let selected = selected.clone();
@@ -76,8 +79,8 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             let has_no_modifier = !(event.alt_key() || event.ctrl_key() || event.meta_key());
             if event.key() == "Escape" {
                 selected.set(None);
-            } else if let Some(next) =
-                stop_after_key(&drawing.stops, *selected, &event.key()).filter(|_| has_no_modifier)
+            } else if has_no_modifier
+                && let Some(next) = stop_after_key(&drawing.stops, *selected, &event.key())
             {
                 event.prevent_default();
                 selected.set(Some(next));
@@ -85,10 +88,12 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             }
         }
     };
+
     let set_list_open = is_list_open.setter();
     let ontoggle = move |event: Event| {
         set_list_open.set(event.target_unchecked_into::<Element>().has_attribute("open"))
     };
+
     let hint = translate!(
         language,
         "Point at a part of the picture, or walk through it with the arrow keys.",

@@ -38,6 +38,7 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
             });
         }
     };
+
     let current = copied.as_ref().filter(|(text, _)| {
         [address, snippet].iter().any(|candidate| candidate.as_ref() == Some(text))
     });
@@ -53,6 +54,7 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
         }
         (None, Some(_)) => String::new(),
     };
+
     html! {
         <section aria-labelledby="share-title">
             <h2 id="share-title">{ translate!(language, "Share", "分享") }</h2>

@@ -136,6 +136,7 @@ pub fn request_spans(
     let choice = request.as_string().unwrap_or_default().parse().map_err(to_exception)?;
     let RunOptions { seed, until, set, max_events } = parse_options(&given)?;
     let config = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
+
     let mut replay = SpanReplay::new(World::from_config(&config)?, choice).map_err(to_exception)?;
     let limits = Limits { max_events };
     if !limits.run_within(0, |steps| (replay.advance(steps), replay.world().next_seq().0)) {
@@ -143,6 +144,7 @@ pub fn request_spans(
             "the run is too long: lower until, or raise maxEvents",
         ));
     }
+
     replay.world().check_scripts()?;
     to_js(&replay.finish().map_err(to_exception)?)
 }

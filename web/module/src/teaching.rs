@@ -107,6 +107,7 @@ pub fn grade_class(
         Assignment::parse(text).map_err(|error| JsException::invalid_argument(&(prefix + &error)))
     };
     let assignments = exercises.iter().zip(1..).map(read).collect::<Result<Vec<_>, _>>()?;
+
     let class = GradedClass::new(&text, &assignments, lang)
         .map_err(|error| JsException::invalid_argument(&error))?;
     let summary = class.summary();

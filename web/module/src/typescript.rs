@@ -192,6 +192,7 @@ impl Writer {
     /// Formats `schema` as a TypeScript type. `indent` is the indentation of the current line.
     fn ty(&self, schema: &Value, indent: &str) -> String {
         let Some(object) = schema.as_object() else { return "unknown".to_owned() };
+
         let mut parts = Vec::new();
         if let Some(name) = object.get("$ref").and_then(Value::as_str) {
             parts.push(type_name(name.rsplit('/').next().unwrap_or(name), self.is_output));
@@ -208,6 +209,7 @@ impl Writer {
                     .map(|kind| self.json_type(kind.as_str().unwrap_or_default(), object, indent)),
             ));
         }
+
         for key in ["oneOf", "anyOf"] {
             if let Some(alternatives) = object.get(key).and_then(Value::as_array) {
                 parts.push(union(
@@ -218,6 +220,7 @@ impl Writer {
         if let Some(subschemas) = object.get("allOf").and_then(Value::as_array) {
             parts.extend(subschemas.iter().map(|part| self.ty(part, indent)));
         }
+
         match &*parts {
             [] => "unknown".to_owned(),
             [single] => single.clone(),
@@ -317,22 +320,26 @@ fn typescript_declarations_are_up_to_date() {
     declarations.declare_input::<Step>();
     declarations.declare_input::<Options>();
     declarations.declare_input::<Limits>();
+
     declarations.declare_output::<View>();
     declarations.declare_output::<Line>(); // An event, with its decision's candidates.
     declarations.declare_output::<Span>();
     declarations.declare_output::<TaskDetail>();
     declarations.declare_output::<FunnelView>(); // The explanation of a placement.
     declarations.declare_output::<Chain>(); // The causes of an event.
+
     crate::session::declare_types(&mut declarations);
     crate::headless::declare_types(&mut declarations);
     crate::catalogue::declare_types(&mut declarations);
     crate::teaching::declare_types(&mut declarations);
     crate::timestamps::declare_types(&mut declarations);
+
     let generated = declarations.text();
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/types.d.ts");
     if std::env::var_os("BLESS").is_some() {
         std::fs::write(file, &generated).expect("it can be written");
     }
+
     let stored = std::fs::read_to_string(file).expect("it is there");
     let differs =
         generated.lines().zip(stored.lines()).find(|(generated, stored)| generated != stored);

@@ -33,6 +33,7 @@ impl SiteSection {
         if head.starts_with(b"\x1f\x8b") || head.starts_with(b"SQLite format 3") {
             return Some(Self::Playground);
         }
+
         // Dropping NUL and non-ASCII bytes removes a byte order mark and makes UTF-16 read like
         // ASCII.
         let text: String = head
@@ -40,6 +41,7 @@ impl SiteSection {
             .filter(|byte| (1..128).contains(*byte))
             .map(|byte| char::from(*byte))
             .collect();
+
         let lines =
             || text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#'));
         let has_key = |keys: &[&str]| {
@@ -48,6 +50,7 @@ impl SiteSection {
         let compact: String = lines().flat_map(str::split_whitespace).collect();
         let has_marker = |markers: &[&str]| markers.iter().any(|marker| compact.contains(marker));
         let first = lines().next()?.to_ascii_lowercase();
+
         if has_key(&EXPERIMENT_KEYS) {
             Some(Self::Laboratory)
         } else if has_key(&SCENARIO_KEYS) || has_marker(&["\"nodes\":["]) {

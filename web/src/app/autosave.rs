@@ -129,6 +129,7 @@ impl App {
         let start_ms = browser::now_ms();
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let text = if has_user_changes(&link) { link.encode() } else { String::new() };
+
         if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.autosave.last_saved {
             let id = self.autosave.id.get_or_insert_with(|| {
                 let id = store::new_id();
@@ -147,6 +148,7 @@ impl App {
                 closed_tab: Some(closed_tab),
                 ..SavedRun::new(&link, id.clone(), &name, store::now_ms())
             };
+
             self.autosave.last_saved.clone_from(&text);
             browser::store(RECOVERY_FLAG, "1");
             let storage_failed = Rc::clone(&self.autosave.storage_failed);
@@ -154,6 +156,7 @@ impl App {
                 storage_failed.set(store::put(&[(entry, Some(&text))]).await.is_err());
             });
         }
+
         if self.player.is_playing() {
             let pause = ((browser::now_ms() - start_ms) * PAUSE_FACTOR).max(INTERVAL_MS);
             self.autosave_after(cx, pause as u32);
@@ -182,6 +185,7 @@ impl App {
         let address = self.last_fragment.clone();
         let requested_title = page_url::query_names_run()
             .then(|| self.player.session().borrow().scenario().title.clone());
+
         spawn_local(async move {
             let Ok(listing) = store::list_runs().await else { return };
             let open_tab_ids = tab_locks::open_tab_ids().await;
@@ -192,6 +196,7 @@ impl App {
                 requested_title.as_deref(),
                 store::now_ms(),
             );
+
             // If the deletion fails, it is retried on the next visit.
             let _ = store::delete(&expired_ids).await;
             let has_autosaves = listing
@@ -201,6 +206,7 @@ impl App {
             if !has_autosaves {
                 browser::remove_stored(RECOVERY_FLAG);
             }
+
             match recovery {
                 Recovery::Offer(entry) => {
                     emit.emit(Command::Saved(SaveCommand::Offer(Offer::Continue(Box::new(entry)))))

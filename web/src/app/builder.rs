@@ -73,13 +73,16 @@ impl App {
             let frame = &self.frame;
             let is_stale = old.run_id != frame.run_id || old.inputs != frame.session().inputs();
             let mut new = is_stale.then(|| old.for_new_run(frame));
+
             let current = new.as_ref().unwrap_or(old);
-            let unmeasured =
-                frame.system().filter(|_| current.outcome.is_none() && !frame.is_looking_ahead);
-            let outcome = unmeasured.and_then(|run| RunOutcome::measure(&current.system, run));
-            if outcome.is_some() {
-                new = Some(BuilderState { outcome, ..current.clone() });
+            if current.outcome.is_none()
+                && !frame.is_looking_ahead
+                && let Some(run) = frame.system()
+                && let Some(outcome) = RunOutcome::measure(&current.system, run)
+            {
+                new = Some(BuilderState { outcome: Some(outcome), ..current.clone() });
             }
+
             if old.is_search_due {
                 self.emit.emit(Command::Build(BuildRequest::StartSearch));
             }
@@ -87,6 +90,7 @@ impl App {
                 self.with_builder(|builder| *builder = new);
             }
         }
+
         if self.ui.mode.builder().is_none_or(|builder| builder.search.is_none()) {
             self.search_pool = None;
         }

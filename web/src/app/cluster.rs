@@ -14,16 +14,18 @@ impl App {
     pub(super) fn set_cluster_view(&mut self, cx: &Context<Self>, dump: Option<ClusterDump>) {
         if self.ui.embed.is_some() {
             // An embedded player only shows runs, so open the file as a scenario.
-            return dump
-                .iter()
-                .filter_map(ClusterDump::only_file)
-                .for_each(|file| files::open_as_run(file.clone(), self.emit.clone()));
+            if let Some(file) = dump.as_ref().and_then(ClusterDump::only_file) {
+                files::open_as_run(file.clone(), self.emit.clone());
+            }
+            return;
         }
+
         self.on_presentation_request(cx, PresentRequest::End);
         // Close the comparisons of policies (the race) and of alternative timelines (branches).
         self.set_race_open(false);
         self.player.compare_branch(None);
         self.player.set_playing(false);
+
         let ui = self.ui_mut();
         match dump {
             Some(dump) => ui.mode.open_cluster(dump),

@@ -87,6 +87,7 @@ impl App {
         let lang = self.ui.lang;
         let map = mapping.chooser.column_map();
         self.ui_mut().dialog = Dialog::None;
+
         match &mapping.origin {
             Origin::File(name, bytes) => {
                 let answered = ColumnDialog { is_answered: true, ..ColumnDialog::clone(&mapping) };
@@ -113,6 +114,7 @@ impl App {
                 }
             }
         }
+
         // Let the user reopen the dialog to correct a wrong choice.
         if let Some(banner) = &mut self.ui_mut().banner {
             banner.offers_columns = true;

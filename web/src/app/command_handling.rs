@@ -45,12 +45,14 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         ui.mode = Mode::Jobs(Box::new(jobs));
         return player;
     }
+
     if let Some(key) = page_url::exercise_parameter()
         && !link::is_link(&fragment)
         && let Some(player) = open_exercise(ui, &key)
     {
         return player;
     }
+
     let builtin_index = page_url::scenario_key().and_then(|key| library::builtin_index(&key));
     // The URL may ask for the script editor, naming the role (kind of policy) to write.
     if let Some(key) = page_url::script_role()
@@ -60,6 +62,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
     {
         return player;
     }
+
     let fragment = if builtin_index.is_some() { String::new() } else { fragment };
     if let Some(dump) = ClusterDump::from_link(&fragment) {
         ui.mode.open_cluster(dump);
@@ -72,6 +75,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
             }
         }
     }
+
     let player = library::builtin_config(builtin_index.unwrap_or_else(library::opening_index))
         .and_then(|scenario| Player::new(scenario).ok());
     let mut player = player.expect("a test begins every built-in scenario");
@@ -207,7 +211,9 @@ impl App {
             Command::Race(open) => self.set_race_open(open),
             Command::RaceExactPredictor => self.race_exact_predictor(),
             Command::ShowRaceTab(tab) => {
-                self.ui_mut().race.iter_mut().for_each(|race| race.tab = tab)
+                if let Some(race) = &mut self.ui_mut().race {
+                    race.tab = tab;
+                }
             }
             Command::Lanes(request) => self.on_lane_request(request),
             // A sweep repeats the run over a range of parameter values.
@@ -508,16 +514,19 @@ impl App {
         if follow_build_link(Rc::make_mut(&mut self.ui), &self.last_fragment) {
             return;
         }
+
         // An address opens the templates, so another address closes them.
         if self.ui.dialog == Dialog::Templates {
             self.ui_mut().dialog = Dialog::None;
         }
+
         let fragment = page_url::fragment();
         // A pending write would overwrite the new fragment with older state.
         self.address_timer = None;
         let was_builtin =
             library::builtin_index(&std::mem::replace(&mut self.last_fragment, fragment.clone()))
                 .is_some();
+
         // Going back from the first chosen scenario yields an empty fragment, which means the
         // opening scenario.
         let builtin_index = page_url::scenario_key()
@@ -527,12 +536,14 @@ impl App {
             self.begin_scenario(Ok(scenario), "");
             return self.player.set_playing(!browser::prefers_reduced_motion());
         }
+
         if fragment.is_empty()
             || self.ui.mode.cluster().is_none()
                 && fragment == share::fragment_of(&self.player, &self.ui)
         {
             return;
         }
+
         if let Some(jobs) = JobTable::from_fragment(&fragment) {
             if jobs.practice.is_some() {
                 self.apply_jobs(jobs)
@@ -553,7 +564,9 @@ impl App {
     /// Opens the link in `fragment` and returns whether it succeeded. On failure, shows a banner
     /// and leaves the run unchanged.
     pub(super) fn open_run_link(&mut self, fragment: &str) -> bool {
-        if let Some(dump) = ClusterDump::from_link(fragment).filter(|_| self.ui.embed.is_none()) {
+        if self.ui.embed.is_none()
+            && let Some(dump) = ClusterDump::from_link(fragment)
+        {
             self.emit.emit(Command::Cluster(Some(dump)));
             return true;
         }

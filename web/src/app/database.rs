@@ -36,12 +36,14 @@ impl App {
         let (lang, Some(database)) = (self.ui.lang, self.ui.database.clone()) else { return };
         let Some(run) = database.contents.runs.get(&run_id) else { return };
         let name = lang.translate_with(Text::DatabaseRun, &[&run_id.to_string(), &database.name]);
+
         let scenario = library::parse(&run.scenario);
         let replay =
             scenario.as_ref().map_or(ReplayOutcome::Skipped, |scenario| run.replay(scenario));
         if !self.begin_scenario(scenario, &name) {
             return;
         }
+
         let version = truncate(&run.version);
         let stored_fingerprint = truncate(&run.fingerprint);
         self.ui_mut().banner = Some(match replay {

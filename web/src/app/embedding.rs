@@ -94,6 +94,7 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &mut Player, options: &Emb
             .map(Rc::new),
         ..requested_ui
     };
+
     if let Some(exercise) = &ui.exercise
         && exercise.design().is_some_and(|design| *design != Design::default())
         && let Ok(resumed) = Player::new(exercise.config())
@@ -102,6 +103,7 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &mut Player, options: &Emb
         player.open_exercise_at(options.at.unwrap_or(exercise.assignment.file().at));
         options.apply_playback(player);
     }
+
     // An embedded player shows only the run of a policy script. The code editor opens only for an
     // exercise.
     if ui.exercise.is_some() {
@@ -168,7 +170,9 @@ impl App {
             HostCommand::State => {}
             HostCommand::LoadVariant(link) => result = self.replace_run(link),
             HostCommand::Theme(theme) => {
-                self.embedding.options.iter_mut().for_each(|options| options.theme = Some(theme));
+                if let Some(options) = &mut self.embedding.options {
+                    options.theme = Some(theme);
+                }
                 self.ui_mut().theme = theme;
                 self.apply_theme();
             }
@@ -176,6 +180,7 @@ impl App {
                 result = self.player.apply_input(*input).map(drop).map_err(|rejected| rejected.0)
             }
         }
+
         let state = switchyard_view::embed::host_messages::state_json(
             &self.player.session().borrow(),
             self.player.is_playing(),
@@ -240,13 +245,19 @@ impl App {
                 .iter()
                 .filter(is_kept)
                 .take(exercise.assignment.exercise().inputs_max.saturating_sub(1));
+
             let speed = self.player.speed_override();
             self.reset_embed_or_exercise();
-            if let Some(speed) = speed.filter(|_| speed != self.player.speed_override()) {
+            if speed != self.player.speed_override()
+                && let Some(speed) = speed
+            {
                 self.player.set_speed(speed);
             }
-            retained_steps.for_each(|step| self.apply_input(cx, step.input.clone()));
+            for step in retained_steps {
+                self.apply_input(cx, step.input.clone());
+            }
         }
+
         self.apply_input(cx, input);
         self.player.set_playing(true);
     }
@@ -288,6 +299,7 @@ impl App {
 
     fn post_all(&mut self, is_first_post: bool) {
         let (Some(_), Some(options)) = (self.ui.embed, &self.embedding.options) else { return };
+
         let height = match self.ui.mode {
             Mode::Script(_) => editor_height(browser::window_width()),
             Mode::Brief(_) => browser::height_of(".page").unwrap_or_default() + FRAME_BORDERS,
@@ -301,6 +313,7 @@ impl App {
             self.embedding.height = height;
             host_messages::post(&[("event", "height".into()), ("height", height.into())]);
         }
+
         let session = self.player.session().borrow();
         if is_first_post {
             host_messages::post(&[
@@ -315,6 +328,7 @@ impl App {
                 ),
             ]);
         }
+
         let (posted_revision, next) = self.embedding.next_to_post;
         let from = if posted_revision == session.revision() {
             next

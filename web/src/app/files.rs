@@ -102,6 +102,7 @@ impl App {
             return;
         }
         self.cancel_file_load();
+
         let (opened, ignored) = match opened {
             Ok(contents) => (
                 Ok(contents.config),
@@ -109,6 +110,7 @@ impl App {
             ),
             Err(error) => (Err(error), Vec::new()),
         };
+
         if !self.begin_scenario(opened, name) {
             if let (Some(note), Some(banner)) = (self.sheet_note.clone(), &mut self.ui_mut().banner)
             {
@@ -120,6 +122,7 @@ impl App {
             let title = self.ui.lang.translate_with(Text::OpenedWithNotes, &[name]);
             self.ui_mut().banner = Some(Banner::notice(title, summarise_messages(&ignored)));
         }
+
         self.offer_column_mapping(mapping);
     }
 

@@ -27,6 +27,7 @@ impl App {
         let only_seeks = self.player.is_behind_playhead() && !self.is_computing_ahead();
         let budget_ms = if only_seeks { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
         let is_out_of_time = || browser::now_ms() - start_ms > budget_ms;
+
         let awaits_result = self.player.awaits_result();
         if awaits_result || !self.player.is_playing() {
             self.last_frame_us = None;
@@ -46,10 +47,12 @@ impl App {
             self.request_animation_frame();
             return caught_up || end_computed;
         }
+
         let now_us = (ms * 1_000.0) as u64;
         let elapsed = now_us.saturating_sub(self.last_frame_us.unwrap_or(now_us));
         self.last_frame_us = Some(now_us);
         self.player.advance(Duration(elapsed), is_out_of_time);
+
         let panels_due = self.compute_ahead()
             || ms - self.last_panel_render_ms >= self.panel_pause_ms
             || !self.player.is_playing();
@@ -61,6 +64,7 @@ impl App {
         } else {
             self.animate();
         }
+
         if !self.player.is_playing() {
             self.show_breakpoint_hit(cx);
             // If a built-in scenario was merely watched to its end, keep its name in the URL
@@ -72,6 +76,7 @@ impl App {
                 self.schedule_url_update(cx);
             }
         }
+
         self.request_animation_frame();
         panels_due
     }

@@ -27,6 +27,7 @@ impl App {
             JobsRequest::Copy => {
                 let text = self.ui.mode.jobs().and_then(|jobs| results_tsv(self.ui.lang, jobs));
                 let is_copied = text.map(|text| browser::copy_to_clipboard(&text));
+
                 let emit = self.emit.clone();
                 let lang = self.ui.lang;
                 spawn_local(async move {

@@ -34,11 +34,13 @@ impl App {
             || KnobState::new(frame.session().config().clone(), self.ui.builtin_index, 0);
         let mut knob_state = self.ui.knob.clone().unwrap_or_else(initial_state);
         let Some((knob, chosen)) = comparison.knob() else { return };
+
         // Remember the current value's result, if it is known.
         if let [Some(outcome), _] = &comparison.outcomes {
             knob_state.tried_outcomes.resize(knob.choices.len(), None);
             knob_state.tried_outcomes[chosen] = Some(outcome.clone());
         }
+
         knob_state.choice = index;
         let Some(config) = knob_state.chosen_config(knob) else { return };
         let at = (!frame.playing).then(|| self.player.target_time());
@@ -52,6 +54,7 @@ impl App {
             let baseline = (*knob_state.base_config).clone();
             Ok(self.rerun_from_start(config, Some((knob_state, baseline)))?)
         });
+
         match (loaded, at) {
             (Err(error), _) => self.show_scenario_error(&error, ""),
             // Show a paused run at the same simulated time, or at its end, so that the values can

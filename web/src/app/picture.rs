@@ -38,6 +38,7 @@ impl App {
                 state.card = None;
             }
         }
+
         if self.ui.picture.needs_pause() && self.player.is_playing() {
             self.ui_mut().picture.has_paused = true;
             self.player.set_playing(false);
@@ -95,11 +96,12 @@ impl App {
         let ui = self.ui_mut();
         ui.picture.card = Some(part);
         ui.picture.last_opened = Some(part);
+
         // Views of the selection follow the card. Without one, selecting would open the inspector.
         let shows_selection = ui.shows_inspector()
             || ui.exercise.is_some()
             || ui.embed.is_some_and(|embed| embed.panel.is_some());
-        if let Some(item) = SelectedItem::from_part(part).filter(|_| shows_selection) {
+        if shows_selection && let Some(item) = SelectedItem::from_part(part) {
             ui.selected = item;
             ui.forget_event();
         }

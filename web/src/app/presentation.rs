@@ -23,6 +23,7 @@ impl App {
                     Theme::Auto => browser::prefers_dark(),
                     theme => theme == Theme::Dark,
                 };
+
                 // Show a single run: close the race (a comparison of policies) and any alternative
                 // branch of the run.
                 self.set_race_open(false);
@@ -32,6 +33,7 @@ impl App {
                     // its end, so rewind it.
                     self.player.seek(Time::ZERO);
                 }
+
                 let ui = self.ui_mut();
                 ui.mode.return_to_run();
                 ui.dialog = Dialog::None;
@@ -59,6 +61,7 @@ impl App {
             }
             (_, None) => {}
         }
+
         self.apply_theme();
         if self.ui.presentation.is_some() && self.fullscreen_listener.is_none() {
             // A presentation opened from a link starts without fullscreen, which browsers only

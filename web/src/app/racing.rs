@@ -50,7 +50,9 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
 /// unchanged scenario and another queue discipline.
 pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
     let current = LaneChoice::from_scenario(scenario);
-    if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
+    if scenario.lanes.is_empty()
+        && let Some(role) = scripted_role(scenario)
+    {
         let rivals = comparison::builtin_policy_keys(role)
             .iter()
             .filter_map(|key| comparison::with_builtin(&scenario.policies, role, key));
@@ -59,6 +61,7 @@ pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneC
             .chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new())))
             .collect();
     }
+
     let presets = PRESET_LANES
         .iter()
         .find(|(candidate, _)| Some(*candidate) == key)
@@ -73,6 +76,7 @@ pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneC
     };
     let choices: Vec<_> =
         presets.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
+
     if choices.len() >= LANES_MIN {
         choices
     } else {
@@ -160,6 +164,7 @@ impl App {
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
         let before = race.clone();
+
         match request {
             LaneRequest::Add if race.lane_choices.len() < LANES_MAX => {
                 race.lane_choices.push(next_lane_choice(&race.lane_choices))
@@ -191,6 +196,7 @@ impl App {
             }
             LaneRequest::Add | LaneRequest::Remove(_) => return,
         }
+
         // The sweep results belong to the previous lanes.
         race.sweep = SweepStatus::Idle;
         if self.restart_race() {

@@ -53,7 +53,9 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
     // exercise.
     let is_covered = ui.race.is_some() || frame.compared.is_some() || ui.mode.editor().is_some();
     let embed = ui.embed;
-    let active_exercise = ui.exercise.as_ref().filter(|_| !is_covered && ui.mode.brief().is_none());
+    let shows_exercise = !is_covered && ui.mode.brief().is_none();
+    let active_exercise = if shows_exercise { ui.exercise.as_ref() } else { None };
+
     if let Some(presentation) = ui.presentation {
         return html! {
             <div class="page" data-closer="true" data-playing={frame.playing.to_string()}>
@@ -67,11 +69,13 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
             </div>
         };
     }
+
     // The panels and the inspector are hidden until requested, but a selection still opens the
     // inspector.
     let shows_details = ui.shows_details() && !ui.shows_protocols(frame);
     // An embedded player keeps its dimensions regardless of the selection.
     let dense = shows_details && embed.is_none() || active_exercise.is_some();
+
     let overlay = ui.overlay(frame);
     let content = match overlay {
         Some(Overlay::Race(race_state)) => html! { <>{ race(scene, race_state) }</> },
@@ -87,6 +91,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
         }
         _ => Default::default(),
     };
+
     html! {
         <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.embed_attribute())} data-task={active_exercise.map(|_| "")} ~style={ui.layout.style()} data-pane={ui.pane.key()} data-wide={ui.has_wide_panel.then_some("")} data-playing={frame.playing.to_string()}
             ondragover={on_drag(scene, true)} ondragleave={on_drag(scene, false)} ondrop={drop_file(scene)}>

@@ -118,7 +118,9 @@ fn stage_progress_bar(scene: &Scene, stage: &BatchStageView, is_named: bool, hel
         (Text::StageFetching, fetching),
         (Text::StageCopies, copies),
     ] {
-        status_parts.extend((count > 0).then(|| scene.translate_with(text, &[&count.to_string()])));
+        if count > 0 {
+            status_parts.push(scene.translate_with(text, &[&count.to_string()]));
+        }
     }
     // The style sheet has 8 class colours, `c-0` to `c-7`.
     html! {

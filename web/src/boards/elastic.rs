@@ -62,11 +62,13 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
             ));
         }
     }
+
     let nodes = run_view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
     metrics.extend([
         (Text::ScalingNodes, nodes.to_string()),
         (Text::ScalingBill, format_decimal(view.bill.total, 2)),
     ]);
+
     let has_task_classes = !run_view.classes.is_empty();
     if has_task_classes {
         metrics.push((
@@ -74,6 +76,7 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
             run_view.metrics.p99().map_or(NO_VALUE.to_owned(), format_seconds),
         ));
     }
+
     if let Some(shard_metrics) = view.data {
         metrics.push((
             Text::ScalingDataMoved,
@@ -98,11 +101,13 @@ fn charts(view: &ElasticView, axis_end: Time) -> Vec<MetricChart> {
         target_buckets: 240.0,
         ..MetricChart::new(title, lines, view.trend.width, axis_end)
     };
+
     let mut charts = Vec::new();
     if !view.autoscalers.is_empty() {
         let lines = vec![line(0, 1, Some(Text::ChartDesired)), line(1, 0, Some(Text::ChartReady))];
         charts.push(chart(Text::ChartContainers, lines));
     }
+
     // `view.pools` is set if the run has node pools, and `view.data` if it has sharded data.
     for (is_shown, title, line_index) in [
         (view.pools.is_some() || view.data.is_some(), Text::ChartNodes, 2),

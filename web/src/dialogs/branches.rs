@@ -129,6 +129,7 @@ pub fn branch_tree(scene: &Scene) -> Html {
     };
     let others: Vec<_> = frame.branches.iter().filter(|branch| branch.id != frame.branch).collect();
     let shown = &others[others.len().saturating_sub(ROWS_MAX)..];
+
     // The drawing is 1,000 units wide, so a tenth of a position is a percentage.
     let x_at =
         |at: Time| (at.0 as f64 / frame.timeline_end.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
@@ -187,6 +188,7 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
     let parent = branch.parent;
     let inputs_since_fork: Vec<_> =
         branch.inputs.iter().filter(|step| parent.is_none_or(|(_, at)| step.at > at)).collect();
+
     let onchange = {
         let emit = scene.emit.clone();
         Callback::from(move |event: Event| {
@@ -203,6 +205,7 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
                 { scene.translate(text) }</button>
         }
     };
+
     html! {
         <li key={id.0} class={classes!("branch", is_current.then_some("shown"))} data-testid={format!("branch-{}", id.0)}>
             // The wrapper keeps a redraw from overwriting what the user is typing.
@@ -247,18 +250,20 @@ pub fn seek_to_pointer_callback(
         if (is_move && event.buttons() & 1 == 0) || event.button() > 0 {
             return;
         }
+
         let marker = event
             .target_dyn_into::<web_sys::Element>()
             .and_then(|target| target.closest("[data-seek]").ok()?);
         // Browsers redirect a touch on the rail to the nearest label, so ignore a label that is
         // above or below the pointer.
         let touched = event.target_unchecked_into::<web_sys::Element>().get_bounding_client_rect();
-        let marker = marker
-            .filter(|_| (touched.top()..=touched.bottom()).contains(&f64::from(event.client_y())));
-        if let Some(at) = marker.and_then(|marker| marker.get_attribute("data-seek")?.parse().ok())
+        if (touched.top()..=touched.bottom()).contains(&f64::from(event.client_y()))
+            && let Some(at) =
+                marker.and_then(|marker| marker.get_attribute("data-seek")?.parse().ok())
         {
             return emit.emit(Command::Seek(Time(at)));
         }
+
         if !is_move {
             // Keeps the drag when the pointer leaves the rail; without it dragging still works
             // above the rail.

@@ -48,6 +48,7 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
             }
         })
     };
+
     let example = |text: &'static str| {
         let emit = scene.emit.clone();
         let field = field.clone();
@@ -59,6 +60,7 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
         });
         html! { <button class="plain boxed" type="button" {onclick}><code>{ text }</code></button> }
     };
+
     let error = scene.ui.breakpoint_parse_error.as_ref();
     html! {
         <Modal scene={scene.clone()} title={Text::Breakpoints} name="stops-sheet">

@@ -27,6 +27,7 @@ const JOB_COLUMN_COUNT: usize = 5;
 /// Renders the column mapping dialog.
 pub fn column_mapping_dialog(scene: &Scene) -> Html {
     let Some(mapping) = &scene.ui.column_mapping else { return Html::default() };
+
     // An option's value is the number of its heading, counted from 1; 0 is none.
     let mut options = vec![("0".to_owned(), scene.translate(Text::ColumnsNone).to_owned())];
     // The chooser holds the table's headings, each with a sample value, and the user's choices so
@@ -39,6 +40,7 @@ pub fn column_mapping_dialog(scene: &Scene) -> Html {
         };
         options.push((options.len().to_string(), label));
     }
+
     let select = |&(column, label, id): &(&'static str, Text, &'static str)| {
         let current = mapping.chooser.heading_of(column).map_or(0, |index| index + 1).to_string();
         let pick = scene.emit.reform(move |number: usize| {
@@ -49,6 +51,7 @@ pub fn column_mapping_dialog(scene: &Scene) -> Html {
     let count =
         if matches!(mapping.origin, Origin::Paste(..)) { JOB_COLUMN_COUNT } else { COLUMNS.len() };
     let selects: Vec<Html> = COLUMNS.iter().take(count).map(select).collect();
+
     let is_incomplete = !mapping.chooser.is_complete();
     html! {
         <Modal scene={scene.clone()} title={Text::ColumnsTitle} name="columns-sheet">

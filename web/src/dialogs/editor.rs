@@ -109,6 +109,7 @@ impl Component for ScenarioEditor {
         let error = parsed.err();
         let bad_line =
             error.as_ref().and_then(|error| error.position).map(|(line, _)| line as usize);
+
         let lines = self.text.split('\n').count();
         let update = cx.link().callback(|()| Msg::Edited);
         let error_field = error.as_ref().filter(|error| !error.path.is_empty());
@@ -121,6 +122,7 @@ impl Component for ScenarioEditor {
             None => cx.link().callback(|_| Msg::Apply),
             Some(_) => Callback::noop(),
         };
+
         html! {
             <>
                 <div class="editor">
@@ -151,9 +153,7 @@ impl Component for ScenarioEditor {
     }
 
     fn rendered(&mut self, _cx: &Context<Self>, is_first_render: bool) {
-        if let Some(textarea) =
-            self.textarea.cast::<HtmlTextAreaElement>().filter(|_| is_first_render)
-        {
+        if is_first_render && let Some(textarea) = self.textarea.cast::<HtmlTextAreaElement>() {
             // The caret starts at the end of the text, so move it to the top.
             let _ = textarea.set_selection_range(0, 0);
             textarea.set_scroll_top(0);

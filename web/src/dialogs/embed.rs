@@ -174,11 +174,15 @@ impl Component for EmbedDialog {
         let hash = session.fingerprint().value();
         let link_at_now = RunLink::from_branch(&session, now, Some(hash)).encode();
         let link_at_start = RunLink::from_branch(&session, Time::ZERO, None).encode();
+
         let mut dialog = Self {
             link_at_now,
             link_at_start,
-            builtin_key: builtin::key_of_config(session.config())
-                .filter(|_| session.inputs().is_empty()),
+            builtin_key: if session.inputs().is_empty() {
+                builtin::key_of_config(session.config())
+            } else {
+                None
+            },
             brief: cx.props().ui.mode.brief().map(|state| state.assignment.link()),
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),
@@ -209,6 +213,7 @@ impl Component for EmbedDialog {
             _listener: listener(cx),
         };
         dialog.request_picture(cx);
+
         let link = cx.link().clone();
         spawn_local(async move {
             // If the fetch fails, the dialog just omits the sizes.
@@ -229,6 +234,7 @@ impl Component for EmbedDialog {
             self.copied = None;
             self.error = None;
         }
+
         match msg {
             Msg::Form(form) => self.form = form,
             Msg::Stage(stage) => {
@@ -314,10 +320,10 @@ fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
         else {
             return;
         };
+
         let field = |name: &str| Reflect::get(&event.data(), &name.into()).ok();
-        let height = field("height").and_then(|height| height.as_f64());
-        if let Some(height) =
-            height.filter(|_| field("switchyard").is_some_and(|version| version == 1.0))
+        if field("switchyard").is_some_and(|version| version == 1.0)
+            && let Some(height) = field("height").and_then(|height| height.as_f64())
         {
             link.send_message(Msg::PreviewHeight(
                 (height as u32).clamp(*HEIGHT_RANGE.start(), *HEIGHT_RANGE.end()),

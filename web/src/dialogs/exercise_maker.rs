@@ -191,19 +191,25 @@ impl ExerciseMaker {
                 scenario.as_ref().is_some_and(|scenario| scenario.has_decisions_for(*role))
             })
             .collect();
+
+        // The role that already has a script comes first, because the first role is the default.
         if let Some(index) =
             roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role))
         {
             roles[..=index].rotate_right(1);
         }
+
         let names = scenario.as_ref().map(Scenario::condition_names);
         let actions = names.as_ref().map(suggestions::applicable_inputs).unwrap_or_default();
         let conditions = names.as_ref().map(suggestions::conditions).unwrap_or_default().into();
+
+        // A field reports its text only when it loses the focus.
         let end_edit = |_: &_| {
             _ = browser::focused_element().map(|field| field.unchecked_into::<HtmlElement>().blur())
         };
         let _unload_listener =
             browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
+
         Self {
             build_result: draft.build(scene.ui.lang),
             system: draft.run.parse_system(),
@@ -317,6 +323,7 @@ impl ExerciseMaker {
                 ("answer", scene.translate_with(Text::MakeAnswer, &[choice, &format_time(*at)]))
             }
         };
+
         html! {
             <>
                 <p class={classes!("maker-finding", (key == "idle").then_some("bad"))} role="status" data-testid="make-finding" data-finding={key}>{ finding }</p>

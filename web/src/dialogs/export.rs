@@ -131,6 +131,8 @@ impl Component for ExportDialog {
                 return true;
             }
         }
+
+        // The remaining messages change the figure, so its preview is stale.
         self.svg = None;
         self.send_request(cx, self.kind.key(), ExportPurpose::Preview);
         true
@@ -155,12 +157,14 @@ impl Component for ExportDialog {
             })
             .collect();
         let scales = SCALES.map(|scale| (scale.to_string(), format!("{scale}×")));
+
         let on_kind = link.callback(|index: usize| {
             Msg::Kind(FigureKind::ALL[index.min(FigureKind::ALL.len() - 1)])
         });
         let on_scheme =
             link.callback(|index: usize| Msg::SetColourScheme(ColourScheme::ALL[index.min(2)]));
         let on_scale = link.callback(|index: usize| Msg::Scale(SCALES[index.min(3)]));
+
         let lacks_preview = self.svg.is_none();
         html! {
             <Modal scene={scene.clone()} title={Text::ExportTitle} name="export-sheet">

@@ -24,6 +24,7 @@ pub fn help_dialog(scene: &Scene) -> Html {
             </section>
         }
     };
+
     html! {
         <Modal scene={scene.clone()} title={Text::HelpTitle} name="help-sheet">
             <p>{ scene.translate(Text::HelpIntro) }</p>

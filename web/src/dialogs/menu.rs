@@ -59,6 +59,7 @@ fn playground_menu(scene: &Scene) -> Html {
         Layout { prefers_cluster_view: !ui.layout.prefers_cluster_view, ..ui.layout };
     let shows_details = ui.shows_details();
     let details_label = if shows_details { Text::LessDetail } else { Text::MoreDetail };
+
     html! {
         <div class="menu-columns">
             // A phone has these controls only here, so they come first.

@@ -92,6 +92,7 @@ impl Component for Palette {
                     query: query.clone(),
                     highlighted: 0,
                 };
+
                 if let Some(found) = switchyard_browser::search_site(&query) {
                     let found = async {
                         JsFuture::from(found)
@@ -160,6 +161,7 @@ impl Component for Palette {
                     .map_or_else(String::new, |input| input.value()),
             )
         });
+
         let key_link = link.clone();
         let onkeydown = move |event: KeyboardEvent| {
             let msg = match event.key().as_str() {
@@ -174,6 +176,7 @@ impl Component for Palette {
             event.prevent_default();
             key_link.send_message(msg);
         };
+
         let highlighted = (!self.entries.is_empty()).then(|| format!("entry-{}", self.highlighted));
         html! {
             <Modal scene={scene.clone()} title={Text::Palette} name="palette">
@@ -232,6 +235,7 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
             .push(entry);
         }
     };
+
     let action_context = ActionContext::new(&scene.frame, &scene.ui);
     for action in ACTIONS.iter().filter(|action| action.key != "palette") {
         let label = scene.translate(action.label).to_owned();
@@ -245,6 +249,7 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
             unavailable_reason: reason,
         });
     }
+
     let mut add_target =
         |kind: Text, label: String, alias: &'static str, command: Command, focus_id: &str| {
             let kind = scene.translate(kind).to_owned();
@@ -256,6 +261,7 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
                 unavailable_reason: None,
             });
         };
+
     for tab in panels::available_tabs(scene) {
         add_target(
             Text::PaletteKindPanel,
@@ -265,6 +271,7 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
             &format!("tab-{}", tab.key()),
         );
     }
+
     let view = &scene.frame.view;
     // Selecting an item moves the focus to `subject`, the element that names the selection.
     let select = Command::Select;
@@ -303,10 +310,12 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
         select(SelectedItem::System),
         "subject",
     );
+
     for theme in Theme::ALL {
         let label = scene.translate_with(Text::Theme, &[scene.translate(theme.label())]);
         add_target(Text::PaletteKindPage, label, theme.key(), Command::SetTheme(theme), "");
     }
+
     for (index, (key, title)) in library::builtins().enumerate() {
         let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
         // Require a prefix match, because almost any short query is a subsequence of some title.
@@ -314,6 +323,7 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
             add_target(Text::Scenario, title.to_owned(), key, Command::OpenBuiltin(index), "");
         }
     }
+
     if !query.is_empty() {
         let on_nodes =
             view.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.queue.tasks));
@@ -331,11 +341,13 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
             );
         }
     }
+
     for page in pages.iter().filter_map(|page| search_entry(&page)) {
         if !ranks[0].iter().any(|entry| entry.label == page.label && entry.kind == page.kind) {
             ranks[0].push(page);
         }
     }
+
     ranks.into_iter().flatten().collect()
 }
 

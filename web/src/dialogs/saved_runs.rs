@@ -148,6 +148,7 @@ impl Component for SavedRunsDialog {
             event.prevent_default();
             Msg::Save
         });
+
         html! {
             <Modal scene={scene.clone()} title={Text::SavedRuns} name="saved-sheet">
                 <p>{ scene.translate(Text::SavedIntro) }</p>
@@ -313,6 +314,7 @@ impl SavedRunsDialog {
         let lang = scene.ui.lang;
         let id = &entry.id;
         let name = display_name(entry, lang);
+
         let action_button = |key: &str, text: Text, msg: fn(String) -> Msg| {
             let id = id.clone();
             // The rows reuse the generic labels of the branch dialog: "{0}: {1}", "Name of {0}" and
@@ -324,6 +326,7 @@ impl SavedRunsDialog {
                     { scene.translate(text) }</button>
             }
         };
+
         let is_saved = entry.closed_tab.is_none();
         let open = if is_saved { Text::Open } else { Text::Continue };
         let fetch = Command::Saved(SaveCommand::Fetch(Box::new(entry.clone())));
@@ -334,6 +337,7 @@ impl SavedRunsDialog {
             })
         };
         let (local_time, iso) = browser::format_local_and_iso_time(entry.saved_at_ms, lang.tag());
+
         html! {
             <li key={id.clone()} class="branch saved-run" data-testid="saved-run">
                 { self.thumbnails.render(id) }

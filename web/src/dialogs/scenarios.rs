@@ -48,6 +48,7 @@ impl Component for ScenarioChooser {
         let count = is_searching.then(|| {
             lang.translate_count(found.len() as u64, Text::ChooserOneFound, Text::ChooserFound)
         });
+
         let oninput = cx.link().callback(|event: InputEvent| {
             event.target_unchecked_into::<HtmlInputElement>().value()
         });
@@ -58,11 +59,14 @@ impl Component for ScenarioChooser {
             if event.is_composing() {
                 return;
             }
-            if let Some(key) = first.filter(|_| event.key() == "Enter") {
+            if event.key() == "Enter"
+                && let Some(key) = first
+            {
                 choose(&emit, &event, key);
             }
             move_focus(&event, 0);
         };
+
         let hint = scene.translate(Text::ChooserHint);
         html! {
             <Modal scene={scene.clone()} title={Text::ChooserTitle} name="scenarios">

@@ -84,10 +84,13 @@ fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
         .collect();
     // `beside` is a contributing cause off the main chain.
     let side_cause = chain.links.first().and_then(|link| link.beside);
+
+    // Folding a single step would save no space.
     let hidden = steps.len().saturating_sub(HEAD_STEPS + TAIL_STEPS);
     let (head, rest) =
         if hidden > 1 { steps.split_at(HEAD_STEPS) } else { steps.split_at(steps.len()) };
     let (middle, tail) = rest.split_at(rest.len().saturating_sub(TAIL_STEPS));
+
     html! {
         <ol class="thread">
             { for side_cause.map(|side_cause| side_cause_row(scene, side_cause)) }

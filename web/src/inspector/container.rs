@@ -61,6 +61,7 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
             format!("{} {}", format_trimmed(container.demand[resource], 2), scene.translate(name))
         })
         .collect();
+
     // Services reuse the style sheet's 8 colours for task classes, `c-0` to `c-7`.
     html! {
         <>

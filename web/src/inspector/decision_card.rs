@@ -23,6 +23,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     let frame = &scene.frame;
     let session = frame.session();
     let Some(event) = session.trace().get(seq) else { return html! {} };
+
     let (rule, count_text, candidates) = match (&event.kind, decision_reason(&event.kind)) {
         (_, Some(reason)) => {
             let rule = RuleText::new(scene.ui.lang, reason.rule);
@@ -66,6 +67,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
         ) => (RuleText { name: "", source: "", score_kind: None }, String::new(), Vec::new()),
         _ => return html! {},
     };
+
     let candidate_count = decision_reason(&event.kind).map_or(0, |reason| reason.among);
     let is_future = seq >= frame.view.next;
     let is_selected = scene.ui.selected_event == Some(seq);
@@ -98,6 +100,7 @@ fn candidate_table(
     if candidates.is_empty() {
         return html! {};
     }
+
     let lang = scene.ui.lang;
     // The `Bound` row is not a real candidate, but an optimiser's bound on the best possible score.
     let shown = candidates
@@ -106,6 +109,7 @@ fn candidate_table(
         .filter(|candidate| candidate.who != CandidateId::Bound)
         .count();
     let omitted_count = (candidate_count as usize).saturating_sub(shown);
+
     let row = |candidate: &DecisionCandidate| {
         let name = candidate_name(&scene.frame, lang, candidate.who);
         let (class, sign, verdict_label) = match candidate.verdict {
@@ -138,6 +142,7 @@ fn candidate_table(
             </tr>
         }
     };
+
     html! {
         <table>
             if let Some(score_kind) = rule.score_kind {

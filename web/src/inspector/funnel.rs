@@ -95,6 +95,7 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
     };
     let format_rejected =
         |count: u32| if count == 0 { String::new() } else { format!("−{count}") };
+
     // Each stage is one filter. `out` counts the nodes that it ruled out, and `left` those that
     // remain.
     let remaining = funnel.stages.last().map_or(node_count, |stage| stage.left);
@@ -135,9 +136,11 @@ fn scores(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
     if ranked.is_empty() {
         return html! {};
     }
+
     ranked.order_by_key(|entry| (Some(entry.node) != funnel.chosen, -entry.total));
     let omitted_count = ranked.len().saturating_sub(SHOWN_NODES_MAX);
     ranked.truncate(SHOWN_NODES_MAX);
+
     let winner_class = |node: NodeId| classes!((Some(node) == funnel.chosen).then_some("won"));
     html! {
         <div class="funnel-scroll" tabindex="0" role="region" aria-label={format!("{} {label_suffix}", scene.translate(Text::FunnelScores))}>
@@ -221,6 +224,7 @@ fn rejected_nodes(scene: &Scene, funnel: &FunnelView) -> Html {
             </section>
         }
     };
+
     let groups: Vec<Html> = funnel
         .stages
         .iter()
@@ -230,6 +234,7 @@ fn rejected_nodes(scene: &Scene, funnel: &FunnelView) -> Html {
     if groups.is_empty() {
         return html! {};
     }
+
     let rejected_count: u32 = funnel.stages.iter().map(|stage| stage.out).sum();
     html! {
         <details class="funnel-out" open={funnel.chosen.is_none()}>

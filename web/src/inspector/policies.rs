@@ -35,6 +35,7 @@ pub fn policy_section(scene: &Scene) -> Html {
         Binding::Late => Text::BindingLate,
     };
     let emit = scene.emit.reform(Command::ApplyInput);
+
     html! {
         <section class="policies">
             <h3>{ scene.translate(Text::Policies) }</h3>
@@ -149,6 +150,7 @@ pub fn PolicyChooser(props: &Props) -> Html {
     let id = format!("{}{id}", prefix.as_deref().unwrap_or_default());
     let onchange =
         filter_callback(emit, move |event: Event| choose(&browser::selected_value(&event)?));
+
     let field = |param: &'static Param| {
         let value = policy.params.iter().find(|(key, _)| *key == param.key)?.1.clone();
         let current = policy.clone();
@@ -166,6 +168,7 @@ pub fn PolicyChooser(props: &Props) -> Html {
             </label>
         })
     };
+
     let is_visible = |param: &&Param| {
         let is_first = table.params.iter().take(VISIBLE_PARAMS).any(|first| first.key == param.key);
         prefix.is_none() || *uses_pickers && (is_first || pinned.contains(&param.key))
@@ -173,6 +176,7 @@ pub fn PolicyChooser(props: &Props) -> Html {
     let (shown, folded): (Vec<_>, Vec<_>) = table.params.iter().partition(is_visible);
     let details_label =
         lang.translate(if shown.is_empty() { Text::Parameters } else { Text::MoreSettings });
+
     html! {
         <div class="policy">
             <label class="field">
@@ -267,12 +271,14 @@ pub(super) fn param_control(
             </select>
         };
     }
+
     if let Value::Flag(enabled) = value {
         let onchange = filter_callback(set, |event: Event| {
             Some(Value::Flag(event.target_dyn_into::<HtmlInputElement>()?.checked()))
         });
         return html! { <input type="checkbox" data-testid={testid} checked={enabled} {onchange} /> };
     }
+
     let onchange = filter_callback(set, move |event: Event| {
         parse_value(kind, &event.target_dyn_into::<HtmlInputElement>()?.value())
             .filter(|value| kind.allows(value))

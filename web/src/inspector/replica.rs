@@ -32,6 +32,14 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     };
     // The consensus protocol's own words for roles and terms.
     let vocabulary = scene.vocabulary();
+    let summary = match health {
+        Some(health) => scene.translate(health).to_owned(),
+        None => vocabulary.fill(
+            Text::RoleInTerm,
+            &[vocabulary.role_label(node), &vocabulary.term_label(node.replica.current_term)],
+        ),
+    };
+
     let protocol_features = scene
         .frame
         .session()
@@ -40,13 +48,6 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         .as_ref()
         .and_then(ControlPolicy::abilities)
         .unwrap_or_default();
-    let summary = match health {
-        Some(health) => scene.translate(health).to_owned(),
-        None => vocabulary.fill(
-            Text::RoleInTerm,
-            &[vocabulary.role_label(node), &vocabulary.term_label(node.replica.current_term)],
-        ),
-    };
     let main_actions: &[&'static str] = match node.health {
         Health::Crashed if node.repairing => &["crash"],
         Health::Crashed => &["restart"],
@@ -59,6 +60,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         _ if protocol_features.transfer => &["time-out", "transfer", "snapshot"],
         _ => &["time-out", "snapshot"],
     };
+
     let disk = if node.disk_full { "free-disk" } else { "fill-disk" };
     // A lying disk reports up to `disk_lies` writes as durable although they are not.
     let lying_disk = if node.disk_lies > 0 { "honest-disk" } else { "lie-disk" };
@@ -80,6 +82,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let has_secondary_actions = node.health != Health::Crashed
         || protocol_features.corruption
         || protocol_features.membership;
+
     html! {
         <>
             { heading(&node.name, &summary) }
@@ -124,6 +127,7 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
             &["add-learner", "promote", "promote-jointly"],
         )
     };
+
     html! {
         <section data-testid="members">
             <h3>{ scene.translate(Text::Membership) }</h3>
@@ -167,6 +171,7 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
     let last = replica.log_terms.last().map_or_else(String::new, |term| {
         scene.translate_with(Text::LastEntry, &[&term.to_string(), &replica.last_index.to_string()])
     });
+
     html! {
         <section>
             <h3>{ scene.translate(Text::OnDisk) }</h3>
@@ -198,12 +203,14 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
         set.iter().map(|id| format!("{} {sign}", scene.frame.replica_name(id))).collect::<Vec<_>>()
     });
     let ballots = ballots.collect::<Vec<_>>().join("  ");
+
     let leader = replica.leader.map_or_else(
         || scene.translate(Text::NoneValue).to_owned(),
         |id| scene.frame.replica_name(id),
     );
     let time_to_election =
         node.election.as_ref().map(|timer| timer.due.since(scene.frame.view.now));
+
     html! {
         <section>
             <h3>{ scene.translate(Text::InMemory) }</h3>

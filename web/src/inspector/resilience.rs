@@ -159,6 +159,7 @@ impl ResilienceForm<'_> {
                 self.lang,
                 current.as_ref().map_or(F::TABLE[0].key, |current| current.key),
             )?;
+
             let edit = filter_callback(&self.emit, move |edit| {
                 let replacement = match edit {
                     Edit::Key(key) => Policy::new(&key),
@@ -175,6 +176,7 @@ impl ResilienceForm<'_> {
                         .collect(),
                 )
             });
+
             let none_label =
                 (max > 1 || current.is_none()).then_some(if index > 0 && current.is_none() {
                     Text::AddPolicy
@@ -189,6 +191,7 @@ impl ResilienceForm<'_> {
                 &edit,
             ))
         };
+
         html! { <div class="family">{ for (0..max.min(policies.len() + 1)).filter_map(slot) }</div> }
     }
 
@@ -208,6 +211,7 @@ impl ResilienceForm<'_> {
             .map(|text| ("", lang.translate(text)))
             .into_iter()
             .chain(table.choices.iter().copied());
+
         let values = current.map_or(&[][..], |current| &current.params);
         let field = |(param, (_, value)): (&'static Param, &(&str, Value))| {
             html! {
@@ -216,6 +220,7 @@ impl ResilienceForm<'_> {
                     <small>{ param_help(lang, key, param) }</small></label>
             }
         };
+
         html! {
             <div class="policy">
                 <label class="field"><span>{ lang.translate(label) }</span>

@@ -79,6 +79,7 @@ impl Component for Scale {
             .iter()
             .position(|size| size >= workers)
             .unwrap_or(WORKER_COUNTS.len() - 1);
+
         let emit = scene.emit.clone();
         let onchange = move |event: Event| {
             let value = event
@@ -88,6 +89,7 @@ impl Component for Scale {
                 emit.emit(Command::OpenDefaultWithWorkers(*size));
             }
         };
+
         let count = workers.to_string();
         let open = self.open;
         // `DraftInput` keeps re-rendering from resetting the slider while the user moves it.
@@ -134,6 +136,7 @@ impl Scale {
                 ],
             )
         });
+
         // Both axes are logarithmic.
         let series = [
             (Text::MessageRateAll, MessageCost::total as fn(&MessageCost) -> f64, Colour::Text, ""),
@@ -152,6 +155,7 @@ impl Scale {
                 Style::line(colour, 1.8).dash(dash),
             )
         });
+
         let drawing = drawing(
             Some(scene.translate_with(Text::MessageRateLabel, &[&caption])),
             Some(190.0),
@@ -176,6 +180,7 @@ impl Scale {
                 );
             },
         );
+
         html! {
             <figure class="cost" data-testid="cost-curve" data-points={self.costs.len().to_string()}>{ drawing }<p class="soft">{ caption }</p></figure>
         }

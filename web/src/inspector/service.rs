@@ -24,6 +24,7 @@ pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
         ServiceKind::Job => &["scale-up", "scale-down"],
         ServiceKind::Daemon => &["rollout"],
     };
+
     html! {
         <>
             { heading(&service.name, &format!("{sign} {}", scene.translate(label))) }

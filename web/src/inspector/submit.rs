@@ -38,6 +38,7 @@ pub(super) fn SubmitForm(props: &Props) -> Html {
             }
         }
     };
+
     html! {
         <form class="submit" {onsubmit}>
             <label class="field"><span>{ lang.translate(Text::Class) }</span>

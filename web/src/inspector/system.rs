@@ -39,6 +39,7 @@ pub(super) fn system(scene: &Scene) -> Html {
     let title = if title.is_empty() { scene.translate(Text::System).to_owned() } else { title };
     let summary =
         if summary.is_empty() { scene.translate(Text::SystemHint).to_owned() } else { summary };
+
     let view = &scene.frame.view;
     let has_tasks = can_have_tasks(scene);
     html! {
@@ -147,12 +148,14 @@ fn invariants(scene: &Scene) -> Html {
     if scene.frame.view.control.is_empty() {
         return html! {};
     }
+
     let view = &scene.frame.view;
     let first_violation = view.broken;
     let violated = first_violation.map(|violation| violation.invariant);
     let lang = scene.ui.lang;
     let violation_text =
         first_violation.map(|violation| describe_violation(&scene.frame, lang, &violation));
+
     let protocol_invariants = protocol_profile(view).map_or(&[][..], |profile| profile.promises);
     // Single-decree Paxos has no leader and no log.
     let is_about_leaders = |invariant: &Invariant| {
@@ -167,6 +170,7 @@ fn invariants(scene: &Scene) -> Html {
         Invariant::COMMON.contains(invariant) && applies(invariant)
             || protocol_invariants.contains(invariant)
     };
+
     let violated_assumptions =
         if violated.is_some() { describe_disk_faults(&scene.frame, lang) } else { Vec::new() };
     html! {
@@ -216,12 +220,14 @@ fn messages(scene: &Scene) -> Html {
     if scene.frame.playing || shown.is_empty() {
         return html! {};
     }
+
     let lang = scene.ui.lang;
     let name = |at: Site| site_name(&scene.frame, lang, at);
     let action_button = |input: Input, text: Text, description: &str| {
         let label = format!("{} · {description}", scene.translate(text));
         html! { <button class="link" aria-label={label} onclick={scene.command_callback(Command::ApplyInput(input))}>{ scene.translate(text) }</button> }
     };
+
     html! {
         <section data-testid="messages">
             <h3>{ scene.translate(Text::MessagesInFlight) }</h3>
@@ -293,6 +299,7 @@ fn task_counts_section(scene: &Scene) -> Html {
         ("fenced", Text::Fenced, tally.fenced),
         ("moved", Text::KeysRemapped, tally.moved),
     ];
+
     html! {
         <section>
             <h3>{ scene.translate(Text::Tasks) }</h3>

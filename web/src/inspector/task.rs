@@ -38,11 +38,13 @@ pub(super) fn TaskTimeline(props: &Props) -> Html {
     }
     scan.update(&scene.frame, |event| event.kind.task() == Some(*id));
     let events: Vec<Seq> = scan.range(0..scan.len()).collect();
+
     let detail = scene.frame.session().task(*id);
     let name = scene.frame.task_name(*id);
     let is_waiting = detail.as_ref().is_some_and(|detail| detail.status == TaskStatus::Waiting);
     let preview = if is_waiting { placement_preview(scene, *id) } else { None };
     let has_decisions = events.iter().any(|seq| is_decision(scene, *seq));
+
     html! {
         <>
             { detail.as_ref().map_or_else(|| heading(&name, ""), |detail| summary(scene, &name, detail)) }
@@ -67,6 +69,7 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
         TaskStatus::Completed => scene.translate(Text::StatusCompleted).to_owned(),
         TaskStatus::Rejected => scene.translate(Text::StatusRejected).to_owned(),
     };
+
     let task = &detail.task;
     // Each number is the resource's index in `task.demand`.
     let demands = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)]
@@ -77,6 +80,7 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
             format!("{} {}", format_trimmed(task.demand[resource], 2), scene.translate(name))
         })
         .collect();
+
     html! {
         <>
             <header class="subject">
@@ -120,8 +124,11 @@ pub(super) fn recent_decision_cards(scene: &Scene, events: &[Seq]) -> Html {
 /// is the sequence number of the first future event.
 fn is_decision(scene: &Scene, seq: Seq) -> bool {
     let session = scene.frame.session();
-    let event = session.trace().get(seq).filter(|_| seq < scene.frame.view.next);
-    event.is_some_and(|event| decision::decision_reason(&event.kind).is_some())
+    seq < scene.frame.view.next
+        && session
+            .trace()
+            .get(seq)
+            .is_some_and(|event| decision::decision_reason(&event.kind).is_some())
 }
 
 pub(super) fn event_history(scene: &Scene, events: &[Seq]) -> Html {

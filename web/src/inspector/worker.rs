@@ -29,6 +29,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     let flags = flags.filter(|(is_set, _)| *is_set).map(|(_, label)| scene.translate(label));
     let health =
         std::iter::once(scene.translate(health)).chain(flags).collect::<Vec<_>>().join(" · ");
+
     let mut action_keys: Vec<&'static str> = match worker.health {
         Health::Up => vec!["crash", "freeze", "isolate", "slow", "impair", "remove"],
         Health::Slow => vec!["crash", "freeze", "full-speed", "isolate", "impair", "remove"],
@@ -36,8 +37,6 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         Health::Crashed => vec!["restart", "remove"],
         Health::Removed => vec![],
     };
-    let containers: Vec<_> =
-        scene.frame.view.containers.iter().filter(|container| container.node == Some(id)).collect();
     if !scene.frame.view.services.is_empty() && worker.health != Health::Removed {
         action_keys.push(if worker.cordoned { "uncordon" } else { "drain" });
     }
@@ -45,11 +44,15 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     if has_results_on_disk {
         action_keys.push("corrupt-results");
     }
-    let has_task_classes = !scene.frame.view.classes.is_empty();
     let (main, others) = action_keys.split_at(action_keys.len().min(MAIN_ACTIONS_MAX));
+
+    let containers: Vec<_> =
+        scene.frame.view.containers.iter().filter(|container| container.node == Some(id)).collect();
+    let has_task_classes = !scene.frame.view.classes.is_empty();
     // A container is protected if its disruption budget forbids its eviction.
     let blocked_evictions: Vec<_> =
         scene.frame.view.protected.iter().filter(|blocked| blocked.node == id).collect();
+
     html! {
         <>
             { heading(&worker.name, &health) }
@@ -109,6 +112,7 @@ fn status_section(scene: &Scene, worker: &WorkerView) -> Html {
             format_trimmed(worker.capacity[resource], 2)
         )
     };
+
     html! {
         <section>
             <h3>{ scene.translate(Text::State) }</h3>

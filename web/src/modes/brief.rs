@@ -56,8 +56,10 @@ fn with_numbers(scene: &Scene, text: Text, first: impl ToString, second: impl To
 
 /// Returns the brief's index in the series of built-in briefs. An embedded brief stands alone.
 fn series_index(scene: &Scene, state: &BriefState) -> Option<usize> {
-    let index = BRIEFS.iter().position(|(key, _)| *key == state.assignment.exercise().key);
-    index.filter(|_| scene.ui.embed.is_none())
+    if scene.ui.embed.is_some() {
+        return None;
+    }
+    BRIEFS.iter().position(|(key, _)| *key == state.assignment.exercise().key)
 }
 
 fn task(scene: &Scene, state: &BriefState) -> Html {
@@ -132,7 +134,9 @@ fn footer(scene: &Scene, state: &BriefState) -> Html {
 /// Returns the verdict's key for the style sheet, its title and its second line.
 fn verdict(scene: &Scene, state: &BriefState) -> (&'static str, Text, String) {
     let rules = state.rules();
-    if let Some(budget) = rules.budget().filter(|_| state.is_over_budget()) {
+    if state.is_over_budget()
+        && let Some(budget) = rules.budget()
+    {
         let cores = DesignBrief::cores(state.system.scenario());
         return (
             "failed",
@@ -140,6 +144,7 @@ fn verdict(scene: &Scene, state: &BriefState) -> (&'static str, Text, String) {
             with_numbers(scene, Text::BriefCoresUsed, cores, budget),
         );
     }
+
     let Some(report) = state.current_report() else {
         let detail = if state.report.is_some() { scene.translate(Text::BriefChanged) } else { "" };
         return ("open", Text::BriefUnchecked, detail.to_owned());
@@ -147,6 +152,7 @@ fn verdict(scene: &Scene, state: &BriefState) -> (&'static str, Text, String) {
     if report.is_running {
         return ("running", Text::BriefChecking, String::new());
     }
+
     let total = rules.goals().len();
     let met = (0..total).filter(|goal| state.worst_failed_seed(*goal).is_none()).count();
     let detail = with_numbers(scene, Text::BriefGoalsMet, met, total);

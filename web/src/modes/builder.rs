@@ -71,6 +71,7 @@ fn tools(scene: &Scene, state: &BuilderState) -> Html {
     let tab = |id, name: &str, is_yaml: bool| {
         button(id, name, Some(state.shows_yaml == is_yaml), BuildRequest::ShowYaml(is_yaml))
     };
+
     // The diagram has no card for the control plane.
     let control_plane = state.system.scenario().is_replicated().then(|| {
         let name = match scene.frame.leader() {
@@ -87,6 +88,7 @@ fn tools(scene: &Scene, state: &BuilderState) -> Html {
             BuildRequest::Select(part),
         )
     });
+
     html! {
         <div class="builder-tools">
             { control_plane }

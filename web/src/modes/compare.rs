@@ -101,11 +101,13 @@ fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> 
     let Some(cause) = cause else {
         return html! { <p class="parting soft" data-testid="parting">{ scene.translate(Text::DivergenceNever) }</p> };
     };
+
     let at =
         compared.differing_inputs.iter().flatten().map(|step| step.at).min().unwrap_or_default();
     let events =
         compared.branch_point.iter().flat_map(|branch_point| branch_point.events.iter().flatten());
     let seq = events.map(|event| event.seq.0).min();
+
     html! {
         <div class="parting" data-testid="parting" data-seq={seq.map(|seq| seq.to_string())} data-at={at.0.to_string()}>
             <p><button class="link" title={scene.translate(Text::DivergenceHint)} onclick={scene.command_callback(Command::Seek(at))}>{ scene.translate_with(Text::DivergenceAt, &[&format_time(at)]) }</button>

@@ -31,12 +31,14 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
         // A multiple-choice exercise asks the student to predict the outcome.
         return html! { <Prediction ..scene.clone() /> };
     }
+
     let language_tag = scene.ui.lang.tag();
     let frame = &scene.frame;
     let goals = active.goal_statuses(frame.view.now, frame.at_end());
     // The conditions to reach in order, those that must never hold, and those that must hold at the
     // end.
     let predicates = exercise.reach.iter().chain(&exercise.never).chain(&exercise.end);
+
     let violation = match &active.outcome {
         Some(Err(RuleViolation::TooMany(max))) => {
             Some(scene.translate_with(Text::ExerciseTooManyActions, &[&max.to_string()]))
@@ -53,6 +55,9 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
         }
         _ => None,
     };
+    let earlier_code =
+        if active.inputs.is_empty() { active.stored_completion_code() } else { None };
+
     html! {
         <section class="task" data-testid="exercise" aria-label={scene.translate(Text::ExerciseTitle)}>
             <header>
@@ -63,7 +68,7 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
             <div class="say">
                 <p>{ file.task.translate(language_tag) }</p>
                 { student(scene, active) }
-                if let Some(code) = active.stored_completion_code().filter(|_| active.inputs.is_empty()) { { solved_notice(scene, Text::SolvedEarlier, &code) } }
+                if let Some(code) = earlier_code { { solved_notice(scene, Text::SolvedEarlier, &code) } }
             </div>
             <ol class="goals">
                 { for goals.iter().zip(file.goals()).zip(predicates).map(|((status, spec), predicate)| goal(scene, *status, spec, predicate)) }

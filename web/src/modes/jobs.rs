@@ -108,12 +108,14 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
         .iter()
         .find(|(method, _)| *method == jobs.method)
         .and_then(|(_, solution)| solution.as_ref());
+
     let end = solutions
         .iter()
         .filter_map(|(_, solution)| Some(solution.as_ref()?.schedule.end()))
         .max()
         .unwrap_or_default();
     let axis = Axis::new(set.first_arrival(), end);
+
     html! {
         <>
             <div class="jobs-given">
@@ -214,6 +216,7 @@ fn comparison_table(
         .iter()
         .filter_map(|(_, solution)| solution.as_ref().map(mean_waiting))
         .fold(f64::MAX, f64::min);
+
     let row = |(method, solution): &(SchedulingMethod, Option<Solution>)| {
         let [name, full_name] = short_and_full_name(*method);
         let current = *method == jobs.method;
@@ -243,6 +246,7 @@ fn comparison_table(
             </tr>
         }
     };
+
     html! {
         <table class="jobs-table jobs-compare">
             <caption><strong>{ scene.translate(Text::JobsCompare) }</strong><span class="soft">{ scene.translate(Text::JobsCompareHint) }</span></caption>

@@ -107,6 +107,7 @@ fn cue_caption(scene: &Scene) -> StageCaption {
             protocols::headline(&frame.protocol_frames, lang).unwrap_or_else(|| title(scene));
         return StageCaption { text, detail: String::new() };
     }
+
     let trace = frame.trace();
     let cue = frame.cues.as_ref().and_then(|cues| cues.latest_at(frame.view.now));
     let is_past_cue = frame.view.now > cue.map_or(Time::ZERO, |cue| cue.at);
@@ -119,6 +120,7 @@ fn cue_caption(scene: &Scene) -> StageCaption {
         trace.get(seq).map_or_else(String::new, |event| wording::site_name(frame, lang, event.site))
     };
     let kind = |seq: Seq| trace.get(seq).map(|event| &event.kind);
+
     match cue.map(|cue| &cue.topic) {
         Some(CueTopic::LeaderQuestion(seq)) => ask(lang
             .translate(match kind(*seq) {
@@ -239,6 +241,7 @@ fn footer(scene: &Scene) -> Html {
         .leader_spans()
         .into_iter()
         .filter(|(span, _)| span.from <= now);
+
     html! {
         <footer class="cues" aria-label={scene.translate(Text::PlaybackControls)}>
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}></output>

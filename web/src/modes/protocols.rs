@@ -33,6 +33,7 @@ pub fn protocols(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     let headline_text =
         protocols::headline(lanes, lang).unwrap_or_else(|| headline::scenario_headline_text(scene));
+
     let node = selected(scene);
     let log_label = node.map_or_else(
         || scene.translate(Text::LeadersLog).to_owned(),
@@ -49,6 +50,7 @@ pub fn protocols(scene: &Scene) -> Html {
         )
     };
     let logs = html! { <tr><th scope="row">{ log_label }</th>{ for lanes.iter().map(log) }</tr> };
+
     let costs = protocols::cost_rows(lanes, lang);
     html! {
         <section class="protocols" id="stage" data-testid="protocols" aria-label={scene.translate(Text::Protocols)} tabindex="0"
@@ -102,6 +104,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     {
         return (scene.translate(Text::MoreDetail).to_owned(), Some(lane::open_lane(lane, &name)));
     }
+
     let act = |text, name: &str, input: fn(String) -> Input| {
         (
             scene.translate_with(text, &[name]),
@@ -120,11 +123,8 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
         Some(node) => act(Text::HeadlineCrashWorker, &node.name, Input::Crash),
         None => {
             let (label, command) = act(Text::CrashLeaderButton, LEADER, Input::Crash);
-            (
-                label,
-                command
-                    .filter(|_| frame.protocol_frames.iter().all(|lane| lane.leader().is_some())),
-            )
+            let all_have_leaders = frame.protocol_frames.iter().all(|lane| lane.leader().is_some());
+            (label, if all_have_leaders { command } else { None })
         }
     }
 }

@@ -118,6 +118,7 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
         shortfalls(&lanes.iter().map(|lane| WorkCounts::from_view(&lane.view)).collect::<Vec<_>>());
     let table = metrics::metric_rows(scene, &lanes, &shortfalls);
     let is_removable = race.lane_choices.len() > LANES_MIN;
+
     html! {
         <>
             { resilience::styles() }

@@ -53,6 +53,7 @@ fn Editor(Props { scene, state }: &Props) -> Html {
     });
     let active_exercise = scene.ui.exercise.as_ref();
     let [_role_name, role_description] = role_texts(role);
+
     html! {
         <div class="desk" data-testid="desk">
             <Stylesheet text={STYLESHEET} />
@@ -72,7 +73,7 @@ fn Editor(Props { scene, state }: &Props) -> Html {
             </div>
             { stage(scene) }
             if let Some(active_exercise) = active_exercise {
-                <exercise::Tests scene={scene.clone()} exercise={Rc::clone(active_exercise)} script={script.filter(|_| state.status == ScriptStatus::Running)} />
+                <exercise::Tests scene={scene.clone()} exercise={Rc::clone(active_exercise)} script={if state.status == ScriptStatus::Running { script } else { None }} />
             } else {
                 <Comparison scene={scene.clone()} {role} />
             }
@@ -100,6 +101,7 @@ fn code_editor(
         ScriptStatus::Running => failure.map(|failure| (failure.fault, failure.at)).unzip(),
         ScriptStatus::Untried => (None, None),
     };
+
     let note = match &state.status {
         ScriptStatus::Untried => html! { <Loading scene={scene.clone()} state={state.clone()} /> },
         ScriptStatus::Faulty(_) if script.is_some() => {
@@ -107,6 +109,7 @@ fn code_editor(
         }
         _ => html! { scene.translate(Text::ScriptRuns) },
     };
+
     let ontry = scene.emit.reform(|source| Command::Script(ScriptRequest::TrySource(source)));
     html! {
         <section class="desk-editor" aria-labelledby="desk-title">

@@ -152,10 +152,11 @@ fn scopes(scene: &Scene) -> Vec<(Scope, String)> {
     let view = &frame.view;
     // Each task class has one client.
     let clients = view.classes.iter().map(|class| Site::Client(class.id));
-    let gateway = [Site::Gateway].into_iter().filter(|_| !view.classes.is_empty());
+    let gateway = if view.classes.is_empty() { None } else { Some(Site::Gateway) };
     let control = view.control.iter().map(|node| Site::Control(node.id));
     let workers = view.workers.iter().map(|worker| Site::Worker(worker.id));
     let sites = clients.chain(gateway).chain(control).chain(workers);
+
     let site_scope = |site| {
         (
             Scope::At(site),
@@ -336,6 +337,7 @@ impl Events {
             link.callback(move |event| Msg::Kind(selected_index(&event).unwrap_or(0)));
         let on_scope_change = link
             .callback(move |event| Msg::Scope(browser::selected_value(&event).unwrap_or_default()));
+
         html! {
             <div class="filters">
                 <input type="search" id="event-filter" data-testid="event-filter" placeholder={scene.translate(Text::FilterHint)}
@@ -369,6 +371,7 @@ impl Events {
             .enumerate()
             .map(|(n, seq)| (first + n, seq))
             .collect();
+
         html! {
             <div class="event-list" ref={self.list.clone()} tabindex="0" role="list" aria-label={scene.translate(Text::Events)}
                 onscroll={cx.link().callback(|_| Msg::Scrolled)}>

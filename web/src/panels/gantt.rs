@@ -117,16 +117,19 @@ impl Component for Gantt {
         if spans.is_empty() {
             return html! { <p class="soft empty">{ scene.translate(Text::NoSpans) }</p> };
         }
+
         let (window, shown) = visible_spans(frame, spans);
         let rows = rows(&frame.view.workers, &shown);
         let lanes = lane_count(&rows);
         let height = (CHART_HEIGHT / lanes).clamp(LANE_HEIGHT_MIN, LANE_HEIGHT_MAX);
         let total_height = f64::from(lanes * height);
+
         // This layout has x in percent of the width and y in pixels.
         let in_percent = chart(frame, &rows, window, Area::new(0.0, 0.0, 100.0, total_height));
         let tab_stop = self
             .focused_span(scene, &shown)
             .and_then(|span| Some((span, in_percent.span_area(span, (Time::ZERO, Time::NEVER))?)));
+
         let drawing = drawing(None, Some(total_height + AXIS_HEIGHT), {
             let frame = frame.clone();
             let rows = rows.clone();
@@ -140,6 +143,7 @@ impl Component for Gantt {
                 chart.draw(surface, &frame, &spans.iter().collect::<Vec<_>>());
             }
         });
+
         html! {
             <div class="gantt" aria-label={scene.translate(Text::GanttHint)} role="group">
                 <div class="gantt-names">
@@ -270,6 +274,7 @@ mod tests {
             let current = all.iter().find(|span| span.started == Seq(seq)).unwrap();
             direction.target_span(current, &spans).map(|span| span.started.0)
         };
+
         assert_eq!(
             [
                 navigate(1, FocusMove::Right),

@@ -141,6 +141,7 @@ pub fn Graph(scene: &Scene) -> Html {
         *cache = Some((run, narrow, Rc::new(GraphModel::new(session.graph(), narrow))));
     }
     let Some((.., model)) = &*cache else { return html! {} };
+
     let status_of = |progress: &VertexProgress| VertexStatus {
         state: State::from_progress(progress),
         task: progress.task,
@@ -153,6 +154,7 @@ pub fn Graph(scene: &Scene) -> Html {
         SelectedItem::Task(id) => marks.iter().position(|status| status.task == Some(id)),
         _ => None,
     };
+
     html! {
         <div class="graph" data-testid="graph">
             <Stylesheet text={include_str!("graph/style.css")} />
@@ -219,8 +221,10 @@ impl Props {
     }
 
     fn node_name(&self, status: &VertexStatus) -> Option<&str> {
-        let node = status.node.filter(|_| status.state != State::Blocked)?;
-        self.nodes.get(node.index()).map(String::as_str)
+        if status.state == State::Blocked {
+            return None;
+        }
+        self.nodes.get(status.node?.index()).map(String::as_str)
     }
 }
 

@@ -74,6 +74,7 @@ fn row(
     // The protocol's own way to name and number its terms (or views, or ballots).
     let vocabulary = scene.vocabulary();
     let is_leader = leader.is_some_and(|leader| leader.id == node.id);
+
     html! {
         <tr key={node.id.0} class={classes!((node.health == Health::Crashed).then_some("off"))}>
             <th scope="row">

@@ -66,6 +66,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     let key_metric = |name: Text, value: String| html! { <div><dt>{ glossary_term(scene, name) }</dt><dd>{ value }</dd></div> };
     let has_deadlines = metrics.all.due > 0;
     let reserves = scene.frame.session().scenario().reserves_cpu();
+
     html! {
         <div class="metrics" tabindex="0">
             { batch::dashboard_content(scene) }
@@ -149,6 +150,7 @@ fn classes(scene: &Scene) -> Html {
         Text::Fairness,
         Text::Late,
     ];
+
     let row = |name: Html, summary: &TaskSummary| {
         let cell = |name: Text, value: String| html! { <td data-name={scene.translate(name)}><span>{ value }</span></td> };
         let mean_and_p90 = |name: Text, mean: f64, p90: f64| {
@@ -167,6 +169,7 @@ fn classes(scene: &Scene) -> Html {
             </tr>
         }
     };
+
     html! {
         <table class="classes">
             <thead><tr>

@@ -62,6 +62,7 @@ impl ServiceHealth {
             containers.clone().any(|container| predicate(container.status))
         };
         let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
+
         if any_status(|status| {
             matches!(
                 status,
@@ -107,6 +108,7 @@ pub fn panel(scene: &Scene) -> Html {
     if services.is_empty() {
         return html! { <p class="soft empty">{ scene.translate(Text::NoServices) }</p> };
     }
+
     // A service's wave is its depth in the start-up order.
     let item = |service: &ServiceView| GraphItem {
         layer: usize::from(service.wave),
@@ -125,6 +127,7 @@ pub fn panel(scene: &Scene) -> Html {
         (false, true) => WITHOUT_EDGES_VERTICAL,
     };
     let layout = LayeredLayout::new(&items, sizes);
+
     let tab_stop = match scene.ui.selected {
         SelectedItem::Service(id) => id,
         SelectedItem::Container(id) => {
@@ -132,6 +135,7 @@ pub fn panel(scene: &Scene) -> Html {
         }
         _ => ServiceId(0),
     };
+
     html! {
         <div class="services">
             <div class="waves" role="group" aria-label={scene.translate(Text::ServicesHint)} data-testid="services">
@@ -176,6 +180,7 @@ fn service_box(
 ) -> Html {
     let Some(Position { x, y }) = layout.position(service.id.index()) else { return html! {} };
     let (class, symbol, status_text) = ServiceHealth::from_service(scene, service).appearance();
+
     let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
     let mut counts = format!("{done}/{}", service.desired);
     if service.restarts > 0 {
@@ -190,12 +195,14 @@ fn service_box(
             scene.translate_with(Text::UpdatedShort, &[&service.updated.to_string()])
         );
     }
+
     let ready_fraction = f64::from(done.min(service.desired)) / f64::from(service.desired.max(1));
     let is_selected = scene.ui.selected == SelectedItem::Service(service.id);
     let label = scene.translate_with(
         Text::ServiceLabel,
         &[&service.name, scene.translate(status_text), &counts],
     );
+
     let id = service.id;
     let select = scene.command_callback(Command::Select(SelectedItem::Service(id)));
     let emit = scene.emit.clone();
@@ -220,6 +227,7 @@ fn service_box(
             browser::focus(&box_id(ServiceId(other as u16)));
         }
     };
+
     html! {
         <g key={id.0} id={box_id(id)} class={classes!("service", class, is_selected.then_some("chosen"))} role="button"
             tabindex={if id == tab_stop { "0" } else { "-1" }} aria-label={label} aria-pressed={is_selected.to_string()}

@@ -170,6 +170,7 @@ impl Component for SpaceTime {
             let (x, y) = pointer_position(&event);
             Msg::PointerMoved(x, y)
         });
+
         let target_seq = self.target.as_ref().map(|target| target.seq);
         let emit = scene.emit.clone();
         let onclick = move |_| {
@@ -177,6 +178,7 @@ impl Component for SpaceTime {
                 emit.emit(Command::ExplainEvent(seq));
             }
         };
+
         html! {
             <div class="spacetime" data-testid="lanes">
                 { self.header(cx) }
@@ -252,6 +254,7 @@ impl SpaceTime {
         else {
             return false;
         };
+
         if !self
             .colours
             .as_ref()
@@ -259,6 +262,7 @@ impl SpaceTime {
         {
             self.colours = Some((scene.ui.theme, scene.ui.lang, Colours::read()));
         }
+
         let session = scene.frame.session();
         let now = session.now();
         let window = self.window(now);
@@ -268,6 +272,7 @@ impl SpaceTime {
                 Some(chain) => chain.links.iter().map(|link| link.seq).take(CHAIN_MAX).collect(),
                 None => Vec::new(),
             };
+
         let picture = Picture {
             window,
             now,
@@ -342,6 +347,7 @@ impl SpaceTime {
             }
             None => scene.translate(Text::SpaceTimeHint).to_owned(),
         };
+
         let button = |symbol: &'static str, steps: i32, text: Text, at_end: bool| {
             html! {
                 <button class="plain boxed" aria-label={scene.translate(text)} title={scene.translate(text)} aria-disabled={at_end.to_string()}

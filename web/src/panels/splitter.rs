@@ -95,6 +95,7 @@ fn splitter(
             let _ = divider.set_pointer_capture(event.pointer_id());
         }
     };
+
     let emit = scene.emit.clone();
     let onkeydown = move |event: KeyboardEvent| {
         if let Some(layout) = step(&event) {
@@ -102,6 +103,7 @@ fn splitter(
             emit.emit(Command::SetLayout(layout));
         }
     };
+
     let orientation = if name == "upper" { "horizontal" } else { "vertical" };
     html! {
         <div class={format!("splitter {name}")} role="separator" tabindex="0" data-testid={format!("splitter-{name}")}

@@ -61,6 +61,7 @@ fn role_span(
         Some(Role::Candidate | Role::PreCandidate) => "candidate",
         Some(Role::Follower) => "follower",
     };
+
     // The running protocol's own words for roles and terms, such as "primary" and "view".
     let vocabulary = scene.vocabulary();
     let name = span.role.map_or(scene.translate(Text::Crashed), |role| vocabulary.role_name(role));
@@ -74,6 +75,7 @@ fn role_span(
     let caption = if class == "leader" { term_label.clone() } else { String::new() };
     // Only leader spans are tab stops. The other spans can still be clicked.
     let tabindex = if class == "leader" { "0" } else { "-1" };
+
     html! {
         <button key={span.seq.0} class={classes!("reign", class, term_css_class(span.term_ordinal))} ~style={style} data-about={format!("event-{}", span.seq.0)}
             aria-label={title} {tabindex} data-term={term_label} data-role={class}

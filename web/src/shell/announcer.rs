@@ -43,10 +43,13 @@ impl Announcer {
         if !is_same_run {
             return;
         }
+
         let session = frame.session();
         let chosen = if frame.playing && from <= view.next {
             let new_events = session.trace().since(from).take_while(|event| event.seq < view.next);
-            new_events.for_each(|event| self.on_event(event));
+            for event in new_events {
+                self.on_event(event);
+            }
             let chosen = self.choose(now_ms);
             if chosen.is_none() {
                 self.announce_caption(frame, lang, now_ms);
@@ -57,8 +60,9 @@ impl Announcer {
         } else {
             self.best = None;
             // After a step or a seek, announce the last event before the new position.
-            (from != view.next).then(|| view.next.0.checked_sub(1)).flatten().map(Seq)
+            if from == view.next { None } else { view.next.0.checked_sub(1).map(Seq) }
         };
+
         if let Some(event) = chosen.and_then(|seq| session.trace().get(seq)) {
             self.message =
                 wording::caption_sentence(frame, lang, event) + lang.translate(Text::FullStop);

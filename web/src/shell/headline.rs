@@ -69,11 +69,12 @@ impl Headline {
             return Self::for_violation(scene, violation);
         }
         // A run that has no task classes and breaks a protocol rule on purpose asks "What if ...?".
-        if let Some(question) =
-            injected_bug_description(view, scene.ui.lang).filter(|_| view.classes.is_empty())
+        if view.classes.is_empty()
+            && let Some(question) = injected_bug_description(view, scene.ui.lang)
         {
             return Self { message: question.to_owned(), suggested_action: None };
         }
+
         if scene.ui.shows_picture(&scene.frame) {
             // The scenario's topic-specific picture explains itself and has its own parameter
             // control, so no action is offered.
@@ -157,6 +158,7 @@ impl Headline {
                 )),
             };
         }
+
         let load = |worker: &&WorkerView| (worker.running.len(), std::cmp::Reverse(worker.id));
         let busiest = workers
             .iter()

@@ -34,7 +34,7 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
     }
     let name = key_name(&key, event.shift_key());
     if let Some(action_key) = remote_control_action(&name) {
-        return browser::is_presenting().then(|| find_action(action_key)).flatten();
+        return if browser::is_presenting() { find_action(action_key) } else { None };
     }
     ACTIONS.iter().find(|action| action.shortcuts.contains(&name.as_str()))
 }

@@ -29,9 +29,10 @@ pub fn Timeline(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let timeline_end = frame.timeline_end;
     let window = Window { from: Time::ZERO, to: timeline_end };
-    let left_style = |at: Time| left_style(window.percent(at));
+    let style_at = |at: Time| left_style(window.percent(at));
     let seek = seek_to_pointer_callback(scene, ".timeline", timeline_end);
     let onkeydown = slider_keys(scene);
+
     html! {
         <div ref={node} class="timeline" role="slider" tabindex="0" data-testid="scrubber" aria-label={scene.translate(Text::Scrubber)}
             aria-valuemin="0" aria-valuemax={(timeline_end.0 / 1_000).to_string()} aria-valuenow={(frame.playhead().0 / 1_000).to_string()}
@@ -46,11 +47,11 @@ pub fn Timeline(scene: &Scene) -> Html {
             }
             { timeline_marks(scene, window, width) }
             { for frame.branches.iter().filter(|branch| branch.id == frame.branch).filter_map(|branch| branch.parent).map(|(_, at)| {
-                html! { <span class="fork" ~style={left_style(at)} aria-hidden="true"></span> }
+                html! { <span class="fork" ~style={style_at(at)} aria-hidden="true"></span> }
             }) }
             // The point at which this branch diverges from the one that it is compared with.
             if let Some(branch_point) = frame.compared.as_ref().and_then(|compared| compared.branch_point.as_ref()) {
-                <span class="parted-line" data-testid="parted-line" data-at={branch_point.at.0.to_string()} ~style={left_style(branch_point.at)} aria-hidden="true"></span>
+                <span class="parted-line" data-testid="parted-line" data-at={branch_point.at.0.to_string()} ~style={style_at(branch_point.at)} aria-hidden="true"></span>
             }
             <span class="playhead" id="playhead" aria-hidden="true"></span>
         </div>

@@ -102,11 +102,13 @@ impl Component for Tooltip {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let Some(HoverTarget { content, term, side, x, y }) =
-            self.target.as_ref().filter(|_| self.shown && !cx.props().ui.picture.is_dismissible())
-        else {
+        if !self.shown || cx.props().ui.picture.is_dismissible() {
+            return html! {};
+        }
+        let Some(HoverTarget { content, term, side, x, y }) = &self.target else {
             return html! {};
         };
+
         let mut scene = cx.props().clone();
         // A comparison of consensus protocols has one frame (snapshot of a run) per protocol.
         if let Some(protocol_frame) = cx
@@ -121,6 +123,7 @@ impl Component for Tooltip {
         if let (StageSide::Compared, Some(compared)) = (side, &cx.props().frame.compared) {
             scene.frame = compared.frame.clone();
         }
+
         let card = match term {
             Some(title) => Some(Card { title: title.clone(), lines: vec![content.clone()] }),
             None => content.split(' ').find_map(|token| card_of(&scene, token)),
@@ -157,6 +160,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     if let Some(seq) = token.strip_prefix("event-").and_then(|seq| seq.parse().ok()) {
         return event_card(scene, Seq(seq));
     }
+
     let subject = parse_data_about_token(token)?;
     let Summary { title, state } = item_summary(scene, subject)?;
     let mut lines = vec![state];
@@ -165,6 +169,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     if scene.frame.side != StageSide::Compared {
         lines.extend(latest_news(scene, subject));
     }
+
     if let SelectedItem::Replica(id) = subject
         && let Some(node) = scene.frame.replica(id)
         && node.health != Health::Crashed
@@ -180,6 +185,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
         let word = vocabulary.translate(Text::CompareTerm);
         lines.push(format!("{word} · {}", vocabulary.substitute_term_word(definition)));
     }
+
     lines.retain(|line| !line.is_empty());
     Some(Card { title, lines })
 }
@@ -260,11 +266,13 @@ fn hover_message(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
     let found =
         target.and_then(|target| target.closest("[data-about], [data-meaning]").ok().flatten());
     let Some(element) = found else { return Msg::Out };
+
     let meaning = element.get_attribute("data-meaning");
     let term = meaning.is_some().then(|| element.text_content().unwrap_or_default());
     let Some(content) = meaning.or_else(|| element.get_attribute("data-about")) else {
         return Msg::Out;
     };
+
     let (x, y) = at.unwrap_or_else(|| {
         let bounds = element.get_bounding_client_rect();
         (bounds.right(), bounds.bottom())
@@ -275,6 +283,7 @@ fn hover_message(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
         .ok()
         .flatten()
         .and_then(|protocol_element| protocol_element.get_attribute("data-lane")?.parse().ok());
+
     Msg::Over(HoverTarget {
         content,
         term,

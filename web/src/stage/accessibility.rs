@@ -28,6 +28,7 @@ impl TabStops {
         }
         let mut buttons = Vec::new();
         collect_buttons(elements, is_enabled, &mut buttons);
+
         let leader = frame.leader().map(|leader| ClickAction::Replica(leader.id));
         // The stop is the part focused last, or else the selected one, the leader or the first.
         let mut stops = [(usize::MAX, 0); GROUPS.len()];
@@ -37,6 +38,7 @@ impl TabStops {
             let rank = preferred.iter().take_while(|other| **other != Some(*part)).count();
             stops[group] = stops[group].min((rank, index));
         }
+
         for (index, (part, element)) in buttons.into_iter().enumerate() {
             let group = group_index(part);
             let mut add = |name, value: &str| element.attributes.push((name, value.to_owned()));

@@ -49,7 +49,11 @@ fn caption(scene: &Scene) -> StageCaption {
 fn compared_systems(scene: &Scene) -> Option<StageCaption> {
     let knob = &scene.knob_comparison;
     let is_due = knob.turned_knob().is_some() || scene.frame.view.over;
-    let system = scene.frame.system().filter(|_| is_due)?;
+    if !is_due {
+        return None;
+    }
+
+    let system = scene.frame.system()?;
     let [name, other_name] = &knob.comparison.as_ref()?.names;
     let line = |name: &str, run: &SystemRun| {
         Some(scene.translate_with(Text::LabelAndValue, &[name, &run_summary(run, scene.ui.lang)?]))
@@ -89,8 +93,11 @@ fn picture_buttons(scene: &Scene) -> Html {
     let (label, icon_name) =
         if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
     // The kind of policy whose decisions the picture shows, unless the editor is already open.
-    let policy_role =
-        role_for_picture(scene.frame.picture_kind).filter(|_| scene.ui.mode.editor().is_none());
+    let policy_role = if scene.ui.mode.editor().is_none() {
+        role_for_picture(scene.frame.picture_kind)
+    } else {
+        None
+    };
     html! {
         <>
             { policy_role.map(|role| editor_button(scene, role, "picture-write")) }
@@ -115,6 +122,7 @@ impl Component for Caption {
         let mut new_caption = caption(scene);
         let is_new_sentence = !differs_only_in_numbers(&new_caption.text, &self.caption.text);
         let now = browser::now_ms();
+
         let is_same_context = scene.frame.run_id == old.frame.run_id
             && (scene.ui.lang, scene.ui.prefers_picture) == (old.ui.lang, old.ui.prefers_picture);
         // Update at once when the leader changes, or a caption about the election would contradict
@@ -135,6 +143,7 @@ impl Component for Caption {
             && !has_new_mark(scene, old)
             && is_new_sentence
             && now - self.since_ms < READ_MS;
+
         if keeps_current {
             new_caption.text.clone_from(&self.caption.text);
             if !has_status_line(scene)
@@ -145,6 +154,7 @@ impl Component for Caption {
         } else if is_new_sentence {
             self.since_ms = now;
         }
+
         let has_changed = new_caption != self.caption;
         self.caption = new_caption;
         has_changed || scene.ui != old.ui || scene.frame.at_end() != old.frame.at_end()

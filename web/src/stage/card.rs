@@ -163,8 +163,11 @@ fn action_button(scene: &Scene, button: Button, command: Result<Command, String>
 
 /// Renders the button that opens the inspector on `part`, if the page has an inspector.
 fn details_button(scene: &Scene, part: ClickAction) -> Option<Html> {
-    let item = SelectedItem::from_part(part)
-        .filter(|_| scene.ui.has_inspector() && scene.frame.compared.is_none())?;
+    if !scene.ui.has_inspector() || scene.frame.compared.is_some() {
+        return None;
+    }
+
+    let item = SelectedItem::from_part(part)?;
     let onclick = scene.command_callback(Command::Select(item));
     Some(html! {
         <button class="link card-details" data-testid="card-details" {onclick}>{ scene.translate(Text::Details) }</button>

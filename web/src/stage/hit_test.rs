@@ -64,6 +64,7 @@ pub(super) fn pointed_part(
     // Wires receive no pointer events, because the tab order puts them on top of the messages.
     let wire_reach = if is_touch(event) { FINGER_WIRE_REACH } else { MOUSE_WIRE_REACH };
     let hit = exact.or_else(|| nearest_wire(drawing, point, wire_reach));
+
     if is_touch(event) {
         // The second tap on a wire or on its scissors cuts it, even if a message is passing.
         let is_on_scissors = find_all(drawing, "[data-part=wire-tip] > :is(circle, rect)")
@@ -73,6 +74,7 @@ pub(super) fn pointed_part(
             return target;
         }
     }
+
     let reach = match exact {
         None if scene.frame.playing => MOVING_REACH,
         None if is_touch(event) => FINGER_REACH,

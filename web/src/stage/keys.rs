@@ -22,6 +22,7 @@ pub(super) fn on_key_down(scene: &Scene, event: &KeyboardEvent) {
         focus_part_soon(part.or(Some(ClickAction::Zoom(step))));
         return event.prevent_default();
     }
+
     match (event.key().as_str(), part) {
         ("Enter", Some(ClickAction::Replica(id)))
             if event.shift_key() && picture_offers(&scene.frame, &scene.ui, "partition") =>
@@ -59,7 +60,10 @@ pub(super) fn activate(scene: &Scene, part: ClickAction) {
 /// Returns the step that a key makes on the map of many workers.
 fn zoom_step(event: &KeyboardEvent) -> Option<ZoomStep> {
     // With a modifier, these keys zoom the page or switch the browser's tab.
-    enclosing(event, ZOOMABLE).filter(|_| !event.ctrl_key() && !event.meta_key())?;
+    if event.ctrl_key() || event.meta_key() || enclosing(event, ZOOMABLE).is_none() {
+        return None;
+    }
+
     Some(match event.key().as_str() {
         "+" | "=" => ZoomStep::In,
         "-" => ZoomStep::Out,

@@ -100,8 +100,12 @@ impl Drawing {
     fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, knob: &KnobComparison) {
         let (picture, mut canvas) = self.picture_and_canvas(frame, ui);
         canvas.interaction = interaction(frame, ui);
-        let comparison =
-            knob.comparison.as_deref().filter(|_| ui.picture_kind(frame) != PictureKind::Cluster);
+        let comparison = if ui.picture_kind(frame) == PictureKind::Cluster {
+            None
+        } else {
+            knob.comparison.as_deref()
+        };
+
         // Colours are written as CSS variables, so that they follow the theme.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
         let height = canvas.area.height.max(match comparison {
@@ -113,21 +117,25 @@ impl Drawing {
             // The call fails only for a malformed attribute name.
             let _ = self.svg.set_attribute("viewBox", &view_box);
         }
+
         let mut elements = svg.take_elements();
         let focused = document.active_element().as_ref().and_then(part_of);
         let is_enabled = |part| part_command(frame, ui, part).is_some();
         self.tab_stops.annotate(&mut elements, frame, &is_enabled, ui.selected_part(), focused);
         self.content =
             reconcile_children(document, &self.svg, std::mem::take(&mut self.content), elements);
+
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
             self.described_ms = browser::now_ms();
             let mut sentences = (picture.describe)(frame, ui.lang);
             sentences.extend(comparison.and_then(|it| it.describe(picture, &canvas)));
             let text = ui.lang.join_sentences(sentences);
-            let stale = document
-                .get_element_by_id(&frame.side.element_id("description"))
-                .filter(|element| element.text_content().as_ref() != Some(&text));
-            stale.inspect(|description| description.set_text_content(Some(&text)));
+            if let Some(description) =
+                document.get_element_by_id(&frame.side.element_id("description"))
+                && description.text_content().as_ref() != Some(&text)
+            {
+                description.set_text_content(Some(&text));
+            }
         }
     }
 

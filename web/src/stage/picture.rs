@@ -84,6 +84,7 @@ impl Component for Container {
         let scene = cx.props();
         let Some(drawing) = self.drawing.cast::<Element>() else { return false };
         let point_count = self.path.len();
+
         let pointer = event.dyn_ref::<PointerEvent>().filter(|pointer| pointer.is_primary());
         match (event.type_().as_str(), pointer) {
             ("pointerdown", Some(pointer)) if pointer.button() == 0 => {
@@ -108,10 +109,12 @@ impl Component for Container {
             }
             _ => {}
         }
+
         if let Some(request) = self.zoom_gesture.follow(&drawing, &scene.frame.view, &event) {
             self.ignore_click();
             scene.send(Command::Picture(request));
         }
+
         self.is_drawing.set(!self.path.is_empty());
         self.path.len() != point_count
     }
@@ -147,7 +150,11 @@ impl Component for Container {
     }
 
     fn rendered(&mut self, cx: &Context<Self>, is_first_render: bool) {
-        let Some(drawing) = self.drawing.get().filter(|_| is_first_render) else { return };
+        if !is_first_render {
+            return;
+        }
+        let Some(drawing) = self.drawing.get() else { return };
+
         let options = EventListenerOptions::enable_prevent_default();
         for name in EVENTS {
             let link = cx.link().clone();
@@ -232,21 +239,25 @@ impl Container {
 
     fn on_click(&mut self, scene: &Scene, event: &MouseEvent) {
         // A click count of 0 means that the click did not come from a pointer.
-        let Some(press) = self.press.take().filter(|_| event.detail() > 0) else {
-            if let Some(part) = event_part(event) {
-                activate(scene, part);
+        let press = match self.press.take() {
+            Some(press) if event.detail() > 0 => press,
+            _ => {
+                if let Some(part) = event_part(event) {
+                    activate(scene, part);
+                }
+                return;
             }
-            return;
         };
         if press.is_handled {
             return;
         }
+
         let state = scene.ui.picture;
         // A finger cannot hover, so its first tap on a wire only shows the scissors.
         let is_first_tap = press.is_touch
             && matches!(press.part, Some(ClickAction::Wire(..)))
             && state.target != press.part;
-        set_target(scene, press.part.filter(|_| is_first_tap));
+        set_target(scene, if is_first_tap { press.part } else { None });
         match press.part {
             Some(part) if !is_first_tap => activate(scene, part),
             _ if state.is_dismissible() => scene.send(Command::Picture(PictureRequest::Dismiss)),

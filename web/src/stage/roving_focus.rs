@@ -45,6 +45,7 @@ pub(super) fn on_key_down(event: &KeyboardEvent) {
     }
     let Some(direction) = FocusMove::from_key(&event.key()) else { return };
     let Some(focused) = enclosing(event, "[data-member]") else { return };
+
     // Home and End stay within the ring, the gateway or the workers.
     let is_jump = matches!(direction, FocusMove::First | FocusMove::Last);
     let Some(scope) = enclosing(event, if is_jump { "[data-part], svg" } else { "svg" }) else {
@@ -57,6 +58,7 @@ pub(super) fn on_key_down(event: &KeyboardEvent) {
         let kind = |member: &Element| part_of(member).as_ref().map(std::mem::discriminant);
         members.retain(|member| kind(member) == kind(&focused));
     }
+
     // Wires cross and messages overlap, so they are visited in order, as if on a diagonal.
     let position = |(index, member): (usize, &Element)| match group.as_str() {
         "wires" | "messages" => (2.0 * index as f64, 2.0 * index as f64),
@@ -64,6 +66,7 @@ pub(super) fn on_key_down(event: &KeyboardEvent) {
     };
     let positions: Vec<_> = members.iter().enumerate().map(position).collect();
     let current = members.iter().position(|member| *member == focused);
+
     event.prevent_default();
     if let Some(next) = current.and_then(|current| direction.target_member(current, &positions)) {
         // SVG elements have the same `focus` method. If it fails, the focus stays where it is.
@@ -93,12 +96,11 @@ mod tests {
                     let next = ALL
                         .into_iter()
                         .filter_map(|direction| direction.target_member(current, &positions));
-                    let new: Vec<_> = next.filter(|next| !reached.contains(next)).collect();
-                    new.into_iter().for_each(|next| {
-                        if !reached.contains(&next) {
-                            reached.push(next)
+                    for neighbour in next {
+                        if !reached.contains(&neighbour) {
+                            reached.push(neighbour);
                         }
-                    });
+                    }
                     visited += 1;
                 }
                 assert_eq!(reached.len(), positions.len(), "from {start} of {count}");
@@ -111,6 +113,7 @@ mod tests {
         let positions: Vec<_> =
             (0..8).map(|n| (f64::from(n % 4) * 130.0, f64::from(n / 4) * 120.0)).collect();
         let navigate = |current, direction: FocusMove| direction.target_member(current, &positions);
+
         assert_eq!(
             [
                 navigate(1, FocusMove::Right),

@@ -113,6 +113,7 @@ fn diagram_with(
     let lang = scene.ui.lang;
     let is_live = on_select.is_some();
     let description = lang.join_sentences(SystemDiagram::describe(&frame, lang));
+
     let draw = move |svg: &mut SvgBuilder, area: Area| {
         let inner = area.inset(MARGIN, MARGIN);
         let mut canvas = Canvas::new(&frame, lang, [inner.width, inner.height]);
@@ -121,6 +122,7 @@ fn diagram_with(
             return [0.0; 2];
         };
         svg.transformed(MARGIN, MARGIN, 1.0, |svg| diagram.draw(svg, &canvas));
+
         let mut group = Element::new("g");
         group.children = svg.take_elements();
         let focused = browser::focused_element().as_ref().and_then(part_of);
@@ -128,6 +130,7 @@ fn diagram_with(
         svg.with_parent(group, |_| {});
         diagram.size().map(|length| length + 2.0 * MARGIN)
     };
+
     let onclick = on_select.map(|it| filter_callback(it, |event: MouseEvent| event_part(&event)));
     let onkeydown = on_select.map(|it| filter_callback(it, activated_part));
     html! {
@@ -142,7 +145,11 @@ fn diagram_with(
 /// Returns the part that a key activates, or moves the focus if the key is an arrow.
 fn activated_part(event: KeyboardEvent) -> Option<ClickAction> {
     roving_focus::on_key_down(&event);
-    let part = event_part(&event).filter(|_| matches!(event.key().as_str(), "Enter" | " "))?;
+    if !matches!(event.key().as_str(), "Enter" | " ") {
+        return None;
+    }
+
+    let part = event_part(&event)?;
     event.prevent_default();
     Some(part)
 }
@@ -151,8 +158,11 @@ fn activated_part(event: KeyboardEvent) -> Option<ClickAction> {
 /// faulty replica is preferred, and each further click selects the next one.
 fn inspect(scene: &Scene) -> Option<Callback<ClickAction>> {
     let ui = &scene.ui;
-    let system =
-        scene.frame.system().filter(|_| ui.embed.is_none() || ui.exercise.is_some())?.clone();
+    if ui.embed.is_some() && ui.exercise.is_none() {
+        return None;
+    }
+
+    let system = scene.frame.system()?.clone();
     let selected = ui.selected;
     Some(filter_callback(&scene.emit, move |part| {
         let tier = match part {

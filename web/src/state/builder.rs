@@ -140,11 +140,10 @@ impl BuilderState {
 
     /// Returns the token that represents this state in a link.
     pub fn link_token(&self) -> String {
-        self.search_variable_path
-            .as_deref()
-            .filter(|_| self.search.is_some())
-            .unwrap_or("open")
-            .to_owned()
+        match &self.search_variable_path {
+            Some(path) if self.search.is_some() => path.clone(),
+            _ => "open".to_owned(),
+        }
     }
 
     /// Returns the state for another run, keeping the user's choices where they still apply.

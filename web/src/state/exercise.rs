@@ -105,7 +105,8 @@ impl ActiveExercise {
     #[must_use]
     pub fn for_next_student(&self) -> Self {
         let mut attempt = Self::for_student((*self.assignment).clone());
-        if let Some(design) = self.design().filter(|_| self.assignment.student().is_none())
+        if self.assignment.student().is_none()
+            && let Some(design) = self.design()
             && attempt.design == Some(Design::default())
         {
             attempt.set_design(design.clone());
@@ -143,11 +144,15 @@ impl ActiveExercise {
     /// earlier one.
     fn with_design_of(&self, config: &RunConfig) -> Option<Self> {
         // Another scenario is told apart by its goals, without building every earlier design.
-        let has_same_goals = config.scenario.expect == self.scenario().expect;
-        let brief = self.assignment.brief().filter(|_| has_same_goals)?;
+        if config.scenario.expect != self.scenario().expect {
+            return None;
+        }
+
+        let brief = self.assignment.brief()?;
         let seed = brief.seeds().into_iter().find(|seed| *seed == config.scenario.seed)?;
         let is_run = |design: &&Design| brief.config(design, seed).is_ok_and(|run| run == *config);
         let design = self.design.iter().chain(&self.earlier_designs).find(is_run)?;
+
         let mut attempt = self.clone();
         if self.design() != Some(design) {
             attempt.set_design(design.clone());
@@ -276,7 +281,7 @@ impl ActiveExercise {
         let exercise = self.assignment.exercise();
         let outcome = (!inputs.is_empty()).then(|| self.assignment.grade(inputs));
         let solved = matches!(&outcome, Some(Ok(grade)) if grade.is_solved(exercise));
-        let code = solved.then(|| self.assignment.completion_code(inputs).ok()).flatten();
+        let code = if solved { self.assignment.completion_code(inputs).ok() } else { None };
         Self {
             assignment: Rc::clone(&self.assignment),
             inputs: inputs.to_vec(),
@@ -301,7 +306,7 @@ impl ActiveExercise {
 
     /// Returns the completion code once playback has shown that the exercise is solved.
     pub fn completion_code(&self) -> Option<&str> {
-        self.code.as_deref().filter(|_| self.is_revealed)
+        if self.is_revealed { self.code.as_deref() } else { None }
     }
 
     /// Stores a completion code for the lesson pages to read.
@@ -326,6 +331,7 @@ impl ActiveExercise {
         let Some(Ok(grade)) = &self.outcome else {
             return vec![GoalStatus::Open; to_reach.len() + to_avoid.len() + to_hold_at_end.len()];
         };
+
         let solved = self.is_revealed;
         let reached = (0..to_reach.len()).map(|index| match grade.reached.get(index) {
             Some(at) if solved || *at <= now => GoalStatus::Reached(Some(*at)),
@@ -348,6 +354,7 @@ impl ActiveExercise {
                 GoalStatus::Open
             }
         });
+
         reached.chain(invariants).chain(final_conditions).collect()
     }
 }
@@ -369,6 +376,7 @@ mod tests {
     pub(crate) fn goals_are_ticked_when_they_are_reached() {
         let exercise = ActiveExercise::new(Assignment::builtin("queues").unwrap());
         assert_eq!(goal_symbols(&exercise, 60, true), "---", "nothing was done");
+
         let late = exercise.graded(
             &from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 50s, resume: server}]")
                 .unwrap(),
@@ -379,6 +387,7 @@ mod tests {
             "the queue grows during the pause"
         );
         assert_eq!(goal_symbols(&late, 60, true), "+-x", "the line is too long by then");
+
         let done = exercise.graded(
             &from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]")
                 .unwrap(),
@@ -386,10 +395,11 @@ mod tests {
         assert_eq!(
             [goal_symbols(&done, 16, false), goal_symbols(&done, 59, false)],
             ["+--", "++-"],
-            "nothing is told ahead"
+            "no goal is ticked before playback reaches it"
         );
         assert!(done.completion_code().is_none());
         assert!(done.reveal_solved(Time(59_000_000), false).is_none());
+
         let done = done.reveal_solved(Time(60_000_000), true).unwrap();
         assert_eq!(goal_symbols(&done, 0, false), "+++", "what was seen stays");
         assert!(done.completion_code().is_some_and(|code| code.starts_with("SY1.queues.")));

@@ -181,6 +181,7 @@ impl JobTable {
         if matches!(request, JobsRequest::SetCell(..) | JobsRequest::Paste(..)) {
             self.rows_before_practice = None;
         }
+
         match request {
             JobsRequest::SetCell(index, column, text) => {
                 self.ensure_row(index);
@@ -215,7 +216,9 @@ impl JobTable {
             }
             JobsRequest::Practice(PracticeRequest::End) => self.practice = None,
             JobsRequest::Practice(request) => {
-                self.practice.iter_mut().for_each(|state| state.change(request))
+                if let Some(practice) = &mut self.practice {
+                    practice.change(request);
+                }
             }
             JobsRequest::Restore => {
                 self.rows = self.rows_before_practice.take().unwrap_or_else(|| old_rows.clone());
@@ -224,11 +227,13 @@ impl JobTable {
             JobsRequest::Open | JobsRequest::Close | JobsRequest::Copy | JobsRequest::Remove(_) => {
             }
         }
+
         let rules_changed = (&self.settings, self.method) != (&old_settings, old_method);
         // The student's answer was for the old rules, so restart the practice.
         if rules_changed && let Some(Practice { seed, has_io, .. }) = self.practice {
             self.begin_practice(seed, has_io);
         }
+
         self.rows.truncate(switchyard_api::jobs::JOBS_MAX);
         while self.rows.last().is_some_and(|row| row.iter().all(String::is_empty)) {
             self.rows.pop();

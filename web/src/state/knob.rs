@@ -114,7 +114,9 @@ impl KnobComparison {
         builtin_key: Option<&str>,
         lang: Lang,
     ) {
-        let mut is_stale = self.key.replace((frame.run_id, lang)) != self.key;
+        let key = Some((frame.run_id, lang));
+        let mut is_stale = self.key != key;
+        self.key = key;
         if is_stale {
             let default_knob =
                 || (Picture::of_kind(frame.picture_kind).knob)(frame.session().config(), lang);
@@ -124,10 +126,12 @@ impl KnobComparison {
             .map(|state| state.choice)
             .or(self.knob.as_ref().map(|knob| knob.chosen))
             .unwrap_or(0);
+
         let is_compared =
             (state.is_some() || builtin_key.is_some()) && frame.session().inputs().is_empty();
         for (index, run) in [Some(frame), frame.baseline.as_ref()].into_iter().enumerate() {
-            let final_frame = run.and_then(|run| run.final_frame.as_ref()).filter(|_| is_compared);
+            let final_frame =
+                if is_compared { run.and_then(|run| run.final_frame.as_ref()) } else { None };
             if self.final_frames[index].as_ref() != final_frame {
                 self.final_frames[index] = final_frame.cloned();
                 self.outcomes[index] = final_frame
@@ -135,11 +139,15 @@ impl KnobComparison {
                 is_stale = true;
             }
         }
+
         let has_baseline = frame.baseline.is_some()
             || frame.system().is_some_and(|system| system.previous.is_some());
         if is_stale || has_baseline != self.comparison.is_some() {
-            self.comparison =
-                has_baseline.then(|| self.compare(frame, builtin_key, lang)).flatten().map(Rc::new);
+            self.comparison = if has_baseline {
+                self.compare(frame, builtin_key, lang).map(Rc::new)
+            } else {
+                None
+            };
             self.written_result = self.describe_result(builtin_key, lang).map(Rc::from);
         }
     }

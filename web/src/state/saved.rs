@@ -241,6 +241,7 @@ pub fn find_closed_tabs(
         .filter_map(|entry| Some((entry, entry.closed_tab.as_ref()?)))
         .collect();
     closed.order_by_key(|(entry, _)| std::cmp::Reverse(entry.saved_at_ms));
+
     let age = |entry: &SavedRun| now_ms.saturating_sub(entry.saved_at_ms);
     let retained_count = closed
         .iter()
@@ -249,6 +250,7 @@ pub fn find_closed_tabs(
         .count();
     let expired =
         closed.split_off(retained_count).into_iter().map(|(entry, _)| entry.id.clone()).collect();
+
     let restored = closed.iter().find(|(_, tab)| tab.is_restored_by(address));
     let offered = closed.iter().find(|(entry, tab)| {
         !tab.declined

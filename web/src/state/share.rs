@@ -36,10 +36,11 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
                 race.lane_choices.iter().map(|choice| choice.overrides.clone()).collect();
         }
     }
+
     let is_system_figure = ui.is_system_figure(PictureKind::from_scenario(session.scenario()));
     let build = ui.mode.builder().map(BuilderState::link_token);
     let view_params = [
-        ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
+        ("tab", (ui.tab != Tab::default()).then(|| ui.tab.key().to_owned())),
         // Whether the main area shows the picture of the scenario's topic or the whole cluster.
         (
             "stage",
@@ -112,15 +113,14 @@ pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
     let tab = param("tab").and_then(Tab::from_key);
     let jobs = param("jobs")
         .and_then(|rules| JobTable::from_config(session.config(), rules, param("practice")));
-    let builder = param("build")
-        .filter(|_| request.embed.is_none())
+    let playground_param = |key: &str| if request.embed.is_none() { param(key) } else { None };
+    let builder = playground_param("build")
         .map(|value| BuilderState::from_link_token(value, &session, player.run_id()));
+
     let mut ui = Ui {
         tab: tab.unwrap_or_else(|| panel::initial_tab(Tab::default(), &session)),
         selected: param("on").and_then(parse_data_about_token).unwrap_or_default(),
-        prefers_picture: param("stage")
-            .filter(|_| request.embed.is_none())
-            .map(|value| value == "subject"),
+        prefers_picture: playground_param("stage").map(|value| value == "subject"),
         selected_event: param("event").and_then(|value| value.parse().ok()).map(Seq),
         presentation: param("present")
             .map(|value| Presentation { dark: value == "dark", blank: false }),
@@ -129,6 +129,7 @@ pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
         race: request.lanes.map(Race::new),
         ..Ui::default()
     };
+
     if let Some(embed) = request.embed {
         ui.tab = embed.panel.unwrap_or_else(|| panel::initial_tab(ui.tab, &session));
         ui.embed = Some(embed);

@@ -187,8 +187,11 @@ impl Ui {
     /// Returns the overlay that covers the mode. An overlay is hidden while the run is, so a race
     /// that is opened behind the job table appears when the table is closed.
     pub fn overlay<'a>(&'a self, frame: &'a Frame) -> Option<Overlay<'a>> {
+        if !self.mode.shows_run() {
+            return None;
+        }
         let race = self.race.as_ref().map(Overlay::Race);
-        race.or(frame.compared.as_ref().map(Overlay::Compare)).filter(|_| self.mode.shows_run())
+        race.or(frame.compared.as_ref().map(Overlay::Compare))
     }
 
     /// Returns the selected item and event.

@@ -38,6 +38,7 @@ pub fn Modal(props: &Props) -> Html {
             }
         }
     });
+
     let close = scene.command_callback::<yew::MouseEvent>(Command::CloseDialog);
     let oncancel = {
         let emit = scene.emit.clone();
@@ -48,6 +49,7 @@ pub fn Modal(props: &Props) -> Html {
     };
     // A click outside closes only the dialogs in which it cannot lose the user's work.
     let closedby = matches!(scene.ui.dialog, Dialog::Menu | Dialog::Scenarios).then_some("any");
+
     html! {
         <dialog ref={dialog} class="leaf" aria-label={scene.translate(*title)} data-testid={*name} {closedby} {oncancel}>
             <header>

@@ -91,7 +91,10 @@ impl Component for Drawing {
             let link = cx.link().clone();
             self.observer = browser::ResizeWatcher::new(&node, move || link.send_message(()));
         }
-        if let Some(svg) = node.first_element_child().filter(|_| self.area.width > 0.0) {
+
+        if self.area.width > 0.0
+            && let Some(svg) = node.first_element_child()
+        {
             // Colours are written as CSS variables, so that they follow the theme.
             let mut builder = SvgBuilder::with_palette(Colour::variable);
             let size = (cx.props().draw)(&mut builder, self.area);

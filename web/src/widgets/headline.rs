@@ -46,12 +46,16 @@ fn result_sentences(scene: &Scene) -> Option<[String; 2]> {
     let state = &scene.knob_comparison;
     let lang = scene.ui.lang;
     let is_due = scene.ui.knob.is_some() || scene.frame.view.over;
-    if let Some(result) = state.written_result.as_ref().filter(|_| is_due) {
+    if is_due && let Some(result) = &state.written_result {
         let headline = first_sentence(lang, result);
         return Some([headline.to_owned(), result[headline.len()..].to_owned()]);
     }
+
     // A safety violation matters more than a difference in a metric.
-    state.turned_knob().filter(|_| scene.frame.view.broken.is_none())?;
+    if state.turned_knob().is_none() || scene.frame.view.broken.is_some() {
+        return None;
+    }
+
     let [setting, baseline_setting] = &state.comparison.as_ref()?.names;
     Some(match &state.outcomes {
         [Some(current), Some(baseline)] => {

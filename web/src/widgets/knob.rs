@@ -59,16 +59,20 @@ fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
     let outcome = |index: usize| {
         let running = if index == chosen {
             current.as_deref()
+        } else if index == knob.chosen {
+            baseline.as_deref()
         } else {
-            baseline.as_deref().filter(|_| index == knob.chosen)
+            None
         };
         running.or_else(|| scene.ui.knob.as_ref()?.tried_outcome(index))
     };
+
     // Each segment shows the headline's metric, or else a metric that differs for some tried value.
     let first_difference =
         |index| Some(outcome(index)?.differences(outcome(knob.chosen)?).first()?.label);
     let metric = [chosen].into_iter().chain(0..knob.choices.len()).find_map(first_difference);
     let value = |index| outcome(index)?.value(metric?);
+
     html! {
         <div class="knob named" role="radiogroup" aria-labelledby="knob-name" title={scene.translate(Text::KnobReruns)}>
             <span id="knob-name">{ &knob.label }if let Some(metric) = metric { <small>{ scene.translate(metric) }</small> }</span>

@@ -29,6 +29,7 @@ pub fn next_suggestion_button(scene: &Scene) -> Html {
             Command::SetKnob(index),
         ))
     });
+
     let scenario = || {
         let index = match results {
             Some(results) => library::builtin_index(results.next)?,
@@ -38,6 +39,7 @@ pub fn next_suggestion_button(scene: &Scene) -> Html {
         let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
         Some((scene.translate_with(Text::NextScenario, &[title]), Command::OpenBuiltin(index)))
     };
+
     let Some((label, command)) = choice.or_else(scenario) else { return html! {} };
     html! { <button class="plain main next" data-testid="next" onclick={scene.command_callback(command)}>{ label }</button> }
 }

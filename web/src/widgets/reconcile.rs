@@ -50,6 +50,7 @@ pub fn reconcile_children(
             found.and_then(|index| old[index].take_if(|child| child.drawn.name == element.name));
         // A reused element that already follows the previous ones need not be moved in the DOM.
         let in_order = found.filter(|index| reused.is_some() && *index >= next_in_order);
+
         let create = || {
             let dom = document.create_element_ns(SVG_NAMESPACE, element.name).ok()?;
             Some(RenderedElement { drawn: Element::default(), dom, children: Vec::new() })
@@ -60,6 +61,7 @@ pub fn reconcile_children(
         write(&dom, &drawn, &element);
         let children =
             reconcile_children(document, &dom, children, std::mem::take(&mut element.children));
+
         match in_order {
             Some(index) => next_in_order = index + 1,
             None => {
@@ -74,7 +76,10 @@ pub fn reconcile_children(
         }
         updated.push(RenderedElement { drawn: element, dom, children });
     }
-    old.into_iter().flatten().for_each(|unused| unused.dom.remove());
+
+    for unused in old.into_iter().flatten() {
+        unused.dom.remove();
+    }
     updated
 }
 

@@ -45,6 +45,7 @@ impl SettingControl<'_> {
             filter_callback(prepare, move |text: String| setting.change(&text, lang).ok())
         });
         let oninput = filter_callback(&prepare, |event: InputEvent| typed_text(&event));
+
         let labelled = |control: Html| html! { <label><span class="unseen">{ name }</span>{ control }</label> };
         let field =
             || labelled(text_field(path, value.clone(), &setting.placeholder(lang), &enter));
@@ -65,6 +66,7 @@ impl SettingControl<'_> {
                 ("select", vec![labelled(select(path, &options, value, version, &enter))])
             }
         };
+
         html! {
             <>
                 <div class="setting-control" data-kind={kind} {oninput}>{ for parts }</div>

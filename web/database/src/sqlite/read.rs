@@ -143,14 +143,19 @@ struct Walk<'a> {
 
 impl<'a> Walk<'a> {
     fn tree(&mut self, number: u32, depth: usize, visit: &mut Visit) -> Result<(), CorruptFile> {
+        if depth >= DEPTH_MAX {
+            return Err(CorruptFile);
+        }
+
         let page = self.page(number)?;
         let start = if number == 1 { FILE_HEADER_LEN } else { 0 };
         // Bit 3 of the page type marks a leaf.
         let is_leaf = page[start] & 8 != 0;
         let tree = [TreeKind::Table, TreeKind::Index]
             .into_iter()
-            .find(|tree| tree.page_type(is_leaf) == page[start]);
-        let tree = tree.filter(|_| depth < DEPTH_MAX).ok_or(CorruptFile)?;
+            .find(|tree| tree.page_type(is_leaf) == page[start])
+            .ok_or(CorruptFile)?;
+
         // Cell pointers have 2 bytes. An interior cell begins with its child's 4-byte page number.
         for cell_index in 0..u16_at(page, start + CELL_COUNT_OFFSET)? {
             let mut cell = page
@@ -177,6 +182,7 @@ impl<'a> Walk<'a> {
                 )?;
             }
         }
+
         if is_leaf {
             Ok(())
         } else {

@@ -61,6 +61,7 @@ pub fn decode<'a>(
     let header = read_length(&mut rest)?;
     let mut types = record.get(record.len() - rest.len()..header).ok_or(CorruptFile)?;
     let mut body = &record[header..];
+
     let mut values = Vec::new();
     while !types.is_empty() {
         // Serial types from 12 on encode a length: even ones of a blob, odd ones of a text.
@@ -88,6 +89,8 @@ pub fn decode<'a>(
             },
         });
     }
+
+    // The converted strings can be borrowed only once `texts` has stopped growing.
     for (column, text) in texts {
         values[*column] = Value::Text(text);
     }
@@ -121,6 +124,7 @@ pub fn encode(values: &[Value]) -> Vec<u8> {
         };
         put_varint(&mut types, serial);
     }
+
     // The header's length includes the varint that encodes it.
     let varint_len =
         (1..).find(|varint_len| (types.len() + varint_len) >> (7 * varint_len) == 0).unwrap_or(1);

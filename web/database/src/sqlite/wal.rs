@@ -22,6 +22,8 @@ pub fn committed_pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
     let mut committed = BTreeMap::new();
     let mut pending = Vec::new();
     let Some((header, frames)) = log.split_at_checked(HEADER_LEN) else { return committed };
+
+    // The lowest bit of the magic number gives the byte order of the checksum's input.
     let word = if header[3] & 1 == 1 { u32::from_be_bytes } else { u32::from_le_bytes };
     let update_checksum = |sum: [u32; 2], bytes: &[u8]| {
         bytes.as_chunks::<4>().0.as_chunks::<2>().0.iter().fold(
@@ -34,6 +36,7 @@ pub fn committed_pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
     };
     let matches_checksum =
         |bytes: &[u8], sum: [u32; 2]| sum.map(u32::to_be_bytes).as_flattened() == bytes;
+
     // The header has the page size at byte 8, the salts at 16 and the checksum at 24.
     let mut sum = update_checksum([0; 2], &header[..24]);
     if !is_wal(header)
@@ -42,6 +45,7 @@ pub fn committed_pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
     {
         return committed;
     }
+
     for frame in frames.chunks_exact(FRAME_HEADER_LEN + page_size) {
         // A frame has the page number at byte 0, the database's size at 4, the salts at 8 and the
         // checksum at 16.
@@ -50,6 +54,7 @@ pub fn committed_pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
         if head[8..16] != header[16..24] || !matches_checksum(&head[16..], sum) {
             break;
         }
+
         pending.extend(u32_at(head, 0).map(|number| (number, page)));
         // Only a transaction's last frame records the database's size, which marks the commit.
         if head[4..8] != [0; 4] {

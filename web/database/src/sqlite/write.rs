@@ -145,6 +145,7 @@ impl Writer {
         let is_leaf = right.is_none();
         // The leaves of a table keep all rows. Elsewhere the cell between two pages moves up.
         let keeps_all = is_leaf && tree == TreeKind::Table;
+
         let mut rest = &cells[..];
         let mut parent_cells = Vec::new();
         loop {
@@ -154,6 +155,7 @@ impl Writer {
                 self.fill_page(page, tree, rest, *right);
                 return Level { cells: parent_cells, right: Some(page.to_be_bytes()) };
             }
+
             let mut divider = page.to_be_bytes().to_vec();
             if keeps_all {
                 self.fill_page(page, tree, &rest[..count], None);

@@ -74,10 +74,14 @@ impl Handler {
         let first = builtins()
             .find(|builtin| builtin.name == DEFAULT_BUILTIN)
             .or_else(|| builtins().next());
-        let source = first.filter(|_| source.is_empty()).map_or(source, |builtin| builtin.name);
+        let source = match first {
+            Some(builtin) if source.is_empty() => builtin.name,
+            _ => source,
+        };
         UnsupportedFormat::reject_unless_drawable(source.as_bytes())
             .map_err(|kind| kind.to_string())?;
         let input = LabInput::open(source)?;
+
         let info = input.about();
         let name = builtins()
             .find(|builtin| builtin.name == source)
@@ -85,8 +89,8 @@ impl Handler {
         let about = SourceInfo {
             title: info.title,
             summary: info.summary,
-            text: Some(info.text).filter(|text| text.len() <= EDITABLE_BYTES_MAX),
-            playground_link: info.link.clone().filter(|_| info.on_playground),
+            text: (info.text.len() <= EDITABLE_BYTES_MAX).then_some(info.text),
+            playground_link: if info.on_playground { info.link.clone() } else { None },
             link: name.or(info.link).filter(|link| link.len() <= LINK_MAX),
             conditions: info.conditions,
             explorable: info.explorable,
@@ -137,6 +141,7 @@ impl Handler {
             Some((cached, judgement)) if cached == requested => judgement,
             _ => self.check_history(requested)?,
         };
+
         let mut rendered = RenderedSource { info: self.about.clone(), ..RenderedSource::default() };
         match &judgement {
             CheckResult::Nothing => {}
@@ -160,6 +165,7 @@ impl Handler {
                 rendered.consistency =
                     judged.criterion().map(|criterion| criterion_key(criterion).to_owned());
                 rendered.caption = Some(judged.caption(options.language));
+
                 rendered.views = judged.views();
                 rendered.view = options
                     .view
@@ -167,6 +173,7 @@ impl Handler {
                     .or(rendered.views.first().copied());
                 rendered.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
                 rendered.keys.truncate(KEYS_MAX);
+
                 if let Some(options) = rendered.view.map(|view| diagram_options(options, view)) {
                     let drawing = rendered.drawing.insert(judged.draw(&options));
                     rendered.pages = if drawing.window == drawing.whole {
@@ -177,6 +184,7 @@ impl Handler {
                 }
             }
         }
+
         self.last_check = Some((requested, judgement));
         Ok(rendered)
     }

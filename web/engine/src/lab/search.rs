@@ -2,7 +2,7 @@
 //! the lab page. The page cancels a search by terminating its web worker.
 
 use std::ops::Range;
-use switchyard::lab::{self, LabInput};
+use switchyard::lab::LabInput;
 use switchyard_explore::{Progress, SearchLimits};
 use switchyard_lab::protocol::{Counterexample, Exploration, Reply};
 
@@ -17,29 +17,15 @@ pub fn hunt(
         report(Reply::Tried(seeds_tried));
         true
     })?;
-    // The counterexample is shrunk: `steps_before` is its length before shrinking, `storyboard`
-    // narrates it, and `on_playground` says whether the playground page can show it.
-    Ok(found.map(
-        |lab::Counterexample {
-             seed,
-             steps_before,
-             steps,
-             text,
-             link,
-             on_playground,
-             storyboard,
-             ..
-         }| {
-            Counterexample {
-                seed,
-                steps_before,
-                steps,
-                text,
-                playground_link: on_playground.then_some(link),
-                storyboard,
-            }
-        },
-    ))
+
+    Ok(found.map(|found| Counterexample {
+        seed: found.seed,
+        steps_before: found.steps_before,
+        steps: found.steps,
+        text: found.text,
+        playground_link: found.on_playground.then_some(found.link),
+        storyboard: found.storyboard,
+    }))
 }
 
 /// Explores every interleaving within the limits on `depth` and `states`.

@@ -27,16 +27,18 @@ impl Lab {
             };
             return html! { <h2 id="headline" class="loading" tabindex="-1">{ message }</h2> };
         };
+
         let input_info = &displayed.rendered.info;
         // There are two searches: exploring all interleavings, and a "hunt" through random seeds
         // for a run that meets one of `conditions`.
         let awaits_search = displayed.rendered.consistency.is_none()
             && displayed.drawing.is_none()
             && (input_info.explorable || !input_info.conditions.is_empty());
-        // `caption.holds` is the verdict: whether the checked property holds, if that is known.
-        let Some(caption) = displayed.rendered.caption.as_ref().filter(|_| !awaits_search) else {
-            return self.placeholder(displayed);
+        let caption = match &displayed.rendered.caption {
+            Some(caption) if !awaits_search => caption,
+            _ => return self.placeholder(displayed),
         };
+
         html! {
             <>
                 <div class="verdict" role="status">
@@ -87,6 +89,7 @@ impl Lab {
                 ),
             ),
         };
+
         let offers_search = !is_search_result && !self.embedded;
         let can_hunt = !input_info.conditions.is_empty();
         // Only the button of a search that is not running has the class `main`.
@@ -113,17 +116,20 @@ impl Lab {
         let language = self.language;
         let rendered = &displayed.rendered;
         // The URL may use an alias of the consistency model, which the web worker resolves.
-        let model = [&self.requested.query.consistency, &rendered.consistency]
-            .into_iter()
-            .find_map(|key| {
+        let model = if rendered.consistency.is_some() {
+            [&self.requested.query.consistency, &rendered.consistency].into_iter().find_map(|key| {
                 self.catalogue.models.iter().find(|model| Some(&model.key) == key.as_ref())
             })
-            .filter(|_| rendered.consistency.is_some());
+        } else {
+            None
+        };
+
         // Omit the model's definition if the summary already contains it.
         let summary = rendered.caption.as_ref().map_or("", |caption| &caption.summary);
         let definition = model
             .map(|model| model.definition.get(language))
             .filter(|definition| !summary.contains(definition));
+
         let zoom_controls =
             displayed.drawing.as_ref().and_then(|drawing| self.zoom_controls(cx, drawing));
         let pager = displayed
@@ -133,6 +139,7 @@ impl Lab {
         if rendered.views.len() < 2 && model.is_none() && zoom_controls.is_none() {
             return Html::default();
         }
+
         html! {
             <div class="choices">
                 <div class="row">

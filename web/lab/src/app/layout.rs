@@ -31,6 +31,7 @@ impl Lab {
             .unwrap_or_default();
         let run =
             cx.link().callback(|text: String| Message::Open(text.into(), InputOrigin::Editor));
+
         html! {
             <>
                 { self.top_bar(cx) }
@@ -112,6 +113,7 @@ impl Lab {
         let group = |(title, members): &(Text, Vec<(String, Text)>)| {
             html! { <optgroup label={title.get(language).to_owned()}>{ for members.iter().map(render_option) }</optgroup> }
         };
+
         let chosen = match self.requested.origin {
             InputOrigin::Chooser => self.requested.source.as_string(),
             _ => self.url_fragment().map(str::to_owned),
@@ -119,6 +121,7 @@ impl Lab {
         let mut builtins = self.catalogue.groups.iter().flat_map(|(_, members)| members);
         let value =
             chosen.filter(|chosen| builtins.any(|(name, _)| name == chosen)).unwrap_or_default();
+
         let choose =
             cx.link().callback(|name: String| Message::Open(name.into(), InputOrigin::Chooser));
         let onchange = cx.link().batch_callback(|event: Event| {
@@ -128,6 +131,7 @@ impl Lab {
             input.set_value("");
             file.map(Message::OpenFile)
         });
+
         let summary = self
             .displayed
             .as_ref()
@@ -136,7 +140,8 @@ impl Lab {
             .displayed
             .as_ref()
             .is_some_and(|displayed| displayed.view_settings.origin == InputOrigin::Search);
-        let target = self.search_target.as_ref().filter(|_| is_search_result);
+        let target = if is_search_result { self.search_target.as_ref() } else { None };
+
         html! {
             <div class="subject">
                 <div class="row">
@@ -221,7 +226,7 @@ impl Lab {
     fn share_panel(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
         let query =
             Query { view: displayed.rendered.view, ..displayed.view_settings.query.clone() };
-        let link = self.url_fragment().filter(|_| displayed.drawing.is_some());
+        let link = if displayed.drawing.is_some() { self.url_fragment() } else { None };
         let snippet = link.map(|link| {
             query.embed_snippet(&browser::page_url(), link, self.title(), self.language)
         });

@@ -90,6 +90,7 @@ pub(crate) fn tier_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> 
         .map(|count| count.to_string());
         [&[name(tier.class)], &counts[..], &[format_decimal(tier.amplification, 2)]].concat()
     };
+
     let render_client = |client: &ClientView| {
         let circuit = client.circuit.map_or(NO_VALUE, |state| scene.translate(circuit_text(state)));
         let in_flight_limit = client.limit.map_or(NO_VALUE.to_owned(), |limit| limit.to_string());
@@ -101,6 +102,7 @@ pub(crate) fn tier_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> 
             in_flight_limit,
         ]
     };
+
     html! {
         <div class="tables">
             { table(scene, &[Text::Layer, Text::Requests, Text::AnsweredInTime, Text::FailedShort, Text::OpenRequests, Text::Amplification], metrics.layers.iter().map(render_tier).collect()) }

@@ -35,6 +35,10 @@ const STORM_SERVED_PER_ANSWER: f64 = 2.0;
 fn remedies(scenario: &Scenario) -> Vec<Remedy> {
     let base = &scenario.policies;
     let lanes = LaneChoice::declared_in(scenario);
+    if lanes.first().is_none_or(|first| first.policies != *base) {
+        return Vec::new();
+    }
+
     let to_remedy = |LaneChoice { policies: lane, .. }: &LaneChoice| {
         let [apply] = lane
             .inputs()
@@ -44,7 +48,7 @@ fn remedies(scenario: &Scenario) -> Vec<Remedy> {
             .ok()?;
         Some(Remedy { apply, undo: base.inputs().find(|input| lane.is_changed_by(input))? })
     };
-    lanes.iter().filter(|_| lanes[0].policies == *base).filter_map(to_remedy).collect()
+    lanes.iter().filter_map(to_remedy).collect()
 }
 
 /// Returns the label and the command for stalling the last worker that has not been removed, which
@@ -82,6 +86,7 @@ pub(super) fn Controls(scene: &Scene) -> Html {
     else {
         return html! {};
     };
+
     let oninput = move |event: InputEvent| {
         setter.set(
             event
@@ -98,6 +103,7 @@ pub(super) fn Controls(scene: &Scene) -> Html {
         ));
         html! { <button class="plain boxed" data-testid="cure" aria-pressed={is_applied.to_string()} {onclick}>{ policy_name_of_input(scene.ui.lang, &remedy.apply) }</button> }
     };
+
     html! {
         <div class="levers">
             <p class="row stall">
@@ -144,6 +150,7 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
     let clients = view.clients.as_ref()?;
     let last = remedies.last()?;
     let _ = view.policies.client?.timeout?;
+
     let offer = input_command(frame, scene.ui.lang, last.apply.clone()).ok();
     let remedy_action = offer.map(|command| {
         (
@@ -154,6 +161,7 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
             Some(command),
         )
     });
+
     let Rates { requests, attempts, served, answered } = recent_rates(&clients.trend);
     if let Some(worker) = frame.view.workers.iter().find(|worker| worker.health != Health::Up) {
         return (worker.health == Health::Paused).then(|| {
@@ -163,6 +171,7 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
             )
         });
     }
+
     // The service counts as failing until one second after an outage. Before the first outage, the
     // criterion is a backlog of abandoned tasks above a quarter of a second's requests.
     let failing = if clients.outage > 0.0 {
@@ -171,6 +180,7 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
     } else {
         clients.abandoned.len() as f64 > requests / 4.0
     };
+
     Some(
         if failing
             && attempts > STORM_ATTEMPTS_PER_REQUEST * requests
@@ -188,11 +198,9 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
                 None,
             )
         } else {
-            (
-                scenario_headline_text(scene),
-                stall_action(scene, Duration::SECOND)
-                    .filter(|_| frame.session().scenario().script.is_empty() && !frame.at_end()),
-            )
+            let offers_stall = frame.session().scenario().script.is_empty() && !frame.at_end();
+            let action = if offers_stall { stall_action(scene, Duration::SECOND) } else { None };
+            (scenario_headline_text(scene), action)
         },
     )
 }

@@ -24,6 +24,7 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
         (definition.unit, definition.better)
     });
     let axis = Axis::from_estimates(rows.iter().map(|row| row.estimate));
+
     let verdict = match rows.iter().find(|row| row.is_winner) {
         Some(winner) => {
             Some(scene.translate_with(Text::DatabaseWinner, &[&truncate(&winner.setting)]))
@@ -34,6 +35,7 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
         None if better == BetterDirection::Neither || rows.len() == 1 => None,
         None => Some(scene.translate(Text::DatabaseNoWinner).to_owned()),
     };
+
     let direction_hint = match better {
         BetterDirection::Less => Some(Text::DatabaseLowerIsBetter),
         BetterDirection::More => Some(Text::DatabaseHigherIsBetter),
@@ -44,12 +46,14 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
         .then_some(Text::DatabaseReservedCountsAsUsed);
     let annotations =
         [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), reserved, direction_hint];
+
     // Some metrics look better if a run leaves work unfinished.
     let requires_finished_work =
         definition.is_some_and(|definition| definition.favours_undone_work());
     let shortfall = |row: &EstimateRow| {
-        sweep.shortfalls.get(&row.setting).copied().filter(|_| requires_finished_work)
+        if requires_finished_work { sweep.shortfalls.get(&row.setting).copied() } else { None }
     };
+
     html! {
         <figure class="db-chart" data-testid={format!("chart-{}", truncate(metric))}>
             <figcaption>
@@ -98,10 +102,11 @@ fn table_row(scene: &Scene, row: &EstimateRow, axis: &Axis, shortfall: Option<f6
         let x = percent(axis, *tick);
         html! { <line x1={x.clone()} x2={x} y2="100%" /> }
     };
-    let format_estimate = |estimate: Option<_>| {
+    let estimate_text = |estimate: Option<_>| {
         estimate
             .map_or_else(|| NO_VALUE.to_owned(), |_| format_estimate(estimate).replace('-', "−"))
     };
+
     html! {
         <tr class={classes!(row.is_winner.then_some("db-winner"))}>
             <th scope="row">{ truncate(&row.setting) }</th>
@@ -112,9 +117,9 @@ fn table_row(scene: &Scene, row: &EstimateRow, axis: &Axis, shortfall: Option<f6
                     if let Some(mean) = mean { <circle cx={mean} cy="50%" r="4.5" /> }
                 </svg>
             </td>
-            <td>{ format_estimate(row.estimate) }</td>
+            <td>{ estimate_text(row.estimate) }</td>
             <td class="soft">
-                { format_estimate(row.difference) }
+                { estimate_text(row.difference) }
                 if let Some(share) = shortfall {
                     <small class="bad">{ scene.translate_with(Text::DatabaseUnfinishedWorkShare, &[&format_trimmed(share * 100.0, 1)]) }</small>
                 } else if row.difference.is_some_and(|difference| !difference.is_significant()) {

@@ -72,6 +72,7 @@ impl Component for DatabaseDialog {
         let may_be_incomplete = runs.values().any(|run| run.state == RunState::Unfinished)
             || sweeps.values().any(|sweep| sweep.comparisons.is_empty())
             || runs.is_empty() && sweeps.is_empty();
+
         html! {
             <Modal scene={scene.clone()} title={Text::Database} name="database-sheet">
                 <Stylesheet text={include_str!("style.css")} />

@@ -49,9 +49,11 @@ impl EmbedDialog {
             ("en".to_owned(), "English".to_owned()),
             ("zh".to_owned(), "简体中文".to_owned()),
         ];
+
         let panel = self.layout.panel.map_or("none", Tab::key);
         let theme = self.theme.map_or("own", Theme::key);
         let lang = self.lang.map_or("own", |lang| if lang == Lang::En { "en" } else { "zh" });
+
         let on_panel = link.callback(move |index: usize| {
             Msg::Panel(index.checked_sub(1).and_then(|index| tabs.get(index).copied()))
         });
@@ -61,6 +63,7 @@ impl EmbedDialog {
         let on_lang = link.callback(|index: usize| {
             Msg::Lang([None, Some(Lang::En), Some(Lang::Zh)][index.min(2)])
         });
+
         let is_interactive = self.form != SnippetForm::Picture;
         html! {
             <>
@@ -143,10 +146,12 @@ impl EmbedDialog {
                 )
             })
             .collect();
+
         let location = self.location();
         let on_location = link.callback(move |index: usize| {
             Msg::Location(locations.get(index).copied().unwrap_or(PictureLocation::File))
         });
+
         html! {
             <>
                 if self.form != SnippetForm::Iframe {
@@ -195,6 +200,7 @@ impl EmbedDialog {
                     data-testid={format!("embed-width-{}", width.unwrap_or(0))} onclick={link.callback(move |_| Msg::Width(width))}>{ label }</button>
             }
         };
+
         let is_interactive = self.form != SnippetForm::Picture;
         let running = is_interactive && self.is_preview_running;
         let label = if running { Text::EmbedDialogStop } else { Text::EmbedDialogRun };
@@ -251,6 +257,7 @@ impl EmbedDialog {
         let char_count = markup.chars().count();
         let url_length =
             page_url::site_root_url().len() + "embed/#".len() + self.options().query().len();
+
         let definition = |label: Text, id: &'static str, value: String| {
             html! {
                 <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div>
@@ -258,11 +265,15 @@ impl EmbedDialog {
         };
         let characters =
             |count: usize| scene.translate_with(Text::EmbedDialogCharacters, &[&count.to_string()]);
+
         // `sizes.element` is the size of the embed script, and `sizes.figure` that of the player it
         // loads.
-        let download_sizes = self.sizes.filter(|_| self.form != SnippetForm::Picture).map(|sizes| {
-            let picture_bytes =
-                self.svg.as_ref().filter(|_| self.location() != PictureLocation::Inline).map_or(0, |svg| svg.len());
+        let sizes = if self.form == SnippetForm::Picture { None } else { self.sizes };
+        let download_sizes = sizes.map(|sizes| {
+            let picture_bytes = match &self.svg {
+                Some(svg) if self.location() != PictureLocation::Inline => svg.len(),
+                _ => 0,
+            };
             let initial_download = if self.form == SnippetForm::Element {
                 format_bytes(sizes.element as usize + picture_bytes)
             } else {
@@ -275,6 +286,7 @@ impl EmbedDialog {
                 </>
             }
         });
+
         let copy_status = match self.copied {
             Some(true) => scene.translate(Text::EmbedDialogCopied),
             Some(false) => scene.translate(Text::EmbedDialogNotCopied),
@@ -285,6 +297,7 @@ impl EmbedDialog {
                 area.select();
             }
         };
+
         html! {
             <section class="quote-result" aria-label={scene.translate(Text::EmbedDialogSnippet)}>
                 <header>

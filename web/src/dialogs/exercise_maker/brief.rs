@@ -54,7 +54,9 @@ impl BriefDraft {
         let overlaps =
             |path: &str| path.split('.').zip(change.path.split('.')).all(|(a, b)| a == b);
         self.changes.retain(|other| !overlaps(&other.path));
-        self.changes.extend(is_allowed.then(|| change.clone()));
+        if is_allowed {
+            self.changes.push(change.clone());
+        }
     }
 
     /// Adds the rules to `file`, and returns the brief or a localised error.

@@ -68,7 +68,9 @@ impl BriefForm<'_> {
         });
         let toggle = edit_brief(move |brief, is_chosen: bool| {
             brief.goals.retain(|goal| goal.metric != offered.metric);
-            brief.goals.extend(is_chosen.then(|| offered.clone()));
+            if is_chosen {
+                brief.goals.push(offered.clone());
+            }
         });
         row(named_checkbox(&label, id, index.is_some(), edit_callback(self.cx, toggle)), limit)
     }

@@ -50,6 +50,7 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
         .iter()
         .map(|role| (role.key().to_owned(), scene.translate(role_texts(*role)[0]).to_owned()))
         .collect();
+
     let choose = edit_callback(
         cx,
         edit_code(move |code, index: usize| *code = CodeExercise::new(all_roles[index])),
@@ -64,6 +65,7 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
         cx,
         edit_code(|code, _| code.bounds.extend(CodeExercise::new(code.role).bounds)),
     );
+
     html! {
         <>
             <ol class="maker-lines"><li>
@@ -102,6 +104,7 @@ fn test_row(
     let reference_options = indexed_options(
         [scene.translate(Text::MakeNoReference)].into_iter().chain(reference_names),
     );
+
     let on_metric_change =
         edit_callback(cx, edit_bound(index, |bound, chosen| bound.metric_index = chosen));
     let on_reference_change = edit_callback(
@@ -126,6 +129,7 @@ fn test_row(
             browser::focus("make-test");
         }),
     );
+
     let name = scene.translate_with(
         Text::MakeRemove,
         &[metric_options.get(bound.metric_index).map_or("", |(_, label)| label)],

@@ -185,6 +185,7 @@ impl ExerciseDraft {
             file.at = self.run.now.min(self.run.until);
             return Ok((brief.build(file, lang)?, Solvability::Checking));
         }
+
         let file = self.file();
         if self.is_prediction && file.choices.len() < 2 {
             return Err(lang.translate(Text::MakeNeedsChoices).to_owned());
@@ -193,6 +194,7 @@ impl ExerciseDraft {
         if !self.is_prediction && (file.goals().next().is_none() || allows_no_input) {
             return Err(lang.translate(Text::MakeNeedsGoal).to_owned());
         }
+
         let assignment = with_language(lang, || Assignment::new(file))?;
         let exercise = assignment.exercise();
         let solves =
@@ -218,21 +220,23 @@ impl ExerciseDraft {
     ) -> Result<(Assignment, Solvability), String> {
         let missing_test_error = || lang.translate(Text::MakeNeedsTest).to_owned();
         // Each bound is a test: a limit on a metric that the student's script must meet.
-        let scenario = self
-            .run
-            .parse_scenario()
-            .filter(|_| !code.bounds.is_empty())
-            .ok_or_else(missing_test_error)?;
+        if code.bounds.is_empty() {
+            return Err(missing_test_error());
+        }
+
+        let scenario = self.run.parse_scenario().ok_or_else(missing_test_error)?;
         let mut file = self.base_file(Text::MakeDefaultCodeTask);
         code.write_into(&mut file, &scenario);
         let assignment = with_language(lang, || Assignment::new(file))?;
         let coding = assignment.coding().ok_or_else(missing_test_error)?;
+
         // Use one judge per seed, so that a script is rejected at the first seed that it fails.
         let judges: Vec<_> =
             coding.seeds().into_iter().map(|seed| Judge::new(coding, &[seed])).collect();
         let passes = |script: &Script| {
             judges.iter().flat_map(|judge| judge.judge(script)).all(|judged| judged.passed)
         };
+
         let solvability = match (
             coding.trivial_scripts().into_iter().find(passes),
             scenario.policies.script(code.role),

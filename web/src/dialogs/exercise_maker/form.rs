@@ -72,6 +72,7 @@ impl ExerciseMaker {
                       onclick: Option<Callback<MouseEvent>>| {
             html! { <button class="plain boxed" data-testid={id} aria-pressed={pressed.to_string()} {onclick}>{ scene.translate(text) }</button> }
         };
+
         // In a prediction, students guess the run's outcome. In a coding exercise, they write a
         // script for `role`, a kind of policy.
         let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
@@ -88,10 +89,12 @@ impl ExerciseMaker {
         };
         let start_brief =
             draft.brief.is_none().then(|| edit_callback(cx, |draft, _| draft.start_brief()));
+
         let textarea = |text: Text, id: &'static str, value: &str, onchange: Callback<Event>| {
             html! { <label class="field"><span>{ scene.translate(text) }</span><DraftInput value={value.to_owned()}><textarea rows="2" data-testid={id} {onchange} /></DraftInput></label> }
         };
         let task = if draft.is_prediction { Text::MakeQuestion } else { Text::MakeTask };
+
         html! {
             <>
                 <div class="verbs">
@@ -129,6 +132,7 @@ impl ExerciseMaker {
                 draft.run.until = Time((seconds * 1e6).round() as u64);
             }
         });
+
         html! {
             <fieldset>
                 <legend>{ scene.translate(Text::MakeRun) }</legend>
@@ -157,7 +161,9 @@ impl ExerciseMaker {
         let action = |name: &'static str| {
             let set = edit_callback(cx, move |draft, is_allowed: bool| {
                 draft.allowed_inputs.retain(|entry| entry != name);
-                draft.allowed_inputs.extend(is_allowed.then(|| name.to_owned()));
+                if is_allowed {
+                    draft.allowed_inputs.push(name.to_owned());
+                }
             });
             Some(checkbox(
                 scene,
@@ -210,6 +216,7 @@ impl ExerciseMaker {
             GOAL_KINDS.map(|(_, key, text)| (key.to_owned(), scene.translate(text).to_owned()));
         let kind =
             GOAL_KINDS.iter().find(|(kind, ..)| *kind == row.kind).map_or("", |(_, key, _)| key);
+
         let choose = edit_callback(
             cx,
             edit_row(index, |row, chosen: usize| row.kind = GOAL_KINDS[chosen].0),
@@ -225,6 +232,7 @@ impl ExerciseMaker {
             }
             browser::focus("make-offers");
         });
+
         let name = scene.translate_with(Text::MakeRemove, &[&row.goal.when]);
         // A `<select>` ignores `selected` once the user has changed it, so the key recreates the
         // rows when one is added or removed.

@@ -27,6 +27,7 @@ pub fn conditions(names: &ValidNames<'_>) -> Vec<GoalRow> {
         goal.say = fill_bilingual(text, name);
         GoalRow { kind, goal }
     };
+
     let mut rows = Vec::new();
     if !names.control.is_empty() {
         rows.extend([
@@ -52,6 +53,7 @@ pub fn conditions(names: &ValidNames<'_>) -> Vec<GoalRow> {
             name,
         ));
     }
+
     if let Some(name) = names.workers.first() {
         rows.extend([
             row(

@@ -104,7 +104,11 @@ impl Component for ClipExport {
                 self.error = Some(error);
             }
             Msg::FromWorker(_) => return false,
-            Msg::Encoded(count) => self.job.iter_mut().for_each(|job| job.encoded = count),
+            Msg::Encoded(count) => {
+                if let Some(job) = &mut self.job {
+                    job.encoded = count;
+                }
+            }
             Msg::Ended(outcome) => {
                 self.job = None;
                 self.error = outcome.err();
@@ -120,6 +124,7 @@ impl Component for ClipExport {
         let widths = WIDTHS.map(|width| (width.to_string(), format!("{width} px")));
         let on_length = link.callback(|index: usize| Msg::Length(LENGTHS[index]));
         let on_width = link.callback(|index: usize| Msg::Width(WIDTHS[index]));
+
         // The button that was pressed becomes the one that cancels, so the focus stays where it is.
         let button = |(extension, label): (&'static str, Text)| {
             let cancels = self.job.as_ref().is_some_and(|job| job.extension == extension);
@@ -131,6 +136,7 @@ impl Component for ClipExport {
                 </button>
             }
         };
+
         html! {
             <>
                 <h3>{ scene.translate(Text::ClipTitle) }</h3>

@@ -57,12 +57,15 @@ pub(super) fn tier_fault_edit(form: Form, tier: usize, kind: FaultKind) -> Optio
 /// after the last fault), or the first control node if none leads. Returns `None` if the control
 /// plane is not replicated.
 pub(super) fn leader_crash_edit(form: Form) -> Option<Edit> {
+    if !form.system.scenario().is_replicated() {
+        return None;
+    }
+
     let frame = &form.scene.frame;
     let end = frame.system().and_then(|system| system.run.end.as_ref());
     let leader = end
         .map_or(frame.leader(), |end| Frame::leader_in(&end.view))
-        .or(frame.view.control.first())
-        .filter(|_| form.system.scenario().is_replicated())?;
+        .or(frame.view.control.first())?;
     Some(new_fault(form, FaultKind::Crash, frame.replica_name(leader.id)))
 }
 
@@ -98,6 +101,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
             if label == Text::BuildDuration { scene.translate(Text::BuildToTheEnd) } else { "" };
         form.row(label, form.input(id, value, hint, Box::new(edit)))
     };
+
     let strength = match fault.kind {
         FaultKind::Slow(factor) => field(
             Text::BuildFaultSpeed,
@@ -112,6 +116,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     };
     let seconds = |seconds: f64| format!("{} s", format_trimmed(seconds, 6));
     let length = fault.to.map(|to| seconds(to.since(fault.from).as_secs_f64()));
+
     html! {
         <>
             <h3>{ fault.describe(scene.ui.lang) }</h3>
@@ -141,7 +146,9 @@ fn target_select(form: Form, index: usize) -> Html {
         names.extend(scene.frame.view.control.iter().map(|node| scene.frame.replica_name(node.id)));
     }
     names.dedup();
-    names.extend((!names.contains(&fault.node)).then(|| fault.node.clone()));
+    if !names.contains(&fault.node) {
+        names.push(fault.node.clone());
+    }
     let moved_to = |node: &String| {
         Edit::Fault(Some(index), Some(Fault { node: node.clone(), ..fault.clone() }))
     };

@@ -64,6 +64,7 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
         };
         return html! { <small>{ scene.translate(reason) }</small> };
     };
+
     let goal = state.system.goal.as_ref();
     let is_missed = goal.is_some_and(|goal| result.latency > goal.max);
     let (class, title) = match goal {
@@ -71,13 +72,18 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
         Some(_) => ("met", scene.translate(Text::BuildMet)),
         None => ("", "p99"),
     };
-    let under = goal
-        .filter(|_| result.share_within.is_some())
-        .map(|goal| scene.translate_with(Text::BuildWereUnder, &[&format_seconds(goal.max)]));
+    let under = match goal {
+        Some(goal) if result.share_within.is_some() => {
+            Some(scene.translate_with(Text::BuildWereUnder, &[&format_seconds(goal.max)]))
+        }
+        _ => None,
+    };
     let previous = outcome
         .previous
         .map(|it| scene.translate_with(Text::BuildPreviousResult, &[&format_result(lang, it)]));
-    let show_cause = outcome.clearest_miss.filter(|_| is_missed).map(|at| {
+
+    let miss_time = if is_missed { outcome.clearest_miss } else { None };
+    let show_cause = miss_time.map(|at| {
         let emit = scene.emit.clone();
         let onclick = move |_| {
             emit.emit(Command::Play(false));
@@ -85,6 +91,7 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
         };
         html! { <button data-testid="build-show-cause" {onclick}>{ scene.translate(Text::BuildShowCause) }</button> }
     });
+
     html! {
         <>
             <strong {class}>{ icon(class) }{ title }</strong>{ show_cause }

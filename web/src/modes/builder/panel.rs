@@ -23,6 +23,7 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
     let part = state.selected;
     let title = title(form, part);
+
     // A new key starts the panel at its top. All faults share one, so that the fields are not
     // recreated when an edit changes a fault's index.
     let key = if let SystemPart::Fault(_) = part { String::new() } else { format!("{part:?}") };
@@ -36,8 +37,9 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
         },
     };
     let leader_crash =
-        (part == SystemPart::Control).then(|| faults::leader_crash_edit(form)).flatten();
+        if part == SystemPart::Control { faults::leader_crash_edit(form) } else { None };
     let preserved_paths = &state.system.uneditable_paths;
+
     html! {
         <section {key} class="builder-side" id="builder-side" tabindex="-1" data-testid="build-panel" aria-label={title.clone()}>
             <Stylesheet text={include_str!("panel.css")} />

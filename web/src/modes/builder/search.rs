@@ -85,6 +85,7 @@ fn answer(
     let progress = search.progress.map(|share| {
         html! { <progress max="1" value={share.to_string()} data-testid="build-progress" aria-label={scene.translate(Text::BuildSearching)}></progress> }
     });
+
     // `fewest` is the smallest capacity that meets the goal with every seed. Each seed is one
     // trial.
     let Some((fewest, trials)) =
@@ -101,6 +102,7 @@ fn answer(
             }
         };
     };
+
     let amount = variable.format_amount(lang, *fewest);
     let seeds = trials.values.len().to_string();
     let interval = trials.estimate().and_then(|estimate| {
@@ -122,6 +124,7 @@ fn answer(
             ],
         )
     });
+
     html! {
         <>
             <b>{ scene.translate_with(Text::BuildFewest, &[&amount]) }</b>

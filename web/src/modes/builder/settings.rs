@@ -88,6 +88,7 @@ impl Props {
             emit,
             prepare: Some(prepare),
         };
+
         html! {
             <div key={setting.path.as_str()} class="builder-row">
                 <div>

@@ -47,6 +47,7 @@ pub fn fits_answer(cx: &ViewContext, fits: &CapacityReport) -> Html {
             format_name_list(&group.nodes),
         )
     });
+
     html! {
         <div class="kube-columns">
             <div class="kube-stack">
@@ -81,6 +82,7 @@ pub fn repack_answer(cx: &ViewContext, repack: &Repack) -> Html {
         );
         nodes_by_cause.entry(cx.translate_sentence(&retained.cause)).or_default().push(name);
     }
+
     let card = |(cause, nodes): (&String, &Vec<String>)| {
         cx.card(
             "",
@@ -90,6 +92,7 @@ pub fn repack_answer(cx: &ViewContext, repack: &Repack) -> Html {
         )
     };
     let rows = cx.choices.rows;
+
     html! {
         <div class="kube-columns">
             <div class="kube-stack">

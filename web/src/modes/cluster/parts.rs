@@ -134,6 +134,7 @@ impl ViewContext<'_> {
     pub fn moves_table(&self, moves: &[&Move]) -> Html {
         let shown = &moves[..moves.len().min(self.choices.rows)];
         let Some(end) = shown.iter().map(|pod_move| pod_move.ready).max() else { return html! {} };
+
         let bar_style = |from: u64, to: u64| {
             let [left, width] = [from, to.saturating_sub(from)]
                 .map(|seconds| css_percent(seconds as f64, end as f64));
@@ -157,6 +158,7 @@ impl ViewContext<'_> {
                 </tr>
             }
         };
+
         let headings =
             [Text::ClusterPod, Text::ClusterFrom, Text::ClusterTo, Text::ClusterReadyAfter];
         html! {

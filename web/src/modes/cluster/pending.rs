@@ -109,6 +109,7 @@ fn row(cx: &ViewContext, explanation: &Explanation, index: usize, row: &Row) -> 
         if bar.found.is_empty() { nodes } else { format!("{nodes}\u{a0}({})", bar.found) }
     });
     let ruled_out = ruled_out.collect::<Vec<_>>().join(cx.translate(Text::ListComma));
+
     let before =
         index.checked_sub(1).map_or(explanation.nodes, |above| explanation.rows[above].left);
     let width =
@@ -157,6 +158,7 @@ fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
         .get(cx.choices.remedy)
         .map_or(&explanation.node, |remedy| &remedy.node);
     let is_marked = highlighted_node.as_ref().is_some_and(|node| bar.nodes.contains(node));
+
     let name = match &bar.nodes[..] {
         [node] => abbreviate(short_hostname(node)),
         nodes => format!("×{}", nodes.len()),
@@ -166,6 +168,7 @@ fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
         css_percent(if fits { rows as f64 - 0.3 } else { bar.passed as f64 + 0.36 }, rows as f64);
     let class =
         classes!("kube-bar", is_farthest.then_some("kube-far"), is_marked.then_some("kube-marked"));
+
     html! {
         <div {class} ~style={format!("flex:{:.2}", weight(explanation, bar))} title={format_name_list(&bar.nodes)}>
             <b>{ name }</b>
@@ -181,8 +184,10 @@ fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
 /// Abbreviates a long node name to its last segment, where such names differ. The ellipsis keeps a
 /// number from reading as a count.
 fn abbreviate(name: &str) -> String {
-    let end = name.rsplit_once(['-', '.']).filter(|_| name.len() > SHORT_NAME_MAX);
-    end.map_or_else(|| name.to_owned(), |(_, end)| format!("…{end}"))
+    match name.rsplit_once(['-', '.']) {
+        Some((_, end)) if name.len() > SHORT_NAME_MAX => format!("…{end}"),
+        _ => name.to_owned(),
+    }
 }
 
 #[cfg(test)]

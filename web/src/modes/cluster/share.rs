@@ -29,6 +29,7 @@ pub fn dialog(
 ) -> Html {
     let is_anonymous = cx.choices.names == NameHandling::Anonymous;
     let toggled_names = if is_anonymous { NameHandling::Kept } else { NameHandling::Anonymous };
+
     let (link, link_status) = match answer {
         None => (None, cx.translate(Text::ClusterWorking).to_owned()),
         Some(ClusterAnswer::Link(Some(fragment))) if fragment.len() <= FRAGMENT_LENGTH_MAX => {
@@ -38,6 +39,7 @@ pub fn dialog(
         Some(_) => (None, cx.translate(Text::ClusterNoLink).to_owned()),
     };
     let copied = link.clone().unwrap_or_default();
+
     html! {
         <Modal scene={cx.scene.clone()} title={Text::ClusterShare} name="cluster-share">
             <p>{ cx.translate(Text::ClusterShareHint) }</p>

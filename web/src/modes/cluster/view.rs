@@ -137,6 +137,7 @@ impl Component for View {
             (Msg::FromWorker(WorkerMessage::Failed(error)), _) => self.state = State::Failed(error),
             (Msg::FromWorker(_), _) => return false,
         }
+
         self.ask_next(cx);
         true
     }
@@ -153,6 +154,7 @@ impl Component for View {
             }),
             _ => None,
         };
+
         // Caveats about the dump, for the footer.
         let notes = view_cx.iter().flat_map(|view_cx| {
             view_cx.overview.notes.iter().map(|note| view_cx.translate_sentence(note))
@@ -160,6 +162,7 @@ impl Component for View {
         let failed = |detail: String| {
             html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.translate(Text::ClusterReadFailed) }</h2><p class="bad">{ detail }</p></div> }
         };
+
         html! {
             <section class="kube" id="stage" data-testid="cluster-view" aria-label={scene.translate(Text::ClusterTitle)} tabindex="-1">
                 <Stylesheet text={include_str!("style.css")} />
@@ -221,13 +224,14 @@ impl View {
     fn on_answer(&mut self, cx: &Context<Self>, answer: ClusterAnswer) {
         let Props { scene, dump } = cx.props();
         let Some(question) = self.pending_question.take() else { return };
-        if let Some(file) = dump
-            .only_file()
-            .filter(|_| question == ClusterQuestion::ReadFiles && is_manifest(&answer))
+        if question == ClusterQuestion::ReadFiles
+            && is_manifest(&answer)
+            && let Some(file) = dump.only_file()
         {
             scene.send(Command::Cluster(None));
             return files::open_as_run(file.clone(), scene.emit.clone());
         }
+
         match answer {
             ClusterAnswer::Read(overview) => {
                 let choices = Choices::initial(&overview);
@@ -261,6 +265,7 @@ impl View {
             Tab::Fits => capacity::controls(view_cx),
             Tab::Repack => html! {},
         };
+
         let (subject, headline, body): (Html, Html, Html) = match answer {
             Some(ClusterAnswer::Why(explanation)) => (
                 pod_summary(&explanation.pod, view_cx.paragraph(&explanation.about)),
@@ -289,6 +294,7 @@ impl View {
             }
             _ => (html! {}, view_cx.translate(Text::ClusterWorking).into(), html! {}),
         };
+
         let id = TABS.iter().find(|(candidate, ..)| *candidate == tab).map(|(_, id, _)| *id);
         html! {
             <>

@@ -35,6 +35,7 @@ pub fn controls(cx: &ViewContext) -> Html {
                 .find(|(_, key, _)| *key == chosen)
                 .map(|(kind, ..)| Choice::ChangeKind(*kind))
         })];
+
     if choices.change_kind == ChangeKind::Scale {
         let workloads = cx.workload_options(&choices.workload).into_iter().collect();
         controls.push(cx.chooser(
@@ -112,6 +113,7 @@ pub fn body(cx: &ViewContext, result: &WhatIf) -> Html {
         .map(|outage| html! { <li>{ cx.translate_sentence(outage) }</li> });
     let cards: Vec<Html> = setbacks.map(|entry| problem_card(cx, entry)).chain(outages).collect();
     let show_more = cx.show_more_after(cards.len(), result.setbacks.len() + result.outages.len());
+
     html! {
         <div class="kube-columns">
             <div class="kube-stack">{ curve(cx, result) }{ cx.moves_table(&result.moves.iter().collect::<Vec<_>>()) }</div>
@@ -150,6 +152,7 @@ fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
         .iter()
         .fold((first, first), |(low, high), (_, ready)| (low.min(*ready), high.max(*ready)));
     let end = result.seconds.max(settled).max(1);
+
     let y = |ready: usize| 100.0 * (max - ready) as f64 / (max - min).max(1) as f64;
     let points = result
         .ready
@@ -160,6 +163,7 @@ fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
         .map(|(at, ready)| format!("H{:.1}V{:.1}", 1_000.0 * *at as f64 / end as f64, y(*ready)))
         .collect();
     let line = format!("M-20 {:.1}{steps}H1020", y(first));
+
     let summary = cx.scene.translate_with(
         Text::ClusterReadySummary,
         &[&first.to_string(), &min.to_string(), &last.to_string()],

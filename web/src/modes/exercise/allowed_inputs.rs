@@ -51,6 +51,7 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
     let has_begun = used_count > 0 || scene.frame.view.now > opening_time;
     let starts_over = has_begun && active.starts_over_for_policy(scene.frame.at_end());
     let remaining = exercise.inputs_max.saturating_sub(used_count);
+
     let node = match selected(scene) {
         SelectedItem::Worker(id) => scene.frame.worker(id).map(|worker| worker.name.clone()),
         SelectedItem::Replica(id) => scene.frame.replica(id).map(|node| node.name.clone()),
@@ -70,6 +71,9 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
             <button key={name.to_owned()} class="plain boxed" data-testid={format!("do-{name}")} {title} aria-disabled={disabled.to_string()} {onclick}>{ text }</button>
         })
     });
+
+    let can_finish = used_count > 0 && !scene.frame.at_end();
+    let finish_time = if can_finish { exercise.scenario.until } else { None };
     html! {
         <div class="deeds">
             { for allowed_input_kinds.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", active.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
@@ -77,7 +81,7 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
             if wants_node || exercise.inputs_max > 1 {
                 <h3>{ scene.translate_with(Text::ExerciseActionsLeft, &[&remaining.to_string(), &exercise.inputs_max.to_string()]) }</h3>
             }
-            if let Some(until) = exercise.scenario.until.filter(|_| used_count > 0 && !scene.frame.at_end()) {
+            if let Some(until) = finish_time {
                 <button class="plain boxed" data-testid="task-finish" onclick={scene.command_callback(Command::Seek(until))}>{ scene.translate(Text::ExerciseFinish) }</button>
             }
         </div>

@@ -63,6 +63,7 @@ impl Component for Prediction {
         let (Some(exercise), Some((correct, at))) = (&scene.ui.exercise, self.answer) else {
             return html! {};
         };
+
         let file = exercise.assignment.file();
         let language_tag = scene.ui.lang.tag();
         let choices = file.choices.iter().enumerate().map(|(index, choice)| {
@@ -73,6 +74,7 @@ impl Component for Prediction {
                     aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} onclick={cx.link().callback(move |_| index)}>{ choice.description(language_tag) }</button>
             }
         });
+
         let verdict = self.guess.map(|guess| {
             scene.translate(if guess == correct {
                 Text::PredictionRight
@@ -86,6 +88,7 @@ impl Component for Prediction {
                 &[&format_time(at), choice.description(language_tag)],
             )
         });
+
         html! {
             <section class="task" data-testid="prediction" aria-label={scene.translate(Text::PredictionTitle)}>
                 <header>

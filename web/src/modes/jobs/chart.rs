@@ -87,8 +87,9 @@ pub(super) fn metric_cells(
 ) -> Html {
     let cell = |metric: Metric| {
         let is_main = metric == Metric::Waiting;
+        let test_id = if is_main { waiting_id } else { None };
         html! {
-            <td class={classes!(is_main.then_some("main"))} data-testid={waiting_id.filter(|_| is_main)} data-label={scene.translate(metric.name())}>{ text(metric) }</td>
+            <td class={classes!(is_main.then_some("main"))} data-testid={test_id} data-label={scene.translate(metric.name())}>{ text(metric) }</td>
         }
     };
     Metric::ALL.into_iter().map(cell).collect()
@@ -126,6 +127,7 @@ pub(super) fn chart(
     let [name, full_name] = short_and_full_name(method);
     let schedule = &solution.schedule;
     let rule = setting_summary(scene.ui.lang, method, &job_set.settings);
+
     let row = |(index, times): (usize, &JobTimes)| {
         let job = &job_set.jobs[index];
         let late = job.deadline.is_some_and(|deadline| times.end > deadline);
@@ -142,6 +144,7 @@ pub(super) fn chart(
             </tr>
         }
     };
+
     html! {
         <table class="jobs-table jobs-chart" data-testid="jobs-chart">
             <caption><strong>{ scene.translate(name) }</strong>
@@ -194,13 +197,15 @@ fn bars(
         .map(|(bar, is_io)| (bar.start, bar.end, is_io))
         .collect();
     switchyard_api::order::sort_by_key(&mut runs, |(start, ..)| (start.0, 0));
+
     drawing(None, Some(40.0), move |svg, area| {
         let scale = axis.scale(area);
         let mut bars = BarRenderer::default();
         let mut idle_from = arrival;
-        axis.ticks(area)
-            .into_iter()
-            .for_each(|(at, _)| scale.draw_vertical_line(svg, at, Style::line(Colour::Line, 1.0)));
+        for (at, _) in axis.ticks(area) {
+            scale.draw_vertical_line(svg, at, Style::line(Colour::Line, 1.0));
+        }
+
         for &(start, end, is_io) in &runs {
             let wait = bar_area(scale, Area { y: 17.0, height: 7.0, ..area }, (idle_from, start));
             if wait.width > 0.0 {
@@ -214,6 +219,7 @@ fn bars(
                     &[&text],
                 );
             }
+
             let run = bar_area(scale, area.inset(0.0, 6.0), (start, end));
             let length = format_micros(end.since(start).0);
             if is_io {
@@ -226,6 +232,7 @@ fn bars(
             idle_from = end;
         }
         bars.finish(svg);
+
         axis.scale(area.inset(0.0, 8.0)).draw_vertical_line(
             svg,
             arrival,
@@ -250,6 +257,7 @@ pub(super) fn strip(
     };
     let runs = bars.iter().map(run).collect::<Vec<_>>();
     let axis = *axis;
+
     drawing(None, Some(46.0), move |svg, area| {
         let scale = axis.scale(Area { height: 26.0, ..area });
         let mut bars = BarRenderer::default();
@@ -259,6 +267,7 @@ pub(super) fn strip(
             caption_bar(svg, run, Colour::TextOnFill, &[name]);
         }
         bars.finish(svg);
+
         let mut times: Vec<_> = runs.iter().flat_map(|((start, end), ..)| [*start, *end]).collect();
         times.dedup_by(|next, previous| scale.x(*next) - scale.x(*previous) < 4.0);
         scale.draw_axis(

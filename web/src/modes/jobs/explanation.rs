@@ -31,6 +31,7 @@ pub(super) fn explanation(
     let list = |jobs: &[RankedJob], separator: &str| {
         jobs.iter().map(ranked).collect::<Vec<_>>().join(separator)
     };
+
     let running = snapshot.running();
     let time = format_micros(at.0);
     let names = list(&running, scene.ui.lang.pick(" and ", "、"));
@@ -43,6 +44,7 @@ pub(super) fn explanation(
         _ => scene.translate_with(Text::PracticeSeveralRun, &[&time, &names]),
     };
     let reason = answered.and_then(|job| reason_against(scene, job_set, &snapshot, job));
+
     let queue_label = if snapshot.chosen_count > 0 {
         Text::PracticeQueueBeforeChoice
     } else {
@@ -53,6 +55,7 @@ pub(super) fn explanation(
     } else {
         list(&snapshot.ready, " ← ")
     };
+
     html! {
         <>
             <p><strong>{ correct }</strong>{ " " }{ reason }</p>
@@ -78,13 +81,15 @@ fn reason_against(
         JobState::Done => return about(Text::PracticeDone, job),
         JobState::ReadySince(since) => since,
     };
+
     let (chosen, waiting) = snapshot.ready.split_at(snapshot.chosen_count);
     if waiting.iter().all(|(other, _)| *other != job) {
-        return about(Text::PracticeOneCpuEach, job).filter(|_| job_set.settings.cpus > 1);
+        return if job_set.settings.cpus > 1 { about(Text::PracticeOneCpuEach, job) } else { None };
     }
     let Some(&(winner, value)) = chosen.last() else {
         return about(Text::PracticeNoCpuFree, job);
     };
+
     match snapshot.states[winner] {
         JobState::ReadySince(earlier) if value.is_none() && earlier < since => {
             Some(scene.translate_with(
@@ -106,6 +111,7 @@ fn rule_texts(job_set: &JobSet, method: SchedulingMethod) -> [Text; 2] {
             whole_job_label
         }
     };
+
     match method {
         SchedulingMethod::Hrrn => [Text::ScoreResponseRatio, Text::PracticeRuleHrrn],
         SchedulingMethod::Feedback if job_set.settings.preempted_to_back => {

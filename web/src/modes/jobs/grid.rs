@@ -31,6 +31,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
     let cell_errors = table::parse_jobs_with_io(&jobs.rows).0.faults;
     let rows = jobs.rows.len() + usize::from(jobs.rows.len() < JOBS_MAX);
     let empty = Row::default();
+
     let cell = |row_index: usize, column: Column, text: &str| {
         let error = cell_errors
             .iter()
@@ -55,6 +56,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
             </td>
         }
     };
+
     let row = |row_index: usize| {
         let row = jobs.rows.get(row_index).unwrap_or(&empty);
         let remove = scene.translate_with(Text::JobsRemove, &[&(row_index + 1).to_string()]);
@@ -70,6 +72,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
             </tr>
         }
     };
+
     let first_error = cell_errors.first().map(|(row_index, column, error)| {
         let cell_name = scene.translate_with(
             Text::JobsCell,
@@ -77,6 +80,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
         );
         format!("{cell_name}: {}", cell_error_message(scene.ui.lang, *error))
     });
+
     html! {
         <>
             <table class="jobs-grid" data-io={jobs.rows.iter().any(|row| row[Column::Burst.index()].contains(['(', '（'])).then_some("")}>

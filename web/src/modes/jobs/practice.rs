@@ -23,6 +23,7 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
     let (job_set, _) = jobs.job_set();
     let Practice { seed, has_io, .. } = *practice;
     let conflict = job_set.conflict(jobs.method, scene.ui.lang);
+
     let choose = filter_callback(&scene.emit, |event: Event| {
         let key = browser::selected_value(&event)?;
         SchedulingMethod::from_key(&key).map(JobsRequest::ChooseMethod).map(Command::Jobs)
@@ -30,6 +31,7 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
     let option = |method: SchedulingMethod| {
         html! { <option value={method.key()} selected={method == jobs.method}>{ scene.translate(short_and_full_name(method)[0]) }</option> }
     };
+
     html! {
         <>
             <div class="jobs-given">
@@ -48,7 +50,7 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
                 </div>
                 { settings::settings(scene, jobs, &job_set, &[jobs.method]) }
             </div>
-            if let Some(slots) = practice.slots.as_ref().filter(|_| conflict.is_none()) {
+            if let (Some(slots), None) = (&practice.slots, conflict) {
                 { answer_form(scene, &job_set, jobs, practice, slots) }
             } else {
                 <p class="jobs-none" role="status">{ conflict.unwrap_or(scene.translate(Text::PracticeTooManySlots)) }</p>
@@ -84,6 +86,7 @@ fn answer_form(
     let answer_at = |slot: usize| practice.answer.get(slot).copied().flatten();
     let first_mistake = slots.first_wrong_slot(&practice.answer);
     let is_solved = practice.is_checked && practice.first_unsolved_slot().is_none();
+
     let fill_slot = PracticeRequest::Fill;
     let erase = PracticeRequest::Erase;
     let check = PracticeRequest::Check;
@@ -105,6 +108,7 @@ fn answer_form(
         event.stop_propagation();
         Some(command(request))
     });
+
     let name = |job: Option<usize>| {
         job.map_or(scene.translate(Text::PracticeIdle), |job| job_set.jobs[job].name.as_str())
     };
@@ -119,11 +123,13 @@ fn answer_form(
         }
     };
     let column = |first: usize| html! { <div role="none">{ for (first..first + slots.cpus).map(cell) }</div> };
+
     let button = |id: &'static str, class: &'static str, label: Text, request| {
         html! { <button {class} data-testid={id} onclick={scene.command_callback(command(request))}>{ scene.translate(label) }</button> }
     };
     let [check_class, next_class] =
         if is_solved { ["plain boxed", "plain main"] } else { ["plain main", "plain boxed"] };
+
     html! {
         <div class="jobs-found practice">
             <p><strong>{ scene.translate(short_and_full_name(method)[0]) }</strong>{ " · " }{ scene.translate(if slots.cpus > 1 { Text::PracticeTaskSeveralCpus } else { Text::PracticeTask }) }</p>

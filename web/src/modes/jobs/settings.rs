@@ -23,6 +23,7 @@ pub(super) fn settings(
     };
     let settings = &jobs.settings;
     let has_fixed_levels = methods.contains(&SchedulingMethod::Multilevel);
+
     html! {
         <div class="jobs-rules">
             if has(Discipline::RoundRobin) {

@@ -107,6 +107,7 @@ impl ProtocolChooser {
         let lang = scene.ui.lang;
         let selected = self.chosen.iter().find(|control| control.key() == key);
         let mistake = selected.and_then(ControlPolicy::injected_bug);
+
         let rule = |(number, rule): (usize, &'static BrokenRule)| {
             let checked = mistake == Some(rule.key);
             let onchange =
@@ -119,6 +120,7 @@ impl ProtocolChooser {
                 </li>
             }
         };
+
         Some(html! {
             <li>
                 <label>

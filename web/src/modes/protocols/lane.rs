@@ -46,7 +46,9 @@ pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
     scenario.title = name.to_owned();
     scenario.summary = String::new();
     scenario.expect = Default::default();
-    scenario.compare.iter_mut().for_each(|compare| compare.with.clear());
+    if let Some(compare) = &mut scenario.compare {
+        compare.with.clear();
+    }
     Command::StartScenario(Box::new(config), Some(lane.view.now))
 }
 

@@ -41,6 +41,7 @@ pub(super) fn chart(lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
     let SharedAxes { window, now, queue_max, .. } = *axes;
     let spans = running_spans(lane, window);
     let rows = axes.rows.clone();
+
     let series = &lane.view.metrics.series;
     let waiting = bucket_points(series.waiting.iter().copied().map(f64::from), series.width);
     let waiting = waiting.into_iter().map(|(at, value)| (at.min(now), value)).collect();
@@ -48,6 +49,7 @@ pub(super) fn chart(lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
         fill: Some(Style::fill(Colour::MutedText).fill_opacity(0.45)),
         ..Series::stepped("", waiting, Style::default())
     };
+
     drawing(None, Some(height + QUEUE_CHART_HEIGHT), move |svg, area| {
         let (upper, lower) = area.split_top(height, 4.0);
         for y in [upper.bottom(), lower.bottom()] {

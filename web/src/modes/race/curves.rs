@@ -52,6 +52,7 @@ fn chart(scene: &Scene, curves: &Curves, statistic: TurnaroundStatistic, load_ma
     let sentences = describe_curves(scene, curves, statistic, &crossings);
     let curves = curves.clone();
     let [title, x_name] = [title(statistic), Text::LoadAxis].map(|text| scene.translate(text));
+
     let drawing =
         drawing(Some(format!("{title}: {}", sentences.join(" "))), None, move |svg, area| {
             let names: Vec<_> =
@@ -61,6 +62,7 @@ fn chart(scene: &Scene, curves: &Curves, statistic: TurnaroundStatistic, load_ma
                 .enumerate()
                 .map(|(lane, name)| line(&curves, statistic, lane, name))
                 .collect();
+
             let top = axis_max(
                 series
                     .iter()
@@ -74,8 +76,10 @@ fn chart(scene: &Scene, curves: &Curves, statistic: TurnaroundStatistic, load_ma
             let scale =
                 LineChart { x_name, ..LineChart::new(title, &series, span, top, format_seconds) }
                     .draw(svg, area);
-            (0..names.len())
-                .for_each(|lane| draw_confidence_band(svg, scale, &curves, statistic, lane));
+
+            for lane in 0..names.len() {
+                draw_confidence_band(svg, scale, &curves, statistic, lane);
+            }
             for crossing in &crossings {
                 // A crossing is clear if it is more than statistical noise.
                 let style = if crossing.clear {
@@ -96,6 +100,7 @@ fn chart(scene: &Scene, curves: &Curves, statistic: TurnaroundStatistic, load_ma
                 }
             }
         });
+
     html! {
         <figure class="curve" data-testid={format!("sweep-{}", statistic.key())}>
             { drawing }
@@ -203,6 +208,7 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
                 if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }</td>
         }
     };
+
     html! {
         <div class="wide"><table>
             <thead>

@@ -32,6 +32,7 @@ pub(super) fn chart(
     let points: Vec<_> =
         lanes.iter().map(|lane| Some([lane.view.metrics.cost, lane.view.metrics.p99()?])).collect();
     let is_on_frontier = frontier_without_shortfalls(shortfalls, &points);
+
     let [cost_range, p99_range] =
         [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
     let share = |value: f64, [low, high]: [f64; 2]| (value - low) / (high - low) * 100.0;
@@ -41,6 +42,7 @@ pub(super) fn chart(
             format_decimal(100.0 - share(p99, p99_range), 2),
         ]
     };
+
     let winners = || (0..lanes.len()).filter(|index| is_on_frontier[*index]);
     // Sort the `[cost, p99]` points by cost. Insertion sort is enough for at most six lanes.
     let mut steps: Vec<[f64; 2]> = Vec::new();
@@ -58,6 +60,7 @@ pub(super) fn chart(
         .map(step)
         .chain(steps.first().map(|_| "H100".to_owned()))
         .collect();
+
     let dot = |(index, point): (usize, &Option<[f64; 2]>)| {
         let [x, y] = position((*point)?);
         let class = classes!(letter_class(index), (!is_on_frontier[index]).then_some("beaten"));
@@ -72,6 +75,7 @@ pub(super) fn chart(
     } else {
         Text::VerdictNone
     };
+
     Some(html! {
         <>
             <Stylesheet text={STYLESHEET} />

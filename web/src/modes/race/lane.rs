@@ -42,6 +42,7 @@ pub(super) fn header(
             if late { Binding::Late } else { Binding::Early },
         )))
     });
+
     let policies = &choices[index].policies;
     let resilience = scene.frame.view.metrics.resilience.as_ref();
     let late = policies.binding == Binding::Late;
@@ -50,11 +51,13 @@ pub(super) fn header(
     };
     let name = scene.translate_with(Text::LaneName, &[&lane_letter(index).to_string()]);
     let remove = scene.translate_with(Text::RemoveLane, &[&lane_letter(index).to_string()]);
+
     // A selector only lists the user's script while it is selected, so offer a button that restores
     // it.
     let scripted_policy_role = scripted_role(scene.frame.session().scenario());
     let lacks_script = scripted_policy_role
         .is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
+
     let scheduling = html! {
         <>
             { chooser(PolicyFamily::Queue, PolicyView::from_policy(&policies.queue)) }
@@ -72,6 +75,7 @@ pub(super) fn header(
             </details>
         </>
     };
+
     html! {
         <div class="racer-head" role="group" aria-label={name}>
             <span class={letter_class(index)} aria-hidden="true">{ lane_letter(index) }</span>
@@ -110,6 +114,7 @@ pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneSnapshot, axes: &Sha
         Text::LaneChart,
         &[&lane_letter(index).to_string(), &counts[0], &counts[1], &counts[2]],
     );
+
     let at = |at: Time| left_style(axes.window.percent(at));
     let onclick = {
         let emit = scene.emit.clone();
@@ -126,6 +131,7 @@ pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneSnapshot, axes: &Sha
             emit.emit(Command::Seek(Time(window.from.0 + (share * length) as u64)));
         })
     };
+
     html! {
         <div class="racer-chart" role="img" aria-label={label} {onclick}>
             { bars::chart(lane, axes) }
@@ -170,6 +176,7 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneSnapshot]) ->
     let Some(difference) = lane.first_difference else {
         return html! { <p class="parted soft" data-testid={format!("parted-{index}")}>{ scene.translate(Text::NotDiverged) }</p> };
     };
+
     let describe = |lane: &LaneSnapshot, step: TaskTransition| {
         let text = match step.doing {
             WorkerAction::Starts => Text::MoveStarts,
@@ -194,6 +201,7 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneSnapshot]) ->
             &[in_first_lane.as_deref().unwrap_or_default()],
         ),
     };
+
     html! {
         <p class="parted" data-testid={format!("parted-{index}")}>
             <button class="link" onclick={scene.command_callback(Command::Seek(difference.at))} title={scene.translate(Text::DivergedHint)}>
@@ -219,7 +227,9 @@ fn differing_policies(scene: &Scene, index: usize, choices: &[LaneChoice]) -> St
         .chain(choices[index].overrides.iter().map(format_override))
         .collect();
     let has_autoscaler_script = choices[index].policies.script(Role::Autoscaler).is_some();
-    names.extend(has_autoscaler_script.then(|| scene.translate(Text::ScriptYours).to_owned()));
+    if has_autoscaler_script {
+        names.push(scene.translate(Text::ScriptYours).to_owned());
+    }
     if names.is_empty() {
         scene.translate(Text::Unchanged).to_owned()
     } else {

@@ -56,6 +56,7 @@ pub(super) fn metric_rows(
 ) -> Vec<MetricRow> {
     let uses_deadlines = has_deadlines(scene);
     let containers_reserve_cpu = scene.frame.session().scenario().reserves_cpu();
+
     let build_row = |(key, label): (&'static str, Text)| {
         let definition = RACE_METRICS.iter().find(|metric| metric.key == key);
         let value = |lane: &LaneSnapshot| match definition {
@@ -67,6 +68,7 @@ pub(super) fn metric_rows(
             .map_or((Unit::Count, BetterDirection::Less), |definition| {
                 (definition.unit, definition.better)
             });
+
         let estimates: Vec<_> =
             values.iter().map(|value| Estimate::from_values(value.as_slice())).collect();
         let best = definition.map_or_else(
@@ -79,6 +81,7 @@ pub(super) fn metric_rows(
                 definition.is_some_and(|definition| definition.disqualifies(*shortfall))
             })
             .collect();
+
         let label = if containers_reserve_cpu && key == "utilisation" {
             Text::ReservedShort
         } else {
@@ -86,6 +89,7 @@ pub(super) fn metric_rows(
         };
         MetricRow { key, label, unit, better, values, best, disqualified }
     };
+
     // A scenario without deadlines has no misses, so show utilisation instead.
     let replace_missed = |(key, label): (&'static str, Text)| {
         if key == "missed" && !uses_deadlines {
@@ -105,6 +109,7 @@ pub(super) fn metric_rows(
             .filter(|row| is_always_shown(row) || row.values.iter().any(Option::is_some))
             .collect()
     };
+
     let resilience_rows = available_rows(&RESILIENCE_METRICS);
     let metrics = &scene.frame.view.metrics;
     if !resilience_rows.is_empty() {
@@ -159,7 +164,7 @@ impl MetricRow {
     /// Returns the index and value of each lane that is not disqualified.
     fn eligible_values(&self) -> impl Iterator<Item = (usize, f64)> {
         self.values.iter().enumerate().filter_map(|(index, value)| {
-            Some((index, value.filter(|_| !self.disqualified[index])?))
+            if self.disqualified[index] { None } else { Some((index, (*value)?)) }
         })
     }
 

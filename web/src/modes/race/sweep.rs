@@ -59,6 +59,7 @@ fn plan_controls(scene: &Scene, race: &Race, is_start_disabled: bool) -> Html {
             </label>
         }
     };
+
     html! {
         <div class="plan">
             { number_input("sweep-low", Text::SweepLow, format_trimmed(plan.load_min, 4), "0.05", |plan, value| plan.load_min = value) }

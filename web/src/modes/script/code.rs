@@ -153,10 +153,8 @@ impl Component for CodeField {
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         // A `value` would be written at every render, which ends a composition and the undo
         // history.
-        if let Some(area) = self
-            .area
-            .cast::<HtmlTextAreaElement>()
-            .filter(|_| std::mem::take(&mut self.has_stale_area))
+        if let Some(area) = self.area.cast::<HtmlTextAreaElement>()
+            && std::mem::take(&mut self.has_stale_area)
         {
             area.set_value(&self.text);
         }
@@ -173,6 +171,7 @@ impl CodeField {
                 event.prevent_default();
                 return Some(Msg::Restore);
             }
+
             let key = key_name(&event.key(), event.shift_key());
             let area = area.cast::<HtmlTextAreaElement>()?;
             if event.is_composing()
@@ -182,6 +181,8 @@ impl CodeField {
             {
                 return None;
             }
+
+            // After Escape, Tab moves the focus, so that the editor does not trap the keyboard.
             if key == "Escape" && tab_indents.replace(false) {
                 event.prevent_default();
             }
@@ -189,6 +190,7 @@ impl CodeField {
                 return None;
             }
             tab_indents.set(true);
+
             let text = area.value();
             let [from, to] = [area.selection_start(), area.selection_end()]
                 .map(|position| position.ok().flatten().unwrap_or(0));
@@ -205,9 +207,10 @@ impl CodeField {
 
     fn lines(&self, props: &Props) -> Html {
         // Once the text has been edited, the error's position is no longer valid.
-        let fault = props.fault.as_ref().filter(|_| self.text == props.source);
+        let fault = if self.text == props.source { props.fault.as_ref() } else { None };
         let error_range =
             fault.and_then(|fault| edit::error_range(&self.text, fault)).unwrap_or_default();
+
         let mut offset = 0;
         let line = |(index, tokens): (usize, Vec<Token>)| {
             let has_error = fault.is_some_and(|fault| fault.line as usize == index + 1);

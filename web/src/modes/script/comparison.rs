@@ -124,6 +124,7 @@ fn table(scene: &Scene, rivals: &PolicyComparison) -> Html {
                 </td>
             }
         };
+
         html! {
             <tr class={classes!((row.policy == ComparedPolicy::UserScript).then_some("own"))}>
                 <th scope="row">{ row.policy.name(rivals.role, scene.ui.lang) }if let Some(note) = note { { " " }<small>{ note }</small> }</th>
@@ -132,6 +133,7 @@ fn table(scene: &Scene, rivals: &PolicyComparison) -> Html {
             </tr>
         }
     };
+
     html! {
         <table>
             <thead><tr>

@@ -53,6 +53,7 @@ pub fn reference_table(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
     let row = |name: &str, help: &str, value: Option<String>| {
         html! { <tr><th scope="row"><code>{ name }</code></th><td>{ help }</td><td>{ value }</td></tr> }
     };
+
     // List the `node.` variables first, because a balancer depends on them and the list may scroll.
     let (node_variables, others): (Vec<_>, Vec<_>) =
         role.names().partition(|name| name.name.starts_with("node."));
@@ -74,6 +75,7 @@ pub fn reference_table(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
         let help = OPTIONAL_FUNCTIONS.iter().find(|(candidate, _)| candidate == name)?.1;
         Some(row(&format!("fn {name}({})", arguments.join(", ")), scene.translate(help), None))
     });
+
     html! {
         <section class="desk-names" data-testid="script-names" aria-label={scene.translate(Text::ScriptNames)} tabindex="0">
             <table>

@@ -129,12 +129,14 @@ impl Boxes {
         if !self.named {
             return html! { <text class="tick" x={(width / 2).to_string()} y={(height / 2 + 4).to_string()} aria-hidden="true">{ symbol }</text> };
         }
+
         let baseline = (height / 2 + 4).to_string();
+        let node_name = if width > NAMED_VERTICAL.cell.0 { props.node_name(status) } else { None };
         html! {
             <>
                 <text class="tick" x="13" y={baseline.clone()} aria-hidden="true">{ symbol }</text>
                 <text class="name" x="24" y={baseline.clone()}>{ truncate_middle(&props.model.vertices[index].name, TASK_NAME_MAX) }</text>{ " " }
-                if let Some(node) = props.node_name(status).filter(|_| width > NAMED_VERTICAL.cell.0) {
+                if let Some(node) = node_name {
                     <text class="node" x={(width - 8).to_string()} y={baseline}>{ truncate_middle(node, NODE_NAME_MAX) }</text>
                 }
             </>

@@ -57,11 +57,13 @@ impl Squares {
         // Leave space for the list of running tasks below the squares.
         let available_height = picture_height - 44;
         let rows = (available_height / (side + GAP)).max(1) as usize;
+
         let mut order: Vec<usize> = (0..vertices.len()).collect();
         order.order_by_key(|index| (vertices[*index].level, *index));
         let levels = vertices.iter().map(|vertex| vertex.level as usize + 1).max().unwrap_or(1);
         let band = |index: usize| vertices[index].level as usize / levels.div_ceil(BANDS_MAX);
         let tasks_per_square = vertices.len().div_ceil(SQUARES_MAX).max(1);
+
         let mut cells = Vec::new();
         let mut x = GAP;
         let mut start = 0;
@@ -84,6 +86,7 @@ impl Squares {
             x += squares.div_ceil(rows) as u32 * (side + GAP) + LEVEL_GAP;
             start += band_len;
         }
+
         let height = cells.iter().map(|cell| cell.y + side + GAP).max().unwrap_or(0);
         Self { order, cells, side, width: x, height }
     }
@@ -109,6 +112,7 @@ impl Squares {
                 }
             }
         };
+
         let selected_cell = props.chosen.and_then(|index| self.cell_of(index));
         html! {
             <div class="graph-picture">

@@ -13,6 +13,7 @@ pub fn histogram(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let (Some(&(first_upper, _)), Some(&(last_upper, _))) = (bars.first(), bars.last()) else {
         return html! {};
     };
+
     let from = bucket(first_upper);
     let to = bucket(last_upper);
     let count = (to - from + 1) as f64;
@@ -31,6 +32,7 @@ pub fn histogram(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
             </rect>
         }
     };
+
     // Interpolates linearly within the bucket that contains the duration.
     let x_percent = |seconds: f64| {
         let bucket_index = bucket(seconds).clamp(from, to);
@@ -42,6 +44,7 @@ pub fn histogram(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let mark = |class: &'static str, seconds: f64| {
         html! { <span class={format!("quantile {class}")} ~style={left_style(x_percent(seconds))} aria-hidden="true"></span> }
     };
+
     let label = scene.translate_with(
         Text::BarsLabel,
         &[

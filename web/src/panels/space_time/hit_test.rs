@@ -49,6 +49,7 @@ impl SpaceTime {
         let canvas = Canvas::from_element(&self.canvas.cast::<HtmlCanvasElement>()?)?;
         let session = cx.props().frame.session();
         let window = self.window(session.now());
+
         let dots = self.contents.dots.iter().map(|dot| {
             let dx = canvas.x(&window, dot.at) - x;
             let dy = canvas.y(&self.rows, dot.row) - y;
@@ -59,9 +60,10 @@ impl SpaceTime {
             let from = (canvas.x(&window, line.times.0), canvas.y(&self.rows, line.rows.0));
             let to = (canvas.x(&window, line.times.1), canvas.y(&self.rows, line.rows.1));
             let (distance, fraction) = project_onto_segment((x, y), from, to);
-            let seq = line.end.filter(|_| fraction > 0.5).unwrap_or(line.sent);
+            let seq = if fraction > 0.5 { line.end.unwrap_or(line.sent) } else { line.sent };
             (distance / LINE_HIT_DISTANCE, seq)
         });
+
         let hits = dots.chain(lines).filter(|(distance, _)| *distance <= 1.0);
         hits.min_by(|(left, _), (right, _)| left.total_cmp(right)).map(|(_, seq)| seq)
     }
@@ -93,6 +95,7 @@ impl SpaceTime {
         let (first, end) = self.contents.range;
         // An event's site is the participant at which it happens.
         let row = self.rows.index_of(current.site)?;
+
         let shown = || trace.since(first).take((end.0 - first.0) as usize);
         let in_row =
             |event: &&Event, target_row: usize| self.rows.index_of(event.site) == Some(target_row);
@@ -102,6 +105,7 @@ impl SpaceTime {
                 .min_by_key(|event| (event.at.0.abs_diff(current.at.0), Reverse(event.seq)))
                 .map(|event| event.seq)
         };
+
         match direction {
             ArrowTarget::Back => shown()
                 .rev()

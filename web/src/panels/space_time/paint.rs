@@ -128,6 +128,7 @@ impl Canvas {
             self.fill(&colours.accent, 0.09);
             context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * lane_height, self.width, lane_height);
         }
+
         let labels = ticks::time_ticks(
             picture.window.from,
             picture.window.to(),
@@ -145,6 +146,7 @@ impl Canvas {
             context.line_to(x, self.height);
         }
         self.stroke((&colours.line, 4, 100, false));
+
         self.fill(&colours.muted_text, 1.0);
         context.set_font(&format!("11px {}", colours.font_family));
         context.set_text_align("center");
@@ -169,6 +171,7 @@ impl Canvas {
         if right <= left {
             return;
         }
+
         let lane_height = self.lane_height(picture.rows);
         let y = self.y(picture.rows, interval.row);
         let bar = |fraction: f64| {
@@ -179,6 +182,7 @@ impl Canvas {
                 lane_height * fraction,
             )
         };
+
         match interval.state {
             NodeActivity::Role(term, Role::Leader) => {
                 self.fill(colours.term(term - 1), 0.34);
@@ -234,11 +238,13 @@ impl Canvas {
         {
             future.entry(row).and_modify(|first: &mut Time| *first = at.min(*first)).or_insert(at);
         }
+
         self.fill(&colours.accent, 0.15);
         for (row, at) in past {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
             self.context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * lane_height, x, lane_height);
         }
+
         self.fill(colours.task_class(1), 0.17);
         for (row, at) in future {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
@@ -297,7 +303,7 @@ impl Canvas {
     ) -> Style<'a> {
         if let Some(cone) = picture.cone {
             let event = |seq: Seq| picture.trace.get(seq);
-            let arrived = line.end.filter(|_| !line.lost);
+            let arrived = if line.lost { None } else { line.end };
             let in_past = arrived.and_then(event).is_some_and(|end| cone.past_contains(end));
             let in_future =
                 event(line.sent).is_some_and(|sent| cone.future_contains(sent, picture.trace));
@@ -307,6 +313,7 @@ impl Canvas {
                 _ => (&colours.muted_text, 3, 14, line.lost),
             };
         }
+
         let is_selected = picture.selected_task.is_some() && line.task == picture.selected_task;
         let faded = picture.selected_task.is_some() && !is_selected;
         let (colour, width, opacity) = match line.kind {
@@ -326,6 +333,7 @@ impl Canvas {
                 ),
             },
         };
+
         match (is_selected, faded) {
             (true, _) => (colour, 9, 100, line.lost),
             (_, true) => (colour, width, opacity / 3, line.lost),
@@ -347,6 +355,7 @@ impl Canvas {
             || (picture.selected_task.is_some()
                 && dot.task != picture.selected_task
                 && dot.emphasis == EventEmphasis::Plain);
+
         let disc = |radius: f64| {
             context.begin_path();
             // `arc` cannot fail for a positive radius.
@@ -354,6 +363,7 @@ impl Canvas {
             context.fill();
         };
         let opacity = if faded { 0.22 } else { 1.0 };
+
         match dot.emphasis {
             EventEmphasis::Light => {
                 self.fill(&colours.muted_text, 0.5 * opacity);
@@ -431,13 +441,16 @@ impl Canvas {
         let points: Vec<_> = picture.chain.iter().filter_map(|seq| position(*seq)).collect();
         self.path(points.windows(2).map(|pair| (pair[0].0, pair[0].1, pair[1].0, pair[1].1)));
         self.stroke((&colours.text, 6, 85, false));
+
         let ring = |(x, y): (f64, f64), radius: f64, style: Style| {
             self.context.begin_path();
             // `arc` cannot fail for a positive radius.
             let _ = self.context.arc(x, y, radius, 0.0, FULL_CIRCLE);
             self.stroke(style);
         };
-        points.iter().skip(1).for_each(|point| ring(*point, 3.5, (&colours.text, 6, 85, false)));
+        for point in points.iter().skip(1) {
+            ring(*point, 3.5, (&colours.text, 6, 85, false));
+        }
         // `cone.of` is the highlighted event, at the cone's apex.
         if let Some(point) = picture.cone.and_then(|cone| position(cone.of)) {
             ring(point, 6.0, (&colours.text, 8, 100, false));

@@ -35,12 +35,13 @@ pub async fn manifest_files(entries: Vec<JsValue>) -> Option<Vec<File>> {
         if depth > 0 && name.starts_with('.') {
             continue;
         }
+
         if !is_folder(&entry) {
             if is_manifest_name(&name) {
                 found.extend(call_with_callbacks(&entry, "file").await.map(JsCast::unchecked_into));
             }
-        } else if let Some(reader) =
-            call_method(&entry, "createReader").filter(|_| depth <= DEPTH_MAX)
+        } else if depth <= DEPTH_MAX
+            && let Some(reader) = call_method(&entry, "createReader")
         {
             // `readEntries` returns entries in batches and ends with an empty batch.
             while let Some(batch) = call_with_callbacks(&reader, "readEntries")

@@ -94,8 +94,9 @@ impl Component for Charts {
         let Some(system) = scene.frame.system() else { return Html::default() };
         let has_requests = system.history().topology.has_clients;
         let clients = &system.window.clients;
-        let chosen = self.sample.filter(|_| has_requests);
+        let chosen = if has_requests { self.sample } else { None };
         let chosen = chosen.map(|it| if it.among(clients).is_some() { it } else { Sample::P99 });
+
         let toggle = |test_id: &'static str, label: String, sample: Option<Sample>| {
             let onclick = cx.link().callback(move |_: MouseEvent| sample);
             html! { <button data-testid={test_id} aria-pressed={(sample == chosen).to_string()} {onclick}>{ label }</button> }
@@ -106,6 +107,7 @@ impl Component for Charts {
         };
         let tab =
             |test_id, label, sample| toggle(test_id, scene.translate(label).to_owned(), sample);
+
         html! {
             <section class="system-charts" data-testid="system-charts">
                 <Stylesheet text={STYLESHEET} />
@@ -149,9 +151,13 @@ fn time_chart(scene: &Scene, chart: TimeChart) -> Html {
     let can_seek = scene.ui.embed.is_none_or(|embed| embed.controls);
     let seek = filter_callback(&scene.emit, move |event: MouseEvent| {
         let is_pressed = event.buttons() == 1 || event.type_() == "click";
-        let area = bounds(&enclosing(&event, ".drawing").filter(|_| can_seek && is_pressed)?);
+        if !can_seek || !is_pressed {
+            return None;
+        }
+        let area = bounds(&enclosing(&event, ".drawing")?);
         Some(Command::Seek(chart.time_at(area, position(&event).0)))
     });
+
     html! {
         <div class="system-trend" data-testid="time-chart" onclick={seek.clone()} onmousemove={seek}>
             <Stylesheet text={STYLESHEET} />

@@ -129,6 +129,7 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
             list.version
         ));
     }
+
     let (runs, excess) = list.runs.split_at(list.runs.len().min(RUNS_MAX));
     let mut imported = Vec::new();
     let mut problems = Vec::new();

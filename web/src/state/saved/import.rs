@@ -47,6 +47,7 @@ pub async fn import_runs(
             problems.into_iter().map(|problem| lang.translate_with(Text::NotImported, &[&problem])),
         );
     }
+
     let total = runs.len();
     if total > 0 {
         let added = store::import_runs(runs).await?;

@@ -195,6 +195,7 @@ pub async fn save(link: &RunLink, encoded_link: &str, name: &str) -> Result<Stri
 pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> {
     let mut existing = list_runs().await?.entries;
     existing.retain(|entry| entry.closed_tab.is_none());
+
     let mut new_runs: Vec<(SavedRun, String)> = Vec::new();
     for run in runs {
         let saved_at_ms =
@@ -210,6 +211,7 @@ pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> 
             new_runs.push((entry, run.text));
         }
     }
+
     if existing.len() + new_runs.len() > RUNS_MAX {
         return Err(StorageError::TooMany);
     }
@@ -217,6 +219,7 @@ pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> 
         entry.name = unique_name(&entry.name, &existing);
         existing.push(entry.clone());
     }
+
     let runs: Vec<_> =
         new_runs.iter().map(|(entry, text)| (entry.clone(), Some(text.as_str()))).collect();
     put(&runs).await?;
