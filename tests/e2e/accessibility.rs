@@ -32,17 +32,20 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
         if chinese {
             page.click("language").await?;
         }
+
         // `sample_evenly` takes only that many items, unless the tests run with `--all`.
         for scenario in sample_evenly(1, SCENARIOS) {
             page.choose_scenario(scenario).await?;
             wait_for_busy_worker(page).await?;
             page.set_playing(false).await?;
+
             let tabs: Vec<String> = page.evaluate(LIST_TAB_IDS, Vec::new()).await?;
             ensure!(tabs.len() > 3, "{scenario} has the panels {tabs:?}");
             for tab in sample_evenly(3, tabs) {
                 page.click(&tab).await?;
                 check_accessibility(page, &axe, &format!("{scenario}, {tab}")).await?;
             }
+
             for subject in ["worker-", "control-n"] {
                 let clicked =
                     page.evaluate::<bool>(CLICK_BY_ID_PREFIX, vec![json!(subject)]).await?;
@@ -52,6 +55,7 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
                 }
             }
         }
+
         // Each of these keyboard shortcuts opens a dialog.
         for key in sample_evenly(2, ["e", "?", "p", "b", "w", "j", "q"]) {
             page.type_text(key).await?;
@@ -66,12 +70,14 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
             })
             .await?;
         }
+
         page.choose_scenario(SCENARIOS[0]).await?;
         page.click("open-race").await?;
         for tab in sample_evenly(1, ["race-lanes", "race-sweep"]) {
             page.click(tab).await?;
             check_accessibility(page, &axe, tab).await?;
         }
+
         page.choose_scenario("protocols-slow-clock").await?;
         page.find("protocol-1").await?;
         page.set_playing(false).await?;

@@ -42,20 +42,24 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
         open_file(page, "compose.yaml", COMPOSE.as_bytes()).await?;
         page.expect_text("banner", &["compose.yaml was opened", "ports of a service"]).await?;
         page.click("dismiss").await?;
+
         page.click("tab-services").await?;
         for service in ["db", "api", "web"] {
             wait_for_state(page, service, "ready").await?;
         }
+
         // The arrow keys move along the dependency graph, and Enter opens the inspector (the
         // details panel).
         page.click("service-db").await?;
         page.expect_text("inspector", &["db", "postgres"]).await?;
         page.press(&[Key::Right, Key::Enter]).await?;
         page.expect_text("inspector", &["api", "shop/api", "Depends on", "db", "healthy"]).await?;
+
         page.click("scale-up").await?;
         page.expect_text("inspector", &["api-3"]).await?;
         page.click("container-api-1").await?;
         page.expect_text("inspector", &["api-1", "ready", "is placed on"]).await?;
+
         let events = page.events_containing("starts on").await?;
         let order: Vec<_> = ["db-1", "api-1", "web-1"]
             .iter()
@@ -163,6 +167,7 @@ async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_uncha
     with_page("a_bad_manifest_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;
         let before = page.snapshot().await?;
+
         let mut alias_bomb = String::from("kind: Pod\na0: &a0 [x]\n");
         for level in 1..5_000 {
             writeln!(alias_bomb, "a{level}: &a{level} [*a{}]", level - 1)?;
@@ -180,6 +185,7 @@ async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_uncha
                 vec!["line 2, column 29", "services.a.depends_on", "a → b → a"],
             ),
         ];
+
         for (name, text, expected) in bad.chain(other_cases) {
             open_file(page, name, text.as_bytes()).await?;
             page.expect_text(

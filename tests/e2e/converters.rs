@@ -114,9 +114,11 @@ async fn snippet_works_after_converters_and_editors() -> Result<()> {
             let (block, _) = block.split_once("\n\n").unwrap_or((block, ""));
             outputs.insert("TinyMCE".to_owned(), round_trip_through_tinymce(page, packages, &format!("<div{block}")).await?);
         }
+
         let sections = outputs.iter().map(|(name, html)| format!("<section title=\"{name}\">{html}</section>"));
         let host = ThirdPartySite::serve("converters", "", &sections.collect::<String>())?;
         page.client.goto(&host.server.address()).await?;
+
         // Start the figures one at a time, because each loads the whole application.
         let start = "const done = arguments[0]; (async () => {
             const said = {};
@@ -132,11 +134,13 @@ async fn snippet_works_after_converters_and_editors() -> Result<()> {
             return said;
           })().then(done, (error) => done(String(error)));";
         let results: Value = page.client.execute_async(start, Vec::new()).await?;
+
         for name in outputs.keys() {
             let expected = json!([true, "\"Five\" nodes & a <crash>", "3s", false]);
             ensure!(results[name] == expected, "{name}: {} instead of {expected}, of {}", results[name], outputs[name]);
         }
         println!("It lives after {}.", outputs.keys().map(String::as_str).collect::<Vec<_>>().join(", "));
+
         // Discard console errors, which the editors and converters may cause themselves.
         page.console_problems().await.map(drop)
     })

@@ -96,9 +96,10 @@ impl Pointer {
                 .evaluate::<Option<(f64, f64)>>(&script, vec![json!(id), json!(fraction)])
                 .await?;
             let is_stable = now.is_some() && std::mem::replace(&mut before, now) == now;
-            Ok(now.filter(|_| is_stable))
+            Ok(if is_stable { now } else { None })
         };
         let (x, y) = page.wait_for(&format!("{id} to be pressed"), stable_position).await?;
+
         match self {
             Self::Mouse => {
                 for kind in ["mouseMoved", "mousePressed", "mouseReleased"] {
@@ -136,11 +137,13 @@ async fn perform_step(page: &Page, pointer: Pointer, step: &str) -> Result<()> {
             async || page.evaluate::<Option<bool>>(&script, vec![json!(id), json!(value)]).await;
         return page.wait_for(step, chosen).await.map(drop);
     }
+
     let Some(seconds) = step.strip_suffix('s').and_then(|text| text.parse::<f64>().ok()) else {
         return pointer
             .press(page, step, if step.starts_with("worker-") { 0.3 } else { 0.5 })
             .await;
     };
+
     let read_duration = format!(
         "{FIGURE_PRELUDE} return Number(one('scrubber')?.getAttribute('aria-valuemax')) || null"
     );
@@ -150,6 +153,7 @@ async fn perform_step(page: &Page, pointer: Pointer, step: &str) -> Result<()> {
         })
         .await?;
     pointer.press(page, "scrubber", seconds * 1_000.0 / duration_ms).await?;
+
     let now =
         format!("{FIGURE_PRELUDE} return Number(one('scrubber').getAttribute('aria-valuenow'))");
     let has_arrived = async || {
@@ -196,6 +200,7 @@ async fn solve(
         let start = "document.querySelector('.exercise switchyard-figure').scrollIntoView(); document.querySelector('.exercise switchyard-figure').start()";
         page.client.execute(start, vec![]).await?;
     }
+
     let goals = format!(
         "{FIGURE_PRELUDE} return [...inner.querySelectorAll('[data-testid=goal]')].map((goal) => goal.dataset.mark)"
     );
@@ -206,12 +211,14 @@ async fn solve(
         })
         .await?;
     ensure!(before.iter().all(|state| state == "open"), "before anything was done: {before:?}");
+
     // Pause, so that consecutive steps happen at the same simulated time.
     let playing =
         format!("{FIGURE_PRELUDE} return inner.querySelector('.page').dataset.playing === 'true'");
     if page.evaluate::<bool>(&playing, vec![]).await? {
         pointer.press(page, "play", 0.5).await?;
     }
+
     for step in solution {
         perform_step(page, pointer, step).await.with_context(|| format!("at {step}"))?;
     }
@@ -220,12 +227,14 @@ async fn solve(
         goal_states.last().is_some_and(|state| state == "open"),
         "the end is still to be seen: {goal_states:?}"
     );
+
     pointer.press(page, "task-finish", 0.5).await?;
     let code = wait_for_completion_code(page).await?;
     let solved = exercise::verify(&code).map_err(|refused| anyhow::anyhow!("{code}: {refused}"))?;
     ensure!(solved.exercise.key == key, "{code}");
     let after: Vec<String> = page.evaluate(&goals, vec![]).await?;
     ensure!(after.iter().all(|state| state == "reached"), "solved, and {after:?}");
+
     // Both the lesson and the playground record the solution in the lesson's stored progress.
     if page_kind != PageKind::Figure {
         let read_storage = "return JSON.parse(localStorage.getItem('switchyard.learn') ?? '{}')";
@@ -245,6 +254,7 @@ async fn solve_all(page_kind: PageKind) -> Result<()> {
         let reduced_motion =
             json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
         page.devtools_command("Emulation.setEmulatedMedia", reduced_motion).await?;
+
         for pointer in [Pointer::Mouse, Pointer::Finger] {
             let finger = pointer == Pointer::Finger;
             page.devtools_command(
@@ -257,12 +267,14 @@ async fn solve_all(page_kind: PageKind) -> Result<()> {
                     json!({ "width": 390, "height": 844, "deviceScaleFactor": 1, "mobile": true });
                 page.devtools_command("Emulation.setDeviceMetricsOverride", phone).await?;
             }
+
             for (key, solution) in &sample_evenly(if finger { 1 } else { 3 }, SOLUTIONS) {
                 solve(page, page_kind, pointer, key, solution)
                     .await
                     .with_context(|| format!("{key} by {pointer:?}"))?;
             }
         }
+
         let done = "return document.querySelectorAll('.contents .done').length";
         if page_kind == PageKind::Lesson {
             let ticked = async || {
@@ -346,6 +358,7 @@ async fn completion_code_includes_the_student_id_and_is_hidden_from_other_studen
                 .await?;
             page.find("student").await
         };
+
         open("").await?.send_keys("s1\t").await?;
         for step in ["task-place-policy=first_fit", "task-apply", "task-finish"] {
             perform_step(page, Pointer::Mouse, step).await?;
@@ -356,8 +369,10 @@ async fn completion_code_includes_the_student_id_and_is_hidden_from_other_studen
                 && exercise::student_id_in_code(&code).as_deref() == Some("s1"),
             "{code}"
         );
+
         open("").await?;
         page.expect_text("earlier-code", &[&code]).await?;
+
         page.client
             .execute("navigator.clipboard.writeText = () => Promise.reject()", vec![])
             .await?;
@@ -367,6 +382,7 @@ async fn completion_code_includes_the_student_id_and_is_hidden_from_other_studen
                 .then_some(()))
         };
         page.wait_for("the code to be selected", is_selected).await?;
+
         open("s2").await?;
         ensure!(page.text("earlier-code").await?.is_none(), "another student sees the code");
         Ok(())

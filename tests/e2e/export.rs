@@ -43,11 +43,13 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
         let run = link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
         page.open(&format!("#{run}")).await?;
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
+
         // The `w` key opens the export dialog.
         page.type_text("w").await?;
         // The golden figures belong to no page, so turn off the embedded link.
         page.wait_for("the sheet", async || Ok(page.text("export-sheet").await?)).await?;
         page.click("export-link").await?;
+
         for (kind, name) in [
             ("stage", "playground.stage.svg"),
             ("lanes", "playground.lanes.svg"),
@@ -63,11 +65,13 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
             let golden = format!("{}/golden/figures/{name}", env!("CARGO_MANIFEST_DIR"));
             ensure!(text == std::fs::read_to_string(&golden)?, "{kind} is not {golden}:\n{text}");
         }
+
         let (file, media, size, _) = download(page, "save-png").await?;
         ensure!(
             file.ends_with(".png") && media == "image/png" && size > 10_000.0,
             "{file} {media} {size}"
         );
+
         let (file, _, _, events) = download(page, "save-ndjson").await?;
         // The sequence number of the next event equals the number of events so far.
         let event_count = session.view().next.0 as usize;

@@ -96,6 +96,7 @@ async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged
     with_page("a_bad_file_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;
         let before = page.click_timeline(0.05).await?;
+
         let log = generate_swf_log();
         let truncated = &log[..log.trim_end().len() - 20];
         let last = format!("line {}, column ", truncated.lines().count());
@@ -111,12 +112,14 @@ async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged
                 &["negative.csv was not opened", "line 3, column 2", "length"],
             ),
         ];
+
         for (name, bytes, expected) in files {
             open_file(page, name, bytes).await?;
             page.expect_text("banner", expected).await?;
             ensure!(page.snapshot().await? == before, "{name} touched the run");
             page.click("dismiss").await?;
         }
+
         page.set_playing(true).await?;
         wait_for_task_completions(page).await
     })
@@ -208,18 +211,22 @@ async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
             !page.find("apply-columns").await?.is_enabled().await?,
             "a table without a length can be opened"
         );
+
         // A wrong mapping is rejected with the position of the bad cell, and can be corrected.
         page.select_option("column-length", "4").await?;
         page.click("apply-columns").await?;
         page.expect_text("banner", &["orders.csv was not opened", "line 2, column 4"]).await?;
+
         page.click("choose-columns").await?;
         page.select_option("column-length", "3").await?;
         page.select_option("column-arrival", "2").await?;
         page.click("apply-columns").await?;
         page.expect_text("banner", &["orders.csv was opened", "\"Huom\" is not used"]).await?;
+
         page.click("dismiss").await?;
         page.set_speed("+", "20×").await?;
         page.expect_text("narration", &["2 of 2 tasks done"]).await?;
+
         page.press(&[Key::Escape]).await?;
         page.click("share").await?;
         let tasks = page.current_link().await?.scenario.workload.swap_remove(0).tasks;

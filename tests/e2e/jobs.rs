@@ -67,10 +67,12 @@ async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> 
     use switchyard::jobs::{
         Discipline, JobSet, SchedulingMethod, Settings, table::parse_jobs_with_io,
     };
+
     with_page("practice", async |page| {
         page.load("play/#practice=srtf").await?;
         page.click("practice-io").await?;
         page.expect_text("practice-table", &["(disk"]).await?;
+
         let method = SchedulingMethod::Basic(Discipline::Srtf);
         let settings = Settings::from_link_value("");
         let (parsed_table, io_bursts) =
@@ -82,6 +84,7 @@ async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> 
             .and_then(GanttSlots::from_solution)
             .map(|slots| slots.jobs)
             .unwrap_or_default();
+
         page.click("fill-c-3").await?;
         page.click("practice-check").await?;
         page.expect_text(
@@ -89,10 +92,12 @@ async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> 
             &["At 0, P1", "P4 has not arrived", "Ready queue", "least time left"],
         )
         .await?;
+
         let keys: String =
             slots.iter().map(|job| job.map_or(0, |job| job + 1).to_string()).collect();
         page.find("practice-slots").await?.send_keys(&format!("{keys}\n")).await?;
         page.expect_text("practice-verdict", &["All slots are right"]).await?;
+
         page.click("practice-next").await?;
         page.expect_text("practice-table", &["Table 2"]).await.map(drop)
     })

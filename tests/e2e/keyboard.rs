@@ -18,9 +18,11 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
     with_page("keys_alone_lead_to_a_crashed_leader", async |page| {
         page.open_without_faults().await?;
         let first = wait_for_leader(page, None).await?;
+
         page.press(&[Key::Tab]).await?;
         let skip = page.expect_focus("skip").await?;
         ensure!(skip.name.contains("main view"), "{skip:?}");
+
         // The skip link leads to the leader, Enter opens its card, and Tab moves on to its actions.
         page.press(&[Key::Enter]).await?;
         page.expect_focus(&format!("control-{}", first.name)).await?;
@@ -29,6 +31,7 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
         ensure!(card.name.starts_with(&first.name), "{card:?}");
         page.press(&[Key::Tab]).await?;
         page.expect_focus("card-crash").await?;
+
         page.press(&[Key::Enter]).await?;
         page.wait_for("the crash", async || {
             let down = |node: &&crate::leader::ControlNode| {
@@ -37,8 +40,10 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
             Ok(control_nodes(page).await?.iter().find(down).map(|_| ()))
         })
         .await?;
+
         // The card has closed, and the focus is back on its node.
         page.expect_focus(&format!("control-{}", first.name)).await?;
+
         let second = wait_for_leader(page, Some(&first)).await?;
         ensure!(second.name != first.name && second.term > first.term);
         page.wait_for("the news aloud", async || {
@@ -127,6 +132,7 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
         page.open_default().await?;
         wait_for_leader(page, None).await?;
         page.type_text("k").await?;
+
         let mut visited: Vec<String> = Vec::new();
         for _ in 0..MAX_TAB_STOPS {
             page.press(&[Key::Tab]).await?;
@@ -138,6 +144,7 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
             ensure!(focus.seen && !focus.name.is_empty(), "{focus:?} after {visited:?}");
             visited.push(focus.id);
         }
+
         let count = |prefix: &str| visited.iter().filter(|id| id.starts_with(prefix)).count();
         ensure!((count("control-"), count("wire-")) == (1, 1), "{visited:?}");
         for expected in [

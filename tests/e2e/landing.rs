@@ -183,11 +183,13 @@ async fn landing_page_fits_every_screen_and_is_accessible() -> Result<()> {
                 &[("prefers-color-scheme", scheme), ("prefers-reduced-motion", "reduce")],
             )
             .await?;
+
             for width in [1440, 1024, 768, 390, 320] {
                 page.set_viewport(width, 800).await?;
                 page.load(path).await?;
                 let overflow = page.evaluate::<i32>(HORIZONTAL_OVERFLOW, Vec::new()).await?;
                 ensure!(overflow <= 0, "{path:?} is {overflow} px wider than {width}");
+
                 if [1440, 320].contains(&width) {
                     page.client
                         .execute(

@@ -62,6 +62,7 @@ async fn check_every_size(page: &Page, theme: &str) -> Result<()> {
     let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
     page.devtools_command("Emulation.setEmulatedMedia", feature).await?;
     page.open(&format!("#{}", busy_cluster_link()?)).await?;
+
     for (width, height) in sample_evenly(2, SIZES) {
         page.set_viewport(width, height).await?;
         page.click("tab-gantt").await?;
@@ -70,10 +71,12 @@ async fn check_every_size(page: &Page, theme: &str) -> Result<()> {
             page.click("tab-stage").await?;
         }
         check_fits_window(page, "the stage").await?;
+
         for tab in ["queues", "gantt", "metrics", "events", "lanes"] {
             page.click(&format!("tab-{tab}")).await?;
             check_fits_window(page, tab).await?;
         }
+
         for dialog in ["edit", "help"] {
             page.type_text(if dialog == "edit" { "e" } else { "?" }).await?;
             page.wait_for(dialog, async || {
@@ -88,6 +91,7 @@ async fn check_every_size(page: &Page, theme: &str) -> Result<()> {
             })
             .await?;
         }
+
         page.type_text("v").await?;
         for tab in ["race-lanes", "race-sweep"] {
             page.click(tab).await?;
@@ -98,6 +102,7 @@ async fn check_every_size(page: &Page, theme: &str) -> Result<()> {
             Ok(page.text("race-view").await?.is_none().then_some(()))
         })
         .await?;
+
         if phone {
             page.click("tab-details").await?;
             check_fits_window(page, "details").await?;

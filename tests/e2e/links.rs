@@ -76,6 +76,7 @@ impl Site {
         let fragment = percent_encoding::percent_decode_str(target.fragment().unwrap_or_default())
             .decode_utf8()?;
         switchyard_script::install();
+
         match file.application {
             Some(extract::Application::Playground)
                 if matches!(&*fragment, "build" | "jobs" | "cluster" | "write") => {}
@@ -214,6 +215,7 @@ fn each_kind_of_dead_link_is_found() -> Result<()> {
         fs::create_dir_all(file.parent().context("a file is in a folder")?)?;
         fs::write(file, content)?;
     }
+
     let site = Site::read(&folder)?;
     let (dead, external) = site.check();
     let named: Vec<_> = dead.iter().filter_map(|line| line.split(": ").nth(1)).collect();

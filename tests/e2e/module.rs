@@ -98,6 +98,7 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
             .examples()
             .find(|example| example.key == "shuffle")
             .context("it is an example")?;
+
         for source in [
             shuffle.source,
             "fn key(task, now) { key(task, now) }",
@@ -110,6 +111,7 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
             let mut fingerprint = Fingerprint::default();
             world.run(Time::NEVER, &mut fingerprint);
             let script_error = world.script_fault().map(ToString::to_string);
+
             let code = format!(
                 "const text = {}, session = new module.Session(text); let thrown = null;
                  for (const at of [100, 1, 100]) session.seek(at);
@@ -419,6 +421,7 @@ fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result
     else {
         return Ok(());
     };
+
     let shapes = workspace_root()?.join("tests/e2e/module/shapes.mjs");
     let entry = module_folder()?.join("node.js");
     let Some(source) =
@@ -431,11 +434,13 @@ fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result
         "of so many built-in scenarios more was to be seen: {}",
         source.lines().count()
     );
+
     let copy = copy_module_files(
         "module-types",
         &["package.json", "switchyard.d.ts", "switchyard.js", "examples/typed.ts"],
     )?;
     fs::write(copy.join("examples/shapes.ts"), source)?;
+
     let strict = [
         "--strict",
         "--noEmit",

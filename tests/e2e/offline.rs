@@ -329,6 +329,7 @@ async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
         let original = fs::read(&file)?;
         // Imitate an unfinished upload or a login page.
         fs::write(&file, b"<p>Please log in")?;
+
         page.open("").await?;
         let is_partly_cached = async || {
             Ok(cached_versions(page)
@@ -338,6 +339,7 @@ async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
                 .filter(|count| *count > 5))
         };
         page.wait_for("some of the files", is_partly_cached).await?;
+
         let registered = async || page.client.execute_async(REGISTERED, Vec::new()).await;
         page.wait_for("the worker to give up", async || {
             Ok((registered().await? == json!(false)).then_some(()))
@@ -347,6 +349,7 @@ async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
             !page.text("time").await?.unwrap_or_default().is_empty(),
             "the page works all the same"
         );
+
         fs::write(&file, original)?;
         page.open("").await?;
         cache_whole_site(page).await?;

@@ -67,6 +67,7 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
                 ["base-uri 'none'", "form-action 'none'"].iter().all(|part| policy.contains(part)),
                 "{policy}"
             );
+
             ensure!(
                 !page.evaluate::<bool>(INJECT_STYLE, Vec::new()).await?,
                 "{path}: a style written into the page holds"
@@ -78,6 +79,7 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
                 .count();
             ensure!((refused, console_errors.len()) == (2, 2), "{path}: {console_errors:?}");
         }
+
         let (headers, source): (String, String) =
             page.evaluate(FETCH_HEADERS_AND_SOURCE, Vec::new()).await?;
         for header in [
@@ -87,6 +89,7 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
         ] {
             ensure!(headers.contains(header), "{header} is not among {headers}");
         }
+
         let inline = source
             .split("<script")
             .skip(1)

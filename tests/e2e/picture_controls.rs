@@ -158,6 +158,7 @@ async fn cards_pass_axe_and_neither_move_the_picture_nor_cover_the_logs() -> Res
         "return JSON.stringify(document.querySelector('[data-ring]').getBoundingClientRect())";
     let is_clear = "((card, logs) => card.top >= 0 && (card.bottom <= logs.top || card.top >= logs.bottom - 2))(
         one('#card').getBoundingClientRect(), one('[data-part=logs]').getBoundingClientRect())";
+
     with_page("cards_of_the_picture", async |page| {
         for (device, theme) in [(Device::Mouse, "light"), (Device::Finger, "dark")] {
             let media = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
@@ -165,6 +166,7 @@ async fn cards_pass_axe_and_neither_move_the_picture_nor_cover_the_logs() -> Res
             let visitor = Visitor::open_sandbox(page, device).await?;
             visitor.act_on_node("n4", "time-out").await?;
             let before: String = page.evaluate(read_bounds, Vec::new()).await?;
+
             for part in
                 [&by_id("control-n1"), &by_id("control-n3"), &by_id("worker-w3"), VOTE_REQUEST]
             {
@@ -181,6 +183,7 @@ async fn cards_pass_axe_and_neither_move_the_picture_nor_cover_the_logs() -> Res
                 }
                 visitor.press(&by_id("card-close")).await?;
             }
+
             visitor.act_on_node("n1", "details").await?;
             page.expect_text("inspector", &["n1", "currentTerm"]).await?;
         }

@@ -46,6 +46,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
     with_page("each_knob_runs_the_same_seed_again", async |page| {
         page.simulate_first_visit().await?;
         page.open_default().await?;
+
         for (key, millis) in CASES {
             let config = builtin::config(key).context("it is built in")?;
             let at = Time(millis * 1_000);
@@ -55,6 +56,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             wait_for_picture(page, PictureKind::from_scenario(&config.scenario).key()).await?;
             let before = description(config.clone(), at)?;
             page.expect_text("description", &[&before]).await?;
+
             let knob = (Picture::for_scenario(&config.scenario).knob)(&config, Lang::En)
                 .context("it has a knob")?;
             let mut ends = Vec::new();
@@ -65,6 +67,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
                 .into_iter()
                 .find(|(_, _, text)| *text != before)
                 .with_context(|| format!("the knob of {key} does nothing"))?;
+
             if knob.is_numeric {
                 page.find("knob").await?.send_keys(&press).await?;
             } else {

@@ -49,6 +49,7 @@ async fn collect_layout_problems(
             .extend(problems.iter().map(|problem| format!("{width} px, {part}: {problem}")));
         Ok(())
     };
+
     // The phone layout has tabs of its own for the cluster view and the details.
     if width < 700 {
         page.click("tab-stage").await?;
@@ -56,10 +57,12 @@ async fn collect_layout_problems(
         page.click("tab-details").await?;
         check("details").await?;
     }
+
     for panel in PANELS {
         page.click(&format!("tab-{panel}")).await?;
         check(panel).await?;
     }
+
     for key in DIALOG_KEYS {
         page.type_text(key).await?;
         page.wait_for("a sheet", async || {
@@ -73,6 +76,7 @@ async fn collect_layout_problems(
         })
         .await?;
     }
+
     page.type_text("v").await?;
     for tab in ["race-lanes", "race-sweep"] {
         page.click(tab).await?;

@@ -40,6 +40,7 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
             page.open_default().await?;
             page.choose_scenario("retry-storm").await?;
             wait_for_number(page, "goodput", |rate| rate > 40.0).await?;
+
             page.expect_text("lead-do", &["Stall w1 for 1"]).await?;
             page.click("lead-do").await?;
             page.expect_text("lead", &["the outage is not"]).await?;
@@ -53,10 +54,12 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
                 .await?,
                 "no grey task"
             );
+
             page.expect_text("lead-do", &["Last in, first out"]).await?;
             page.click("lead-do").await?;
             page.expect_text("lead", &["in time again"]).await?;
             wait_for_number(page, "goodput", |rate| rate > 50.0).await?;
+
             let in_sight =
                 "const box = document.querySelector('.board .chart').getBoundingClientRect();
                 return box.top > 0 && box.bottom < innerHeight - 60 && box.right < innerWidth";
@@ -65,6 +68,7 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
                 "{width} px: the chart is out of sight"
             );
         }
+
         page.set_playing(false).await?;
         page.find("stall-length").await?.send_keys(&Key::Home).await?;
         page.expect_text("stall", &["100 ms"]).await?;
@@ -128,6 +132,7 @@ async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Res
         page.set_speed("+", "5×").await?;
         page.click("tab-resilience").await?;
         page.expect_text("detector-messages", &["1.0"]).await?;
+
         page.select_option("detect-0", "swim").await?;
         page.select_option("heal-0", "restart").await?;
         page.set_playing(true).await?;
@@ -135,8 +140,10 @@ async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Res
         page.set_playing(false).await?;
         page.find("suspicion").await?;
         expect_accessible(page, "detection").await?;
+
         page.click("tab-events").await?;
         page.wait_for_event("suspects w3").await?;
+
         let others = [
             ("alarms", 15, "alarm", "firing"),
             ("cold-standby", 9_000_000, "formula", "99.68"),

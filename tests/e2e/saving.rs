@@ -223,6 +223,7 @@ async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
         run_with_a_crash(page, 0.05).await?;
         page.current_link().await?;
         let shared = page.client.current_url().await?;
+
         // Use another profile, because this one has already stored the run.
         let other = page.open_another_browser().await?;
         other
@@ -230,6 +231,7 @@ async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
             .await?;
         other.set_playing(true).await?;
         other.click_timeline(0.07).await?;
+
         other.client.goto(&format!("{}embed/?scenario=leader-crash&at=3s", other.address)).await?;
         other.find("stage").await?;
         other.type_text("x").await?;
@@ -239,6 +241,7 @@ async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
                     .then_some(()))
             })
             .await?;
+
         other.open_default().await?;
         open_saved_runs(&other).await?;
         other.expect_text("saved-none", &["Nothing is saved yet"]).await?;

@@ -170,18 +170,22 @@ async fn an_exercise_is_packed_alone_or_from_its_link() -> Result<()> {
                 page.fill("scorm-link", "https://example.org/").await?;
                 page.click("scorm-save").await?;
                 page.expect_text("scorm-status", &["no exercise"]).await?;
+
                 page.fill("scorm-link", "play/#exercise=e1.cut").await?;
                 page.click("scorm-save").await?;
                 let is_refused = "return document.querySelector('.scorm .failed')?.textContent.includes('exercise=') === false || null";
                 page.wait_for("a refusal", async || page.evaluate::<Option<bool>>(is_refused, vec![]).await).await?;
+
                 let link = Assignment::parse(CUSTOM_EXERCISE).map_err(Error::msg)?.link();
                 page.fill("scorm-link", &format!("{}play/#exercise={link}", page.address)).await?;
             }
+
             let course = pack_and_serve(page, &tools, "scorm-exercise").await?;
             launch(page, &course, &json!({})).await?;
             wait_for_commit(page, "incomplete", 0).await?;
             let others = format!("{LESSON_PRELUDE} return lesson.querySelectorAll('.question, h1 b').length");
             ensure!(page.evaluate::<u32>(&others, vec![]).await? == 0, "{kind}: there is more than the exercise");
+
             solve_queues_exercise(page).await?;
             wait_for_commit(page, "completed", 100).await?;
         }
@@ -254,6 +258,7 @@ async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -
         return Ok(());
     };
     let solution = include_str!("../solutions/write-shortest.rhai");
+
     with_page("scorm_coding", async |page| {
         page.load(SCORM_GUIDE_PAGE).await?;
         page.select_option("scorm-kind", "coding").await?;
@@ -263,6 +268,7 @@ async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -
             launch(page, &course, &json!({ "core": { "student_id": student } })).await?;
             editor_source(page).await
         };
+
         let start = source("s1").await?;
         type_source(page, solution).await?;
         page.evaluate::<()>(
@@ -270,6 +276,7 @@ async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -
             vec![],
         )
         .await?;
+
         let record = wait_for_commit(page, "completed", 100).await?;
         let stored: Value =
             serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;

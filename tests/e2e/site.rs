@@ -117,6 +117,7 @@ async fn check_pages(name: &str, theme: &str) -> Result<()> {
             .collect();
         page.devtools_command("Emulation.setEmulatedMedia", json!({ "features": features }))
             .await?;
+
         let mut pages = pages()?;
         // The lessons' print page repeats every lesson, and is too large for axe.
         pages.retain(|path| !(path.starts_with("learn/") && path.ends_with("/print.html")));
@@ -124,6 +125,7 @@ async fn check_pages(name: &str, theme: &str) -> Result<()> {
             open(page, path).await?;
             check_accessibility(page, &axe, &format!("{path} in {theme}")).await?;
         }
+
         for path in [
             "embed/?scenario=leader-crash&at=7s&views=stage,lanes",
             "embed/?scenario=queues&exercise=queues&language=zh",

@@ -31,11 +31,13 @@ async fn no_style_sheet_has_nested_rules() -> Result<()> {
         }
     }
     ensure!(!sheets.is_empty(), "the site has no style sheets");
+
     with_page("nested_rules", async |page| {
         let find_nesting = async |sheet: &str| {
             page.evaluate::<Vec<String>>(FIND_NESTING, vec![json!(sheet)]).await
         };
         ensure!(find_nesting("@media print { a { b { top: 0 } } }").await? == ["a"]);
+
         for (sheet, file) in &sheets {
             let parents = find_nesting(sheet).await?;
             ensure!(

@@ -246,6 +246,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
         page.open("#").await?;
         page.type_text("q").await?;
         page.find("embed-sheet").await?;
+
         let mut stops = Vec::new();
         for _ in 0..30 {
             page.press(&[Key::Tab]).await?;
@@ -264,6 +265,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
             }
             stops.push(stop.id);
         }
+
         let expected = [
             "embed-form",
             "embed-panel",
@@ -281,6 +283,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
                 "the tab key does not come to {id}: {stops:?}"
             );
         }
+
         page.press(&[Key::Escape]).await?;
         page.wait_for("no dialog", async || {
             Ok(page.text("embed-sheet").await?.is_none().then_some(()))

@@ -19,6 +19,7 @@ async fn expect_tooltip(page: &Page, term: &str, by_touch: bool, expected: &str)
     let locate =
         async || page.evaluate::<Option<(f64, f64)>>(LOCATE_TERM_SCRIPT, vec![json!(term)]).await;
     let (x, y) = page.wait_for(term, locate).await?;
+
     if by_touch {
         page.devtools_command("Emulation.setTouchEmulationEnabled", json!({ "enabled": true }))
             .await?;
@@ -39,9 +40,11 @@ async fn expect_tooltip(page: &Page, term: &str, by_touch: bool, expected: &str)
         )
         .await?;
     }
+
     page.expect_text("peek", &[term, expected])
         .await
         .with_context(|| format!("{term}, finger: {by_touch}"))?;
+
     page.devtools_command(
         "Input.dispatchMouseEvent",
         json!({ "type": "mouseMoved", "x": 2, "y": 2 }),

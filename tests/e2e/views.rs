@@ -272,6 +272,7 @@ async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
     with_page("two_panels_stand_side_by_side_and_sizes_stay", async |page| {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.set_playing(false).await?;
+
         page.click("tab-lanes").await?;
         page.click("pin").await?;
         page.find("panel-beside").await?;
@@ -283,6 +284,7 @@ async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
             Ok((page.evaluate::<(bool, bool)>(both, vec![]).await? == (true, true)).then_some(()))
         })
         .await?;
+
         let sizes = "
             const box = (name) => document.querySelector(name).getBoundingClientRect();
             return [Math.round(box('.panels').height), Math.round(box('#panel').width)];";
@@ -296,12 +298,14 @@ async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
         let after = page
             .wait_for("other sizes", async || Ok(Some(page.evaluate(sizes, vec![]).await?).filter(|now| larger(*now))))
             .await?;
+
         page.open_default().await?;
         page.find("panel-beside").await?;
         page.wait_for("the sizes again", async || {
             Ok((page.evaluate::<(f64, f64)>(sizes, vec![]).await? == after).then_some(()))
         })
         .await?;
+
         // A tablet fits only one panel.
         page.set_viewport(900, 900).await?;
         page.wait_for("one panel", async || Ok(page.text("panel-beside").await?.is_none().then_some(()))).await?;

@@ -77,18 +77,21 @@ async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
             });</script>";
         let host = ThirdPartySite::serve("widths", "<style>body { margin: 0 }</style>", body)?;
         page.client.goto(&host.server.address()).await?;
+
         let mut problems = Vec::new();
         for (views, scenario) in sample_evenly(4, VIEWS) {
             let address = format!("{}embed/?scenario={scenario}&views={views}&at=6s&language=en", page.address);
             let open = "ready = 0; frame.dataset.free = 'yes'; frame.style.width = '1100px'; frame.src = arguments[0]";
             page.evaluate::<()>(open, vec![json!(address)]).await?;
             page.wait_for(views, async || Ok((page.evaluate::<u32>("return ready", vec![]).await? > 0).then_some(()))).await?;
+
             let auto_sizes = WIDTHS.map(|width| (width, None));
             for (width, height) in auto_sizes.into_iter().chain(FIXED_SIZES.map(|(width, height)| (width, Some(height)))) {
                 if height.is_some() {
                     page.evaluate::<()>("delete frame.dataset.free", vec![]).await?;
                 }
                 resize_frame(page, width, height).await?;
+
                 page.client.find(Locator::Css("#frame")).await?.enter_frame().await?;
                 let mut last = Vec::new();
                 let arguments = vec![json!(views), json!(height.is_some())];
@@ -99,6 +102,7 @@ async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
                     })
                     .await;
                 page.client.clone().enter_parent_frame().await?;
+
                 let name = format!("embed-{}-{width}{}", views.replace(',', "-"), if height.is_some() { "-low" } else { "" });
                 save_screenshot(page, &name).await?;
                 if settled.is_err() {
@@ -106,6 +110,7 @@ async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
                 }
             }
         }
+
         ensure!(problems.is_empty(), "{}", problems.join("\n"));
         Ok(())
     })

@@ -68,21 +68,25 @@ async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
         ensure!(problems.is_empty(), "{name}, {part}:\n{}", problems.join("\n"));
         Ok(())
     };
+
     // A narrow layout shows one part at a time, selected by tabs.
     let is_narrow_script = "return getComputedStyle(document.querySelector('[data-testid=tab-stage]')).display !== 'none'";
     if page.evaluate(is_narrow_script, Vec::new()).await? {
         page.click("tab-stage").await?;
     }
     check("stage").await?;
+
     for subject in ["control-n1", "worker-w1"] {
         page.click(subject).await?;
         check(subject).await?;
         page.press(&[Key::Escape]).await?;
     }
+
     for tab in ["events", "gantt", "metrics", "queues", "log"] {
         page.click(&format!("tab-{tab}")).await?;
         check(tab).await?;
     }
+
     page.press_with_control('k').await?;
     page.expect_focus("palette-words").await?;
     check("palette").await?;

@@ -137,16 +137,17 @@ impl Trial {
         let run =
             |seed| (self.run(seed, |_| {}), liveness::Case::draw(self.protocol, seed).run(|_| {}));
         let outcomes = run_seeds_in_parallel(seeds, run, on_seed_done);
+
         let mut report = Report {
             failures: Vec::new(),
             coverage: coverage::coverage_goals(self.protocol).map(|goal| (goal, 0)).collect(),
         };
         for (seed, outcome) in outcomes {
             let (outcome, liveness) = outcome.unwrap_or((Outcome::default(), Ok(())));
-            outcome
-                .goals_reached
-                .iter()
-                .for_each(|goal| *report.coverage.entry(goal).or_default() += 1);
+            for goal in &outcome.goals_reached {
+                *report.coverage.entry(goal).or_default() += 1;
+            }
+
             if !outcome.passed() {
                 let violation = outcome
                     .violation
@@ -249,7 +250,9 @@ fn run_and_report(
     for (seed, outcome) in run_seeds_in_parallel(seeds, run, on_seed_done) {
         match outcome.unwrap_or_else(|| Err("a panic".to_owned())) {
             Ok(reached) => {
-                reached.into_iter().for_each(|goal| *report.coverage.entry(goal).or_default() += 1)
+                for goal in reached {
+                    *report.coverage.entry(goal).or_default() += 1;
+                }
             }
             Err(error) => report.failures.push(format!("seed {seed}: {error}")),
         }

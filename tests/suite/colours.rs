@@ -121,33 +121,42 @@ fn text_has_a_contrast_of_4_5_and_marks_have_3_in_every_theme() {
                 "{name}: {foreground} on {background} has a contrast of {actual}"
             );
         };
+
         for background in BACKGROUNDS {
-            ["ink", "soft", "accent", "bad", "good"]
-                .into_iter()
-                .for_each(|text| assert_contrast(4.5, text, background));
-            ["line-strong", "link"]
-                .into_iter()
-                .for_each(|line| assert_contrast(3.0, line, background));
-            let marks = [numbered_tokens("term", 6), numbered_tokens("class", 8)].concat();
-            marks.iter().for_each(|mark| assert_contrast(3.0, mark, background));
+            for text in ["ink", "soft", "accent", "bad", "good"] {
+                assert_contrast(4.5, text, background);
+            }
+            for line in ["line-strong", "link"] {
+                assert_contrast(3.0, line, background);
+            }
+            for mark in [numbered_tokens("term", 6), numbered_tokens("class", 8)].concat() {
+                assert_contrast(3.0, &mark, background);
+            }
         }
-        numbered_tokens("term", 6)
-            .iter()
-            .for_each(|term| assert_contrast(4.5, "on-term-ink", term));
-        numbered_tokens("class", 8)
-            .iter()
-            .for_each(|class| assert_contrast(4.5, "on-class", class));
+
+        for term in numbered_tokens("term", 6) {
+            assert_contrast(4.5, "on-term-ink", &term);
+        }
+        for class in numbered_tokens("class", 8) {
+            assert_contrast(4.5, "on-class", &class);
+        }
+
         let tinted_pairs = [
             ("accent", "accent-wash"),
             ("ink", "accent-wash"),
             ("ink", "bad-wash"),
             ("bad", "bad-wash"),
         ];
-        tinted_pairs.into_iter().for_each(|(text, tint)| assert_contrast(4.5, text, tint));
+        for (text, tint) in tinted_pairs {
+            assert_contrast(4.5, text, tint);
+        }
         assert_contrast(4.5, "soft", "accent-wash");
         assert_contrast(4.5, "accent-ink", "accent");
+
         if name == "projector" {
-            BACKGROUNDS.into_iter().for_each(|background| assert_contrast(7.0, "soft", background));
+            for background in BACKGROUNDS {
+                assert_contrast(7.0, "soft", background);
+            }
             assert_contrast(3.0, "line", "panel");
         }
     }

@@ -48,6 +48,7 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
                 step.as_object().is_some_and(|keys| keys.keys().any(|key| key != "at"))
             });
         }
+
         let scenario = match RunConfig::parse(&document.to_string()) {
             Ok(scenario) => scenario,
             Err(error) => {
@@ -55,6 +56,7 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
                 continue;
             }
         };
+
         let Some((baseline, expected)) = &first else {
             match behaviour_hash(&scenario) {
                 Ok(outcome) => first = Some((scenario, outcome)),
@@ -65,11 +67,13 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
         if scenario == *baseline {
             continue;
         }
+
         let [note, baseline_note] = [&scenario, baseline]
             .map(|config| config.notes().into_iter().find(|note| field.overlaps(&note.path)));
         if note.is_some() && finding == Finding::Noted {
             continue;
         }
+
         // The first value may have an effect of its own, unless it has a note too or is no value at
         // all.
         let is_baseline_inert = baseline_note.is_some() || field.is_unset_in(base);

@@ -171,6 +171,7 @@ fn check_picture_renders(config: RunConfig) {
         "remove_node: NODE",
         "crash: leader",
     ];
+
     let picture = Picture::for_scenario(&config.scenario);
     // Every run can be shown as the whole cluster, too.
     let cluster = Picture::of_kind(PictureKind::Cluster);
@@ -192,6 +193,7 @@ fn check_picture_renders(config: RunConfig) {
             );
         }
     };
+
     let choices = (picture.knob)(&config, Lang::En).map(|knob| knob.choices).unwrap_or_default();
     for variant in choices
         .iter()
@@ -202,6 +204,7 @@ fn check_picture_renders(config: RunConfig) {
         player.seek(Time(700_000));
         check_render(&mut player);
     }
+
     let mut player = Player::new(config).expect("it runs");
     for (second, input) in (1..).zip(INPUTS) {
         let node =

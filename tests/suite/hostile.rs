@@ -56,6 +56,7 @@ fn run_cases<S: Strategy>(
         rng_seed,
         ..Config::default()
     };
+
     let result = TestRunner::new(config).run(strategy, |input| {
         let counter = match outcome(input)? {
             Outcome::Valid => &valid,
@@ -67,6 +68,7 @@ fn run_cases<S: Strategy>(
     if let Err(error) = result {
         panic!("{error}");
     }
+
     let valid = valid.get();
     let refused = refused.get();
     assert!(valid > cases / 20, "{valid} were valid and {refused} were refused");
@@ -313,6 +315,7 @@ fn execute_messages(messages: Vec<(String, String)>) -> Result<Outcome, TestCase
             Err(error) => check_refusal(&error)?,
         };
     }
+
     let state = host_messages::state_json(&player.session().borrow(), false);
     let parsed: Result<serde_json::Value, _> = serde_json::from_str(&state);
     prop_assert!(parsed.is_ok_and(|state| state["view"]["workers"].is_array()), "{}", state);

@@ -49,6 +49,7 @@ fn every_kind_of_cycle_is_detected() {
             &["low"],
         )
     };
+
     assert_eq!(
         violations_with("low/b", "// crate::high\n#[cfg(test)]\nmod tests { use crate::high; }"),
         [""; 0]
@@ -92,6 +93,7 @@ fn read_sources(folder: &str) -> Sources {
 fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
     let root = tokens(&sources[&Vec::new()]);
     let rank = |name: &str| root.windows(2).position(|pair| pair == ["mod", name]);
+
     let mut violations = Vec::new();
     let mut folders = BTreeMap::<&[String], BTreeSet<(&str, &str)>>::new();
     for (from, code) in sources.iter().filter(|(module, _)| !module.is_empty()) {
@@ -113,6 +115,7 @@ fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
             }
         }
     }
+
     for (folder, mut edges) in folders {
         // An edge without a predecessor or without a successor is not part of a cycle.
         while let Some(&dead_end) = edges.iter().find(|(from, to)| {
@@ -121,12 +124,12 @@ fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
         }) {
             edges.remove(&dead_end);
         }
+
         let members =
             Vec::from_iter(edges.iter().map(|(source, _)| *source).collect::<BTreeSet<_>>());
-        violations.extend(
-            (!members.is_empty())
-                .then(|| format!("a cycle in {}: {}", folder.join("::"), members.join(", "))),
-        );
+        if !members.is_empty() {
+            violations.push(format!("a cycle in {}: {}", folder.join("::"), members.join(", ")));
+        }
     }
     violations
 }
@@ -190,10 +193,12 @@ fn tokens(code: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
     for line in code.split("#[cfg(test)]\nmod tests").take(1).flat_map(str::lines) {
         let mut rest = line.trim();
-        while let Some(first) = rest
-            .chars()
-            .next()
-            .filter(|_| !rest.starts_with("// ") && !line.trim().starts_with("//"))
+        if rest.starts_with("//") {
+            continue;
+        }
+
+        while let Some(first) = rest.chars().next()
+            && !rest.starts_with("// ")
         {
             let word_len = rest.find(|ch| !is_identifier_char(ch)).unwrap_or(rest.len());
             let (token, after) = rest.split_at(if rest.starts_with("::") {

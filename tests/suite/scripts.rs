@@ -47,6 +47,7 @@ fn assert_same_events(
     let scenarios: Vec<_> = scenarios
         .filter(|(_, scenario)| scenario.has_decisions_for(role) && is_suitable(scenario))
         .collect();
+
     let mut differing = Vec::new();
     for (key, policy) in policies {
         let example = role.examples().find(|example| example.key == *key).expect(key);
@@ -56,6 +57,7 @@ fn assert_same_events(
             else {
                 continue;
             };
+
             let script_events = events(&scripted);
             let builtin_events = events(&builtin);
             if script_events != builtin_events {
@@ -66,6 +68,7 @@ fn assert_same_events(
             }
         }
     }
+
     assert!(differing.is_empty(), "{}", differing.join("\n"));
     println!("{} scenarios for {role:?}", scenarios.len());
     scenarios.len()

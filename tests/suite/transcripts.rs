@@ -99,6 +99,7 @@ fn files() -> Vec<PathBuf> {
 fn transcripts_match_the_golden_files() {
     let files = files();
     assert!(files.len() >= 25, "there are {} transcripts", files.len());
+
     let bless = std::env::var_os("BLESS").is_some();
     let mut mismatches = Vec::new();
     for path in files {
@@ -115,11 +116,13 @@ fn transcripts_match_the_golden_files() {
             path.display(),
             found.events
         );
+
         let golden = path.with_extension("trace");
         if bless {
             fs::write(&golden, &found.text).expect("it can be written");
             continue;
         }
+
         let expected = fs::read_to_string(&golden).unwrap_or_default();
         let first_difference = expected.lines().zip(found.text.lines()).position(|(a, b)| a != b);
         if expected != found.text {
@@ -135,5 +138,6 @@ fn transcripts_match_the_golden_files() {
             ));
         }
     }
+
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }

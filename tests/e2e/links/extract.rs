@@ -108,7 +108,11 @@ impl FileLinks {
 
     fn scan_json(&mut self, value: &serde_json::Value) {
         match value {
-            serde_json::Value::Array(items) => items.iter().for_each(|item| self.scan_json(item)),
+            serde_json::Value::Array(items) => {
+                for item in items {
+                    self.scan_json(item);
+                }
+            }
             serde_json::Value::Object(fields) => {
                 for (key, value) in fields {
                     match value.as_str() {
@@ -126,29 +130,33 @@ impl FileLinks {
             let found = tag.attrs.iter().find(|attribute| &*attribute.name.local == name);
             found.map(|attribute| attribute.value.to_string())
         };
+
         if let Some(id) = value("id") {
-            self.application =
-                self.application.or((id == "playground").then_some(Application::Playground));
-            self.application =
-                self.application.or((id == "lab").then_some(Application::Laboratory));
+            match (&self.application, id.as_str()) {
+                (None, "playground") => self.application = Some(Application::Playground),
+                (None, "lab") => self.application = Some(Application::Laboratory),
+                _ => {}
+            }
             self.ids.insert(id);
         }
         if value("data-embed").is_some() && &*tag.name == "html" {
             self.application = Some(Application::Embed);
         }
+
         for name in URL_ATTRIBUTES {
             if let Some(link) = value(name) {
                 self.add_link(&link);
             }
         }
         for list in ["srcset", "imagesrcset"].iter().filter_map(|name| value(name)) {
-            list.split(',')
-                .filter_map(|part| part.split_whitespace().next())
-                .for_each(|link| self.add_link(link));
+            for link in list.split(',').filter_map(|part| part.split_whitespace().next()) {
+                self.add_link(link);
+            }
         }
         if let Some(style) = value("style") {
             self.scan_css(&style);
         }
+
         match &*tag.name {
             "meta" => {
                 let content = value("content").unwrap_or_default();
@@ -156,15 +164,15 @@ impl FileLinks {
                     self.add_link(&content);
                 } else if value("http-equiv")
                     .is_some_and(|kind| kind.eq_ignore_ascii_case("refresh"))
+                    && let Some((_, link)) = content.split_once("url=")
                 {
-                    content
-                        .split_once("url=")
-                        .into_iter()
-                        .for_each(|(_, link)| self.add_link(link));
+                    self.add_link(link);
                 }
             }
             "switchyard-figure" => {
-                value("scenario").into_iter().for_each(|scenario| self.scan_scenario(&scenario))
+                if let Some(scenario) = value("scenario") {
+                    self.scan_scenario(&scenario);
+                }
             }
             _ => {}
         }

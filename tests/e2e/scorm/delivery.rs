@@ -65,18 +65,23 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
             let expected = json!((!can_run).to_string());
             page.wait_for("the state of the tests' button", async || Ok((moodle.evaluate(&script).await? == expected).then_some(()))).await
         };
+
         open().await?;
         type_draft("// An early draft").await?;
         wait_for_tests(false).await?;
         moodle.evaluate("window.otherComputer = { ...localStorage }").await?;
+
         type_source(page, solution).await?;
         wait_for_tests(true).await?;
         moodle.evaluate(&format!("{LESSON_PRELUDE} {EDITOR_PRELUDE} one('run-tests').click()")).await?;
         moodle.expect_sent(100).await?;
+
         type_draft("// A later edit").await?;
         ensure!(open().await? == "// A later edit");
+
         moodle.evaluate("moodle.leave(); localStorage.clear(); Object.assign(localStorage, otherComputer)").await?;
         ensure!(open().await? == solution);
+
         block_storage(moodle).await?;
         ensure!(open().await? == solution);
         Ok(())

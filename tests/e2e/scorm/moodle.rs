@@ -38,6 +38,7 @@ pub async fn with_moodle(
             page.select_option(field, value).await?;
         }
         let server = pack_and_serve(page, &tools, name).await?;
+
         // With reduced motion, no figure (a simulation embedded in the lesson) starts by itself at
         // each launch.
         let media =
@@ -45,10 +46,12 @@ pub async fn with_moodle(
         page.devtools_command("Emulation.setEmulatedMedia", media).await?;
         page.devtools_command("Network.enable", json!({})).await?;
         page.client.goto(&format!("{}moodle.html", server.address())).await?;
+
         let moodle = Moodle { page };
         // An earlier test's server may have had the same port.
         moodle.evaluate("localStorage.clear()").await?;
         test(&moodle).await?;
+
         let false_claims = moodle.evaluate("moodle.leave(); return moodle.falseClaims").await?;
         ensure!(false_claims == json!([]), "the page claimed {false_claims}");
         let mut complaints = page.console_problems().await?;

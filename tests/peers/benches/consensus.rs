@@ -94,6 +94,7 @@ fn warm_up() {
 /// them alike.
 fn bench_all(c: &mut Criterion<CpuTime>) {
     warm_up();
+
     let mut group = c.benchmark_group("commit");
     group.throughput(Throughput::Elements(ENTRIES));
     for (replicas, batch) in [(3, 1), (5, 1), (3, 16), (5, 16), (3, 256), (5, 256)] {
@@ -119,6 +120,7 @@ fn bench_all(c: &mut Criterion<CpuTime>) {
         bench_commits::<TikvCluster>(&mut group, "tikv", replicas, batch);
     }
     group.finish();
+
     let mut group = c.benchmark_group("elect");
     group.throughput(Throughput::Elements(ELECTIONS));
     for replicas in [3, 5] {

@@ -82,15 +82,17 @@ impl DrivableProtocol for primary_backup::PrimaryBackup<Command, ()> {
         // `Silent` is the view service's timeout for hearing from a server.
         let mut fire =
             |node, timer| cluster.run_until_quiet(node, |node, out| node.on_timer(timer, out));
-        others().for_each(|other| {
-            fire(view_service, Silent(switchyard_base::ids::ReplicaId(other as u8)))
-        });
+        for other in others() {
+            fire(view_service, Silent(switchyard_base::ids::ReplicaId(other as u8)));
+        }
         fire(view_service, Lease);
         for _ in 0..2 {
             for (node, timer) in [(view_service, Tick), (replica, Ping), (replica, Ping)] {
                 fire(node, timer);
             }
-            others().for_each(|other| fire(other, Ping));
+            for other in others() {
+                fire(other, Ping);
+            }
         }
     }
 }

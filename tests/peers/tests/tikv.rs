@@ -72,7 +72,9 @@ impl SwitchyardCluster {
             // Notes are the reasons for decisions, which only a trace needs.
             out: Outbox::without_notes(),
         };
-        (0..replicas).for_each(|replica| cluster.act(&Step::Restart(replica)));
+        for replica in 0..replicas {
+            cluster.act(&Step::Restart(replica));
+        }
         cluster
     }
 
@@ -173,7 +175,9 @@ impl TikvCluster {
             disks: (0..replicas).map(|_| disk()).collect(),
             network: VecDeque::new(),
         };
-        (0..replicas).for_each(|replica| cluster.act(&Step::Restart(replica)));
+        for replica in 0..replicas {
+            cluster.act(&Step::Restart(replica));
+        }
         cluster
     }
 
@@ -297,6 +301,7 @@ fn compare(seed: u64, coverage: &mut Coverage) {
     let mut ours = SwitchyardCluster::new(replicas, pre_vote);
     let mut tikv = TikvCluster::new(replicas, pre_vote);
     let mut groups = vec![0; replicas];
+
     for (number, step) in script(&mut rng, replicas, pre_vote).iter().enumerate() {
         if let Step::Partition(new_groups) = step {
             groups.clone_from(new_groups);
@@ -304,14 +309,18 @@ fn compare(seed: u64, coverage: &mut Coverage) {
         for cluster in [&mut ours as &mut dyn Cluster, &mut tikv] {
             cluster.act(step);
             // Run several rounds, so that messages lost in a partition are sent again.
-            (0..4).for_each(|_| cluster.run_until_quiet(&groups));
+            for _ in 0..4 {
+                cluster.run_until_quiet(&groups);
+            }
         }
+
         let ours = ours.states();
         let tikv = tikv.states();
         assert_eq!(
             ours, tikv,
             "seed {seed}, after step {number}, {step:?} (left ours, right TiKV's)"
         );
+
         let up: Vec<_> = ours.into_iter().flatten().collect();
         let leaders = up.iter().filter(|state| state.is_leader).count();
         coverage.leaders += leaders;
@@ -325,7 +334,9 @@ fn compare(seed: u64, coverage: &mut Coverage) {
 #[test]
 fn the_same_scripts_lead_to_the_same_terms_leaders_and_logs() {
     let mut coverage = Coverage::default();
-    (0..1_000).for_each(|seed| compare(seed, &mut coverage));
+    for seed in 0..1_000 {
+        compare(seed, &mut coverage);
+    }
     assert!(coverage.leaders > 20_000, "{coverage:?}");
     assert!(coverage.two_leaders > 100, "{coverage:?}");
     assert!(coverage.diverged_logs > 1_000, "{coverage:?}");

@@ -44,6 +44,7 @@ fn main() -> ExitCode {
     let command =
         arguments.first().filter(|first| first.parse::<u64>().is_err()).map_or("", String::as_str);
     let name = arguments.iter().skip(1).find(|argument| argument.parse::<u64>().is_err());
+
     // A trial is a consensus protocol under test, optionally with a mistake (an injected bug).
     let mut trials: Vec<_> = match command {
         "mistakes" | "shrink" => Trial::all().flat_map(Trial::mistakes).collect(),
@@ -55,6 +56,7 @@ fn main() -> ExitCode {
         })
     });
     let suite = SUITES.iter().find(|(suite_name, ..)| name.is_some_and(|name| name == *suite_name));
+
     match (command, &numbers[..], trials.first(), suite) {
         ("", &[first, count], _, Some((name, run, _))) => {
             let passed = run_with_progress(name, count, &|on_seed_done| {
@@ -104,7 +106,9 @@ fn run_with_progress(name: &'static str, count: u64, run: &dyn Fn(OnSeedDone) ->
     for (event, count) in &report.coverage {
         println!("{count:>9} seeds had {event}");
     }
-    report.failures.iter().for_each(|failure| println!("{failure}"));
+    for failure in &report.failures {
+        println!("{failure}");
+    }
     let passed = count - report.failures.len() as u64;
     println!("{name}: {passed} of {count} seeds kept every promise and finished every task");
     report.failures.is_empty()

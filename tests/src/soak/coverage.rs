@@ -35,10 +35,8 @@ const RAFT_GOALS: [&str; 9] = [
 pub(super) fn coverage_goals(protocol: &str) -> impl Iterator<Item = &'static str> {
     let reasons =
         profile(protocol).into_iter().flat_map(|profile| profile.reasons).map(|(key, _)| *key);
-    SCHEDULER_GOALS
-        .into_iter()
-        .chain(reasons)
-        .chain(RAFT_GOALS.into_iter().filter(move |_| protocol == raft::ENTRY.key))
+    let raft_goals: &[&str] = if protocol == raft::ENTRY.key { &RAFT_GOALS } else { &[] };
+    SCHEDULER_GOALS.into_iter().chain(reasons).chain(raft_goals.iter().copied())
 }
 
 #[derive(Default)]

@@ -48,7 +48,8 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
         .chain(tiers::LAWS.iter().map(|(name, law)| (*name, law(&tiers))))
     {
         match verdict {
-            Ok(applies) => applied.extend(applies.then_some(name)),
+            Ok(true) => applied.push(name),
+            Ok(false) => {}
             Err(message) => violations.push(format!("[{name}] {message}")),
         }
     }

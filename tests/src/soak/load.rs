@@ -32,6 +32,7 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
         "{partition: 0.7, cut: 0.5, timeout: 0.3, isolate: 0.2}",
         "{pause: 0.8, crash: 0.2, worker_crash: 0.2, slow: 0.5}",
     ]);
+
     // A removed server gets no heartbeats and keeps deposing leaders with its campaigns. Progress
     // is only guaranteed if servers with a live leader ignore it (Raft, section 6).
     let stickiness = if rates.contains("membership") { "true" } else { stickiness };
@@ -39,6 +40,7 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     let slow = latency.contains("60ms") || loss == "0.2";
     let timeouts =
         [("election_timeout_min", "500ms"), ("election_timeout_max", "1s"), ("lease", "400ms")];
+
     let mut params = vec![
         ("nodes", nodes),
         ("pre_vote", pre_vote),
@@ -52,7 +54,10 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
         ("disk", one_of(&["true", "false"])),
         ("backups", one_of(&["1", "2"])),
     ];
-    params.extend(timeouts.into_iter().filter(|_| slow));
+    if slow {
+        params.extend(timeouts);
+    }
+
     let control = trial.control_yaml(&params);
     let text = format!(
         "version: 1

@@ -89,7 +89,9 @@ impl ScenarioBuilder {
     /// Enables `feature` with a probability of 1 in `odds`, and returns whether it did.
     fn maybe_enable(&mut self, feature: &'static str, odds: u64) -> bool {
         let is_enabled = self.rng.below(odds) == 0;
-        self.features.extend(is_enabled.then_some(feature));
+        if is_enabled {
+            self.features.push(feature);
+        }
         is_enabled
     }
 
@@ -140,6 +142,7 @@ impl ScenarioBuilder {
             self.workload,
             "  - {{class: plain, {extra_keys} arrivals: {{poisson: {{rate: 3}}}}, service: {{exponential: {{mean: 400ms}}}}, end: {ARRIVALS_END_SECS}s}}"
         );
+
         let (rate, end) = if self.maybe_enable("20,000 tasks a second", 40) {
             (20_000, 2_300)
         } else {
@@ -149,6 +152,7 @@ impl ScenarioBuilder {
             self.workload,
             "  - {{class: burst, arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 1ms}}, start: 2s, end: {end}ms, keys: {{count: 50}}}}"
         );
+
         if self.maybe_enable("clients", 4) {
             let [cancel, propagate] = ["true|false"; 2].map(|choices| self.pick(choices));
             line!(
@@ -186,6 +190,7 @@ impl ScenarioBuilder {
             self.sections,
             "services: [{{name: web, replicas: 2, requests: {{cpu: {cpu}}}, start: {start}, stop: {start}}}]"
         );
+
         if self.is_late_binding || !self.maybe_enable("an autoscaler", 2) {
             line!(
                 self.script,
@@ -196,6 +201,7 @@ impl ScenarioBuilder {
             line!(self.script, "  - {{at: 11s, scale: {{service: web, replicas: 1}}}}");
             return;
         }
+
         line!(
             self.workload,
             "  - {{class: web, arrivals: {{poisson: {{rate: 8}}}}, service: {{exponential: {{mean: 300ms}}}}, end: {ARRIVALS_END_SECS}s}}"
@@ -206,6 +212,7 @@ impl ScenarioBuilder {
             "{{service: web, class: web, max: 8, {metric}, every: 2s, down: {{window: 5s}}}}"
         );
         line!(self.sections, "autoscale:\n  services: [{scaler}]");
+
         if self.maybe_enable("a node pool", 2) {
             line!(
                 self.sections,
@@ -263,6 +270,7 @@ impl ScenarioBuilder {
                 );
             }
         }
+
         if self.maybe_enable("random faults", 2) {
             line!(self.sections, "faults: {{random: {}, until: 10s}}", self.pick(FAULT_RATES));
         } else if control_nodes > 0 && self.maybe_enable("an outage", 2) {
@@ -275,6 +283,7 @@ impl ScenarioBuilder {
                 ("fill_disk", "free_disk"),
                 ("isolate", "heal"),
             ][self.rng.below(4) as usize];
+
             let first = self.rng.below(control_nodes);
             for node in (0..=control_nodes / 2)
                 .map(|offset| format!("n{}", (first + offset) % control_nodes + 1))
@@ -307,6 +316,7 @@ impl ScenarioBuilder {
             features,
             exemptions,
         };
+
         let control_nodes = builder.add_control_plane();
         builder.add_policies();
         builder.add_workload();
@@ -321,6 +331,7 @@ impl ScenarioBuilder {
         }
         builder.add_faults(control_nodes);
         let network = builder.pick(NETWORKS);
+
         let Self { workload, script, policies, sections, faults_end, .. } = &builder;
         let script = if script.is_empty() { String::new() } else { format!("script:\n{script}") };
         let text = format!(
@@ -328,6 +339,7 @@ impl ScenarioBuilder {
              workload:\n{workload}policies:\n{policies}{sections}{script}",
             faults_end + DRAIN_SECS
         );
+
         match Scenario::parse(&text) {
             Ok(scenario) => (scenario, builder),
             // Retry with another seed: some placement rules are incompatible with some queues, and
@@ -348,6 +360,7 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
     let (scenario, ScenarioBuilder { faults_end, features, exemptions, .. }) =
         ScenarioBuilder::from_seed(seed);
     let mut world = build_world(&scenario);
+
     let mut stuck_for = 0;
     loop {
         let until = (world.now() + Duration::SECOND).max(Time(faults_end * 1_000_000));
@@ -357,6 +370,7 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
         if let Some(violation) = world.violation() {
             return Err(format!("broken: {:?}", violation.invariant));
         }
+
         let has_jobs = || {
             world
                 .metrics()
@@ -369,6 +383,7 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
             }
             continue;
         };
+
         let exemption = exemptions.iter().find(|(cause, _)| *cause == unfinished.cause);
         stuck_for = if exemption.is_some() { stuck_for + 1 } else { 0 };
         // `bound` is the time within which a task must make progress, and `broken` means that

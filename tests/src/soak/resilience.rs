@@ -39,6 +39,7 @@ pub fn scenario(seed: u64) -> Scenario {
     let protocol = Trial::all().nth(rng.below(2 * Trial::all().count() as u64) as usize);
     let control = protocol
         .map_or("none".to_owned(), |trial| trial.control_yaml(&[("nodes", "3"), ("disk", "true")]));
+
     let mut pick = |choices: &'static str| {
         let choices: Vec<_> = choices.split('|').collect();
         choices[rng.below(choices.len() as u64) as usize]
@@ -53,6 +54,7 @@ pub fn scenario(seed: u64) -> Scenario {
     let network =
         pick("{}|{latency: {exponential: {mean: 5ms}}}|{latency: {fixed: 5ms}, loss: 0.02}");
     let binding = pick("early|late");
+
     let standby = pick("|{warm: {takeover: 300ms}}|active_active");
     let (db_nodes, spares) = match standby {
         "" => (if binding == "early" { "w3, w4" } else { "" }, String::new()),
@@ -68,6 +70,7 @@ pub fn scenario(seed: u64) -> Scenario {
             format!("  - {{at: 9s, restart: w{node}}}\n  - {{at: 9s, uncordon: w{node}}}\n")
         })
         .collect();
+
     let text = format!(
         "version: 1
 seed: {seed}
@@ -129,6 +132,7 @@ impl Sink for Auditor {
             let (_, name) = Failure::ALL[reason as usize];
             self.goals_reached.insert(name);
         }
+
         let is_consistent = match (&event.kind, event.kind.resilience_event()) {
             (EventKind::TaskArrived { task, .. }, _) => self.tasks.insert(*task),
             (EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. }, _) => {
@@ -153,6 +157,7 @@ impl Sink for Auditor {
             ) => self.requests.remove(&request).is_some_and(|began| event.at <= began + DEADLINE),
             _ => true,
         };
+
         if !is_consistent {
             self.error.get_or_insert_with(|| format!("{event:?}"));
         }
@@ -199,10 +204,9 @@ pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
     for (seed, auditor) in run_seeds_in_parallel(seeds, run, on_seed_done) {
         let auditor = auditor
             .unwrap_or_else(|| Auditor { error: Some("a panic".to_owned()), ..Auditor::default() });
-        auditor
-            .goals_reached
-            .iter()
-            .for_each(|goal| *report.coverage.entry(goal).or_default() += 1);
+        for goal in &auditor.goals_reached {
+            *report.coverage.entry(goal).or_default() += 1;
+        }
         report.failures.extend(auditor.error.map(|error| format!("seed {seed}: {error}")));
     }
     report

@@ -119,6 +119,7 @@ impl<'a> Walk<'a> {
                 _ => field.shared_type = Some(name.to_owned()),
             }
         }
+
         for (keyword, is_choice) in [("anyOf", false), ("oneOf", true)] {
             for alternative in schema[keyword].as_array().into_iter().flatten() {
                 // A policy's bare name is already covered by its form with parameters. A stack (a
@@ -133,6 +134,7 @@ impl<'a> Walk<'a> {
                 }
             }
         }
+
         for (key, part) in schema["properties"].as_object().into_iter().flatten() {
             self.queue.push_back((field.child(key, is_choice && key != "at"), part));
         }
@@ -141,11 +143,11 @@ impl<'a> Walk<'a> {
             let queued_before = self.queue.len();
             self.visit_schema(&mut item, &schema["items"], false);
             field.values.extend(item.values.iter().map(|value| json!([value])));
-            field.shared_type = item
-                .shared_type
-                .filter(|_| self.queue.len() == queued_before)
-                .map(|name| name + "[]");
+            let has_nested_fields = self.queue.len() != queued_before;
+            field.shared_type =
+                if has_nested_fields { None } else { item.shared_type.map(|name| name + "[]") };
         }
+
         field.values.extend(plain_values(schema));
     }
 }

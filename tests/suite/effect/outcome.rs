@@ -58,12 +58,22 @@ pub fn behaviour_hash(config: &RunConfig) -> Result<u64, String> {
 /// metrics section does not count as an effect.
 fn hash_numbers(value: &Value, hasher: &mut DefaultHasher) {
     match value {
-        Value::Array(items) => items.iter().for_each(|item| hash_numbers(item, hasher)),
-        Value::Object(map) => map.values().for_each(|item| hash_numbers(item, hasher)),
-        _ => value
-            .as_f64()
-            .filter(|number| *number != 0.0)
-            .iter()
-            .for_each(|number| number.to_bits().hash(hasher)),
+        Value::Array(items) => {
+            for item in items {
+                hash_numbers(item, hasher);
+            }
+        }
+        Value::Object(map) => {
+            for item in map.values() {
+                hash_numbers(item, hasher);
+            }
+        }
+        _ => {
+            if let Some(number) = value.as_f64()
+                && number != 0.0
+            {
+                number.to_bits().hash(hasher);
+            }
+        }
     }
 }

@@ -159,6 +159,7 @@ pub fn set_field(scenario: &mut Value, field: &Field, value: Option<&Value>) -> 
             current = item;
             continue;
         }
+
         if !current.is_object() {
             *current = json!({});
         }
@@ -167,12 +168,14 @@ pub fn set_field(scenario: &mut Value, field: &Field, value: Option<&Value>) -> 
         if field.exclusive_key_depths.contains(&depth) {
             map.retain(|other, _| other == key || other == "at");
         }
+
         if depth + 1 == keys.len() && value == Some(&Value::Null) {
             map.remove(*key);
             return true;
         }
         current = map.entry(*key).or_insert(json!({}));
     }
+
     if let Some(value) = value {
         *current = value.clone();
     }

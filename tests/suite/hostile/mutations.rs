@@ -124,6 +124,7 @@ fn mutate_at(value: &mut Value, position: &mut usize, kind: u8, replacement: &Va
         }
         return false;
     }
+
     *position -= 1;
     match value {
         Value::Array(items) => {

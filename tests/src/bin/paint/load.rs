@@ -57,11 +57,13 @@ pub async fn measure_slow_links(pages: [&str; 2]) -> Result<bool> {
             gzipped(&fs::read(&file)?, Compression::default())?,
         )?;
     }
+
     let server = Server::static_host(&folder, 0)?;
     let socket = *url::Url::parse(&server.address())?
         .socket_addrs(|| None)?
         .first()
         .context("it has an address")?;
+
     let mut all_met = true;
     for ((link, running_ms_max), path) in
         LINKS.iter().flat_map(|link| pages.map(|path| (link, path)))
@@ -73,6 +75,7 @@ pub async fn measure_slow_links(pages: [&str; 2]) -> Result<bool> {
                 let (width, height) = LAPTOP_WINDOW;
                 page.set_viewport(width, height).await?;
                 page.add_init_script(include_str!("load.js")).await?;
+
                 let first = measure_visit(page, path).await?;
                 let revisit = measure_visit(page, path).await?;
                 rows.push([
@@ -87,6 +90,7 @@ pub async fn measure_slow_links(pages: [&str; 2]) -> Result<bool> {
             })
             .await?;
         }
+
         println!(
             "\n/{path} at {} Mbit/s and {:?}, the median of {ROUNDS} visits",
             link.megabits_per_second, link.round_trip

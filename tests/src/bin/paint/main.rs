@@ -153,6 +153,7 @@ async fn compare_with_baseline(page: &Page, kind: &str, workers: u32) -> Result<
     session.seek(at);
     let messages = session.world().messages().count();
     let fragment = format!("#{}", link::encode(&scenario, &[], at, None));
+
     println!(
         "\n{workers} nodes, {messages} messages on their way: script for a frame, and frames a second"
     );
@@ -168,6 +169,7 @@ async fn compare_with_baseline(page: &Page, kind: &str, workers: u32) -> Result<
         );
         rounds.push((ours, plain));
     }
+
     // The floor of 0.05 ms avoids a division by zero.
     let ratios: Vec<_> =
         rounds.iter().map(|(ours, plain)| ours.median_ms / plain.median_ms.max(0.05)).collect();
@@ -179,6 +181,7 @@ async fn compare_with_baseline(page: &Page, kind: &str, workers: u32) -> Result<
     println!(
         "  the page over plain JS {kind}: {ratio:.2} ({min:.2} to {max:.2}); it holds {frame_rate:.1} frames a second"
     );
+
     Ok(match kind {
         "svg" => report_target(ratio <= RATIO_MAX, &format!("at most {RATIO_MAX} times plain SVG")),
         _ => report_target(frame_rate >= FRAME_RATE_MIN, "60 frames a second"),
@@ -213,6 +216,7 @@ async fn measure_seeking(page: &Page) -> Result<bool> {
     let end = Time(3_599_000_000);
     page.open(&format!("#{}", link::encode(&scenario, &[], end, None))).await?;
     page.expect_text("time", &["59:59"]).await?;
+
     println!(
         "\nan hour: from the press on the timeline to the painted moment, and how much of it is script"
     );
@@ -220,6 +224,7 @@ async fn measure_seeking(page: &Page) -> Result<bool> {
         "  {:10} {:>9} {:>9} {:>9}   {:>9} {:>9}",
         "panel", "median", "p95", "longest", "script", "p95"
     );
+
     let tabs: Vec<String> = page
         .evaluate(
             "return [...document.querySelectorAll('[role=tab][data-testid]')].map((tab) => tab.dataset.testid)",
@@ -231,6 +236,7 @@ async fn measure_seeking(page: &Page) -> Result<bool> {
     for tab in tabs.iter().filter(|tab| tab.starts_with("tab-")) {
         page.click(tab).await?;
         sleep(Duration::from_millis(300)).await;
+
         let mut totals = Vec::new();
         let mut script = Vec::new();
         for _ in 0..SEEKS {
@@ -242,6 +248,7 @@ async fn measure_seeking(page: &Page) -> Result<bool> {
             totals.push(seek.whole);
             script.push(seek.script);
         }
+
         let [median, p95, longest] = [0.5, 0.95, 1.0].map(|q| quantile(&mut totals, q));
         let [script, script_p95] = [0.5, 0.95].map(|q| quantile(&mut script, q));
         let name = tab.trim_start_matches("tab-");
@@ -250,12 +257,14 @@ async fn measure_seeking(page: &Page) -> Result<bool> {
         );
         worst = worst.max(p95);
     }
+
     let program: f64 = page.evaluate("return meter.memory.buffer.byteLength", vec![]).await?;
     page.devtools_command("HeapProfiler.collectGarbage", json!({})).await?;
     let heap = page.devtools_command("Runtime.getHeapUsage", json!({})).await?;
     let script = heap["usedSize"].as_f64().context("a heap has a size")?;
     let [program, script] = [program, script].map(|bytes| bytes / 1e6);
     println!("  memory: {program:.0} MB the program's, {script:.0} MB the script's");
+
     let met = [
         report_target(
             worst <= SEEK_MS_MAX,
@@ -278,6 +287,7 @@ async fn main() -> Result<()> {
     }
     let [opening, pages, play, frames, seek] =
         BLOCKS.map(|block| selected.is_empty() || selected.iter().any(|name| name == block));
+
     let mut met = Vec::new();
     if opening {
         met.push(load::measure_slow_links(load::SANDBOX_PAGES).await?);
@@ -300,6 +310,7 @@ async fn main() -> Result<()> {
         Ok(())
     })
     .await?;
+
     ensure!(met.iter().all(|met| *met), "an aim was missed");
     Ok(())
 }

@@ -35,7 +35,11 @@ pub fn run_all(seeds: Range<u64>) -> Report {
     let check_seed = |seed| check(&Combination::draw(seed));
     for (seed, outcome) in run_seeds_in_parallel(seeds, check_seed, || {}) {
         match outcome.expect("every seed has a valid combination") {
-            Ok(goals) => goals.into_iter().for_each(|goal| *coverage.entry(goal).or_default() += 1),
+            Ok(goals) => {
+                for goal in goals {
+                    *coverage.entry(goal).or_default() += 1;
+                }
+            }
             Err(breach) => failing_seeds.entry(breach.law).or_default().push(seed),
         }
     }

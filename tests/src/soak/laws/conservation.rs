@@ -77,6 +77,7 @@ fn requests(RunRecord { events, view, world, .. }: &RunRecord) -> Verdict {
     if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
         return Err(lost.sentence);
     }
+
     let task_counts = view.tally;
     let open = events.tasks.iter().filter(|task| task.end.is_none()).count();
     check_close(
@@ -89,6 +90,7 @@ fn requests(RunRecord { events, view, world, .. }: &RunRecord) -> Verdict {
         (task_counts.completed + task_counts.rejected) as f64,
         (events.tasks.len() - open) as f64,
     )?;
+
     let Some(clients) = view.metrics.clients() else { return Ok(false) };
     let individual_clients = &clients.each;
     let begun = events.requests_started as f64;

@@ -126,6 +126,7 @@ fn run_equals_solver(setup: &Setup) -> Verdict {
         ),
     ];
     let (queue, policy, params) = &policies[setup.seed as usize % policies.len()];
+
     let jobs = setup.tasks.iter().enumerate();
     let jobs = jobs
         .map(|(id, task)| json!({"id": id, "arrival": task.arrival, "length": task.work, "priority": task.priority}));
@@ -134,6 +135,7 @@ fn run_equals_solver(setup: &Setup) -> Verdict {
         switchyard::solve::solve(&json!({"kind": "cpu_sched/cases", "cases": [case]}).to_string())
             .text;
     let answers: Value = serde_json::from_str(&answers).map_err(|error| error.to_string())?;
+
     let single_node = Setup {
         nodes: 1,
         cpu: 1.0,
@@ -154,6 +156,7 @@ fn run_equals_solver(setup: &Setup) -> Verdict {
     }
     .run()
     .view;
+
     for name in ["response", "wait", "turnaround"] {
         let pair =
             metric_value(&view, &format!("all.{name}.mean")).zip(answers[0]["avg"][name].as_f64());

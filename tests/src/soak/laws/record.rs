@@ -118,6 +118,7 @@ impl Sink for Events {
             },
             _ => {}
         }
+
         self.task_table.emit(event, candidates);
     }
 }

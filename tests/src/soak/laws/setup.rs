@@ -86,6 +86,7 @@ impl Setup {
         let nodes = 1 + rng.below(4);
         let cpu = pick_number(rng, "1|1|2");
         let load = pick_number(rng, "0.5|0.9|2");
+
         let mut arrival_us = 0;
         let task = |_| {
             arrival_us += 1 + rng.below(500_000);
@@ -99,6 +100,7 @@ impl Setup {
             }
         };
         let tasks = (0..30).map(task).collect();
+
         let request = pick_number(rng, "0.25|0.5|1");
         let replicas = 1 + rng.below(4);
         let service = (rng.below(3) == 0).then(|| Service {
@@ -109,6 +111,7 @@ impl Setup {
             startup_time: pick_number(rng, "0|0|2"),
             extra_yaml: one_of(rng, CONTAINER_FAULTS).to_owned(),
         });
+
         let faults = if rng.below(4) == 0 { HARSH_FAULTS } else { MILD_FAULTS };
         Self {
             seed,

@@ -188,12 +188,14 @@ impl FaultGenerator<'_> {
         let node = self.nodes[index as usize].clone();
         let peer =
             self.nodes[((index + self.random.between(1, nodes - 1)) % nodes) as usize].clone();
+
         let span = |begin: String, finish: String| vec![(start, begin), (end, finish)];
         let crash = |node: &str| span(format!("crash: {node}"), format!("restart: {node}"));
         let until_healed = |input: String| span(input, "heal: all".to_owned());
         // A log in memory survives the crashes of a minority only.
         let may_crash =
             !self.system.has_param_value("disk", "false") || index < self.minority_size();
+
         match kind {
             FaultKind::Crash if may_crash => crash(&node),
             FaultKind::Crash | FaultKind::Pause => {
@@ -278,6 +280,7 @@ impl FaultGenerator<'_> {
             kinds.push(PermanentFault::Deaf);
         }
         let kind = self.random.pick(&kinds);
+
         let faulty = if system.is_primary_backup() {
             (2..system.nodes).map(|node| format!("n{node}")).collect()
         } else {
@@ -286,6 +289,7 @@ impl FaultGenerator<'_> {
         if faulty.is_empty() {
             return;
         }
+
         let healthy: Vec<_> = self.nodes.iter().filter(|node| !faulty.contains(node)).collect();
         let cuts_towards =
             |node| healthy.iter().map(move |peer| format!("cut: {{from: {peer}, to: {node}}}"));
@@ -300,6 +304,7 @@ impl FaultGenerator<'_> {
                 faulty.iter().map(|node| format!("fill_disk: {node}")).collect()
             }
         };
+
         // A node with a fast clock campaigns first, and must not keep the others from being
         // elected.
         self.faults.has_fast_clock = system.has_param_value("reads", "read_index")
@@ -308,6 +313,7 @@ impl FaultGenerator<'_> {
         if self.faults.has_fast_clock {
             inputs.push(format!("drift: {{node: {}, rate: 1.9}}", healthy[0]));
         }
+
         self.faults.closing.extend(inputs.into_iter().map(|input| (self.faults.end, input)));
         self.faults.lasting = Some(kind);
         self.faults.faulty_nodes = faulty;

@@ -229,6 +229,7 @@ impl System {
         };
         let heartbeat = timeout * (1 + seed % 2);
         let detector_timeout = 4 * heartbeat;
+
         format!(
             "version: 1
 seed: {seed}

@@ -53,7 +53,7 @@ impl Layer<'_> {
     ) -> Verdict {
         let started = self.tasks.iter().filter(|task| task.start.is_some());
         let total: Option<f64> =
-            started.map(|task| time(task).filter(|_| !task.was_requeued)).sum();
+            started.map(|task| if task.was_requeued { None } else { time(task) }).sum();
         let Some((usage, total)) = usage.zip(total) else { return Ok(false) };
         check_close("the busy time", usage.mean_busy * self.duration, total)
     }
@@ -211,11 +211,9 @@ fn unobserved_copy(run: &Run) -> Verdict {
     copy.run(Time::NEVER, &mut ());
     let mut layers = [run.layers.clone(), copy.layers()];
     // `last` refers to an event.
-    layers
-        .iter_mut()
-        .flatten()
-        .flat_map(|layer| &mut layer.failures)
-        .for_each(|count| count.last = None);
+    for count in layers.iter_mut().flatten().flat_map(|layer| &mut layer.failures) {
+        count.last = None;
+    }
     match layers[0].iter().zip(&layers[1]).find(|(original, copied)| original != copied) {
         Some((original, copied)) => Err(format!("{original:?} becomes {copied:?}")),
         None => Ok(true),

@@ -44,6 +44,7 @@ fn check_inflow(run: &Run, window: &Window, tier: usize) -> Verdict {
     let first_tier = |class: &str| topology.tier_of_class(class) == Some(tier);
     let is_served = |request: &&Request| first_tier(&run.world.class_name(request.class));
     let requests: Vec<_> = run.history.requests.iter().filter(is_served).collect();
+
     let check = |label, recorded: fn(&EdgeWindow) -> f64, observed: &dyn Fn(&Request) -> f64| {
         let edges = topology.edges.iter().zip(&window.edges);
         let inbound = edges.filter(|(edge, _)| first_tier(&topology.tiers[edge.to].name));
@@ -52,15 +53,16 @@ fn check_inflow(run: &Run, window: &Window, tier: usize) -> Verdict {
     };
     let is_last = window.end == run.world.now();
     let count = |at: Time| f64::from(window.start <= at && (at < window.end || is_last));
+
     check("requests", |edge| edge.requests as f64, &|request| count(request.start))?;
     check("retries", |edge| edge.retries as f64, &|request| {
         request.retries.iter().copied().map(count).sum()
     })?;
     check("answers", |edge| edge.answered as f64, &|request| {
-        request.end.filter(|_| request.is_answered).map_or(0.0, count)
+        if request.is_answered { request.end.map_or(0.0, count) } else { 0.0 }
     })?;
     check("failures", |edge| edge.failed.total() as f64, &|request| {
-        request.end.filter(|_| !request.is_answered).map_or(0.0, count)
+        if request.is_answered { 0.0 } else { request.end.map_or(0.0, count) }
     })?;
     check("open requests", |edge| edge.mean_open, &|request| {
         let until = request.end.unwrap_or(Time::NEVER).min(window.end);

@@ -100,6 +100,7 @@ impl History {
         let at = event.at.as_secs_f64();
         let is_stopped =
             matches!(event.site, Site::Worker(node) if self.stopped_nodes.contains(&node));
+
         match event.kind {
             EventKind::TaskArrived { task: id, class, work, .. } => {
                 let work = work.as_secs_f64();
