@@ -23,7 +23,7 @@ async fn solve_sale(page: &Page) -> Result<String> {
     page.click("nodes.0.cpu-less").await?;
     expect_value(page, "nodes.0.cpu", "3").await?;
     page.click("nodes.0.cpu-less").await?;
-    enter(page, "nodes.0.count", "4").await?;
+    submit_field(page, "nodes.0.count", "4").await?;
     page.click("check").await?;
     completion_code(page).await
 }
@@ -37,7 +37,7 @@ async fn completion_code(page: &Page) -> Result<String> {
     page.expect_text("code", &["SY1."]).await
 }
 
-async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
+async fn submit_field(page: &Page, id: &str, text: &str) -> Result<()> {
     page.fill(id, text).await?;
     page.press(&[Key::Enter]).await
 }
@@ -86,7 +86,7 @@ async fn results_open_their_seed_and_grey_after_an_edit_within_the_rules() -> Re
         ensure!(page.attribute(".brief-goals", "data-stale").await?.as_deref() == Some("true"));
         page.press_with_control('z').await?;
         page.expect_text("verdict", &["Not passed"]).await?;
-        enter(page, "workload.0.queue_limit", "5000").await?;
+        submit_field(page, "workload.0.queue_limit", "5000").await?;
         page.expect_text("setting-error", &["web", "0 to 1000"]).await?;
 
         ensure!(page.text("hint").await?.unwrap_or_default().is_empty(), "a hint was open");
@@ -186,22 +186,22 @@ async fn a_brief_made_from_a_built_system_is_solved_from_its_link_and_counts_in_
     with_page("brief_maker", async |page| {
         page.load("play/#build").await?;
         page.click_all(&["template-shop", "menu", "make"]).await?;
-        enter(page, "make-until", "5").await?;
+        submit_field(page, "make-until", "5").await?;
         page.expect_text("make-finding", &["passes already"]).await?;
-        enter(page, "make-budget", "11").await?;
+        submit_field(page, "make-budget", "11").await?;
         page.expect_text("make-finding", &["does not pass"]).await?;
-        enter(page, "requests.latency.p99", "250").await?;
+        submit_field(page, "requests.latency.p99", "250").await?;
         page.click_all(&["make-tier-0", "may-workload.0.threads"]).await?;
-        enter(page, "workload.0.threads-max", "many").await?;
+        submit_field(page, "workload.0.threads-max", "many").await?;
         page.expect_text("setting-error", &["Threads"]).await?;
-        enter(page, "workload.0.threads-max", "40").await?;
+        submit_field(page, "workload.0.threads-max", "40").await?;
         expect_accessible(page, "the maker of briefs").await?;
         let link = value(page, "make-link").await?;
 
         let student = page.open_another_browser().await?;
         student.client.goto(&link).await?;
         student.expect_text("goal-0", &["250"]).await?;
-        enter(&student, "workload.0.threads", "41").await?;
+        submit_field(&student, "workload.0.threads", "41").await?;
         student.expect_text("setting-error", &["40"]).await?;
         student.click_all(&["nodes.0.count-less", "check"]).await?;
         expect_valid_in_class_table(page, &completion_code(&student).await?, &link).await

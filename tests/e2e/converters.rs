@@ -55,7 +55,7 @@ fn pipe_through(text: &str, command: &mut Command) -> Result<Option<String>> {
         return Ok(None);
     }
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
-    child.stdin.take().context("it was asked for as a pipe")?.write_all(text.as_bytes())?;
+    child.stdin.take().context("the child's stdin is piped")?.write_all(text.as_bytes())?;
     let output = child.wait_with_output()?;
     ensure!(output.status.success(), "{name} ended with {}", output.status);
     Ok(Some(String::from_utf8(output.stdout)?))

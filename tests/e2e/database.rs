@@ -20,7 +20,7 @@ const DESIGN: &str = r#"{"title":"<b>two</b>","version":"0.1.0","settings":[{"na
 #[tokio::test]
 async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
     with_page("a_run_is_saved_as_a_database_and_opened_from_it", async |page| {
-        let scenario = builtin::scenario("leader-crash").context("it is built in")?;
+        let scenario = builtin::scenario("leader-crash").context("the scenario is built in")?;
         let at = Time(4_000_000);
         page.open(&format!("#{}", link::encode(&scenario, &[], at, None))).await?;
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
@@ -65,7 +65,7 @@ async fn a_sweep_is_shown_with_its_intervals_and_its_winner() -> Result<()> {
         writer.add_table_without_rowid("estimates", "", 3, estimates);
 
         page.open_default().await?;
-        open_file(page, "plan.db", &writer.finish((APPLICATION_ID, 1)).context("it is small")?).await?;
+        open_file(page, "plan.db", &writer.finish((APPLICATION_ID, 1)).context("the database is within the size limit")?).await?;
         page.expect_text("database-sweep-1", &["<b>two</b>", "2 settings"]).await?;
         page.expect_text("chart-wait_mean", &["sjf is best", "4.00 ± 0.50", "2.00 ± 0.25"]).await?;
         let dots = "return [...document.querySelectorAll('.db-plot circle')].map((dot) => dot.getAttribute('cx'))";

@@ -36,7 +36,7 @@ pub async fn download(page: &Page, button: &str) -> Result<(String, String, f64,
 #[tokio::test]
 async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
     with_page("a_saved_figure_is_the_one_that_is_drawn_natively", async |page| {
-        let scenario = builtin::scenario("playground").context("it comes with the program")?;
+        let scenario = builtin::scenario("playground").context("the scenario is built in")?;
         let mut session = Session::new(scenario)?;
         session.seek(Time(22_500_000));
         let hash = session.fingerprint().value();

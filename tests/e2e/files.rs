@@ -260,7 +260,7 @@ fn generate_swf_log() -> String {
         let user = rng.next_u64() % 9;
         let line =
             format!("{job} {submit} -1 {run} {size} -1 -1 {size} -1 -1 1 {user} 1 -1 -1 -1 -1 -1");
-        writeln!(log, "{line}").expect("a string takes every line");
+        writeln!(log, "{line}").expect("writing to a string cannot fail");
     }
     log
 }

@@ -56,7 +56,8 @@ async fn run_checks(page: &Page) -> Result<()> {
 
     page.client.execute("localStorage['switchyard.closer'] = 'yes'", Vec::new()).await?;
     page.open_at("leader-crash", Time(12_000_000)).await?;
-    let mut native = Session::new(builtin::scenario("leader-crash").context("it is built in")?)?;
+    let mut native =
+        Session::new(builtin::scenario("leader-crash").context("the scenario is built in")?)?;
     native.seek(Time(12_000_000));
     // A fingerprint is a hash of all events so far.
     let shown = displayed_fingerprint(page).await?;

@@ -28,7 +28,7 @@ async fn no_text_is_too_small_or_cut_on_a_laptop_or_a_phone() -> Result<()> {
         for (width, height) in [(1366, 650), (390, 664)] {
             page.set_viewport(width, height).await?;
             for (key, _) in builtin::ALL_SCENARIOS {
-                let config = builtin::config(key).expect("it is built in");
+                let config = builtin::config(key).expect("the scenario is built in");
                 let at = Time(config.scenario.until.map_or(u64::MAX, |until| until.0 / 2).min(25_000_000));
                 let mut shared = link::RunLink::from_config(config);
                 shared.link.at = at;

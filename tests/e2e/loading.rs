@@ -90,7 +90,7 @@ async fn wait_for_crash(page: &Page) -> Result<()> {
 async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click() -> Result<()> {
     with_page("loading_click", async |page| {
         load_with_stalled_download(page, "play/").await?;
-        wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::En, "raft-sandbox").context("it has one")?)
+        wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::En, "raft-sandbox").context("the scenario has a headline")?)
             .await?;
         // Progress counts decompressed bytes, and the compression ratio varies within the module.
         let is_partly_loaded = "return /(3|4)[0-9] %/.test(document.querySelector('.waiting .loading').textContent) || null";
@@ -144,10 +144,10 @@ async fn loading_screen_is_translated_for_scenarios_and_links_and_replays_a_key(
         wait_for_text(
             page,
             ".waiting .lead p",
-            scenario_headline(Lang::Zh, "metastable").context("it has one")?,
+            scenario_headline(Lang::Zh, "metastable").context("the scenario has a headline")?,
         )
         .await?;
-        let scenario = builtin::scenario("playground").context("it is built in")?;
+        let scenario = builtin::scenario("playground").context("the scenario is built in")?;
         page.load(&format!("play/#{}", link::encode(&scenario, &[], Time(2_000_000), None)))
             .await?;
         wait_for_text(page, ".waiting .lead p", "分享").await?;

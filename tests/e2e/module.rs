@@ -42,7 +42,7 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
     with_page_under("module_runs", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
         for key in RUNS {
-            let mut world = World::new(&builtin::scenario(key).context("it comes with the program")?)
+            let mut world = World::new(&builtin::scenario(key).context("the scenario is built in")?)
                 .map_err(|problem| anyhow::anyhow!("{key}: {problem:?}"))?;
             // A hash of all events of the run.
             let mut fingerprint = Fingerprint::default();
@@ -97,7 +97,7 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
         let shuffle = Role::Queue
             .examples()
             .find(|example| example.key == "shuffle")
-            .context("it is an example")?;
+            .context("`shuffle` is an example script")?;
 
         for source in [
             shuffle.source,
@@ -105,7 +105,7 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
             "fn key(task, now) { loop {} }",
         ] {
             let scenario = builtin::scenario("convoy-fcfs")
-                .context("it is built in")?
+                .context("the scenario is built in")?
                 .with_script(Role::Queue, Script::new(source));
             let mut world = World::new(&scenario)?;
             let mut fingerprint = Fingerprint::default();
@@ -319,7 +319,7 @@ fn the_example_for_node_sweeps_the_load_under_two_disciplines() -> Result<()> {
         .collect();
     ensure!(rows.len() == 5 && rows.iter().all(|row| row.len() == 3), "{stdout}");
     for row in &rows {
-        let [load, fcfs, sjf] = row[..] else { unreachable!("it was counted") };
+        let [load, fcfs, sjf] = row[..] else { unreachable!("each row has three cells") };
         let theory = load / (1.0 - load);
         ensure!(
             (fcfs - theory).abs() < 0.12 * theory && sjf < 0.8 * fcfs,
@@ -338,7 +338,7 @@ fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
     let expected = expected
         .lines()
         .find_map(|line| line.strip_prefix("leader-crash "))
-        .context("it has a golden fingerprint")?;
+        .context("the scenario has a golden fingerprint")?;
     let run = "const { fingerprint, events } = run('leader-crash'); console.log(`${fingerprint} of ${events} events`);";
     let copy = copy_module_files(
         "module-node",

@@ -78,7 +78,7 @@ async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_on
         let last_possible = all_entries
             .iter()
             .rposition(|entry| entry.reason.is_none())
-            .context("something is possible")?;
+            .context("at least one entry is available")?;
         let first_impossible = all_entries
             .iter()
             .position(|entry| entry.reason.is_some())

@@ -48,7 +48,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
         page.open_default().await?;
 
         for (key, millis) in CASES {
-            let config = builtin::config(key).context("it is built in")?;
+            let config = builtin::config(key).context("the scenario is built in")?;
             let at = Time(millis * 1_000);
             let link = link::encode(&config.scenario, &[], at, None);
             page.evaluate::<String>("return location.hash = arguments[0]", vec![json!(link)])
@@ -58,7 +58,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             page.expect_text("description", &[&before]).await?;
 
             let knob = (Picture::for_scenario(&config.scenario).knob)(&config, Lang::En)
-                .context("it has a knob")?;
+                .context("the picture has a knob")?;
             let mut ends = Vec::new();
             for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
                 ends.push((index, press, description(knob.choices[index].apply_to(&config)?, at)?));
@@ -93,9 +93,9 @@ async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()>
         page.simulate_first_visit().await?;
         for key in ["feedback", "metastable"] {
             page.open(&format!("#{key}")).await?;
-            let config = builtin::config(key).context("it is built in")?;
+            let config = builtin::config(key).context("the scenario is built in")?;
             let knob = (Picture::for_scenario(&config.scenario).knob)(&config, Lang::En)
-                .context("it has a knob")?;
+                .context("the picture has a knob")?;
             page.expect_text("knob-value", &[&knob.choices[knob.chosen].label]).await?;
             let focus =
                 "document.querySelector('.knob :is([type=range], :checked)').focus(); return true";

@@ -22,7 +22,7 @@ async fn count(page: &Page, selector: &str) -> Result<usize> {
 #[ignore = "with --all"]
 async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently() -> Result<()> {
     with_page("three_protocols", async |page| {
-        let mut scenario = builtin::scenario("protocols-crash").context("it is built in")?;
+        let mut scenario = builtin::scenario("protocols-crash").context("the scenario is built in")?;
         scenario.script.truncate(1);
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(602_000), None))).await?;
         page.expect_text("protocols", &["term 1", "ballot 1.1", "epoch 1", "proposer n1", "settle 20"]).await?;
@@ -101,7 +101,7 @@ async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> 
 #[ignore = "with --all"]
 async fn without_workers_the_ring_of_replicas_has_the_whole_width() -> Result<()> {
     with_page("a_ring_without_workers", async |page| {
-        let scenario = builtin::scenario("paxos-lock").context("it is built in")?;
+        let scenario = builtin::scenario("paxos-lock").context("the scenario is built in")?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(100_000), None))).await?;
         page.expect_text("picture", &["lock holder"]).await?;
         page.find("logs").await?;

@@ -82,7 +82,7 @@ async fn an_endless_loop_from_a_link_stops_at_its_line_and_the_page_answers() ->
     with_page("script_endless", async |page| {
         let endless = Script::new("fn key(task, now) {\n    let n = 0;\n    loop { n += 1; }\n}");
         let scenario = builtin::scenario("convoy-fcfs")
-            .expect("it is built in")
+            .expect("the scenario is built in")
             .with_script(Role::Queue, endless);
         page.open(&format!(
             "#{}",

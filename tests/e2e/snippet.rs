@@ -18,7 +18,7 @@ use crate::{
 /// at the linked time and at `LATER`.
 fn link_and_fingerprints() -> Result<(String, [String; 2])> {
     let scenario =
-        switchyard::builtin::scenario("leader-crash").context("it comes with the program")?;
+        switchyard::builtin::scenario("leader-crash").context("the scenario is built in")?;
     let mut session = Session::new(scenario)?;
     session.seek(Time(2_000_000));
     session

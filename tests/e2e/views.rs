@@ -158,7 +158,7 @@ async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.set_playing(false).await?;
         let placed = page.wait_for_event("is assigned to").await?;
-        let task = placed.split(' ').next().context("it begins with the task")?.to_owned();
+        let task = placed.split(' ').next().context("the event begins with the task's name")?.to_owned();
         page.dispatch_click(".event:not(.future):last-child button").await?;
         let explanation = page.expect_text("why-chain", &["was assigned to", "Least connections", "chosen"]).await?;
         ensure!(explanation.contains("From the workload"), "{explanation}");
@@ -235,7 +235,7 @@ async fn space_time_diagram_is_painted_and_reached_by_keyboard() -> Result<()> {
         let cursor = async || page.attribute("[data-testid=spacetime]", "data-aim").await;
         let start = page.wait_for("something to point at", async || cursor().await).await?;
         let mut seen = vec![start];
-        // Move along a node's lane, to whichever adjacent lane exists, and back in time.
+        // Move along a node's row, to whichever adjacent row exists, and back in time.
         for keys in [&[Key::Left][..], &[Key::Left], &[Key::Up, Key::Down], &[Key::Left]] {
             let last = seen.last().cloned();
             let next = page.wait_for("another event", async || {

@@ -42,7 +42,7 @@ pub struct PooledBrowser {
 impl PooledBrowser {
     /// Takes an idle browser from the pool, or starts a new one.
     pub async fn take() -> Result<Self> {
-        let idle = IDLE.lock().expect("no holder panics").pop();
+        let idle = IDLE.lock().expect("no thread panics while it holds the lock").pop();
         match idle {
             Some(idle) => Ok(idle),
             None => DRIVER_RUNTIME.spawn(Self::start()).await?,
@@ -57,7 +57,7 @@ impl PooledBrowser {
         let mut capabilities = browser.capabilities();
         capabilities["goog:chromeOptions"]["args"]
             .as_array_mut()
-            .context("there are flags")?
+            .context("the browser has a list of flags")?
             .push(NO_SPARE_PROCESSES.into());
         capabilities.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));
         let limit = TIMEOUT.as_millis() as u64;
@@ -79,7 +79,7 @@ impl PooledBrowser {
             self.client.close_window().await?;
         }
         self.client.switch_to_window(blank).await?;
-        IDLE.lock().expect("no holder panics").push(self);
+        IDLE.lock().expect("no thread panics while it holds the lock").push(self);
         Ok(())
     }
 }

@@ -204,7 +204,7 @@ impl Page {
     /// Opens the default scenario after its first election and without its scripted faults, which
     /// would disturb a slow test. Playback is started by keyboard, so nothing has been clicked.
     pub async fn open_without_faults(&self) -> Result<()> {
-        let mut scenario = builtin::scenario("playground").context("it is built in")?;
+        let mut scenario = builtin::scenario("playground").context("the scenario is built in")?;
         scenario.script.truncate(1);
         self.open(&format!("#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
         self.type_text("k").await?;

@@ -272,5 +272,5 @@ fn random_policy_key<F: Family>(rng: &mut Rng) -> &'static str {
 }
 
 fn build_world(scenario: &Scenario) -> World {
-    World::new(scenario).expect("the scenario is sound")
+    World::new(scenario).expect("the generated scenario is valid")
 }

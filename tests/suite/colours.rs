@@ -51,7 +51,7 @@ type Theme = BTreeMap<&'static str, &'static str>;
 fn tokens_in_block(selector: &str) -> Theme {
     let (_, after) =
         TOKENS.split_once(&format!("{selector} {{")).unwrap_or_else(|| panic!("no {selector}"));
-    let body = after.split_once('}').expect("a block ends").0;
+    let body = after.split_once('}').expect("the CSS block has a closing brace").0;
     let tokens = body
         .lines()
         .filter_map(|line| line.trim().strip_prefix("--")?.strip_suffix(';')?.split_once(": "));

@@ -33,8 +33,8 @@ const RUNS: [(&str, u64, ColourScheme, Lang); 6] = [
 ];
 
 fn figure(key: &str, millis: u64, request: &FigureOptions) -> String {
-    let config = builtin::config(key).expect("it comes with the program");
-    draw(&mut Player::new(config).expect("it runs"), Time(millis * 1_000), request)
+    let config = builtin::config(key).expect("the scenario is built in");
+    draw(&mut Player::new(config).expect("the scenario is valid"), Time(millis * 1_000), request)
 }
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
@@ -45,7 +45,7 @@ fn every_figure() -> impl Iterator<Item = (String, String)> {
         // `FigureKind::TopicPicture` is the picture specific to a scenario's topic, which not every
         // scenario has.
         let has_picture =
-            PictureKind::from_scenario(&builtin::scenario(key).expect("it is built in"))
+            PictureKind::from_scenario(&builtin::scenario(key).expect("the scenario is built in"))
                 != PictureKind::Cluster;
         FigureKind::ALL
             .into_iter()
@@ -74,8 +74,9 @@ fn figures_match_the_golden_files() {
     for (name, svg) in every_figure() {
         let path = golden_path(&name);
         if bless {
-            fs::create_dir_all(path.parent().expect("it is in a folder")).expect("it can be made");
-            fs::write(&path, &svg).expect("it can be written");
+            fs::create_dir_all(path.parent().expect("the golden file is in a folder"))
+                .expect("the folder can be created");
+            fs::write(&path, &svg).expect("the file is writable");
         } else if fs::read_to_string(&path).ok().as_ref() != Some(&svg) {
             let actual_path = std::env::temp_dir().join(&name);
             // Ignore a failed write: the message still names the figure that differs.
@@ -200,18 +201,19 @@ fn check_picture_renders(config: RunConfig) {
         .step_by(choices.len() / 10 * 2 + 1)
         .filter_map(|choice| choice.apply_to(&config).ok())
     {
-        let mut player = Player::new(variant).expect("it was checked");
+        let mut player = Player::new(variant).expect("the scenario was validated");
         player.seek(Time(700_000));
         check_render(&mut player);
     }
 
-    let mut player = Player::new(config).expect("it runs");
+    let mut player = Player::new(config).expect("the scenario is valid");
     for (second, input) in (1..).zip(INPUTS) {
         let node =
             player.view().workers.first().map_or_else(String::new, |worker| worker.name.clone());
         // Not every run accepts every input.
         let _ = player.apply_input(
-            from_text(&input.replace("NODE", &format!("{node:?}"))).expect("it is an input"),
+            from_text(&input.replace("NODE", &format!("{node:?}")))
+                .expect("the input is valid YAML"),
         );
         check_render(&mut player);
         player.seek(Time(second * 1_300_000));

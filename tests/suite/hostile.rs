@@ -86,8 +86,8 @@ fn check_refusal(error: &str) -> Result<Outcome, TestCaseError> {
 
 fn session() -> Session {
     let mut session =
-        Session::new(builtin::scenario("leader-crash").expect("it comes with the program"))
-            .expect("it runs");
+        Session::new(builtin::scenario("leader-crash").expect("the scenario is built in"))
+            .expect("the scenario is valid");
     session.seek(Time(400_000));
     session
 }
@@ -95,21 +95,21 @@ fn session() -> Session {
 /// Valid links of every kind.
 static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let yaml = "version: 1\ntitle: Mine\nnodes: [{count: 2}]\nworkload: [{arrivals: {poisson: {rate: 4}}, service: {fixed: 100ms}, limit: 20}]\n";
-    let custom = Scenario::parse(yaml).expect("it is a good one");
+    let custom = Scenario::parse(yaml).expect("the scenario is valid");
     let crash = |at| Step { at: Time(at), input: Input::Crash("w1".to_owned()) };
     // An input after a rewind starts a branch, an alternative history.
     let mut branched = session();
-    branched.apply_input(Input::Crash("n1".to_owned())).expect("it runs at first");
+    branched.apply_input(Input::Crash("n1".to_owned())).expect("the node is up before its crash");
     branched.seek(Time(450_000));
     branched.seek(Time(100_000));
-    branched.apply_input(Input::Crash("w2".to_owned())).expect("it runs at first");
+    branched.apply_input(Input::Crash("w2".to_owned())).expect("the node is up before its crash");
     branched.compare(Some(branched.branches()[0].id));
     // A race compares sets of policies, one in each lane.
     let race = Link {
         lanes: vec![custom.policies.clone(), Policies::default()],
         ..Link::from_scenario(custom.clone())
     };
-    let leader = builtin::scenario("leader-crash").expect("it comes with the program");
+    let leader = builtin::scenario("leader-crash").expect("the scenario is built in");
     vec![
         link::encode(&leader, &[], Time(7), Some(9)),
         link::encode(&custom, &[crash(5_000)], Time(20_000), None),
@@ -266,7 +266,7 @@ fn message() -> impl Strategy<Value = (String, String)> {
         6 => (verb("act"), mutated_text(valid_inputs())),
         1 => (verb("act"), "(crash|read|isolate|transfer): [a-z]{1200,2000}"),
         2 => (verb("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", mutated_text(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
-        1 => (verb("vary"), mutated_text(vec![link::RunLink::from_config(builtin::scenario("convoy-fcfs").expect("it is built in").into()).encode()])),
+        1 => (verb("vary"), mutated_text(vec![link::RunLink::from_config(builtin::scenario("convoy-fcfs").expect("the scenario is built in").into()).encode()])),
         1 => (mutated_text(["play", "pause", "reset", "state"].map(str::to_owned).to_vec()), any::<String>()),
     ]
 }

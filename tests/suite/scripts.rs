@@ -25,7 +25,7 @@ impl Sink for Events {
 
 fn events(scenario: &Scenario) -> Vec<Value> {
     let max_events = scope::quick_or_full(200, 5_000);
-    let mut world = World::new(scenario).expect("it was checked");
+    let mut world = World::new(scenario).expect("the scenario was validated");
     let mut events = Events::default();
     while events.0.len() < max_events && !world.run_with_step_limit(Time::NEVER, 50, &mut events) {}
     assert_eq!(world.script_fault(), None, "{}", scenario.title);
@@ -42,8 +42,9 @@ fn assert_same_events(
     is_suitable: fn(&Scenario) -> bool,
 ) -> usize {
     switchyard_script::install();
-    let scenarios =
-        SCENARIOS.iter().map(|(name, text)| (name, Scenario::parse(text).expect("it is built in")));
+    let scenarios = SCENARIOS
+        .iter()
+        .map(|(name, text)| (name, Scenario::parse(text).expect("the scenario is built in")));
     let scenarios: Vec<_> = scenarios
         .filter(|(_, scenario)| scenario.has_decisions_for(role) && is_suitable(scenario))
         .collect();

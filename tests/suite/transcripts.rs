@@ -29,16 +29,19 @@ impl Sink for Transcript {
     fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         self.events += 1;
         let Event { seq, at, site, cause, kind } = &event;
-        let site = format_compact(&serde_json::to_value(site).expect("plain data"));
+        let site =
+            format_compact(&serde_json::to_value(site).expect("plain data always serialises"));
         let _ = write!(self.text, "{seq} {}.{:06} {site}", at.0 / 1_000_000, at.0 % 1_000_000);
-        let kind = serde_json::to_value(kind).expect("plain data");
+        let kind = serde_json::to_value(kind).expect("plain data always serialises");
         let _ = write!(self.text, " {}", kind["event"].as_str().unwrap_or("?"));
         append_fields(&mut self.text, "", &kind);
         for candidate in candidates {
             let _ = write!(
                 self.text,
                 " [{}]",
-                format_compact(&serde_json::to_value(candidate).expect("plain data"))
+                format_compact(
+                    &serde_json::to_value(candidate).expect("plain data always serialises")
+                )
             );
         }
         if let Some(cause) = cause {
@@ -87,7 +90,7 @@ fn format_compact(value: &Value) -> String {
 fn files() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("transcripts");
     let entries = fs::read_dir(folder).expect("the folder of transcripts is there");
-    let paths = entries.map(|entry| entry.expect("it can be listed").path());
+    let paths = entries.map(|entry| entry.expect("the folder is readable").path());
     let mut files: Vec<_> = paths
         .filter(|path| path.extension().is_some_and(|extension| extension == "yaml"))
         .collect();
@@ -103,7 +106,7 @@ fn transcripts_match_the_golden_files() {
     let bless = std::env::var_os("BLESS").is_some();
     let mut mismatches = Vec::new();
     for path in files {
-        let text = fs::read_to_string(&path).expect("it can be read");
+        let text = fs::read_to_string(&path).expect("the scenario file is readable");
         let scenario =
             Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         let mut world =
@@ -119,7 +122,7 @@ fn transcripts_match_the_golden_files() {
 
         let golden = path.with_extension("trace");
         if bless {
-            fs::write(&golden, &found.text).expect("it can be written");
+            fs::write(&golden, &found.text).expect("the file is writable");
             continue;
         }
 

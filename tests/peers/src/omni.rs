@@ -44,7 +44,7 @@ impl Cluster for OmniPaxosCluster {
             let server_config =
                 ServerConfig { pid: *pid, batch_size: batch as usize, ..ServerConfig::default() };
             let config = OmniPaxosConfig { cluster_config, server_config };
-            config.build(MemoryStorage::default()).expect("the configuration is sound")
+            config.build(MemoryStorage::default()).expect("the configuration is valid")
         };
         let replicas = nodes.iter().map(start).collect();
         let mut cluster = Self { replicas, now: Vec::new(), next: Vec::new(), leader: 0 };
@@ -83,7 +83,7 @@ impl Cluster for OmniPaxosCluster {
         while self.deliver_round() {}
         let pid = replica as u64 + 1;
         let (leader, is_in_accept_phase) =
-            self.replicas[replica].get_current_leader().expect("it was elected");
+            self.replicas[replica].get_current_leader().expect("a leader was elected");
         assert!(leader == pid, "nobody else campaigns");
         assert!(is_in_accept_phase, "nobody else campaigns");
     }

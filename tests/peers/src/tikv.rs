@@ -32,7 +32,7 @@ impl TikvCluster {
                 batch_append: true,
                 ..Config::default()
             };
-            RawNode::new(&config, storage, &logger).expect("the configuration is sound")
+            RawNode::new(&config, storage, &logger).expect("the configuration is valid")
         };
         Self {
             replicas: voters.iter().map(start).collect(),
@@ -115,7 +115,7 @@ impl Cluster for TikvCluster {
 
     fn elect(&mut self, replica: usize) {
         self.leader = replica;
-        self.replicas[replica].campaign().expect("it may campaign");
+        self.replicas[replica].campaign().expect("the replica may campaign");
         self.on_ready(replica);
         while self.deliver_round() {}
         assert!(self.replicas[replica].raft.state == StateRole::Leader, "nobody else campaigns");

@@ -225,7 +225,7 @@ impl Cluster for TikvCluster {
                 };
                 let logger = slog::Logger::root(slog::Discard, slog::o!());
                 let node = RawNode::new(&config, self.disks[replica].clone(), &logger);
-                self.replicas[replica] = Some(node.expect("the configuration is sound"));
+                self.replicas[replica] = Some(node.expect("the configuration is valid"));
             }
             Step::Partition(_) => {}
         }
@@ -248,7 +248,7 @@ impl Cluster for TikvCluster {
         let to_state = |(replica, node): (usize, &Option<RawNode<MemStorage>>)| {
             let raft = &node.as_ref()?.raft;
             let disk = &self.disks[replica];
-            let last = disk.last_index().expect("memory has no errors");
+            let last = disk.last_index().expect("in-memory storage cannot fail");
             let context = raft::GetEntriesContext::empty(false);
             let entries = match last {
                 0 => Vec::new(),

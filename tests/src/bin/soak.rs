@@ -99,7 +99,7 @@ type OnSeedDone<'a> = &'a (dyn Fn() + Sync);
 fn run_with_progress(name: &'static str, count: u64, run: &dyn Fn(OnSeedDone) -> Report) -> bool {
     let style = ProgressStyle::with_template("{msg} {bar:40} {pos} of {len} seeds, {eta} left");
     let bar = ProgressBar::new(count)
-        .with_style(style.expect("the template is sound"))
+        .with_style(style.expect("the progress bar's template is valid"))
         .with_message(name);
     let report = run(&|| bar.inc(1));
     bar.finish_and_clear();

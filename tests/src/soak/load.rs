@@ -71,7 +71,7 @@ network: {{latency: {latency}, loss: {loss}}}
 faults: {{random: {rates}, until: 20s}}
 "
     );
-    limit_crashes(Scenario::parse(&text).expect("the scenario reads"))
+    limit_crashes(Scenario::parse(&text).expect("the generated scenario parses"))
 }
 
 /// Limits crashes to a minority if the log is only in memory, since it would not survive more. The

@@ -116,7 +116,7 @@ impl ScenarioBuilder {
             self.exemptions.push((Cause::LogLost, LOG_LOST));
         }
         line!(self.sections, "control: {control}");
-        nodes.parse().expect("it is a number")
+        nodes.parse().expect("the node count is a number")
     }
 
     fn add_policies(&mut self) {

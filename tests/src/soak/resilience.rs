@@ -112,7 +112,7 @@ script:
   - {{at: 6s, set_detect: {other_detect}}}
 {repairs}"
     );
-    Scenario::parse(&text).expect("the scenario reads")
+    Scenario::parse(&text).expect("the generated scenario parses")
 }
 
 /// An event sink that independently tracks open tasks and requests, and records the first
@@ -169,7 +169,7 @@ fn run(seed: u64) -> Auditor {
     let mut auditor = Auditor::default();
     world.run(FAULTS_END, &mut auditor);
     loop {
-        let view = world.metrics().resilience.expect("the scenario has it");
+        let view = world.metrics().resilience.expect("the scenario has resilience policies");
         let open = (&auditor.tasks, &auditor.requests, view.clients.unwrap_or_default().abandoned);
         let (tasks, requests, abandoned) = &open;
         if tasks.is_empty() && requests.is_empty() && abandoned.is_empty() {

@@ -28,12 +28,15 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     let text = format!(
         "{{version: 1, seed: {seed}, until: 1s, nodes: [], control: {control}, network: {{latency: {{fixed: 5ms}}}}}}"
     );
-    let scenario = Scenario::parse(&text).expect("the scenario reads");
+    let scenario = Scenario::parse(&text).expect("the generated scenario parses");
     let control_node_names = scenario.condition_names().control;
     let storm = FaultStorm::new(rng, control_node_names, Time::ZERO, Duration::from_millis(5));
     let (mut script, end) = storm.generate(&LOG_SAFETY_FAULTS, FaultStorm::write, TURNS);
-    let abilities =
-        scenario.control.as_ref().and_then(ControlPolicy::abilities).expect("it is replicated");
+    let abilities = scenario
+        .control
+        .as_ref()
+        .and_then(ControlPolicy::abilities)
+        .expect("the control plane is replicated");
     script.retain(|step| step.input.check_supported(abilities).is_ok());
     Scenario { until: Some(end + Duration::from_millis(400)), script, ..scenario }
 }

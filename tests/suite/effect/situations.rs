@@ -163,7 +163,7 @@ pub fn set_field(scenario: &mut Value, field: &Field, value: Option<&Value>) -> 
         if !current.is_object() {
             *current = json!({});
         }
-        let map = current.as_object_mut().expect("it was made one");
+        let map = current.as_object_mut().expect("the value was just made an object");
         // An exclusive key, such as a policy's name, replaces its siblings.
         if field.exclusive_key_depths.contains(&depth) {
             map.retain(|other, _| other == key || other == "at");

@@ -22,7 +22,7 @@ pub fn figures(texts: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
     let mut scenario = Scenario::parse(
         "version: 1\nuntil: 2s\ncontrol: raft\nnodes: [{count: 2}, {name: w}]\nworkload: [{arrivals: {poisson: {rate: 40}}, service: {fixed: 50ms}, limit: 40}]\n",
     )
-    .expect("it is a good one");
+    .expect("the scenario is valid");
     let text_or =
         |key: &str, default: &str| texts.get(key).cloned().unwrap_or_else(|| default.to_owned());
     scenario.title = text_or("title", "T");

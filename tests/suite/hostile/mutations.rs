@@ -165,7 +165,7 @@ pub fn encode_link(format: &str, content: &str) -> String {
 /// Decodes the JSON content of a valid link.
 pub fn decode_link_content(link: &str) -> Value {
     let text = link.rsplit('.').next().expect("a link has parts");
-    let packed = URL_SAFE_NO_PAD.decode(text).expect("it is a good link");
-    let json = decompress_to_vec_zlib(&packed).expect("it is a good link");
-    serde_json::from_slice(&json).expect("it is a good link")
+    let packed = URL_SAFE_NO_PAD.decode(text).expect("the unmutated link is valid");
+    let json = decompress_to_vec_zlib(&packed).expect("the unmutated link is valid");
+    serde_json::from_slice(&json).expect("the unmutated link is valid")
 }

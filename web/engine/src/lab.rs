@@ -45,5 +45,7 @@ pub fn serve() {
 }
 
 fn post(reply: &Reply) {
-    worker_scope::post(&serde_json::to_string(reply).expect("a reply has no map").into());
+    worker_scope::post(
+        &serde_json::to_string(reply).expect("a reply always serialises to JSON").into(),
+    );
 }

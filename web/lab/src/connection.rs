@@ -39,7 +39,7 @@ impl WorkerConnection {
 
     /// Sends `request` about `source` to the worker.
     pub fn send(&self, request: &Request, source: &Source) {
-        let request = serde_json::to_string(request).expect("a request has no map");
+        let request = serde_json::to_string(request).expect("a request always serialises to JSON");
         if let Some(worker) = &self.0 {
             // Posting fails only for values that cannot be cloned, and an array of strings can.
             let _ = worker.post(Array::of2(&request.into(), source).into());

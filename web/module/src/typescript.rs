@@ -138,7 +138,7 @@ fn doc(schema: &Value, indent: &str) -> String {
 fn wrap(line: &str, width: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for word in line.split(' ') {
-        let last = lines.last_mut().expect("there is one at least");
+        let last = lines.last_mut().expect("there is at least one line");
         if !last.is_empty() && last.len() + 1 + word.len() > width {
             lines.push(word.to_owned());
         } else {
@@ -154,7 +154,7 @@ fn strip_doc_links(text: &str) -> String {
     let mut parts = text.split("[`");
     let mut plain = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let (path, rest) = part.split_once("`]").expect("a link ends");
+        let (path, rest) = part.split_once("`]").expect("a doc link has a closing bracket");
         let name = path.rsplit("::").next().unwrap_or(path);
         plain += &match INLINED_CONSTANTS.iter().find(|(constant, _)| *constant == name) {
             Some((_, value)) => format!("{value}{rest}"),
@@ -262,7 +262,7 @@ impl Writer {
     /// Formats an object's fields, on one line if they fit and have no comments.
     fn fields(&self, schema: &Map<String, Value>, indent: &str) -> String {
         let properties =
-            schema.get("properties").and_then(Value::as_object).expect("the caller has looked");
+            schema.get("properties").and_then(Value::as_object).expect("the schema has properties");
         if properties.is_empty() {
             return "Record<string, never>".to_owned();
         }
@@ -337,10 +337,10 @@ fn typescript_declarations_are_up_to_date() {
     let generated = declarations.text();
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/types.d.ts");
     if std::env::var_os("BLESS").is_some() {
-        std::fs::write(file, &generated).expect("it can be written");
+        std::fs::write(file, &generated).expect("the file is writable");
     }
 
-    let stored = std::fs::read_to_string(file).expect("it is there");
+    let stored = std::fs::read_to_string(file).expect("types.d.ts is readable");
     let differs =
         generated.lines().zip(stored.lines()).find(|(generated, stored)| generated != stored);
     assert!(

@@ -29,7 +29,7 @@ const INTERVAL_MS: f64 = 5_000.0;
 const PAUSE_FACTOR: f64 = 100.0;
 /// Browser storage key that is set while there may be an autosave to recover. Most visits check
 /// only this key and never query the saved runs.
-const RECOVERY_FLAG: &str = "left";
+const HAS_AUTOSAVE_KEY: &str = "left";
 
 /// The autosave state of this tab.
 #[derive(Default)]
@@ -150,7 +150,7 @@ impl App {
             };
 
             self.autosave.last_saved.clone_from(&text);
-            browser::store(RECOVERY_FLAG, "1");
+            browser::store(HAS_AUTOSAVE_KEY, "1");
             let storage_failed = Rc::clone(&self.autosave.storage_failed);
             spawn_local(async move {
                 storage_failed.set(store::put(&[(entry, Some(&text))]).await.is_err());
@@ -172,10 +172,10 @@ impl App {
         }
     }
 
-    /// Offers to restore the autosave of a closed tab, if `RECOVERY_FLAG` indicates that there may
+    /// Offers to restore the autosave of a closed tab, if `HAS_AUTOSAVE_KEY` indicates that there may
     /// be one.
     pub(super) fn offer_autosave_recovery(&self) {
-        if self.ui.embed.is_none() && browser::load_stored(RECOVERY_FLAG).is_some() {
+        if self.ui.embed.is_none() && browser::load_stored(HAS_AUTOSAVE_KEY).is_some() {
             self.find_closed_tab_autosaves();
         }
     }
@@ -204,7 +204,7 @@ impl App {
                 .iter()
                 .any(|entry| entry.closed_tab.is_some() && !expired_ids.contains(&entry.id));
             if !has_autosaves {
-                browser::remove_stored(RECOVERY_FLAG);
+                browser::remove_stored(HAS_AUTOSAVE_KEY);
             }
 
             match recovery {

@@ -78,7 +78,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
 
     let player = library::builtin_config(builtin_index.unwrap_or_else(library::opening_index))
         .and_then(|scenario| Player::new(scenario).ok());
-    let mut player = player.expect("a test begins every built-in scenario");
+    let mut player = player.expect("every built-in scenario is valid");
     if builtin_index.is_some() {
         ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
     }

@@ -61,9 +61,8 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
             host_messages::post(&[("event", "error".into()), ("message", detail.english().into())]);
             let title = ui.lang.translate(Text::EmbedFailed).to_owned();
             ui.banner = Some(Banner::error(title, detail.get(ui.lang).to_owned()));
-            let defaults =
-                EmbedOptions::read(|_| None).expect("an address without parameters is a good one");
-            (defaults.open().expect("a test begins every built-in scenario"), defaults)
+            let defaults = EmbedOptions::read(|_| None).expect("the default options are valid");
+            (defaults.open().expect("every built-in scenario is valid"), defaults)
         }
     };
     if let Some(source) = page_url::solution_parameter()

@@ -18,14 +18,14 @@ const PANEL_INTERVAL_MAX_MS: f64 = 500.0;
 const SIMULATION_BUDGET_MS: f64 = 8.0;
 /// Time budget in each frame for precomputing the run while the UI is waiting for the result, in
 /// milliseconds.
-const COMPUTE_AHEAD_MS: f64 = 32.0;
+const PRECOMPUTE_BUDGET_MS: f64 = 32.0;
 
 impl App {
     /// Handles one animation frame. Returns whether the panels must be rendered again.
     pub(super) fn tick(&mut self, cx: &Context<Self>, ms: f64) -> bool {
         let start_ms = browser::now_ms();
-        let only_seeks = self.player.is_behind_playhead() && !self.is_computing_ahead();
-        let budget_ms = if only_seeks { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
+        let only_seeks = self.player.is_behind_playhead() && !self.is_precomputing();
+        let budget_ms = if only_seeks { PRECOMPUTE_BUDGET_MS } else { SIMULATION_BUDGET_MS };
         let is_out_of_time = || browser::now_ms() - start_ms > budget_ms;
 
         let awaits_result = self.player.awaits_result();
@@ -36,7 +36,7 @@ impl App {
             let caught_up = !awaits_result
                 && self.player.is_catching_up()
                 && self.player.catch_up(is_out_of_time);
-            let end_computed = self.compute_ahead();
+            let end_computed = self.precompute();
             if caught_up || end_computed {
                 self.refresh_frame();
                 if let Some(divergence) = self.player.take_divergence() {
@@ -53,7 +53,7 @@ impl App {
         self.last_frame_us = Some(now_us);
         self.player.advance(Duration(elapsed), is_out_of_time);
 
-        let panels_due = self.compute_ahead()
+        let panels_due = self.precompute()
             || ms - self.last_panel_render_ms >= self.panel_pause_ms
             || !self.player.is_playing();
         if panels_due {
@@ -81,13 +81,13 @@ impl App {
         panels_due
     }
 
-    fn is_computing_ahead(&self) -> bool {
+    fn is_precomputing(&self) -> bool {
         self.player.is_looking_ahead() || self.player.is_preparing_design()
     }
 
     /// Precomputes the run for part of a frame. Returns whether the computation has just reached
     /// the end.
-    fn compute_ahead(&mut self) -> bool {
+    fn precompute(&mut self) -> bool {
         let start_ms = browser::now_ms();
         // Use the larger budget when nothing is being drawn (paused), or when a comparison or the
         // picture of a system needs the result.
@@ -95,7 +95,7 @@ impl App {
             || self.knob_comparison.turned_knob().is_some()
             || self.player.awaits_result()
             || self.ui.mode.is_designing();
-        let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
+        let budget_ms = if is_awaited { PRECOMPUTE_BUDGET_MS } else { SIMULATION_BUDGET_MS };
         self.player.advance_lookahead(|| browser::now_ms() - start_ms > budget_ms)
     }
 
@@ -128,7 +128,7 @@ impl App {
             return;
         }
         self.last_frame_us = None;
-        if self.player.is_catching_up() || self.is_computing_ahead() {
+        if self.player.is_catching_up() || self.is_precomputing() {
             self.animation_frame.request();
         }
     }

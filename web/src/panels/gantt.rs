@@ -22,13 +22,13 @@ use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetC
 
 /// The height of the time axis.
 const AXIS_HEIGHT: f64 = 20.0;
-/// Target height of all lanes together, in pixels. A node's row has one lane for each of its
+/// Target height of all tracks together, in pixels. A node's row has one track for each of its
 /// simultaneous bars.
 const CHART_HEIGHT: u32 = 176;
-/// Minimum height of one lane, in pixels.
-const LANE_HEIGHT_MIN: u32 = 9;
-/// Maximum height of one lane, in pixels.
-const LANE_HEIGHT_MAX: u32 = 30;
+/// Minimum height of one track, in pixels.
+const TRACK_HEIGHT_MIN: u32 = 9;
+/// Maximum height of one track, in pixels.
+const TRACK_HEIGHT_MAX: u32 = 30;
 
 /// DOM ID of the element that acts as the chart's tab stop.
 const TAB_STOP_ID: &str = "gantt-stop";
@@ -120,9 +120,9 @@ impl Component for Gantt {
 
         let (window, shown) = visible_spans(frame, spans);
         let rows = rows(&frame.view.workers, &shown);
-        let lanes = lane_count(&rows);
-        let height = (CHART_HEIGHT / lanes).clamp(LANE_HEIGHT_MIN, LANE_HEIGHT_MAX);
-        let total_height = f64::from(lanes * height);
+        let tracks = lane_count(&rows);
+        let height = (CHART_HEIGHT / tracks).clamp(TRACK_HEIGHT_MIN, TRACK_HEIGHT_MAX);
+        let total_height = f64::from(tracks * height);
 
         // This layout has x in percent of the width and y in pixels.
         let in_percent = chart(frame, &rows, window, Area::new(0.0, 0.0, 100.0, total_height));

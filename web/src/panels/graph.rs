@@ -181,7 +181,7 @@ fn summary(scene: &Scene, model: &GraphModel, statuses: &[VertexStatus]) -> Html
             { counter(model.levels.to_string(), Text::GraphLevels) }
             { for [State::Blocked, State::Ready, State::Running, State::Done].map(state) }
             if has_rejected { { state(State::Rejected) } }
-            <span><i class="graph-look way" aria-hidden="true"></i>{ scene.translate_with(Text::GraphCritical, &[&format_duration(model.critical_path_work)]) }</span>
+            <span><i class="graph-look critical" aria-hidden="true"></i>{ scene.translate_with(Text::GraphCritical, &[&format_duration(model.critical_path_work)]) }</span>
         </>
     }
 }

@@ -1,4 +1,4 @@
-//! The space-time diagram: a lane for each participant, time to the right, and a slanted line for
+//! The space-time diagram: a row for each participant, time to the right, and a slanted line for
 //! each message. A lost one ends in a cross.
 //!
 //! Hovering over an event shows its causal past and future as a light cone, and its chain of
@@ -69,7 +69,7 @@ pub struct SpaceTime {
     canvas: NodeRef,
     animation_frame: AnimationFrame,
     resize_watcher: Option<ResizeWatcher>,
-    /// Height available for the lanes and the time axis, in pixels.
+    /// Height available for the rows and the time axis, in pixels.
     available_height: f64,
     colours: Option<(Theme, Lang, Colours)>,
     rows: ParticipantRows,
@@ -108,7 +108,7 @@ impl Component for SpaceTime {
             has_focus: false,
             reduced_motion: browser::prefers_reduced_motion(),
         };
-        diagram.update_lanes(cx.props());
+        diagram.update_rows(cx.props());
         diagram
     }
 
@@ -139,7 +139,7 @@ impl Component for SpaceTime {
                     .zoom
                     .saturating_add_signed(steps as isize)
                     .min(WINDOW_LENGTHS_US.len() - 1);
-                self.update_lanes(cx.props());
+                self.update_rows(cx.props());
             }
         }
         true
@@ -156,13 +156,13 @@ impl Component for SpaceTime {
         if old.frame.run_id != frame.run_id || (!frame.playing && old.frame.playing) {
             self.colours = None;
         }
-        self.update_lanes(cx.props());
+        self.update_rows(cx.props());
         true
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let lane_height = self.rows.row_height(self.available_height - AXIS_HEIGHT);
+        let row_height = self.rows.row_height(self.available_height - AXIS_HEIGHT);
         let link = cx.link();
         let pointer_position =
             |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
@@ -184,12 +184,12 @@ impl Component for SpaceTime {
                 { self.header(cx) }
                 <div class="spacetime-body" id="spacetime" ref={self.body.clone()}>
                     <div class="spacetime-names" aria-hidden="true" ~style={format!("padding-top:{AXIS_HEIGHT}px")}>
-                        { for self.rows.participants.iter().map(|participant| lane_label(scene, *participant, lane_height)) }
+                        { for self.rows.participants.iter().map(|participant| participant_label(scene, *participant, row_height)) }
                     </div>
                     <div class="spacetime-plot" tabindex="0" role="application" data-testid="spacetime" data-aim={target_seq.map(|seq| seq.0.to_string())}
                         aria-label={scene.translate_with(Text::SpaceTimeLabel, &[&self.rows.participants.len().to_string()])} aria-describedby="spacetime-said"
                         onfocus={link.callback(|_| Msg::Focus(true))} onblur={link.callback(|_| Msg::Focus(false))} onkeydown={self.key_handler(cx)}>
-                        <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane_height * self.rows.participants.len() as f64 + AXIS_HEIGHT) as u32)}
+                        <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (row_height * self.rows.participants.len() as f64 + AXIS_HEIGHT) as u32)}
                             aria-hidden="true" {onpointermove} onpointerdown={link.callback(move |event: PointerEvent| { let (x, y) = pointer_position(&event); Msg::PointerMoved(x, y) })}
                             onpointerleave={link.callback(|_| Msg::Leave)} {onclick} class={classes!(target_seq.map(|_| "aimed"))} />
                     </div>
@@ -221,7 +221,7 @@ impl SpaceTime {
 
     /// Updates the rows, task classes and state intervals from `scene`. Messages are read later, in
     /// `paint`.
-    fn update_lanes(&mut self, scene: &Scene) {
+    fn update_rows(&mut self, scene: &Scene) {
         let frame = &scene.frame;
         let selected_worker = match scene.ui.selected {
             SelectedItem::Worker(id) => Some(id),
@@ -382,7 +382,7 @@ impl SpaceTime {
     }
 }
 
-/// Returns the selection that corresponds to a lane, or `None` for the clients' lane.
+/// Returns the selection that corresponds to a row, or `None` for the clients' row.
 fn subject_of(participant: Participant) -> Option<SelectedItem> {
     Some(match participant {
         Participant::Clients => return None,
@@ -392,9 +392,9 @@ fn subject_of(participant: Participant) -> Option<SelectedItem> {
     })
 }
 
-/// Renders a lane's clickable label. The label is not focusable, since keyboard users can use the
+/// Renders a row's clickable label. The label is not focusable, since keyboard users can use the
 /// participant's card in the picture of the cluster.
-fn lane_label(scene: &Scene, participant: Participant, lane_height: f64) -> Html {
+fn participant_label(scene: &Scene, participant: Participant, row_height: f64) -> Html {
     let frame = &scene.frame;
     let is_unreplicated = frame.view.control.is_empty();
     let (subject, name) = match participant {
@@ -409,7 +409,7 @@ fn lane_label(scene: &Scene, participant: Participant, lane_height: f64) -> Html
         Participant::Worker(id) => (SelectedItem::Worker(id), frame.node_name(id)),
     };
     html! {
-        <span ~style={format!("height:{lane_height}px")}
+        <span ~style={format!("height:{row_height}px")}
             data-about={data_about_token(subject)} onclick={scene.command_callback(Command::Select(subject))}>{ name }</span>
     }
 }

@@ -1,4 +1,4 @@
-//! A timeline of consensus terms, with a lane per control node, coloured by term. Candidates are
+//! A timeline of consensus terms, with a row per control node, coloured by term. Candidates are
 //! striped, leaders solid and crashed nodes dotted. Clicking a span seeks to its start.
 
 use crate::state::{Command, Scene, SelectedItem, data_about_token};
@@ -19,7 +19,7 @@ pub fn panel(scene: &Scene) -> Html {
     let axis_end = ticks::timeline_end(frame.simulated_until).min(frame.timeline_end);
     html! {
         <div class="lanes" data-testid="terms">
-            { for frame.view.control.iter().map(|node| lane(scene, node, axis_end)) }
+            { for frame.view.control.iter().map(|node| node_row(scene, node, axis_end)) }
             <div class="lane"><span></span>{ plot::axis(Time::ZERO, axis_end, 8) }</div>
             <div class="lane-now" ~style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
                 <span class="gantt-now" ~style={plot::left_style(frame.view.now.0 as f64 / axis_end.0.max(1) as f64 * 100.0)}></span>
@@ -30,7 +30,7 @@ pub fn panel(scene: &Scene) -> Html {
 }
 
 /// Renders the row of `node`. Its `data-about` attribute names the node for the page's selection.
-fn lane(scene: &Scene, node: &ControlView, axis_end: Time) -> Html {
+fn node_row(scene: &Scene, node: &ControlView, axis_end: Time) -> Html {
     html! {
         <div class="lane" key={node.id.0} data-about={data_about_token(SelectedItem::Replica(node.id))}>
             <button class="link" onclick={scene.command_callback(Command::Select(SelectedItem::Replica(node.id)))}>{ &node.name }</button>

@@ -38,7 +38,7 @@ impl SettingControl<'_> {
         let Self { setting, lang, name, .. } = *self;
         let Setting { path, value, .. } = setting;
         let owned = setting.clone();
-        let enter = self.emit.reform(move |text: String| owned.change(&text, lang));
+        let on_change = self.emit.reform(move |text: String| owned.change(&text, lang));
         let refusal = self.refusal.filter(|refusal| refusal.path == *path);
         let prepare = self.prepare.map_or_else(Callback::noop, |prepare| {
             let setting = setting.clone();
@@ -48,22 +48,22 @@ impl SettingControl<'_> {
 
         let labelled = |control: Html| html! { <label><span class="unseen">{ name }</span>{ control }</label> };
         let field =
-            || labelled(text_field(path, value.clone(), &setting.placeholder(lang), &enter));
+            || labelled(text_field(path, value.clone(), &setting.placeholder(lang), &on_change));
         let (kind, parts) = match &setting.control {
             Control::Field => ("field", vec![field()]),
             Control::Stepper { min, max } => {
-                let [less, more] =
-                    [-1.0, 1.0].map(|step| self.step_button(step, *min, *max, &enter, &prepare));
+                let [less, more] = [-1.0, 1.0]
+                    .map(|step| self.step_button(step, *min, *max, &on_change, &prepare));
                 ("stepper", vec![less, field(), more])
             }
             Control::Switch => (
                 "switch",
-                [false, true].map(|is_on| self.state_button(is_on, &enter, &prepare)).into(),
+                [false, true].map(|is_on| self.state_button(is_on, &on_change, &prepare)).into(),
             ),
             Control::Select(choices) => {
                 let options: Vec<_> = choices.iter().map(|it| (&*it.key, &*it.name)).collect();
                 let version = refusal.map_or("", |refusal| &refusal.message);
-                ("select", vec![labelled(select(path, &options, value, version, &enter))])
+                ("select", vec![labelled(select(path, &options, value, version, &on_change))])
             }
         };
 
@@ -82,7 +82,7 @@ impl SettingControl<'_> {
         step: f64,
         min: f64,
         max: f64,
-        enter: &Callback<String>,
+        on_change: &Callback<String>,
         prepare: &Callback<String>,
     ) -> Html {
         let (key, sign, label) = if step < 0.0 {
@@ -94,9 +94,9 @@ impl SettingControl<'_> {
         let next = self.setting.value.parse().unwrap_or(min - 1.0) + step;
         let is_allowed = (min..=max).contains(&next);
         let approach = is_allowed.then(|| prepare.reform(move |()| format_trimmed(next, 3)));
-        let (enter, prepare) = (enter.clone(), prepare.clone());
+        let (on_change, prepare) = (on_change.clone(), prepare.clone());
         let onclick = is_allowed.then_some(move |_| {
-            enter.emit(format_trimmed(next, 3));
+            on_change.emit(format_trimmed(next, 3));
             if (min..=max).contains(&(next + step)) {
                 prepare.emit(format_trimmed(next + step, 3));
             }
@@ -110,7 +110,7 @@ impl SettingControl<'_> {
     fn state_button(
         &self,
         is_on: bool,
-        enter: &Callback<String>,
+        on_change: &Callback<String>,
         prepare: &Callback<String>,
     ) -> Html {
         let (key, label) =
@@ -120,7 +120,7 @@ impl SettingControl<'_> {
         let approach = (!is_current).then(|| prepare.reform(move |()| is_on.to_string()));
         html! {
             <button type="button" data-testid={format!("{}-{key}", self.setting.path)} aria-label={self.lang.translate_with(Text::SettingLabelled, &[self.name, label])}
-                aria-pressed={is_current.to_string()} onclick={(!is_current).then(|| enter.reform(move |_| is_on.to_string()))}
+                aria-pressed={is_current.to_string()} onclick={(!is_current).then(|| on_change.reform(move |_| is_on.to_string()))}
                 onpointerenter={on_event(&approach)} onfocus={on_event(&approach)}>{ label }</button>
         }
     }
@@ -135,11 +135,16 @@ fn typed_text(event: &Event) -> Option<String> {
 }
 
 /// Renders a text field that reports its text when an edit ends.
-pub fn text_field(id: &str, value: String, placeholder: &str, enter: &Callback<String>) -> Html {
+pub fn text_field(
+    id: &str,
+    value: String,
+    placeholder: &str,
+    on_change: &Callback<String>,
+) -> Html {
     let read = |event: Event| typed_text(&event);
     html! {
         <DraftInput {value}>
-            <input type="text" data-testid={id.to_owned()} placeholder={placeholder.to_owned()} autocomplete="off" spellcheck="false" onchange={filter_callback(enter, read)} />
+            <input type="text" data-testid={id.to_owned()} placeholder={placeholder.to_owned()} autocomplete="off" spellcheck="false" onchange={filter_callback(on_change, read)} />
         </DraftInput>
     }
 }
@@ -151,10 +156,10 @@ pub fn select(
     options: &[(&str, &str)],
     chosen: &str,
     version: &str,
-    enter: &Callback<String>,
+    on_change: &Callback<String>,
 ) -> Html {
     html! {
-        <select data-testid={id.to_owned()} onchange={filter_callback(enter, |event: Event| browser::selected_value(&event))}>
+        <select data-testid={id.to_owned()} onchange={filter_callback(on_change, |event: Event| browser::selected_value(&event))}>
             { for options.iter().enumerate().map(|(index, (key, name))| html! {
                 <option key={format!("{version}/{chosen}/{index}")} value={(*key).to_owned()} selected={*key == chosen}>{ *name }</option>
             }) }

@@ -50,7 +50,7 @@ impl SlowLink {
         browser.set_nodelay(true)?;
         thread::spawn(move || self.forward_requests(from_browser, to_server));
         while let length @ 1.. = server.read(&mut packet)? {
-            let mut free_at = free_at.lock().expect("no holder panics");
+            let mut free_at = free_at.lock().expect("no thread panics while it holds the lock");
             // Count from the previous packet's due time, so that late wake-ups do not add up. A
             // byte is 8e-6 megabits.
             let due_at = (*free_at).max(Instant::now() - CATCH_UP_MAX)

@@ -62,7 +62,7 @@ pub async fn measure_slow_links(pages: [&str; 2]) -> Result<bool> {
     let socket = *url::Url::parse(&server.address())?
         .socket_addrs(|| None)?
         .first()
-        .context("it has an address")?;
+        .context("the server has a socket address")?;
 
     let mut all_met = true;
     for ((link, running_ms_max), path) in

@@ -66,7 +66,7 @@ workload: [{{class: work, arrivals: {{poisson: {{rate: {rate}}}}}, service: {{ex
 
 /// Returns the default scenario, extended to an hour.
 fn hour_long_scenario() -> Result<Scenario> {
-    let mut scenario = builtin::scenario("playground").context("it is built in")?;
+    let mut scenario = builtin::scenario("playground").context("the scenario is built in")?;
     scenario.until = Some(Time(3_600_000_000));
     scenario.expect.clear();
     Ok(scenario)

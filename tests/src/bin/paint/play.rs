@@ -22,7 +22,7 @@ const WATCH_TASKS: &str = "window.longestTask = 0;
 
 /// Runs the measurements and returns whether all targets are met.
 pub async fn measure_longest_tasks() -> Result<bool> {
-    let busy = builtin::scenario("playground").context("it is built in")?;
+    let busy = builtin::scenario("playground").context("the scenario is built in")?;
     let large = cost::scale_to_workers(&busy, 1_000);
     // The first election is over at this time.
     let [busy, large] = [busy, large]

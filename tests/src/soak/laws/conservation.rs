@@ -120,7 +120,7 @@ fn dead_service(RunRecord { setup, view, .. }: &RunRecord) -> Verdict {
     let script = (1..=setup.nodes).map(|node| format!("{{at: 1s, {fault}: w{node}}},")).collect();
     let until = setup.tasks.last().map_or(0.0, |task| task.arrival.floor());
     let view = Setup { script, until, ..setup.clone() }.run().view;
-    let clients = view.metrics.clients().expect("it had some");
+    let clients = view.metrics.clients().expect("the setup has clients");
     // A request only counts as stalled in the second after the one in which it began.
     let judged = setup.tasks.iter().filter(|task| task.arrival < until - 1.0).count() as f64;
     check_at_most("the success rate", clients.success, clients.answered as f64 / judged)?;

@@ -119,7 +119,7 @@ impl Tiers {
         let maps: Vec<_> = maps.collect::<Result<_, _>>().expect("overrides are maps");
         let config = parse_with_overrides(&self.text, &maps)
             .unwrap_or_else(|error| panic!("{error}\n{}", self.text));
-        let mut world = World::from_config(&config).expect("it was checked");
+        let mut world = World::from_config(&config).expect("the scenario was validated");
         assert!(world.run_with_step_limit(Time::NEVER, 5_000_000, &mut ()), "the run does not end");
         let view = world.view();
         (world, view)

@@ -38,22 +38,22 @@ impl Form<'_> {
     /// Renders a text field. `hint` is its placeholder, and also its accessible name if it has no
     /// label.
     pub(super) fn input(self, id: &str, value: String, hint: &str, edit: Box<Parse>) -> Html {
-        let enter = filter_callback(&self.edit_callback(), move |text: String| edit(&text));
-        text_field(id, value, hint, &enter)
+        let on_change = filter_callback(&self.edit_callback(), move |text: String| edit(&text));
+        text_field(id, value, hint, &on_change)
     }
 
     /// Renders a `<select>` that applies the edit of the chosen option.
     pub(super) fn select(self, id: &str, choices: &[SelectOption]) -> Html {
         let edits: Vec<_> =
             choices.iter().map(|(value, _, edit)| ((*value).to_owned(), edit.clone())).collect();
-        let enter = filter_callback(&self.edit_callback(), move |chosen: String| {
+        let on_change = filter_callback(&self.edit_callback(), move |chosen: String| {
             edits.iter().find(|(value, _)| *value == chosen)?.1.clone()
         });
         let options: Vec<_> = choices.iter().map(|(value, name, _)| (*value, *name)).collect();
         let chosen = choices.iter().find(|(.., edit)| edit.is_none()).map_or("", |choice| choice.0);
         // An edit either starts another run or shows an error banner.
         let version = format!("{}{}", self.scene.frame.run_id, self.scene.ui.banner.is_some());
-        select(id, &options, chosen, &version, &enter)
+        select(id, &options, chosen, &version, &on_change)
     }
 
     pub(super) fn button(self, label: Text, id: &'static str, edit: Edit) -> Html {

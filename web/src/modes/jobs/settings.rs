@@ -96,8 +96,8 @@ fn chooser(
     request: fn(bool) -> JobsRequest,
 ) -> Html {
     let options = [("0", scene.translate(first_option)), ("1", scene.translate(second_option))];
-    let enter = scene.emit.reform(move |key: String| Command::Jobs(request(key == "1")));
-    labelled(scene, label, select(id, &options, if is_second { "1" } else { "0" }, "", &enter))
+    let on_change = scene.emit.reform(move |key: String| Command::Jobs(request(key == "1")));
+    labelled(scene, label, select(id, &options, if is_second { "1" } else { "0" }, "", &on_change))
 }
 
 fn admission_chooser(scene: &Scene, chosen: AdmissionOrder) -> Html {
@@ -106,13 +106,13 @@ fn admission_chooser(scene: &Scene, chosen: AdmissionOrder) -> Html {
         (order.key(), scene.translate(name))
     };
     let options: Vec<_> = AdmissionOrder::ALL.iter().map(option).collect();
-    let enter = filter_callback(&scene.emit, |key: String| {
+    let on_change = filter_callback(&scene.emit, |key: String| {
         AdmissionOrder::from_key(&key).map(JobsRequest::Admission).map(Command::Jobs)
     });
     labelled(
         scene,
         Text::JobsAdmission,
-        select("jobs-admission", &options, chosen.key(), "", &enter),
+        select("jobs-admission", &options, chosen.key(), "", &on_change),
     )
 }
 

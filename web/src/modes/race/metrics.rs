@@ -216,17 +216,17 @@ fn first_verdict(
     table: &[MetricRow],
     shortfalls: &[Option<WorkCounts>],
 ) -> Option<Html> {
-    let is_ahead = |row: &MetricRow, index: usize| row.best[index] && shortfalls[index].is_none();
+    let is_winner = |row: &MetricRow, index: usize| row.best[index] && shortfalls[index].is_none();
     // A lane that leaves work unfinished may have the best value of a metric, but does not win with
     // it.
-    let has_sound_winner = |row: &MetricRow| (0..row.best.len()).any(|index| is_ahead(row, index));
+    let has_sound_winner = |row: &MetricRow| (0..row.best.len()).any(|index| is_winner(row, index));
     let decides = |row: &MetricRow| row.is_decided() && has_sound_winner(row);
     let decided =
         |(key, text)| Some((table.iter().find(|row| row.key == key && decides(row))?, text));
     let (row, text) = VERDICTS.into_iter().find_map(decided)?;
     let [min, max] = [f64::min, f64::max]
         .map(|pick| format_value(row.unit, row.ranked().reduce(pick).unwrap_or(0.0)));
-    let winners = (0..row.best.len()).filter(|index| is_ahead(row, *index));
+    let winners = (0..row.best.len()).filter(|index| is_winner(row, *index));
     Some(html! { <>{ lane_badges(winners) }{ scene.translate_with(text, &[&min, &max]) }</> })
 }
 

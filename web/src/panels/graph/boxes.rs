@@ -57,7 +57,7 @@ impl Boxes {
         let best = candidates.into_iter().map(layout).min_by(
             |(left_overflow, ..), (right_overflow, ..)| left_overflow.total_cmp(right_overflow),
         );
-        let (_, layers, cell, named) = best.expect("there are four ways");
+        let (_, layers, cell, named) = best.expect("the list of candidate layouts is not empty");
         let mut path: Vec<usize> =
             (0..vertices.len()).filter(|index| vertices[*index].critical).collect();
         path.order_by_key(|index| vertices[*index].level);
@@ -90,7 +90,7 @@ impl Boxes {
         });
         let data: String = matching.map(|(line, _)| line.path.as_str()).collect();
         html! {
-            <path class={classes!("tie", is_satisfied.then_some("met"), critical.then_some("way"))} d={data} aria-hidden="true" />
+            <path class={classes!("graph-edge", is_satisfied.then_some("met"), critical.then_some("critical"))} d={data} aria-hidden="true" />
         }
     }
 
@@ -104,7 +104,7 @@ impl Boxes {
             "vertex",
             state,
             format!("c-{}", vertex.class.0 % 8),
-            vertex.critical.then_some("way"),
+            vertex.critical.then_some("critical"),
             chosen.then_some("chosen")
         );
         let select = {

@@ -1,4 +1,4 @@
-//! Hit testing and keyboard navigation in the space-time diagram, which has a lane (row) for each
+//! Hit testing and keyboard navigation in the space-time diagram, which has a row for each
 //! participant, a dot for each event and a line for each message. An event is identified by its
 //! sequence number, `Seq`.
 
@@ -19,13 +19,13 @@ const LINE_HIT_DISTANCE: f64 = 5.0;
 /// The destination of an arrow key press.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArrowTarget {
-    /// The previous event on the same lane.
+    /// The previous event on the same row.
     Back,
-    /// The next event on the same lane.
+    /// The next event on the same row.
     Forward,
-    /// The nearest event on a lane above.
+    /// The nearest event on a row above.
     Up,
-    /// The nearest event on a lane below.
+    /// The nearest event on a row below.
     Down,
 }
 

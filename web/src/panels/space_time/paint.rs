@@ -1,4 +1,4 @@
-//! Paints the space-time diagram on its canvas, with one horizontal lane for each participant, such
+//! Paints the space-time diagram on its canvas, with one horizontal row for each participant, such
 //! as a node. The whole canvas is repainted, but only on a change such as a new time or highlighted
 //! event.
 //!
@@ -81,14 +81,14 @@ impl Canvas {
         Some(Self { context, width, height })
     }
 
-    /// Returns the height of one lane.
-    pub fn lane_height(&self, rows: &ParticipantRows) -> f64 {
+    /// Returns the height of one row.
+    pub fn row_height(&self, rows: &ParticipantRows) -> f64 {
         (self.height - AXIS_HEIGHT) / rows.participants.len().max(1) as f64
     }
 
-    /// Returns the y coordinate of the centre of lane `row`.
+    /// Returns the y coordinate of the centre of `row`.
     pub fn y(&self, rows: &ParticipantRows, row: usize) -> f64 {
-        AXIS_HEIGHT + self.lane_height(rows) * (row as f64 + 0.5)
+        AXIS_HEIGHT + self.row_height(rows) * (row as f64 + 0.5)
     }
 
     /// Returns the x coordinate of time `at`.
@@ -120,13 +120,13 @@ impl Canvas {
         self.cause_chain(colours, picture);
     }
 
-    /// Paints the time axis, the lane lines and the highlight of the selected lane.
+    /// Paints the time axis, the row lines and the highlight of the selected row.
     fn background(&self, colours: &Colours, picture: &Picture) {
         let context = &self.context;
-        let lane_height = self.lane_height(picture.rows);
+        let row_height = self.row_height(picture.rows);
         if let Some(row) = picture.selected_row {
             self.fill(&colours.accent, 0.09);
-            context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * lane_height, self.width, lane_height);
+            context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * row_height, self.width, row_height);
         }
 
         let labels = ticks::time_ticks(
@@ -172,14 +172,14 @@ impl Canvas {
             return;
         }
 
-        let lane_height = self.lane_height(picture.rows);
+        let row_height = self.row_height(picture.rows);
         let y = self.y(picture.rows, interval.row);
         let bar = |fraction: f64| {
             context.fill_rect(
                 left,
-                y - lane_height * fraction / 2.0,
+                y - row_height * fraction / 2.0,
                 (right - left).max(1.0),
-                lane_height * fraction,
+                row_height * fraction,
             )
         };
 
@@ -195,9 +195,9 @@ impl Canvas {
                 while x < right {
                     context.fill_rect(
                         x,
-                        y - lane_height * 0.39,
+                        y - row_height * 0.39,
                         3.0_f64.min(right - x),
-                        lane_height * 0.78,
+                        row_height * 0.78,
                     );
                     x += 6.0;
                 }
@@ -217,10 +217,10 @@ impl Canvas {
         }
     }
 
-    /// Shades the light cone: on each lane, everything up to the last event of the causal past and
+    /// Shades the light cone: on each row, everything up to the last event of the causal past and
     /// from the first event of the causal future.
     fn cone(&self, colours: &Colours, picture: &Picture, cone: &Cone) {
-        let lane_height = self.lane_height(picture.rows);
+        let row_height = self.row_height(picture.rows);
         let mut past = BTreeMap::new();
         let mut future = BTreeMap::new();
         let at = |seq: &Seq| picture.trace.get(*seq).map(|event| event.at);
@@ -242,7 +242,7 @@ impl Canvas {
         self.fill(&colours.accent, 0.15);
         for (row, at) in past {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
-            self.context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * lane_height, x, lane_height);
+            self.context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * row_height, x, row_height);
         }
 
         self.fill(colours.task_class(1), 0.17);
@@ -250,9 +250,9 @@ impl Canvas {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
             self.context.fill_rect(
                 x,
-                AXIS_HEIGHT + row as f64 * lane_height,
+                AXIS_HEIGHT + row as f64 * row_height,
                 self.width - x,
-                lane_height,
+                row_height,
             );
         }
     }
