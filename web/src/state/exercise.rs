@@ -337,12 +337,13 @@ impl ActiveExercise {
             Some(at) if solved || *at <= now => GoalStatus::Reached(Some(*at)),
             _ => GoalStatus::Open,
         });
-        // `broken` has the index and time of a condition to avoid that came true.
+        // The grade records only the first condition to avoid that came true, so it says nothing
+        // about the others.
         let invariants = (0..to_avoid.len()).map(|index| match grade.broken {
             Some((violated_index, at)) if violated_index == index && at <= now => {
                 GoalStatus::Missed
             }
-            _ if solved || is_finished => GoalStatus::Reached(None),
+            None if solved || is_finished => GoalStatus::Reached(None),
             _ => GoalStatus::Open,
         });
         let final_conditions = grade.end.iter().map(|&holds| {
@@ -370,6 +371,18 @@ mod tests {
             GoalStatus::Missed => 'x',
         };
         exercise.goal_statuses(Time(now * 1_000_000), is_finished).iter().map(symbol).collect()
+    }
+
+    #[test]
+    fn a_second_violated_condition_is_not_ticked() {
+        let text = "{title: Short queue, task: Keep the queue short., scenario: single-queue,
+            set: [until=60s, 'expect={}'], may: [pause], inputs_max: 1,
+            reach: [{when: queue of server >= 1, say: One waits}],
+            never: [{when: queue of server >= 5, say: Five}, {when: queue of server >= 10, say: Ten}]}";
+        let exercise = ActiveExercise::new(Assignment::parse(text).unwrap());
+
+        let paused = exercise.graded(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]").unwrap());
+        assert_eq!(goal_symbols(&paused, 60, true), "+x-");
     }
 
     #[test]
