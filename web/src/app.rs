@@ -273,13 +273,16 @@ impl Component for App {
                     Err(reason) => self.show_toast(cx, reason),
                 }
             }
-            Msg::TabHidden(hidden) => {
-                self.should_resume =
-                    hidden && self.player.is_playing() || !hidden && self.should_resume;
-                self.player.set_playing(!hidden && self.should_resume);
-                if hidden {
-                    // A hidden tab may never be shown again.
-                    self.run_autosave(cx);
+            Msg::TabHidden(true) => {
+                self.should_resume = self.player.is_playing();
+                self.player.set_playing(false);
+                // A hidden tab may never be shown again.
+                self.run_autosave(cx);
+            }
+            Msg::TabHidden(false) => {
+                // A page that was loaded in a background tab was never paused, and keeps playing.
+                if std::mem::take(&mut self.should_resume) {
+                    self.player.set_playing(true);
                 }
             }
             Msg::HashChanged if self.ui.embed.is_some() => return false,
