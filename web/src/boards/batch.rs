@@ -111,6 +111,7 @@ fn stage_progress_bar(scene: &Scene, stage: &BatchStageView, is_named: bool, hel
     let segment = |kind: &'static str, count: u32| {
         html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", format_decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
     };
+
     let mut status_parts =
         vec![scene.translate_with(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
     for (text, count) in [
@@ -122,6 +123,7 @@ fn stage_progress_bar(scene: &Scene, stage: &BatchStageView, is_named: bool, hel
             status_parts.push(scene.translate_with(text, &[&count.to_string()]));
         }
     }
+
     // The style sheet has 8 class colours, `c-0` to `c-7`.
     html! {
         <div class={format!("c-{}", class.0 % 8)} data-testid="batch-stage">

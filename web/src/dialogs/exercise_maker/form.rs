@@ -176,6 +176,7 @@ impl ExerciseMaker {
         let on_inputs_max = text_callback(cx, |draft, text| {
             draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1)
         });
+
         html! {
             <fieldset data-testid="make-may">
                 <legend>{ scene.translate(Text::MakeAllowedActions) }</legend>
