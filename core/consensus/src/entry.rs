@@ -96,7 +96,9 @@ impl<C> FromIterator<(Stamp, C)> for Batch<C> {
 impl<C: Clone> Batch<C> {
     /// Converts the batch into log entries of `term`.
     pub fn into_entries(mut self, term: Term) -> Entries<C> {
-        Arc::make_mut(&mut self.0).iter_mut().for_each(|entry| entry.term = term);
+        for entry in Arc::make_mut(&mut self.0).iter_mut() {
+            entry.term = term;
+        }
         Entries::shared(self.0, Some(term))
     }
 }

@@ -149,7 +149,7 @@ impl<C: Value, S: Value> LogExecutor<C, S> {
     /// Returns the entries after `index`, with the checkpoint if some of them have been compacted.
     pub fn suffix_after(&self, index: Index) -> Box<Suffix<C, S>> {
         let previous = index.clamp(self.log().base_index(), self.last_index());
-        let checkpoint = self.journal.checkpoint.clone().filter(|_| index < previous);
+        let checkpoint = if index < previous { self.journal.checkpoint.clone() } else { None };
         Box::new(Suffix {
             checkpoint,
             previous,
@@ -209,10 +209,11 @@ impl<C: Value, S: Value> LogExecutor<C, S> {
     /// Replaces the log up to the applied entry at `index` with the snapshot `state`, and returns
     /// the edit to persist. Returns `None` if that entry is already compacted or not yet applied.
     pub fn compact(&mut self, index: Index, state: S) -> Option<Edit<C, S>> {
-        let term = self
-            .log()
-            .term_at(index)
-            .filter(|_| index > self.log().base_index() && index <= self.commit)?;
+        if index <= self.log().base_index() || index > self.commit {
+            return None;
+        }
+
+        let term = self.log().term_at(index)?;
         let edit = Edit::Compact(Checkpoint { index, term, state });
         self.journal.edit(edit.clone());
         Some(edit)

@@ -103,6 +103,7 @@ impl Protocols for Consensus {
                 is_shared(key) || policy.key() == other.key() && *key != MISTAKE_PARAM_KEY
             })
             .collect();
+
         // `patience` is the range of times for which a replica waits for a silent leader.
         if let Some([min, max]) =
             other.build().params().map(|params| params.patience().map(Value::Duration))
@@ -114,6 +115,7 @@ impl Protocols for Consensus {
                 ("election_timeout_max", max),
             ]);
         }
+
         for (key, value) in shared {
             if policy.params().any(|(param, current)| {
                 param.key == key && param.is_default(current) && param.kind.allows(&value)

@@ -167,11 +167,13 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             waiting_reads: Vec::new(),
             leadership: Leadership::default(),
         };
+
         // Only the snapshot is known to be committed after a restart.
         if let Some(snapshot) = &raft.storage.snapshot {
             out.restore(snapshot.last_included_index, snapshot.state.clone());
         }
         raft.become_follower(raft.storage.current_term, None, FollowReason::Started, out);
+
         // A replica that granted a lease may have forgotten it in the crash, so it waits before it
         // votes.
         if raft.params.reads == Reads::Lease && raft.storage.current_term > Term(0) {
@@ -184,6 +186,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         if message.term() != self.storage.current_term && !self.check_term(from, &message, out) {
             return self.on_stale_message(from, message, out);
         }
+
         match message {
             Message::AppendEntries {
                 prev_log_index,
@@ -386,7 +389,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.storage.current_term = current_term;
         self.storage.voted_for = voted_for;
         // Each of `rules` can be switched off to show what breaks without it.
-        let voted_for = voted_for.filter(|_| self.params.rules.vote_persisted);
+        let voted_for = if self.params.rules.vote_persisted { voted_for } else { None };
         out.persist(Write::Vote { current_term, voted_for });
     }
 

@@ -88,6 +88,7 @@ pub(super) trait Serve: Protocol {
                 Response::NotLeader { id, leader }
             }
         };
+
         let entries = match request {
             Request::Propose(proposal) => {
                 out.respond(answer(proposal.id, index));
@@ -98,9 +99,9 @@ pub(super) trait Serve: Protocol {
                 })
             }
             Request::ProposeAll(proposals) => {
-                proposals.iter().enumerate().for_each(|(offset, proposal)| {
-                    out.respond(answer(proposal.id, index.plus(offset)))
-                });
+                for (offset, proposal) in proposals.iter().enumerate() {
+                    out.respond(answer(proposal.id, index.plus(offset)));
+                }
                 proposals
                     .into_iter()
                     .map(|proposal| (proposal.stamp, proposal.command))
@@ -120,6 +121,7 @@ pub(super) trait Serve: Protocol {
             Request::Campaign if is_leader => return,
             Request::Campaign => return self.campaign(out),
         };
+
         if is_leader && !entries.is_empty() {
             self.replicate(entries, out);
         }

@@ -111,13 +111,12 @@ impl<R> Sessions<R> {
         if self.is_open(id) {
             return None;
         }
-        let full = self.open.len() >= self.capacity;
-        let evicted = self
-            .open
-            .iter()
-            .min_by_key(|(_, session)| session.last_used)
-            .map(|(id, _)| id)
-            .filter(|_| full);
+
+        let evicted = if self.open.len() >= self.capacity {
+            self.open.iter().min_by_key(|(_, session)| session.last_used).map(|(id, _)| id)
+        } else {
+            None
+        };
         if let Some(evicted) = evicted {
             self.open.remove(evicted);
         }

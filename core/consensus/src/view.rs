@@ -128,6 +128,7 @@ impl ReplicaView {
         let Status { role, term, leader, commit, base, last } = replica.status();
         let shown = last.0.saturating_sub(VIEW_LOG_TERMS_MAX as u64).max(base.0) + 1..=last.0;
         let term_at = |index| replica.term_at(index).unwrap_or_default();
+
         Self {
             id: group.id,
             role,

@@ -151,6 +151,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             |epoch| self.is_leading() && self.followers.has_epoch && epoch == self.accepted_epoch;
         let follows_in =
             |epoch| follows && self.phase == Phase::Broadcast && epoch == self.current_epoch;
+
         match message {
             Message::Vote { round, vote } => self.on_vote(from, round, vote, out),
             Message::Leading if self.phase == Phase::Election => self.follow(from, out),

@@ -35,6 +35,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
             out.send(from, Message::Nack { ballot, promised });
             return false;
         }
+
+        // The promise has to survive a crash, since the proposer relies on this acceptor refusing
+        // every lower ballot.
         out.record_reason(Why::Promised { ballot, proposer: from });
         self.persist(Write::Promise(ballot), out);
         self.step_down(out);
@@ -59,6 +62,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         if !self.admit_ballot(from, ballot, out) {
             return;
         }
+
+        // Compacted instances cannot be reported, so the checkpoint stands for them. Without it,
+        // the proposer would take them for holes.
         let accepted = self
             .state
             .instances_from(first)
@@ -94,10 +100,14 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         if !ignores_promise && !self.admit_ballot(from, ballot, out) {
             return;
         }
+
         self.leader = Some(from);
         let last = first.plus(entries.len()).previous();
         self.accept(ballot, first, entries, out);
         out.send_with(from, || Message::Accepted { ballot, first, last });
+
+        // The leader's commit index vouches only for the values of its own ballot. A value accepted
+        // in an older ballot may differ from the chosen one.
         let mut index = self.commit.next();
         while index <= commit
             && let Some(last) = self.mark_chosen(index, commit, ballot)

@@ -134,10 +134,9 @@ impl<C: Value, S: Value> Storage<C, S> {
         if first > self.last_index() && !entries.is_empty() {
             return self.runs.push(Run::new(ballot, first, entries));
         }
-        entries
-            .iter()
-            .enumerate()
-            .for_each(|(offset, entry)| self.accept_one(ballot, first.plus(offset), entry));
+        for (offset, entry) in entries.iter().enumerate() {
+            self.accept_one(ballot, first.plus(offset), entry);
+        }
     }
 
     /// Accepts `entry` at `index`. A value known to be chosen is kept, because a ballot with
@@ -263,22 +262,24 @@ mod tests {
             let entry = |index| Entry { term: Term(step + index), payload: Payload::Noop };
             let ballot = Ballot(Term(step));
             let range = first.0..=last.0;
+
             if step % 40 == 0 {
                 let compact = Write::Compact(Checkpoint { index: first, term: Term(1), state: () });
                 batched.write(compact.clone());
                 single.write(compact);
             } else if step % 2 == 0 {
                 batched.accept(ballot, first, range.clone().map(entry).collect());
-                range.for_each(|index| {
-                    single.accept(ballot, Index(index), Entries::one(entry(index)))
-                });
+                for index in range {
+                    single.accept(ballot, Index(index), Entries::one(entry(index)));
+                }
             } else if let Some(run) = batched.run_mut(first, last) {
                 run.chosen = true;
                 let end = run.last.min(last);
-                (first.0..=end.0)
-                    .map(Index)
-                    .for_each(|index| single.run_mut(index, index).unwrap().chosen = true);
+                for index in (first.0..=end.0).map(Index) {
+                    single.run_mut(index, index).unwrap().chosen = true;
+                }
             }
+
             assert_eq!(batched, single, "step {step}");
             assert_eq!(
                 batched.values(first.next(), last),

@@ -34,10 +34,12 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
         let first = self.commit.next();
         out.record_reason(Why::Prepared { ballot, first });
         self.persist(Write::Promise(ballot), out);
+
         self.role = Role::Candidate;
         self.leader = None;
         self.promises = self.group.only_self();
         self.reported_values.clear();
+
         // `Timer::Failure` is the election timeout.
         self.params.common.set_timeout(Timer::Failure, out);
         out.send_all(self.group.others(), || Message::Prepare { ballot, first });
@@ -45,8 +47,8 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
     }
 
     fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
-        if let Some(term) =
-            self.entry(index).map(|entry| entry.term).filter(|_| index <= self.commit)
+        if index <= self.commit
+            && let Some(&Entry { term, .. }) = self.entry(index)
         {
             out.record_reason(Why::Compacted { instance: index });
             self.persist(Write::Compact(Checkpoint { index, term, state }), out);
@@ -82,6 +84,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         if !self.group.is_majority(self.promises) {
             return;
         }
+
         let ballot = self.state.promised;
         out.record_reason(Why::Leads { ballot, promises: self.promises });
         self.role = Role::Leader;
@@ -89,6 +92,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         self.last_sent = self.commit;
         out.cancel_timer(Timer::Failure);
         self.on_heartbeat(out);
+
         self.recover(out);
         self.commit_waiters.announce_leadership_after(ballot.0, self.state.last_index());
         self.commit_waiters.advance(self.commit, out);
@@ -98,7 +102,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Accepts in each open instance the value of the highest ballot that was reported, or else a
     /// no-op.
     fn recover(&mut self, out: &mut Outbox<Self>) {
-        // A `mistake` is a bug that is switched on for teaching.
+        // A value that may have been chosen is known to some acceptor of every majority, and every
+        // higher ballot has proposed it again. So only the highest ballot's value is safe.
         let adopts_reported_values = self.params.mistake != Some(Mistake::NoAdoption);
         for (index, ballot, entry) in std::mem::take(&mut self.reported_values) {
             if self.state.get(index).is_none_or(|local| {
@@ -107,6 +112,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
                 self.state.accept(ballot, index, Entries::one(entry));
             }
         }
+
+        // Nothing was chosen in an instance without a report. A no-op fills that hole, which would
+        // otherwise keep all later commands from being applied.
         let ballot = self.state.promised;
         let mut values = 0;
         let mut holes = 0;
@@ -119,6 +127,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
             *count += 1;
             self.accept(ballot, index, Entries::one(entry), out);
         }
+
         if values > 0 {
             out.record_reason(Why::Adopted { values });
         }
@@ -191,6 +200,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         if self.role != Role::Leader || ballot != self.state.promised || last <= self.commit {
             return;
         }
+
         let mut index = first;
         let mut chosen = None;
         while index <= last {
@@ -200,11 +210,14 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
                 if run.ballot == ballot && !run.chosen {
                     run.acceptors = run.acceptors.with(from);
                     run.chosen = self.group.is_majority(run.acceptors.with(self.group.id));
-                    chosen = run.chosen.then_some(index).or(chosen);
+                    if run.chosen {
+                        chosen = Some(index);
+                    }
                 }
             }
             index = index.next();
         }
+
         let Some(instance) = chosen else { return };
         if !self.apply_chosen(out) {
             return out.record_reason(Why::ChosenAhead { instance, open: self.commit.next() });

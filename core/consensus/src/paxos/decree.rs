@@ -229,13 +229,11 @@ impl<V: Clone> Decree<V> {
         accepted: Option<(Ballot, V)>,
         steps: &mut Vec<Step<V>>,
     ) {
-        let Some(attempt) = self
-            .attempt
-            .as_mut()
-            .filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_none())
-        else {
+        let Some(attempt) = &mut self.attempt else { return };
+        if attempt.ballot != ballot || attempt.proposed.is_some() {
             return;
-        };
+        }
+
         attempt.answers = attempt.answers.with(from);
         let is_higher = accepted.as_ref().map(|(accepted_ballot, _)| *accepted_ballot)
             > attempt.highest.as_ref().map(|(accepted_ballot, _)| *accepted_ballot);
@@ -245,9 +243,16 @@ impl<V: Clone> Decree<V> {
         if !self.group.is_majority(attempt.answers) {
             return;
         }
-        let adopted = attempt.highest.take().filter(|_| self.mistake != Some(Mistake::OwnValue));
-        steps.extend(adopted.as_ref().map(|&(ballot, _)| Step::Note(Why::Adopted { ballot })));
-        let value = adopted.map_or_else(|| attempt.preferred_value.clone(), |(_, value)| value);
+
+        // Any two majorities share an acceptor. So if a value was chosen in a lower ballot, it is
+        // the value of the highest ballot that the promises report.
+        let value = match attempt.highest.take() {
+            Some((ballot, value)) if self.mistake != Some(Mistake::OwnValue) => {
+                steps.push(Step::Note(Why::Adopted { ballot }));
+                value
+            }
+            _ => attempt.preferred_value.clone(),
+        };
         attempt.proposed = Some(value.clone());
         attempt.answers = ReplicaSet::EMPTY;
         self.broadcast(Synod::Accept { ballot, value }, steps);
@@ -262,7 +267,9 @@ impl<V: Clone> Decree<V> {
             return;
         };
         attempt.answers = attempt.answers.with(from);
-        if let Some(value) = attempt.proposed.take_if(|_| self.group.is_majority(attempt.answers)) {
+        if self.group.is_majority(attempt.answers)
+            && let Some(value) = attempt.proposed.take()
+        {
             steps.push(Step::Note(Why::Chosen { ballot, acceptors: attempt.answers }));
             self.broadcast(Synod::Chosen { value }, steps);
         }

@@ -74,15 +74,18 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     /// Adopts `view` if it is newer than the current one.
     pub(super) fn enter_view(&mut self, view: View, out: &mut Outbox<Self>) {
-        let Some(primary) = view.primary.filter(|_| view.number > self.durable.view.number) else {
+        let Some(primary) = view.primary else { return };
+        if view.number <= self.durable.view.number {
             return;
-        };
+        }
+
         self.durable.view = view;
         self.serving = false;
         self.synced = ReplicaSet::EMPTY;
         self.acks = Acks::default();
         out.persist((self.durable, None));
         self.commit_waiters.cancel_all(out);
+
         if self.is_primary() {
             out.record_reason(Why::Syncs { view: view.number });
             self.resend(out);

@@ -56,6 +56,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             self.send_state(view.backups.difference(self.synced), out);
             return self.count_synced(out);
         }
+
         // `resend_up_to` is where the log ended at the previous resend. Later entries may still be
         // in flight.
         let is_idle = self.resend_up_to == last;
@@ -76,6 +77,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
                 );
             }
         }
+
         self.resend_up_to = last;
         if is_idle {
             self.announced_commit = commit;
@@ -168,14 +170,14 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// Commits the entries that every backup has acknowledged.
     pub(super) fn count_acks(&mut self, out: &mut Outbox<Self>) {
         // With the injected bug `AnswerFirst`, the primary commits without waiting for any backup.
-        let awaited = self
-            .durable
-            .view
-            .backups
-            .iter()
-            .filter(|_| self.params.mistake != Some(Mistake::AnswerFirst));
-        let index =
-            awaited.map(|backup| self.acks.get(backup)).fold(self.log.last_index(), Index::min);
+        let mut index = self.log.last_index();
+        if self.params.mistake != Some(Mistake::AnswerFirst) {
+            // Any backup may become the next primary, so a majority of them is not enough.
+            for backup in self.durable.view.backups.iter() {
+                index = index.min(self.acks.get(backup));
+            }
+        }
+
         if self.log.commit_up_to(index, out) {
             out.record_reason(Why::Replicated { index });
         }

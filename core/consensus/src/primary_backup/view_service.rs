@@ -66,6 +66,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         if is_first {
             self.change_view(from, ReplicaSet::EMPTY, out);
         }
+
         let view = self.durable.view;
         let is_joining = self.service.is_joining(from, synced_view, ping);
         // In an acknowledged view every member had the state, so a member that reports none has
@@ -80,6 +81,9 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             self.service.alive = self.service.alive.with(from);
             out.set_timer(Timer::Silent(from), self.params.lease, self.params.lease);
         }
+
+        // A primary that has lost its state gets no lease, so that it cannot serve from an empty
+        // log.
         let lease = view.primary == Some(from) && (is_first || synced_view > Term(0));
         if lease {
             self.grant_lease(out);
@@ -107,6 +111,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     pub(super) fn on_tick(&mut self, out: &mut Outbox<Self>) {
         out.set_timer(Timer::Tick, self.params.ping_interval(), self.params.ping_interval());
+
         let view = self.durable.view;
         let alive = self.service.alive;
         let live_backups = view.backups.intersection(alive);
@@ -115,9 +120,11 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         // A primary cannot acknowledge a view with a dead backup. It has the state, so it can
         // safely get other backups.
         let drops_backup = self.service.leased && live_backups != view.backups;
-        let Some(primary) = primary.filter(|_| self.can_change_view() || drops_backup) else {
+        let Some(primary) = primary else { return };
+        if !self.can_change_view() && !drops_backup {
             return;
-        };
+        }
+
         let remaining_backups = live_backups.without(primary);
         let vacancies = usize::from(self.params.backups).saturating_sub(remaining_backups.len());
         let backups = remaining_backups

@@ -35,7 +35,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.role == Role::Leader {
             return out.record_reason(Why::Ignored { from: Some(from), term, timer: None });
         }
+
+        // Even an append that is rejected shows that the leader is alive.
         self.follow(from, out);
+
         let outcome = match self.store(from, previous, entries, out) {
             Ok(match_index) => {
                 // Each rule holds unless it is switched off as a deliberate bug. These two limit
@@ -63,6 +66,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 Appended::Rejected { prev_log_index, hint }
             }
         };
+
         out.send_with(from, || Message::AppendEntriesReply { term, round, outcome });
     }
 
@@ -71,8 +75,10 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// index if anything was removed.
     #[cold]
     fn truncate_after(&mut self, index: Index, out: &mut RaftOutbox<C, S>) -> Option<Index> {
-        let end = Some(index.max(self.commit_index))
-            .filter(|end| *end < self.storage.log.last_index())?;
+        let end = index.max(self.commit_index);
+        if end >= self.storage.log.last_index() {
+            return None;
+        }
         self.persist_entries(end, Entries::empty(), out);
         Some(end)
     }
@@ -81,8 +87,11 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// at `previous`. Returns `None` if fast backtracking is disabled or that entry's term is no
     /// longer known.
     fn conflict_hint(&self, previous: LastEntry) -> Option<(Index, Term)> {
+        if !self.params.fast_backtracking {
+            return None;
+        }
         let index = self.storage.log.conflict_by_term(previous.index, previous.term);
-        let term = self.storage.log.term_at(index).filter(|_| self.params.fast_backtracking)?;
+        let term = self.storage.log.term_at(index)?;
         Some((index, term))
     }
 
@@ -97,6 +106,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) -> Result<Index, AppendRule> {
         let log = &self.storage.log;
         let prev_log_index = previous.index;
+
         // Fast path: the entries usually follow the last entry directly, which needs no search.
         if previous == self.last_entry() {
             let match_index = previous.index.plus(entries.len());
@@ -111,12 +121,16 @@ impl<C: Value, S: Value> Raft<C, S> {
             });
             return Ok(match_index);
         }
+
         // Compacted entries are committed, so they match the leader's log.
         let base = log.base_index();
         if previous.index < base {
             entries.advance(usize::try_from(base.since(previous.index)).unwrap_or(usize::MAX));
             previous = LastEntry { term: log.term_at(base).unwrap_or_default(), index: base };
         }
+
+        // One comparison is enough: two logs with the same term at an index are identical up to
+        // that index (the Log Matching property, section 5.3).
         match log.term_at(previous.index) {
             _ if !self.params.rules.consistency_check => {
                 previous.index = previous.index.min(log.last_index())
@@ -125,6 +139,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             Some(term) if term != previous.term => return Err(AppendRule::TermDiffers),
             Some(_) => {}
         }
+
         let match_index = previous.index.plus(entries.len());
         let first = previous.index.next();
         // A delayed append may end before the log does, so only a conflict truncates (figure 2,
@@ -137,6 +152,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 .position(|(index, entry)| !log.matches(Index(index), entry.term))
                 .unwrap_or(entries.len())
         };
+
         let mut truncated_after = None;
         if matching_count < entries.len() {
             let previous = previous.index.plus(matching_count);
@@ -146,6 +162,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         } else if !self.params.rules.only_conflicts_cut {
             truncated_after = self.truncate_after(match_index, out);
         }
+
         out.record_reason(Why::AppendAccepted {
             leader: from,
             prev_log_index,

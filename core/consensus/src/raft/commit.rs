@@ -39,6 +39,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             voters.filter(|peer| peer.match_index >= index).count()
                 + usize::from(members.voters.contains(self.id))
         };
+
         if members.is_joint() {
             self.advance_commit(out)
         } else if replica_count_at(index) == needed {
@@ -55,6 +56,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if index <= self.commit_index {
             return;
         }
+
         let term = self.storage.current_term;
         let entry_term = self.storage.log.term_at(index).unwrap_or_default();
         if entry_term != term && self.params.rules.own_term_commit {
@@ -64,6 +66,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 term,
             });
         }
+
         out.record_reason(Why::CommitAdvanced { from: self.commit_index, to: index, term });
         self.commit(index, out);
         if self.role == Role::Leader {
@@ -79,12 +82,14 @@ impl<C: Value, S: Value> Raft<C, S> {
     fn commit(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let previous_commit = std::mem::replace(&mut self.commit_index, index);
         self.apply(index.min(self.storage.log.last_index()), out);
+
         // An entry of this term follows everything that earlier leaders may have committed (section
         // 8).
         if self.role == Role::Leader && !self.leadership.is_ready && self.committed_in_term() {
             self.leadership.is_ready = true;
             out.announce_leadership(self.storage.current_term);
         }
+
         self.answer_waiting_reads(out);
         self.ask_for_snapshot(out);
         if self.membership_index > previous_commit || self.membership.is_joint() {

@@ -170,10 +170,12 @@ impl<C: Value, S: Value> Raft<C, S> {
         let is_undecided = !pre_vote && self.leader.is_none() && self.storage.voted_for.is_none();
         let would_depose = term > local_term || term == local_term && is_undecided;
         let sticky = self.leader_alive() && campaign != Campaign::Transfer && would_depose;
+
         // The term of a candidate that disturbs a live leader is ignored too.
         if term > local_term && !pre_vote && !sticky {
             self.adopt_candidate_term(term, last, out);
         }
+
         let (granted, rule) = if sticky {
             (false, VoteRule::LeaderAlive)
         } else {
@@ -190,12 +192,16 @@ impl<C: Value, S: Value> Raft<C, S> {
             candidate_last: last,
             own_last: self.last_entry(),
         });
+
+        // A vote is persisted, or a restarted replica could vote twice in a term and elect two
+        // leaders. A pre-vote promises nothing, so it changes no state.
         if granted && !pre_vote {
             if self.storage.voted_for != Some(from) {
                 self.persist_vote(term, Some(from), out);
             }
             self.set_election_timer(out);
         }
+
         // A granted pre-vote carries the requested term. All other replies carry the voter's term.
         let term = if granted && pre_vote { term } else { self.storage.current_term };
         out.send(from, Message::RequestVoteReply { term, granted, pre_vote });
@@ -330,6 +336,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             granted: self.votes_granted.len() as u8,
             voters: self.membership.voters.union(self.membership.outgoing).len() as u8,
         });
+
         self.role = Role::Leader;
         self.leader = Some(self.id);
         self.votes_granted = ReplicaSet::EMPTY;
@@ -343,6 +350,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.leadership.gave_up_lease = false;
         self.leadership.is_ready = false;
         self.sync_peers(self.storage.log.last_index());
+
         out.cancel_timer(Timer::Election);
         out.set_timer(Timer::Heartbeat, self.params.heartbeat, self.params.heartbeat);
         out.set_timer(
@@ -350,6 +358,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             self.params.election_timeout_max,
             self.params.election_timeout_max,
         );
+
         self.begin_heartbeat_round(out);
         self.append_as_leader(Entries::one(Entry { term, payload: Payload::Noop }), out);
     }

@@ -46,6 +46,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.leadership.transfer.is_some() {
             return Err(Refusal::Transferring);
         }
+        // Only the quorums of consecutive configurations are sure to overlap.
         if self.membership_index > self.commit_index || self.membership.is_joint() {
             return Err(Refusal::ChangeInProgress);
         }
@@ -55,6 +56,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if !self.committed_in_term() && self.params.rules.change_after_commit {
             return Err(Refusal::NothingCommittedInTerm);
         }
+
         let Membership { voters, learners, .. } = self.membership;
         let mut next = self.membership;
         match change {
@@ -79,6 +81,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 }
             }
         }
+
         if next.voters.is_empty() {
             Err(Refusal::NoVoters)
         } else if next == self.membership {

@@ -99,6 +99,7 @@ fn build_config(values: &Values) -> ControlPlaneConfig {
     let rules = Rules::from_values(values.by_key(PARAMS));
     let values = values.by_key(PARAMS);
     let number = |key| values.integer(key) as u64;
+
     // A transfer times out after an election timeout (dissertation section 3.10). Shared URLs
     // encode default values too, so the old default remains as the sentinel for "not set".
     let transfer_timeout = match values.duration("transfer_timeout") {
@@ -107,6 +108,7 @@ fn build_config(values: &Values) -> ControlPlaneConfig {
         }
         set => set,
     };
+
     let params = Params {
         election_timeout_min: values.duration("election_timeout_min"),
         election_timeout_max: values.duration("election_timeout_max"),
@@ -128,6 +130,7 @@ fn build_config(values: &Values) -> ControlPlaneConfig {
         transfer_timeout,
         rules,
     };
+
     let sessions = u32::try_from(number("sessions")).unwrap_or(u32::MAX);
     ControlPlaneConfig::Replicas {
         nodes: number("nodes") as u8,
@@ -145,6 +148,7 @@ impl ProtocolParams for Params {
             ..CommonParams::default()
         }
         .check()?;
+
         let min = self.election_timeout_min;
         // Each heartbeat begins a lease of its own.
         if self.reads == Reads::Lease
@@ -196,7 +200,7 @@ mod tests {
 
     #[test]
     fn table_defaults_match_params_default() {
-        let config = *ControlPolicy::new("raft").expect("it is in the table").build();
+        let config = *ControlPolicy::new("raft").expect("the key is in the table").build();
         let params = Params::default();
         let params = AnyParams::Raft(params);
         assert_eq!(

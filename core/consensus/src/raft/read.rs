@@ -200,6 +200,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         if round <= self.leadership.confirmed_round {
             return;
         }
+
+        // A quorum still followed this leader after these reads arrived, so no later leader had
+        // committed anything by then (section 8).
         self.leadership.confirmed_round = round;
         while let Some(pending) =
             self.leadership.reads.pending.pop_front_if(|pending| pending.round <= round)

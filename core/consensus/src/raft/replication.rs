@@ -184,6 +184,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         {
             return false;
         }
+
         for peer in &mut self.leadership.peers {
             peer.next_index = previous.index.plus(entries.len()).next();
             out.send_with(peer.id, || Message::AppendEntries {
@@ -206,6 +207,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             if peer.next_index > last {
                 return;
             }
+
             let in_flight = peer.next_index.previous().since(peer.match_index);
             let window = match peer.progress {
                 Progress::Snapshot { .. } | Progress::Probe { sent: true } => return,
@@ -218,10 +220,12 @@ impl<C: Value, S: Value> Raft<C, S> {
             if window == 0 {
                 return;
             }
+
             // The entries up to the base index have been compacted into the snapshot.
             if peer.next_index <= self.storage.log.base_index() {
                 return self.send_snapshot(peer_index, out);
             }
+
             let count = window.min(u64::from(self.params.append_entries_max.max(1))) as usize;
             let entries = self.storage.log.entries(peer.next_index, count);
             let previous = peer.next_index.previous();
@@ -241,7 +245,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         out: &mut RaftOutbox<C, S>,
     ) {
         let prev_log_term =
-            self.storage.log.term_at(previous).expect("what is sent follows an entry of the log");
+            self.storage.log.term_at(previous).expect("the previous entry's term is known");
         out.send_with(self.leadership.peers[peer_index].id, || Message::AppendEntries {
             term: self.storage.current_term,
             prev_log_index: previous,
@@ -371,6 +375,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             peer.matched_round = self.leadership.heartbeat_round;
         }
         peer.next_index = peer.next_index.max(peer.match_index.next());
+
         match peer.progress {
             Progress::Probe { .. } if round >= peer.backtrack_round => {
                 // The probe succeeded: the logs match up to `match_index`, whatever was guessed
@@ -383,10 +388,13 @@ impl<C: Value, S: Value> Raft<C, S> {
             }
             _ => {}
         }
+
         // An index that is already committed cannot advance the commit index.
         if has_advanced && match_index > self.commit_index {
             self.advance_commit_after_match(match_index, out);
         }
+
+        // The commit may have completed a membership change that removes the leader or a peer.
         if self.role == Role::Leader && peer_index < self.leadership.peers.len() {
             if self.leadership.transfer.is_some() {
                 self.advance_transfer(peer_index, out);
@@ -417,11 +425,13 @@ impl<C: Value, S: Value> Raft<C, S> {
         let base = self.storage.log.base_index();
         let needs_snapshot = hint.is_some_and(|(index, _)| index < base);
         let peer = &mut self.leadership.peers[peer_index];
+
         // The peer refuses an append that was sent after it had acknowledged the previous entry, so
         // its disk has lost that entry.
         if prev_log_index <= peer.match_index && round > peer.matched_round {
             peer.match_index = Index::ZERO;
         }
+
         let is_obsolete = match peer.progress {
             Progress::Snapshot { .. } => true,
             // The acknowledgement may have overtaken this refusal.
@@ -433,6 +443,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             let term = self.storage.current_term;
             return out.record_reason(Why::Ignored { from: Some(peer.id), term, timer: None });
         }
+
         let possible_match = match (hint, peer.progress) {
             (Some((index, term)), _) => {
                 self.storage.log.conflict_by_term(index, term).min(prev_log_index.previous())
@@ -442,6 +453,8 @@ impl<C: Value, S: Value> Raft<C, S> {
             (None, Progress::Replicate) if peer.match_index > Index::ZERO => peer.match_index,
             (None, _) => prev_log_index.previous(),
         };
+
+        // A new round separates the replies to the probe from those to earlier appends.
         self.begin_heartbeat_round(out);
         let since_round = self.leadership.heartbeat_round;
         let peer = &mut self.leadership.peers[peer_index];
@@ -450,6 +463,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         peer.next_index = possible_match.max(peer.match_index).next();
         peer.progress = Progress::Probe { sent: false };
         out.record_reason(Why::SteppedBack { peer: peer.id, from, to: peer.next_index });
+
         match peer.next_index {
             next if next > base && needs_snapshot => self.send_snapshot(peer_index, out),
             next if next > self.storage.log.last_index() => self.send_heartbeat(peer_index, out),

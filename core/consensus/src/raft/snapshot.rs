@@ -43,10 +43,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         bytes: u64,
         out: &mut RaftOutbox<C, S>,
     ) {
-        let term = self.storage.log.term_at(index).filter(|_| index <= self.last_applied);
-        let Some(last_included_term) = term.filter(|_| index > self.snapshot_index()) else {
+        if index > self.last_applied || index <= self.snapshot_index() {
             return;
-        };
+        }
+        let Some(last_included_term) = self.storage.log.term_at(index) else { return };
+
         let membership = self.storage.membership_at(index, self.initial_membership);
         let snapshot =
             Snapshot { last_included_index: index, last_included_term, membership, state, bytes };
@@ -86,12 +87,10 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Sends the next snapshot chunk that a peer lacks. Until it is acknowledged, the chunk also
     /// serves as the heartbeat.
     pub(super) fn send_snapshot(&mut self, peer_index: usize, out: &mut RaftOutbox<C, S>) {
-        let snapshot = self
-            .storage
-            .snapshot
-            .as_ref()
-            .expect("a log is cut only where a snapshot has what was cut");
+        let snapshot = self.storage.snapshot.as_ref().expect("a compacted log has a snapshot");
         let Snapshot { last_included_index, last_included_term, membership, bytes, .. } = *snapshot;
+
+        // If the leader has taken a newer snapshot meanwhile, the transfer starts again.
         let peer = &mut self.leadership.peers[peer_index];
         let offset = match peer.progress {
             Progress::Snapshot { index, received } if index == last_included_index => {
@@ -100,6 +99,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             _ => 0,
         };
         peer.progress = Progress::Snapshot { index: last_included_index, received: offset };
+
         let length = (bytes - offset).min(self.params.snapshot_chunk_bytes.max(1));
         let done = offset + length == bytes;
         out.record_reason(Why::SnapshotSent { peer: peer.id, last_included_index, offset, length });
@@ -171,6 +171,9 @@ impl<C: Value, S: Value> Raft<C, S> {
             return out.record_reason(Why::Ignored { from: Some(from), term, timer: None });
         }
         self.follow(from, out);
+
+        // A snapshot that ends within the committed entries has nothing new, and could roll the
+        // state machine back. It is acknowledged, so that the leader returns to appending.
         let mut received = 0;
         let mut installed = index <= self.commit_index;
         if installed {
@@ -190,6 +193,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 installed = true;
             }
         }
+
         let reply = Message::InstallSnapshotReply {
             term,
             last_included_index: index,

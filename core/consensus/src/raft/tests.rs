@@ -22,9 +22,9 @@ fn entries(terms: &[u64]) -> Entries<u32> {
 /// Builds a log by appending one entry at a time, as single proposals do.
 fn log(terms: &[u64]) -> Log<u32> {
     let mut log = Log::default();
-    terms.iter().for_each(|term| {
+    for term in terms {
         log.append(log.last_index(), Entries::one(entry(*term)));
-    });
+    }
     log
 }
 
@@ -197,6 +197,7 @@ fn probes(
     let mut follower = server(1, follower_log, PresetRole::Follower { leader: None }, params);
     let mut out = Outbox::default();
     let mut probes = Vec::new();
+
     leader.on_timer(Timer::Heartbeat, &mut out);
     while let Some(append) = take_first_message(&mut out) {
         let Message::AppendEntries { prev_log_index, .. } = append else {
@@ -215,6 +216,7 @@ fn probes(
             Appended::Accepted { .. } | Appended::Stale => (prev_log_index.0, None),
         });
     }
+
     assert_eq!(terms(&follower.storage().log)[..leader_log.len()], *leader_log);
     probes
 }
@@ -242,6 +244,7 @@ fn replicate_three_proposals(mut out: Outbox<Server>) -> (Server, Server, Vec<St
     ];
     let mut transcript = Vec::new();
     let mut other_effects = 0;
+
     for number in 0..3 {
         let proposal = Proposal { id: RequestId(number), stamp: Stamp::default(), command: 7 };
         servers[0].on_request(Request::Propose(proposal), &mut out);
@@ -261,6 +264,7 @@ fn replicate_three_proposals(mut out: Outbox<Server>) -> (Server, Server, Vec<St
             from = 1 - from;
         }
     }
+
     let [leader, follower] = servers;
     (leader, follower, transcript, other_effects)
 }

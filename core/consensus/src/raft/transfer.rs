@@ -22,14 +22,19 @@ impl<C: Value, S: Value> Raft<C, S> {
             return out.respond(Response::NotLeader { id, leader: self.leader });
         }
         let peer_index = self.leadership.peers.iter().position(|peer| peer.id == to);
-        let Some(peer_index) = peer_index.filter(|_| self.membership.voters.contains(to)) else {
-            out.record_reason(Why::Transfer { to, step: TransferStep::Refused });
-            return out.respond(Response::Refused { id, reason: Refusal::NotAVoter });
+        let peer_index = match peer_index {
+            Some(index) if self.membership.voters.contains(to) => index,
+            _ => {
+                out.record_reason(Why::Transfer { to, step: TransferStep::Refused });
+                return out.respond(Response::Refused { id, reason: Refusal::NotAVoter });
+            }
         };
+
         out.respond(Response::Transferring { id });
         if self.leadership.transfer.is_some_and(|transfer| transfer.to == to) {
             return;
         }
+
         self.leadership.transfer = Some(Transfer { to, sent_timeout_now: false });
         out.set_timer(Timer::Transfer, self.params.transfer_timeout, self.params.transfer_timeout);
         out.record_reason(Why::Transfer { to, step: TransferStep::CatchingUp });

@@ -14,6 +14,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         let log_terms: Vec<Term> = (shown_after + 1..=last_index.0)
             .filter_map(|index| log.term_at(Index(index)))
             .collect();
+
         let is_campaigning = matches!(self.role, Role::PreCandidate | Role::Candidate);
         // During joint consensus, `outgoing` holds the voters of the old configuration.
         let voters = self.membership.voters.union(self.membership.outgoing);
@@ -24,6 +25,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             refused: self.votes_refused,
             pending: voters.difference(self.votes_granted).difference(self.votes_refused),
         };
+
         ReplicaView {
             id: self.id,
             role: self.role,
@@ -45,7 +47,11 @@ impl<C: Value, S: Value> Raft<C, S> {
             } else {
                 Vec::new()
             },
-            transfer: self.leadership.transfer.filter(|_| is_leader).map(|transfer| transfer.to),
+            transfer: if is_leader {
+                self.leadership.transfer.map(|transfer| transfer.to)
+            } else {
+                None
+            },
             lease: self.holds_lease(),
             reads_pending: (self.waiting_reads.len()
                 + if is_leader { self.leadership.reads.len() } else { 0 })

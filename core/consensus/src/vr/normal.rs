@@ -28,7 +28,9 @@ impl<C: Value, S: Value> Serve for Vr<C, S> {
     fn campaign(&mut self, out: &mut Outbox<Self>) {
         let next_turn =
             (self.numbers.view + 1..).find(|view| self.primary_of(*view) == self.group.id);
-        if let Some(view) = next_turn.filter(|_| self.mode != super::Mode::Recovering) {
+        if self.mode != super::Mode::Recovering
+            && let Some(view) = next_turn
+        {
             self.change_view(view, out);
         }
     }
@@ -181,11 +183,14 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     pub(super) fn on_new_state(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
+        // The new entries must continue a prefix that is known to be right. After a missed view
+        // change, that is only the committed prefix.
         let trusted =
             if self.is_normal_in(view) { self.log.last_index() } else { self.log.commit_index() };
         if state.log.checkpoint.is_none() && state.log.previous > trusted {
             return;
         }
+
         if !self.is_normal_in(view) {
             self.on_start_view(view, state, out);
         } else if state.log.last_index() > self.log.last_index() {

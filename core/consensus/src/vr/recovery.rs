@@ -62,9 +62,12 @@ impl<C: Value, S: Value> Vr<C, S> {
         state: Option<State<C, S>>,
         out: &mut Outbox<Self>,
     ) {
+        // A response to an earlier recovery may lack operations that this replica has acknowledged
+        // since, so the nonce has to match.
         if self.mode != Mode::Recovering || nonce != self.numbers.starts {
             return;
         }
+
         let quorum = self.responses.answered.with(from);
         let latest = self.responses.highest_view.max(view);
         self.responses.answered = quorum;
@@ -72,10 +75,13 @@ impl<C: Value, S: Value> Vr<C, S> {
         if let Some(state) = state {
             self.responses.keep_best_log(view, state);
         }
+
         // The responders must intersect every majority that this replica may have been part of: f +
         // 1 of 2f + 1.
         let has_quorum = !self.group.is_majority(self.group.all.difference(quorum))
             && latest >= self.numbers.view;
+
+        // Only the primary of the latest view is sure to have every committed operation.
         if let Some((view, state)) =
             self.responses.best_log.take_if(|(view, _)| has_quorum && *view == latest)
         {

@@ -111,6 +111,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         if !self.has_change_quorum() {
             return;
         }
+
         let view = self.numbers.view;
         let last_normal_view = self.numbers.last_normal_view;
         let state = self.state_after(Index::ZERO);
@@ -132,12 +133,17 @@ impl<C: Value, S: Value> Vr<C, S> {
         if !self.join_change(view, out) || !self.is_primary() {
             return;
         }
+
+        // The last normal view counts before the length: a longer log of an older view may hold
+        // operations that a later view has replaced.
         let by_length = self.params.mistake == Some(Mistake::LongestLog);
         self.responses.keep_best_log(if by_length { 0 } else { last_normal_view }, state);
         self.responses.answered = self.responses.answered.with(from);
+
+        // Every committed operation is on a majority, so the best log of a majority has them all.
         let quorum = self.responses.answered;
         let has_quorum = quorum.contains(self.group.id) && self.group.is_majority(quorum);
-        if let Some((_, best)) = self.responses.best_log.take_if(|_| has_quorum) {
+        if has_quorum && let Some((_, best)) = self.responses.best_log.take() {
             self.install_view(view, best, out);
             let state = self.state_after(Index::ZERO);
             out.send_all(self.group.others(), || Message::StartView { view, state: state.clone() });
@@ -170,6 +176,7 @@ impl<C: Value, S: Value> Vr<C, S> {
             out.cancel_timer(Timer::Heartbeat);
             return self.params.common.set_timeout(Timer::Failure, out);
         }
+
         out.record_reason(Why::Leads { view, quorum });
         out.cancel_timer(Timer::Failure);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);

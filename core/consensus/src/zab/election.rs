@@ -97,11 +97,13 @@ impl<C: Value, S: Value> Zab<C, S> {
         if self.phase != Phase::Election || self.unresponsive.contains(vote.id) {
             return;
         }
+
         let current = (self.election.round, self.election.vote);
         if (round, vote) < current {
             let (current_round, current_vote) = current;
             return out.send(from, Message::Vote { round: current_round, vote: current_vote });
         }
+
         if (round, vote) > current {
             // A new round without a better vote may interrupt the settling only once.
             let interrupts = self.election.settling && vote <= self.election.vote;
@@ -117,6 +119,7 @@ impl<C: Value, S: Value> Zab<C, S> {
             self.params.common.set_timeout(Timer::Failure, out);
             self.broadcast_vote(out);
         }
+
         if self.election.vote == vote {
             self.election.agreeing = self.election.agreeing.with(from);
             self.count_votes(out);

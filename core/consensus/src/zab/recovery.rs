@@ -42,6 +42,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         if epoch != self.accepted_epoch {
             return self.give_up(epoch, self.accepted_epoch, out);
         }
+
         // Within an epoch a history only grows: a late `NewLeader` must not remove acknowledged
         // proposals.
         if (epoch, history.last) > (self.current_epoch, self.last_zxid) {
@@ -59,6 +60,7 @@ impl<C: Value, S: Value> Zab<C, S> {
                 out.persist(earlier);
             }
         }
+
         self.phase = self.phase.max(Phase::Synchronization);
         self.params.common.set_timeout(Timer::Failure, out);
         out.send(leader, Message::AckNewLeader { epoch, last: self.history.last_index() });
@@ -154,6 +156,8 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     fn count_joined(&mut self, out: &mut Outbox<Self>) {
         if self.is_quorum(self.followers.joined) {
+            // Every established epoch was promised by a quorum, which overlaps this one. So the new
+            // epoch is higher than all of them.
             let epoch = self.highest_epoch.max(self.accepted_epoch).next();
             out.record_reason(Why::ProposedEpoch { epoch });
             self.promise(epoch, out);
@@ -184,6 +188,8 @@ impl<C: Value, S: Value> Zab<C, S> {
     ) {
         self.connect(from, out);
         if self.phase == Phase::Discovery {
+            // The epoch in which a history was adopted counts before its last zxid, since a later
+            // leader may have discarded proposals that an older history still has.
             let local = (self.current_epoch, self.last_zxid);
             let (epoch, zxid) =
                 self.best_history.as_ref().map_or(local, |(_, epoch, best)| (*epoch, best.last));
@@ -199,6 +205,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         if !self.is_quorum(self.followers.promised) {
             return;
         }
+
         let (owner, _, history) = self
             .best_history
             .take()
@@ -208,6 +215,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.persist(write, out);
         self.phase = Phase::Synchronization;
         self.params.common.set_timeout(Timer::Failure, out);
+
         let epoch = self.accepted_epoch;
         let history = self.full_history();
         out.send_all(self.followers.connected, || Message::NewLeader {
@@ -226,11 +234,13 @@ impl<C: Value, S: Value> Zab<C, S> {
         if self.phase == Phase::Discovery {
             return;
         }
+
         self.followers.connected = self.followers.connected.with(from);
         self.followers.synchronized = self.followers.synchronized.with(from);
         if self.phase == Phase::Synchronization {
             return self.count_synchronized(out);
         }
+
         self.on_ack(from, last, out);
         let commit = if self.params.mistake == Some(Mistake::CommitAcked) {
             last
@@ -244,6 +254,9 @@ impl<C: Value, S: Value> Zab<C, S> {
         if !self.is_quorum(self.followers.synchronized) {
             return;
         }
+
+        // A quorum has stored the history under this epoch, so every later leader will find it, and
+        // all of it can be committed.
         let epoch = self.accepted_epoch;
         let commit = self.history.last_index();
         out.record_reason(Why::Leads {
@@ -254,6 +267,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.history.commit_up_to(commit, out);
         out.send_all(self.followers.synchronized, || Message::CommitLeader { epoch, commit });
         out.announce_leadership(epoch);
+
         out.cancel_timer(Timer::Failure);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         self.schedule_quorum_check(out);

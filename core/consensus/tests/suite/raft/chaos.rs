@@ -125,7 +125,13 @@ impl Chaos {
         let mut rng = Rng::stream(seed, "chaos");
         let voters = if rng.below(2) == 0 { 3 } else { 5 };
         let mut params = params(&mut rng, rules);
-        let mut faults: Vec<Fault> = FAULTS.into_iter().filter(|_| rng.below(3) > 0).collect();
+        let mut faults = Vec::new();
+        for fault in FAULTS {
+            if rng.below(3) > 0 {
+                faults.push(fault);
+            }
+        }
+
         let profile = rng.below(4);
         let disrupts_leaders = profile == 0;
         let churns_members = profile == 1;
@@ -153,14 +159,16 @@ impl Chaos {
                 ..Params::without_extensions()
             };
         }
+
         // Removed replicas would disrupt the cluster for ever without leader stickiness.
         params.leader_stickiness |= faults.contains(&Fault::ChangeMembership);
         let mut cluster = Cluster::new(voters, params);
         if faults.contains(&Fault::ChangeMembership) {
-            (0..SPARE_REPLICAS).for_each(|_| {
+            for _ in 0..SPARE_REPLICAS {
                 cluster.add_node();
-            });
+            }
         }
+
         let mut chaos = Self {
             cluster,
             now: 0,
@@ -186,9 +194,11 @@ impl Chaos {
             coverage: Coverage::default(),
             rng,
         };
+
         chaos.clients.resize_with(CLIENTS as usize, Client::default);
-        (0..CLIENTS)
-            .for_each(|client| chaos.schedule(u64::from(client) * 10 * MS, Event::Client(client)));
+        for client in 0..CLIENTS {
+            chaos.schedule(u64::from(client) * 10 * MS, Event::Client(client));
+        }
         chaos.schedule(chaos.mean_fault_interval, Event::Fault);
         chaos.collect_effects();
         chaos
@@ -231,6 +241,7 @@ impl Chaos {
     pub fn step(&mut self) -> Result<(), String> {
         let ((at, number), event) = self.queue.pop_first().expect("timers never end");
         self.now = at;
+
         match event {
             Event::Deliver(envelope) => {
                 if !self.cut_links.contains(&(envelope.from, envelope.to)) {
@@ -258,6 +269,7 @@ impl Chaos {
             Event::Client(client) => self.step_client(client),
             Event::ReconcileMembers => self.reconcile_members(),
         }
+
         self.collect_effects();
         match self.cluster.checker.violation.take() {
             Some(violation) => {
@@ -292,6 +304,7 @@ impl Chaos {
             self.schedule(wait, Event::Deliver(envelope));
         }
         self.cluster.network = sent;
+
         let mut changes = std::mem::take(&mut self.cluster.timer_changes);
         for (replica, timer, range) in changes.drain(..) {
             self.timers.remove(&(replica, timer));
@@ -302,6 +315,7 @@ impl Chaos {
             }
         }
         self.cluster.timer_changes = changes;
+
         let cluster = &mut self.cluster;
         let mut elected = None;
         for (replica, reason) in cluster.decision_reasons.drain(..) {
@@ -311,7 +325,10 @@ impl Chaos {
             }
         }
         cluster.answers.clear();
-        if let Some(leader) = elected.filter(|_| self.disrupts_leaders && self.now < FAULTS_UNTIL) {
+        if let Some(leader) = elected
+            && self.disrupts_leaders
+            && self.now < FAULTS_UNTIL
+        {
             self.schedule(0, Event::DisruptLeader(leader));
         }
     }
@@ -363,14 +380,20 @@ impl Chaos {
     }
 
     fn random_subset(&mut self) -> ReplicaSet {
-        let ids: Vec<_> = self.cluster.ids().collect();
-        ids.into_iter().filter(|_| self.rng.below(2) == 0).collect()
+        let mut subset = ReplicaSet::EMPTY;
+        for id in self.cluster.ids() {
+            if self.rng.below(2) == 0 {
+                subset = subset.with(id);
+            }
+        }
+        subset
     }
 
     fn inject_fault(&mut self) {
         if self.faults.is_empty() {
             return;
         }
+
         let all_replicas: ReplicaSet = self.cluster.ids().collect();
         let replica = self.any_replica();
         match self.faults[self.rng.below(self.faults.len() as u64) as usize] {

@@ -79,7 +79,7 @@ impl Checker {
                 self.seen.resize_with(offset + 1, Vec::new);
             }
             let previous =
-                log.term_at(index.previous()).expect("the place before an entry is known");
+                log.term_at(index.previous()).expect("the previous entry's term is known");
             match self.seen[offset].iter().find(|seen| seen.term == entry.term) {
                 Some(seen) if seen.previous_term != previous || seen.payload != entry.payload => {
                     let term = entry.term;

@@ -112,7 +112,9 @@ impl Cluster {
             checker: Checker::default(),
             requests: 0,
         };
-        disks.into_iter().for_each(|disk| cluster.join(initial, disk));
+        for disk in disks {
+            cluster.join(initial, disk);
+        }
         cluster
     }
 
@@ -197,10 +199,12 @@ impl Cluster {
         let old_term = replica.storage().current_term;
         let old_last_index = replica.storage().log.last_index();
         let old_last_term = replica.storage().log.last_term();
+
         handler(replica, &mut self.out);
         let log = &replica.storage().log;
         let term = replica.storage().current_term;
         let effects: Vec<_> = self.out.drain().collect();
+
         if old_role == Role::Leader && replica.role() == Role::Leader && old_term == term {
             // Leader append-only.
             if old_last_index > log.base_index() && !log.matches(old_last_index, old_last_term) {
@@ -217,6 +221,7 @@ impl Cluster {
                 self.checker.on_appended(id, log, *previous);
             }
         }
+
         // Queue behind any held effects, because effects are released in the order of their
         // handlers.
         if node.slow_disk || !node.held.is_empty() {
@@ -235,6 +240,7 @@ impl Cluster {
                 node.disk.write(write.clone());
             }
         }
+
         let commit_term = node.disk.current_term;
         for effect in effects {
             match effect {
@@ -278,6 +284,7 @@ impl Cluster {
                 Effect::Note(reason) => self.decision_reasons.push((id, reason)),
             }
         }
+
         if snapshot_wanted {
             self.snapshot(id);
         }

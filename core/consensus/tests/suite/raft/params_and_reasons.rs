@@ -134,6 +134,7 @@ fn a_joint_configuration_is_reported_as_committed_once() {
     cluster.propose(id(0), 1);
     // Replica 2 is left with the joint configuration and the command after it.
     cluster.deliver_all();
+
     for commit in [2, 3] {
         let term = Term(1);
         let leader_commit = Index(commit);
@@ -152,6 +153,7 @@ fn a_joint_configuration_is_reported_as_committed_once() {
             },
         );
     }
+
     let reports = cluster.decision_reasons.iter().filter(|(replica, reason)| {
         *replica == id(2) && matches!(reason, Why::MembershipCommitted { .. })
     });

@@ -60,7 +60,7 @@ fn a_stale_request_is_rejected() {
     cluster.time_out(id(1));
     cluster.deliver_among(&[1, 2]);
     cluster.propose(id(0), 1);
-    let stale = cluster.take_message_to(id(2)).expect("the old leader sends it on");
+    let stale = cluster.take_message_to(id(2)).expect("the old leader sends an append");
     let before = cluster.log_terms(id(2));
     cluster.deliver(stale);
     let answer = cluster.sent_to(id(0)).into_iter().find(|message| message.term().0 == 2).cloned();

@@ -111,6 +111,7 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
         &[1, 1, 1, 4, 4, 4, 4],
         &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     ];
+
     for fast_backtracking in [false, true] {
         let params = Params { fast_backtracking, ..Params::without_extensions() };
         let disks = [storage_with_log(7, &leader)]
@@ -120,6 +121,7 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
         let mut cluster = Cluster::with_disks(disks, params);
         cluster.time_out(id(0));
         cluster.deliver_all();
+
         // (a), (b), (e) and (f) are enough for a majority; (c) and (d) have better logs and refuse.
         let refused = cluster
             .decision_reasons
@@ -190,7 +192,7 @@ fn a_late_append_deletes_nothing() {
     let mut cluster = Cluster::new(3, Params::without_extensions());
     cluster.elect(id(0));
     cluster.propose(id(0), 1);
-    let late = cluster.take_message_to(id(1)).expect("the first goes to the second replica");
+    let late = cluster.take_message_to(id(1)).expect("replica 1 is sent the first append");
     cluster.deliver_all();
     for command in 2..5 {
         cluster.propose(id(0), command);
@@ -211,7 +213,7 @@ fn one_round_trip_to_a_majority_commits() {
     cluster.elect(id(0));
     cluster.propose(id(0), 1);
     for follower in [id(1), id(2)] {
-        let append = cluster.take_message_to(follower).expect("it goes to all");
+        let append = cluster.take_message_to(follower).expect("every follower is sent the append");
         cluster.deliver(append);
     }
     cluster.deliver_only(|envelope| matches!(envelope.message, Message::AppendEntriesReply { .. }));

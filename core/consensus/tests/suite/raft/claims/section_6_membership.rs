@@ -229,15 +229,18 @@ fn a_server_outside_its_latest_configuration_still_campaigns_until_that_is_commi
         settled.clone()
     };
     let (joint, settled) = (append(joint), append(joint.without_outgoing()));
+
     // C-new is on the old servers alone: the new ones cannot win against their logs.
     let disks = [vec![settled; 3], vec![joint; 3]].concat();
     let mut cluster = Cluster::with_disks(disks, Params::without_extensions());
     cluster.time_out(id(4));
     cluster.deliver_all();
     assert_eq!(cluster.leader(), None);
+
     cluster.time_out(id(0));
     cluster.deliver_among(&[0, 1, 2, 3]);
     assert_eq!(cluster.role(id(0)), Role::Candidate);
+
     cluster.time_out(id(0));
     cluster.deliver_all();
     heartbeat(&mut cluster, id(0));

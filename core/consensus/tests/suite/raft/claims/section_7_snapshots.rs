@@ -112,6 +112,7 @@ fn entries_after_the_snapshot_are_retained() {
         state: Some((std::sync::Arc::new(cluster.state_machine(id(0)).clone()), SNAPSHOT_BYTES)),
         round: 0,
     };
+
     for (log, retained) in
         [(vec![1; 12], 2), (vec![1; 5], 0), ([vec![1; 8], vec![0; 4]].concat(), 0)]
     {
@@ -125,6 +126,7 @@ fn entries_after_the_snapshot_are_retained() {
             to: id(1),
             message: snapshot.clone(),
         });
+
         let view = other.view(id(1));
         assert_eq!(view.snapshot, Some((Index(10), Term(1))));
         assert_eq!(view.commit_index, Index(10));
@@ -150,7 +152,9 @@ fn an_old_snapshot_is_ignored() {
     cluster.fire_timer(id(0), Timer::Heartbeat);
     cluster.deliver_all();
     let before = cluster.view(id(2));
-    chunks.into_iter().for_each(|chunk| cluster.deliver(chunk));
+    for chunk in chunks {
+        cluster.deliver(chunk);
+    }
     assert_eq!(cluster.view(id(2)), before);
     assert!(
         cluster
