@@ -112,11 +112,11 @@ impl ShardLayout {
     /// Adds `node`, which must not be a member yet.
     pub fn join(&mut self, node: NodeId) {
         let widest = (0..self.members.len()).max_by_key(|index| self.range_width(*index));
-        let (index, start) = match widest.filter(|_| self.partitioner == Partitioner::Ranges) {
-            Some(widest) => {
+        let (index, start) = match widest {
+            Some(widest) if self.partitioner == Partitioner::Ranges => {
                 (widest + 1, self.starts[widest] + self.range_width(widest).div_ceil(2))
             }
-            None => (self.members.len(), self.starts.last().copied().unwrap_or(0)),
+            _ => (self.members.len(), self.starts.last().copied().unwrap_or(0)),
         };
         self.members.insert(index, node);
         self.starts.insert(index, start);
@@ -145,6 +145,7 @@ impl ShardLayout {
         let count = self.members.len();
         let hash = self.hash(0, shard);
         let replica_count = replicas.min(count);
+
         let mut holders = Vec::new();
         for replica in 0..replica_count {
             let zone = |node: &NodeId| self.zones.get(node.index()).copied().unwrap_or(0);
@@ -158,6 +159,7 @@ impl ShardLayout {
             };
             let is_candidate =
                 |node: &NodeId| !holders.contains(node) && replicas_in_zone(node) == fewest;
+
             let probe_from = |first: usize| {
                 (first..first + count).map(|index| self.members[index % count]).find(is_candidate)
             };

@@ -53,8 +53,8 @@ impl Schedule {
     /// Returns the delay before a retry, or `None` if the attempts are used up or the delay is not
     /// below `time_left`. Both times are in microseconds.
     pub fn delay(&self, pending: PendingRetry, time_left: f64) -> Option<f64> {
-        Some((self.rule)(self, pending))
-            .filter(|delay| pending.retry < self.attempts && *delay < time_left)
+        let delay = (self.rule)(self, pending);
+        (pending.retry < self.attempts && delay < time_left).then_some(delay)
     }
 
     /// Creates a schedule from the parameters in [`BACKOFF_PARAMS`], of which `cap` and `factor`

@@ -247,7 +247,9 @@ impl Balancer for Bandit {
     }
 
     fn finished(&mut self, now: Time, node: NodeId, task: TaskId, response: Option<Duration>) {
-        self.balancers.iter_mut().for_each(|balancer| balancer.finished(now, node, task, response));
+        for balancer in &mut self.balancers {
+            balancer.finished(now, node, task, response);
+        }
         if let (Some((arm, work)), Some(response)) = (self.unfinished.remove(&task), response) {
             let reward = work.0.max(1) as f64 / response.0.max(1) as f64;
             self.arms.record_reward(arm, reward.min(1.0), self.discount);

@@ -47,7 +47,7 @@ impl LoadedBalancer {
 
     /// Finishes the oldest task and adds a new one.
     fn step(&mut self) {
-        let (node, task) = self.assigned.pop_front().expect("tasks wait");
+        let (node, task) = self.assigned.pop_front().expect("a task is assigned");
         self.nodes[node.index()].active -= 1;
         self.balancer.finished(self.now(), node, task, Some(Duration::SECOND));
         self.arrive();
@@ -59,13 +59,15 @@ impl LoadedBalancer {
 #[test]
 fn decides() {
     for entry in Balance::TABLE {
-        let balancer = BalancePolicy::new(entry.key).expect("it is in the table").build();
+        let balancer = BalancePolicy::new(entry.key).expect("the key is in the table").build();
         let nodes = nodes_with_weights(&[1, 2, 3]);
         let rng = Rng::stream(1, "growth");
         let mut loaded =
             LoadedBalancer { balancer, nodes, assigned: VecDeque::new(), rng, next_task: 0 };
         for &size in queue_lengths() {
-            (loaded.assigned.len()..size as usize).for_each(|_| loaded.arrive());
+            for _ in loaded.assigned.len()..size as usize {
+                loaded.arrive();
+            }
             counted(STEPS, &mut || loaded.step());
             assert_eq!(
                 loaded.nodes.iter().map(|node| node.active).sum::<u32>(),

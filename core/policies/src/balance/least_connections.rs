@@ -93,13 +93,19 @@ impl Balancer for LeastConnections {
             self.scan_count += 1;
             return self.pick_by_scan(cx, nodes);
         }
+
         let index =
             self.index.get_or_insert_with(|| LoadTiers::new(nodes, &self.round_robin.credits));
-        changed.iter().for_each(|node| index.update(&nodes[node.index()]));
+        for node in changed {
+            index.update(&nodes[node.index()]);
+        }
         let eligible = self.eligible.update(nodes, changed);
         let chosen = &nodes[index.pick()?.index()];
+
         let first = first_few(eligible);
-        first.iter().for_each(|node| record_load(cx, &nodes[node.index()]));
+        for node in first {
+            record_load(cx, &nodes[node.index()]);
+        }
         if first.last() < Some(&chosen.id) {
             record_load(cx, chosen);
         }

@@ -101,7 +101,9 @@ mod tests {
     /// in region Y.
     fn two_regions(up: usize) -> Vec<NodeState> {
         let mut nodes = nodes_with_weights(&[[1; 100], [2; 100]].concat());
-        nodes[100..].iter_mut().for_each(|node| node.region = RegionId(1));
+        for node in &mut nodes[100..] {
+            node.region = RegionId(1);
+        }
         for node in &mut nodes[up..100] {
             node.up = false;
             node.eligible = false;
@@ -131,7 +133,9 @@ mod tests {
             node.up = false;
             node.eligible = false;
         }
-        mostly_down.iter_mut().for_each(|node| node.weight = 1);
+        for node in &mut mostly_down {
+            node.weight = 1;
+        }
         // 1 node is up in X and 3 in Y, for healths of 1 and 4 percent. All are idle, so the very
         // first node wins the tie.
         assert_eq!(share_of_x("locality_weighted", &mostly_down), 1.0);
@@ -142,7 +146,9 @@ mod tests {
     #[test]
     fn region_without_capacity_is_not_drawn() {
         let mut nodes = two_regions(100);
-        nodes[100..].iter_mut().for_each(|node| node.eligible = false);
+        for node in &mut nodes[100..] {
+            node.eligible = false;
+        }
         assert_eq!(share_of_x("locality_weighted", &nodes), 1.0);
     }
 }

@@ -43,6 +43,7 @@ impl Balancer for LvsWeightedRoundRobin {
         if self.threshold > max_weight || self.next >= nodes.len() {
             self.next = 0;
         }
+
         // The heaviest node is chosen in every round, so the loop ends within two rounds.
         loop {
             if self.next == 0 {
@@ -52,10 +53,9 @@ impl Balancer for LvsWeightedRoundRobin {
             let node = &nodes[self.next];
             self.next = (self.next + 1) % nodes.len();
             if node.eligible && node.weight >= self.threshold {
-                nodes
-                    .iter()
-                    .filter(|node| node.eligible)
-                    .for_each(|node| cx.record_candidate(node.id, node.weight.into()));
+                for candidate in nodes.iter().filter(|node| node.eligible) {
+                    cx.record_candidate(candidate.id, candidate.weight.into());
+                }
                 return Some(node.id);
             }
         }

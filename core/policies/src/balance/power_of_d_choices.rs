@@ -76,7 +76,9 @@ impl Balancer for PowerOfDChoices {
     ) -> Option<NodeId> {
         let eligible = self.eligible.update(nodes, changed);
         let mut drawn = draw_ranks(cx.rng, eligible.len(), self.choices, self.replacement);
-        drawn.iter_mut().for_each(|rank| *rank = eligible[*rank].index());
+        for rank in drawn.iter_mut() {
+            *rank = eligible[*rank].index();
+        }
         least_loaded(cx, nodes, &drawn)
     }
 

@@ -94,8 +94,11 @@ impl Balancer for PriorityFailover {
             }
             None => true,
         })?;
-        let level = Some(&levels[drawn]).filter(|level| level.has_capacity);
-        let region = level.or_else(|| levels.iter().find(|level| level.has_capacity))?.region;
+        let region = if levels[drawn].has_capacity {
+            levels[drawn].region
+        } else {
+            levels.iter().find(|level| level.has_capacity)?.region
+        };
         least_loaded(cx, nodes, |node| node.region == region)
     }
 
@@ -193,7 +196,9 @@ mod tests {
     #[test]
     fn level_without_capacity_passes_its_tasks_on() {
         let mut nodes = nodes_in_three_regions([10, 10, 10]);
-        nodes[..10].iter_mut().for_each(|node| node.eligible = false);
+        for node in &mut nodes[..10] {
+            node.eligible = false;
+        }
         assert!(region_shares("priority_failover", 0, &nodes)[1] > 0.999);
     }
 }

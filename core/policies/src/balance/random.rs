@@ -53,7 +53,9 @@ impl Balancer for Random {
         let eligible = self.eligible.update(nodes, changed);
         let drawn = draw_rank(cx, eligible.len())?;
         let first = first_few(eligible);
-        (0..).zip(first).for_each(|(rank, node)| cx.record_candidate(*node, rank));
+        for (rank, node) in (0..).zip(first) {
+            cx.record_candidate(*node, rank);
+        }
         if drawn >= first.len() {
             cx.record_candidate(eligible[drawn], drawn as i64);
         }

@@ -62,7 +62,9 @@ mod tests {
 
     fn numbered_nodes(count: usize) -> Vec<NodeState> {
         let mut nodes = nodes_with_weights(&vec![1; count]);
-        nodes.iter_mut().enumerate().for_each(|(index, node)| node.name = index.to_string().into());
+        for (index, node) in nodes.iter_mut().enumerate() {
+            node.name = index.to_string().into();
+        }
         nodes
     }
 

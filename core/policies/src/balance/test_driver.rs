@@ -39,6 +39,7 @@ impl BalancerDriver {
             why: candidate_sink,
         };
         let chosen = self.balancer.pick(&mut cx, request, nodes);
+
         assert!(
             chosen.is_none_or(|chosen| nodes[chosen.index()].eligible),
             "only eligible nodes are chosen"
@@ -48,11 +49,11 @@ impl BalancerDriver {
         assert!(
             (1..candidate_ids.len())
                 .all(|index| !candidate_ids[..index].contains(&candidate_ids[index])),
-            "each is named once"
+            "each candidate is listed once"
         );
         assert!(
             chosen.is_none_or(|chosen| candidate_ids.contains(&CandidateId::Node(chosen))),
-            "the chosen one is among them"
+            "the chosen node is a candidate"
         );
         chosen
     }
@@ -91,8 +92,9 @@ fn node_char(node: NodeId) -> char {
 pub(crate) fn pick_shares(policy: &str, nodes: &[NodeState], picks: usize) -> Vec<f64> {
     let mut driver = BalancerDriver::new(policy);
     let mut counts = vec![0; nodes.len()];
-    (0..picks)
-        .for_each(|_| counts[driver.pick(&request_with_work(1), nodes).unwrap().index()] += 1);
+    for _ in 0..picks {
+        counts[driver.pick(&request_with_work(1), nodes).unwrap().index()] += 1;
+    }
     counts.into_iter().map(|count| f64::from(count) / picks as f64).collect()
 }
 
@@ -137,7 +139,9 @@ mod tests {
             let mut driver = BalancerDriver::new(entry.key);
             let mut nodes = nodes_with_weights(&[1, 2, 3]);
             assert_eq!(driver.pick(&request_with_work(1), &[]), None, "{}", entry.key);
-            nodes.iter_mut().for_each(|node| node.eligible = false);
+            for node in &mut nodes {
+                node.eligible = false;
+            }
             assert_eq!(driver.pick(&request_with_work(1), &nodes), None, "{}", entry.key);
             nodes[1].eligible = true;
             assert_eq!(

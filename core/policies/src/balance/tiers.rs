@@ -75,13 +75,17 @@ impl LoadTiers {
             picked: None,
         };
         tiers.credits.resize(nodes.len(), 0);
-        nodes.iter().for_each(|node| tiers.update(node));
+        for node in nodes {
+            tiers.update(node);
+        }
         tiers
     }
 
     /// Returns the credits, by node index.
     pub fn into_credits(mut self) -> Vec<i64> {
-        (0..self.credits.len() as u16).for_each(|node| self.remove(NodeId(node)));
+        for node in 0..self.credits.len() as u16 {
+            self.remove(NodeId(node));
+        }
         self.credits
     }
 

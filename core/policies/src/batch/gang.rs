@@ -39,6 +39,7 @@ pub fn start_times(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<
     let mut slots_held = vec![0; gangs.len()];
     let mut now = Time::ZERO;
     let mut free = slots;
+
     // Every iteration after the first handles an arrival or a completion, so the loop ends.
     loop {
         for (index, gang) in gangs.iter().enumerate() {
@@ -46,9 +47,11 @@ pub fn start_times(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<
                 free += std::mem::take(&mut slots_held[index]);
             }
         }
+
         if let Admission::Members(order) = &mut admission {
-            while let Some((&index, rest)) =
-                order.split_first().filter(|&(&first, _)| free > 0 && gangs[first].arrives <= now)
+            while free > 0
+                && let Some((&index, rest)) = order.split_first()
+                && gangs[index].arrives <= now
             {
                 *order = rest;
                 free -= 1;
@@ -69,6 +72,7 @@ pub fn start_times(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<
                 }
             }
         }
+
         let next = |(index, gang): (usize, &Gang)| match starts[index] {
             Some(start) => (slots_held[index] > 0).then_some(start + gang.runs),
             None => (gang.arrives > now).then_some(gang.arrives),

@@ -83,7 +83,9 @@ impl Usage<'_> {
     /// resources.
     pub fn add(&mut self, queue: usize, amounts: Amounts, times: i64) {
         for queue in self.tree.path_to_root(queue) {
-            (0..3).for_each(|resource| self.held[queue][resource] += amounts[resource] * times);
+            for (held, amount) in self.held[queue].iter_mut().zip(amounts) {
+                *held += amount * times;
+            }
         }
     }
 
@@ -190,7 +192,9 @@ mod tests {
 
     fn usage_with_cpu(tree: &Hierarchy, held: [i64; 3]) -> Usage<'_> {
         let mut usage = tree.empty_usage([100, 100, 0]);
-        (1..).zip(held).for_each(|(queue, cpu)| usage.add(queue, CPU, cpu));
+        for (queue, cpu) in (1..).zip(held) {
+            usage.add(queue, CPU, cpu);
+        }
         usage
     }
 

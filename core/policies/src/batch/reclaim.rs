@@ -51,15 +51,15 @@ impl Cohort<'_> {
     /// to wait.
     pub fn admit(&self, newcomer: &Workload) -> Option<Vec<usize>> {
         let mut used = vec![0; self.quotas.len()];
-        self.running
-            .iter()
-            .chain([newcomer])
-            .for_each(|workload| used[workload.queue] += workload.size);
+        for workload in self.running.iter().chain([newcomer]) {
+            used[workload.queue] += workload.size;
+        }
         let total_quota: u64 = self.quotas.iter().sum();
         let fits_cohort = |used: &[u64]| used.iter().sum::<u64>() <= total_quota;
         if fits_cohort(&used) {
             return Some(Vec::new());
         }
+
         let fits =
             |used: &[u64]| fits_cohort(used) && used[newcomer.queue] <= self.quotas[newcomer.queue];
         let mut victims = Vec::new();
@@ -73,6 +73,8 @@ impl Cohort<'_> {
         if !fits(&used) {
             return None;
         }
+
+        // A later victim may have freed so much that an earlier one can be spared.
         for position in (0..victims.len()).rev() {
             let Workload { queue, size, .. } = self.running[victims[position]];
             used[queue] += size;

@@ -118,11 +118,10 @@ impl Reservation {
     /// until `end`: 0 if it ends by the start of the reservation, and otherwise `u64::MAX` if it
     /// does not fit.
     fn loss(&self, node: NodeId, need: &Resources, end: Time) -> u64 {
-        let Some(Some(mut free)) =
-            self.capacity.0.get(node.index()).copied().filter(|_| end > self.at)
-        else {
+        if end <= self.at {
             return 0;
-        };
+        }
+        let Some(Some(mut free)) = self.capacity.0.get(node.index()).copied() else { return 0 };
         if !free.fits(need) {
             return u64::MAX;
         }

@@ -43,18 +43,21 @@ impl LateScheduler {
     /// Returns the index of the task to copy onto a node that is not slow, given that `copies`
     /// copies are running.
     pub fn task_to_copy(&self, tasks: &[TaskProgress], copies: u32) -> Option<usize> {
+        if copies >= self.copies_max {
+            return None;
+        }
+
         let is_slow = |task: &TaskProgress| {
             task.age >= self.minimum_age && task.progress / task.age < self.slow_rate
         };
         let slow =
             (0..tasks.len()).filter(|index| is_slow(&tasks[*index]) && !tasks[*index].copied);
-        let last = slow.reduce(|last, next| {
+        slow.reduce(|last, next| {
             if tasks[next].estimated_seconds_left() > tasks[last].estimated_seconds_left() {
                 next
             } else {
                 last
             }
-        });
-        last.filter(|_| copies < self.copies_max)
+        })
     }
 }

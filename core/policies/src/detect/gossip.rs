@@ -134,10 +134,9 @@ impl Membership for Gossip {
             .get(viewer)
             .map_or_else(Vec::new, |status_log| status_log.changes_of(member));
         changes.push((row.renewed_at, Status::Suspect));
-        changes.extend(
-            (!row.is_alive(now, self.fail_timeout))
-                .then_some((row.renewed_at + self.fail_timeout, Status::Confirm)),
-        );
+        if !row.is_alive(now, self.fail_timeout) {
+            changes.push((row.renewed_at + self.fail_timeout, Status::Confirm));
+        }
         MemberView {
             changes,
             timeout_fraction: now.since(row.renewed_at).0 as f64 / self.fail_timeout.0 as f64,

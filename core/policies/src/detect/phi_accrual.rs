@@ -130,9 +130,8 @@ impl PhiAccrual {
 
 impl Monitor for PhiAccrual {
     fn on_heartbeat(&mut self, _sent: Time, now: Time) -> bool {
-        if let Some(last) = self
-            .last_heartbeat
-            .filter(|_| self.formula == EXACT_NORMAL || (now.0 as f64) < self.deadline())
+        if let Some(last) = self.last_heartbeat
+            && (self.formula == EXACT_NORMAL || (now.0 as f64) < self.deadline())
         {
             self.gaps.add(now.since(last).0 as i64);
         }
@@ -169,7 +168,7 @@ mod tests {
                 "phi_accrual: {{formula: {formula}, pause: 0, window: 5}}"
             ));
             let DetectionMethod::Heartbeats(mut monitor) = detector.method else {
-                panic!("it reads heartbeats")
+                panic!("expected a detector that uses heartbeats")
             };
             assert!(
                 (0..10).all(|second| monitor.on_heartbeat(Time::ZERO, Time(second * 1_000_000)))

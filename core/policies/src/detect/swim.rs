@@ -96,12 +96,14 @@ impl Belief {
     /// Returns the belief with which a member refutes `rumour` about itself, if it needs to. `self`
     /// is its current belief about itself.
     pub fn refutation(self, rumour: Self) -> Option<Self> {
+        if !rumour.overrides(self) {
+            return None;
+        }
         match rumour.status {
             Status::Suspect => Some(Self { incarnation: rumour.incarnation + 1, ..self }),
             Status::Confirm => Some(Self { generation: self.generation + 1, ..self }),
             Status::Alive => None,
         }
-        .filter(|_| rumour.overrides(self))
     }
 
     /// Packs the status into bits 0 and 1, the incarnation into bits 2 to 33, and the generation
@@ -232,12 +234,14 @@ impl Membership for Swim {
         if cx.now.since(std::mem::replace(&mut local.period_began, cx.now)) > period {
             local.forget_suspicions(cx.now);
         }
+
         if let Some(silent) =
             local.probe.filter(|target| local.belief_of(*target).status == Status::Alive)
         {
             cx.suspects = Some(silent);
             local.adopt(cx, silent, Belief { status: Status::Suspect, ..local.belief_of(silent) });
         }
+
         let is_due = |&(belief, since): &(Belief, Time)| {
             belief.status == Status::Suspect && cx.now.since(since).0 as f64 >= timeout
         };
@@ -250,11 +254,11 @@ impl Membership for Swim {
         for member in due {
             local.adopt(cx, member, Belief { status: Status::Confirm, ..local.belief_of(member) });
         }
+
         let live_peer =
             if cx.rng.below(PINGS_PER_BLIND) == 0 { None } else { local.random_live_peer(cx, &[]) };
         let target = live_peer.unwrap_or_else(|| cx.random_peer());
-        local.probe =
-            Some(target).filter(|target| local.belief_of(*target).status != Status::Confirm);
+        local.probe = (local.belief_of(target).status != Status::Confirm).then_some(target);
         local.send(cx, target, PeerMessageKind::Ping, [cx.me, target]);
     }
 

@@ -108,7 +108,7 @@ struct Breaker {
 }
 
 impl Breaker {
-    fn enter(&mut self, state: Circuit, now: Time) {
+    fn transition_to(&mut self, state: Circuit, now: Time) {
         self.state = state;
         self.state_since = now;
         self.trials_sent = 0;
@@ -138,7 +138,7 @@ impl Breaker {
 impl Gate for Breaker {
     fn permit(&mut self, call: &Call) -> Permit {
         if self.state == Circuit::Open && call.now > self.state_since + self.wait {
-            self.enter(Circuit::HalfOpen, call.now);
+            self.transition_to(Circuit::HalfOpen, call.now);
         }
         Permit::refuse_if(
             self.state == Circuit::Open || self.trials_sent >= self.trials,
@@ -171,9 +171,9 @@ impl Gate for Breaker {
         if reaches(self.totals.failed, self.failure_percent)
             || reaches(self.totals.slow, self.slow_percent)
         {
-            self.enter(Circuit::Open, ended.now);
+            self.transition_to(Circuit::Open, ended.now);
         } else if self.state == Circuit::HalfOpen {
-            self.enter(Circuit::Closed, ended.now);
+            self.transition_to(Circuit::Closed, ended.now);
         }
     }
 

@@ -94,18 +94,18 @@ impl Breaker {
     pub fn advance(&mut self, now: Time) {
         match self.state {
             Circuit::Open if now > self.state_since + self.wait => {
-                self.enter(Circuit::HalfOpen, now)
+                self.transition_to(Circuit::HalfOpen, now)
             }
             Circuit::Closed
                 if !self.interval.is_zero() && now > self.state_since + self.interval =>
             {
-                self.enter(Circuit::Closed, now)
+                self.transition_to(Circuit::Closed, now)
             }
             _ => {}
         }
     }
 
-    fn enter(&mut self, state: Circuit, now: Time) {
+    fn transition_to(&mut self, state: Circuit, now: Time) {
         self.state = state;
         self.state_since = now;
         self.counts = Counts::default();
@@ -146,14 +146,14 @@ impl Gate for Breaker {
             counts.successes_in_a_row += 1;
             counts.failures_in_a_row = 0;
             if is_trial && counts.successes_in_a_row >= self.trials {
-                self.enter(Circuit::Closed, ended.now);
+                self.transition_to(Circuit::Closed, ended.now);
             }
         } else {
             counts.failures += 1;
             counts.successes_in_a_row = 0;
             counts.failures_in_a_row += 1;
             if is_trial || self.should_open() {
-                self.enter(Circuit::Open, ended.now);
+                self.transition_to(Circuit::Open, ended.now);
             }
         }
     }

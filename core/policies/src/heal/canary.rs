@@ -76,6 +76,7 @@ impl Healer for Canary {
                 let is_acceptable = mean_micros(self.canary)
                     <= self.tolerance * mean_micros(self.baseline)
                     && error_rate(self.canary) <= self.tolerance * error_rate(self.baseline);
+
                 cx.remedies.push(if is_acceptable {
                     Remedy::Promote { canary, baseline }
                 } else {

@@ -69,7 +69,8 @@ impl Ejections {
     /// Returns the record of `node`, or `None` while it is ejected.
     pub fn host_unless_ejected(&mut self, node: NodeId) -> Option<&mut Host> {
         self.hosts.resize(self.hosts.len().max(node.index() + 1), Host::default());
-        Some(&mut self.hosts[node.index()]).filter(|host| host.ejected_until.is_none())
+        let host = &mut self.hosts[node.index()];
+        host.ejected_until.is_none().then_some(host)
     }
 
     /// Adds the ejection of `node` to `cx.remedies`, the actions for the simulation to take.

@@ -79,6 +79,7 @@ impl Healer for Restart {
                     self.base
                 }
                 .min(self.cap);
+
                 self.waits[node.index()] = (wait, now + wait);
                 self.planned.push(PlannedRestart { due: now + wait, down_since: now, node });
             }

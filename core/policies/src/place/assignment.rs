@@ -48,6 +48,7 @@ impl Placer for Assignment {
         let available: Vec<&NodeState> =
             nodes.iter().filter(|node| waiting.iter().any(|task| node.can_take(task))).collect();
         let tasks = &waiting[..waiting.len().min(available.len())];
+
         let cost = |task: &Request, node: &NodeState| {
             if node.can_take(task) {
                 // A window has fewer than 1,024 tasks, so together they cost less than one
@@ -61,6 +62,7 @@ impl Placer for Assignment {
             .iter()
             .map(|task| available.iter().map(|node| cost(task, node)).collect())
             .collect();
+
         let (columns, _) = assign(&costs);
         let task = (0..tasks.len()).find(|task| costs[*task][columns[*task]] < INFEASIBLE_COST)?;
         for (node, cost) in

@@ -128,6 +128,7 @@ impl Plan {
                 self.tasks.as_ref().and_then(|tasks| tasks.schedule(rule, &up)).map(Arc::new);
             self.nodes = ids;
         }
+
         let planned = self
             .schedule
             .clone()
@@ -136,6 +137,7 @@ impl Plan {
             cx.record_candidate(placement.node, start.min(i64::MAX as u64) as i64);
             return Some(self.dispatch(placement, waiting));
         }
+
         let idle = nodes.iter().all(|node| !node.up || node.active == 0);
         let may_bypass =
             |request: &Request| idle || self.schedule.is_none() || request.vertex.is_none();
@@ -217,6 +219,7 @@ pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
     use crate::place::test_fixture::{node_with_cpus, request_for_cpus};
     use switchyard_base::clock::{Duration, Time};
     use switchyard_base::graph::Graph;
+
     let work = [6_400, 6_000, 1_000].map(Duration::from_millis);
     let demand = [request_for_cpus(0, 1).demand; 3];
     let after = ["before".to_owned()];
@@ -224,12 +227,14 @@ pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
     let fetch = [0, 1_000, 0].map(Duration::from_millis);
     let mut placer = PlacePolicy::new(policy).unwrap().build();
     placer.prepare(&TaskGraphInfo { graph: &graph, work: &work, demand: &demand, fetch: &fetch });
+
     let nodes = [node_with_cpus(0, 9), NodeState { speed: 2_000, ..node_with_cpus(1, 9) }];
     let waiting = |vertex: usize| Request {
         vertex: Some(vertex as u32),
         work: work[vertex],
         ..request_for_cpus(vertex as u32, 1)
     };
+
     let mut rng = switchyard_base::rng::Rng::stream(1, "place");
     let mut assigned = vec![NodeId(0); 3];
     for mut ready in [vec![waiting(0), waiting(1)], vec![waiting(2)]] {

@@ -158,7 +158,9 @@ mod tests {
     fn balanced_node_wins_when_the_fit_weight_is_zero() {
         let policy: crate::place::PlacePolicy =
             serde_json::from_str(r#"{"kube": {"fit": 0}}"#).unwrap();
-        let Some(profile) = policy.build().profile() else { panic!("it has one") };
+        let Some(profile) = policy.build().profile() else {
+            panic!("expected a scheduler profile")
+        };
         assert_eq!(profile.weight(Plugin::NodeResourcesFit), 0);
         let resources = |cpu, memory| Resources { cpu, memory, disk: 0 };
         let capacity = resources(10_000, 10_000);
@@ -198,6 +200,7 @@ mod tests {
                 balanced_weight: i64::from(draw(3)),
             };
             let mut scheduler = Scheduler::new(kube.profile().unwrap()).unwrap();
+
             let nodes: Vec<NodeState> = (0..4)
                 .map(|id| {
                     let capacity = Resources {
@@ -212,6 +215,7 @@ mod tests {
                     };
                     let mut free = capacity;
                     free.reserve(&held);
+
                     let name = format!("n{id}");
                     let kube_node =
                         Node { name, allocatable: quantities(&capacity), ..Node::default() };
@@ -221,6 +225,7 @@ mod tests {
                     NodeState { capacity, free, ..node_with_cpus(id, 0) }
                 })
                 .collect();
+
             let demand = Resources { cpu: draw(800), memory: draw(2) * 300, disk: draw(1) * 10 };
             let task = Request { demand, ..request_for_cpus(0, 0) };
             let best = nodes
@@ -228,6 +233,7 @@ mod tests {
                 .filter(|node| node.can_take(&task))
                 .map(|node| kube.score(node, &task))
                 .max();
+
             let template = scheduler.add_template(pod(&demand)).unwrap();
             let decision = scheduler.schedule(template);
             assert_eq!(

@@ -53,9 +53,11 @@ fn plan(problem: &AssignmentProblem) -> Option<Plan> {
     let costs: Vec<Vec<Option<i64>>> = (0..tasks).map(row).collect();
     let mut capacities: Vec<u64> =
         (0..nodes).map(|node| problem.free_cpu(node)).chain([sizes.iter().sum()]).collect();
+
     let relaxed = transport(&sizes, &capacities, &costs, BUDGET)?;
     // Unit costs were rounded down and a plan's cost is an integer, so the bound may be rounded up.
     let bound = (relaxed.cost + (1 << FRACTION_BITS) - 1) >> FRACTION_BITS;
+
     let mut solution: Solution = vec![None; tasks];
     for task in 0..tasks {
         solution[task] = (0..nodes).find(|&node| relaxed.amount[task][node] == sizes[task]);
@@ -63,6 +65,7 @@ fn plan(problem: &AssignmentProblem) -> Option<Plan> {
             capacities[node] -= sizes[task];
         }
     }
+
     let mut unassigned: Vec<usize> = (0..tasks).filter(|&task| solution[task].is_none()).collect();
     // Split tasks come before those that the relaxation leaves waiting entirely.
     unassigned.order_by_key(|&task| relaxed.amount[task][nodes] == sizes[task]);

@@ -60,6 +60,7 @@ fn next_placement(
     if machines.is_empty() || waiting.is_empty() {
         return None;
     }
+
     let time: Vec<Vec<u64>> = waiting
         .iter()
         .map(|task| machines.iter().map(|node| run_time(task, node)).collect())
@@ -67,6 +68,7 @@ fn next_placement(
     let ready: Vec<u64> = machines.iter().map(|node| ready_time(node)).collect();
     let mapping = map_tasks(rule, &time, &ready);
     let start = |task: usize| mapping.finish[task] - time[task][mapping.machine[task]];
+
     // Find the first task mapped to each machine; its later tasks have to wait.
     let mut first: Vec<Option<usize>> = vec![None; machines.len()];
     for task in 0..waiting.len() {
@@ -82,6 +84,7 @@ fn next_placement(
             .then(|| (start(task), task, machines[machine].id))
     };
     let (_, task, node) = first.into_iter().enumerate().filter_map(startable).min()?;
+
     for (index, machine) in
         machines.iter().enumerate().filter(|(index, _)| time[task][*index] < NEVER)
     {
@@ -119,6 +122,7 @@ pub(super) fn placed_nodes(
     use crate::place::test_fixture::{node_with_cpus, request_for_cpus};
     use switchyard_base::clock::{Duration, Time};
     use switchyard_base::ids::NodeId;
+
     let mut placer = PlacePolicy::new(policy).unwrap().build();
     let node = |(id, speed): (usize, &u32)| NodeState {
         speed: speed * 1_000,
@@ -130,6 +134,7 @@ pub(super) fn placed_nodes(
         ..request_for_cpus(id as u32, 1)
     };
     let mut waiting: Vec<Request> = works.iter().enumerate().map(task).collect();
+
     let mut assigned = vec![NodeId(0); works.len()];
     let mut rng = switchyard_base::rng::Rng::stream(1, "place");
     let mut running: Vec<(Time, Request, NodeId)> = Vec::new();

@@ -29,7 +29,7 @@ pub(crate) fn pack_on_three_nodes(policy: &str, capacity: u32, tasks: &str) -> V
         };
         // The waiting tasks that the policy considers at once.
         let window = &waiting[..waiting.len().min(placer.window())];
-        let placement = placer.place(&mut cx, window, &nodes).expect("there is room");
+        let placement = placer.place(&mut cx, window, &nodes).expect("the task fits on some node");
         let request = waiting.remove(placement.task);
         nodes[placement.node.index()].free.reserve(&request.demand);
         nodes[placement.node.index()].active += 1;
@@ -55,6 +55,7 @@ pub(crate) fn run_placer(
     let mut assigned = Vec::new();
     let mut first_candidates = Vec::new();
     let mut rng = Rng::stream(1, "place");
+
     loop {
         let mut candidates = Vec::new();
         let mut cx = Context {
@@ -68,13 +69,15 @@ pub(crate) fn run_placer(
         if assigned.is_empty() {
             first_candidates = candidates;
         }
+
         let request = waiting.remove(placement.task);
         let node = nodes.iter_mut().find(|node| node.id == placement.node).unwrap();
-        assert!(node.can_take(&request), "it has room");
+        assert!(node.can_take(&request), "the task fits on the chosen node");
         node.free.reserve(&request.demand);
         node.active += 1;
         assigned.push((request.task.index(), placement.node.index()));
     }
+
     assigned.sort_unstable();
     (assigned, first_candidates)
 }

@@ -107,9 +107,9 @@ mod tests {
             let mut predictor = build_predictor(&format!(
                 r#"{{"exponential_average": {{"initial": "5us", "alpha": {alpha}}}}}"#
             ));
-            [7, 9, 2]
-                .into_iter()
-                .for_each(|work| predictor.learn(&features_of_class(0), Duration(work)));
+            for work in [7, 9, 2] {
+                predictor.learn(&features_of_class(0), Duration(work));
+            }
             assert_eq!(predictor.predict(&features_of_class(0)), Some(Duration(expected)));
         }
     }

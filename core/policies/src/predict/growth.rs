@@ -21,7 +21,9 @@ fn decides() {
         let task = TaskFeatures { estimate: Some(Duration::SECOND), ..features_of_class(0) };
         let mut work = || Duration(1 + rng.below(2_000_000));
         for &size in queue_lengths() {
-            (learnt..size).for_each(|_| predictor.learn(&task, work()));
+            for _ in learnt..size {
+                predictor.learn(&task, work());
+            }
             learnt = size;
             counted(DECISIONS_PER_SIZE, &mut || {
                 assert_ne!(predictor.predict(&task), Some(Duration::ZERO), "{}", entry.key);

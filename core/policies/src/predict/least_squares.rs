@@ -90,7 +90,9 @@ impl<const N: usize> LinearModel<N> {
     /// squares.
     pub fn new(diagonal: f64) -> Self {
         let mut r = [[0.0; N]; N];
-        (0..N).for_each(|index| r[index][index] = diagonal);
+        for (index, row) in r.iter_mut().enumerate() {
+            row[index] = diagonal;
+        }
         Self { r, z: [0.0; N] }
     }
 
@@ -99,11 +101,15 @@ impl<const N: usize> LinearModel<N> {
     pub fn learn(&mut self, mut x: [f64; N], mut y: f64, forgetting: f64) {
         let decay = forgetting.sqrt();
         for row in 0..N {
-            self.r[row][row..].iter_mut().for_each(|entry| *entry *= decay);
+            for entry in &mut self.r[row][row..] {
+                *entry *= decay;
+            }
             self.z[row] *= decay;
             if x[row] == 0.0 {
                 continue;
             }
+
+            // A Givens rotation makes `x[row]` zero, which keeps R triangular.
             let (a, b) = (self.r[row][row], x[row]);
             let length = (a * a + b * b).sqrt();
             let cosine = a / length;

@@ -99,9 +99,9 @@ mod tests {
                 r#"{{"percentile": {{"percent": {percent}, "initial": "7us"}}}}"#
             ));
             assert_eq!(predictor.predict(&features_of_class(0)), Some(Duration(7)));
-            [40, 15, 50, 20, 35]
-                .into_iter()
-                .for_each(|work| predictor.learn(&features_of_class(0), Duration(work)));
+            for work in [40, 15, 50, 20, 35] {
+                predictor.learn(&features_of_class(0), Duration(work));
+            }
             assert_eq!(predictor.predict(&features_of_class(0)), Some(Duration(expected)));
         }
     }
@@ -109,9 +109,9 @@ mod tests {
     #[test]
     fn old_tasks_are_forgotten() {
         let mut predictor = build_predictor(r#"{"percentile": {"percent": 100, "window": 2}}"#);
-        [9, 3, 4]
-            .into_iter()
-            .for_each(|work| predictor.learn(&features_of_class(0), Duration(work)));
+        for work in [9, 3, 4] {
+            predictor.learn(&features_of_class(0), Duration(work));
+        }
         assert_eq!(predictor.predict(&features_of_class(0)), Some(Duration(4)));
     }
 }

@@ -40,7 +40,9 @@ impl BusyMachine {
         let queue = parse_policy(policy).build();
         let rng = Rng::stream(1, "growth");
         let mut busy = Self { queue, machine, held: Vec::new(), rng, now: Time(0), next_task: 0 };
-        (0..waiting).for_each(|_| busy.arrive());
+        for _ in 0..waiting {
+            busy.arrive();
+        }
         busy.fill();
         busy
     }
@@ -79,7 +81,7 @@ impl BusyMachine {
                 return;
             };
             self.machine.free.reserve(&item.demand);
-            let item = self.queue.dequeue(self.now).expect("what is shown is given");
+            let item = self.queue.dequeue(self.now).expect("`peek` has returned a task");
             self.held.push(PlacedTask { item, node: NodeId(0), since: self.now });
         }
     }
@@ -98,9 +100,11 @@ impl BusyMachine {
             return;
         };
         let now = end(&self.held[index]);
+
         let PlacedTask { item, since, .. } = self.held.remove(index);
         self.machine.free.release(&item.demand);
         self.now = self.now.max(now);
+
         let elapsed = now.since(since);
         let item = Item {
             remaining: item.remaining - elapsed,

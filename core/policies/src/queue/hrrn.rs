@@ -41,22 +41,22 @@ impl KineticOrder for ResponseRatioOrder {
     }
 }
 
-/// Returns the earliest time at which `behind` may overtake `ahead`. A ratio grows at the rate 1 /
-/// length, so they meet at the t where (t − s) · length' = (t − s') · length, with s the time from
-/// which a task counts as waiting.
-fn overtake_time(now: Time, behind: &Item, ahead: &Item) -> Time {
+/// Returns the earliest time at which `trailing` may overtake `leading`. A ratio grows at the rate
+/// 1 / length, so they meet at the t where (t − s) · length' = (t − s') · length, with s the time
+/// from which a task counts as waiting.
+fn overtake_time(now: Time, trailing: &Item, leading: &Item) -> Time {
     let waits_from = |item: &Item| item.arrival + item.done;
-    let from = waits_from(behind);
-    let ahead_from = waits_from(ahead);
-    if now < from.max(ahead_from) {
+    let from = waits_from(trailing);
+    let leading_from = waits_from(leading);
+    if now < from.max(leading_from) {
         return now + Duration(1); // On a fast worker, the work done can exceed the elapsed time.
     }
-    if behind.work.is_zero() || behind.work >= ahead.work {
+    if trailing.work.is_zero() || trailing.work >= leading.work {
         return Time::NEVER;
     }
     let product = |from: Time, length: Duration| u128::from(from.0) * u128::from(length.0);
-    let lead = product(from, ahead.work).saturating_sub(product(ahead_from, behind.work));
-    let crossing = lead.div_ceil(u128::from((ahead.work - behind.work).0));
+    let lead = product(from, leading.work).saturating_sub(product(leading_from, trailing.work));
+    let crossing = lead.div_ceil(u128::from((leading.work - trailing.work).0));
     Time(u64::try_from(crossing).unwrap_or(u64::MAX)).max(now + Duration(1))
 }
 

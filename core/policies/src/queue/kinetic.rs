@@ -142,6 +142,7 @@ pub(super) mod tests {
     ) {
         let mut rng = Rng::stream(seed, "kinetic");
         let mut now = Time(0);
+
         for id in 0..4_000 {
             now.0 += if rng.below(3) == 0 { rng.below(400) } else { 0 };
             match rng.below(if id < 2_000 { 5 } else { 12 }) {
@@ -172,6 +173,7 @@ pub(super) mod tests {
                         "at {now:?} of {} tasks",
                         items.len()
                     );
+
                     if rng.below(3) > 0 {
                         assert_eq!(queue.dequeue(now).map(|item| item.task), Some(head.task));
                     }

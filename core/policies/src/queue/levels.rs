@@ -108,12 +108,15 @@ impl Levels {
         let Level { waiting, head, tail } = &mut self.levels[level];
         *head = (*head).min(turn - 1);
         *tail = (*tail).max(turn);
-        let mut ahead = Vec::new();
+
+        let mut earlier = Vec::new();
         while waiting.front().is_some_and(|other| LevelPosition::from_item(other).turn <= turn) {
-            ahead.extend(waiting.pop_front());
+            earlier.extend(waiting.pop_front());
         }
         waiting.push_front(item);
-        ahead.into_iter().rev().for_each(|other| waiting.push_front(other));
+        for other in earlier.into_iter().rev() {
+            waiting.push_front(other);
+        }
     }
 
     pub fn first(&self) -> Option<&Item> {

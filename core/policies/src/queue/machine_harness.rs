@@ -94,7 +94,7 @@ impl Harness {
         if !self.queue.peek(now).is_some_and(|item| self.machine.free.fits(&item.demand)) {
             return false;
         }
-        let item = self.queue.dequeue(now).expect("what is shown is given");
+        let item = self.queue.dequeue(now).expect("`peek` has returned a task");
         let true_remaining_work = item.left.get();
         let end = self.now + true_remaining_work.0;
         self.machine.free.reserve(&item.demand);

@@ -355,8 +355,9 @@ impl QueueDiscipline for Mlfq {
 
     fn boost(&mut self) {
         for (level, tasks) in &mut self.sjf_levels {
-            std::iter::from_fn(|| tasks.pop())
-                .for_each(|item| self.waiting.push_back(*level, 0, item));
+            while let Some(item) = tasks.pop() {
+                self.waiting.push_back(*level, 0, item);
+            }
         }
         self.shifts = self.waiting.boost_all();
         while self.disciplines[0] == LevelDiscipline::Sjf

@@ -139,13 +139,13 @@ impl Priority {
 
 impl QueueDiscipline for Priority {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
-        let tie = self.tie_breaker(&item, reason);
+        let tie_breaker = self.tie_breaker(&item, reason);
         // `mark` is the queue's private state for the task; see `key`.
         let item = Item { mark: 0, ..item };
         let number = self.sign * i64::from(item.priority);
         match &mut self.waiting {
-            Waiting::Fixed(waiting) => waiting.push(number, tie, item),
-            Waiting::Aging(waiting) => waiting.push(number, tie, item),
+            Waiting::Fixed(waiting) => waiting.push(number, tie_breaker, item),
+            Waiting::Aging(waiting) => waiting.push(number, tie_breaker, item),
         }
     }
 

@@ -59,7 +59,7 @@ fn the_heap_has_the_layout_of_the_standard_one() {
         if adds {
             let key = item.work.0 as i64;
             heap.push(key, 0, item);
-            model.push(HeapEntry { key, tie: 0, item });
+            model.push(HeapEntry { key, tie_breaker: 0, item });
         } else if choice < 2 {
             assert_eq!(heap.pop(), model.pop().map(|entry| entry.item));
         } else {

@@ -1,6 +1,6 @@
 //! Waiting tasks in the order of a key that does not change while they wait.
 //!
-//! The smallest key is first. Ties go to the smaller `tie` value, which is the arrival time for
+//! The smallest key is first. Ties go to the smaller `tie_breaker` value, which is the arrival time for
 //! most disciplines, then to the lower ID. Adding or removing any task takes logarithmic time.
 //!
 //! The first few entries of the binary heap appear in the trace as a decision's candidates, so its
@@ -20,7 +20,7 @@ pub(crate) struct TaskHeap<K = i64> {
 #[derive(Clone, Copy)]
 pub(crate) struct HeapEntry<K = i64> {
     pub(crate) key: K,
-    pub(crate) tie: i64,
+    pub(crate) tie_breaker: i64,
     pub(crate) item: Item,
 }
 
@@ -31,8 +31,8 @@ impl<K: Ord + Copy> Default for TaskHeap<K> {
 }
 
 impl<K: Ord + Copy> TaskHeap<K> {
-    pub(crate) fn push(&mut self, key: K, tie: i64, item: Item) {
-        let entry = HeapEntry { key, tie, item };
+    pub(crate) fn push(&mut self, key: K, tie_breaker: i64, item: Item) {
+        let entry = HeapEntry { key, tie_breaker, item };
         self.heap.push(entry);
         self.sift_up(self.heap.len() - 1, entry);
     }
@@ -84,8 +84,9 @@ impl<K: Ord + Copy> TaskHeap<K> {
     pub(super) fn take(&mut self, index: usize) -> Item {
         let removed = self.heap.swap_remove(index);
         // Only the path from the gap to the root can be out of order.
-        std::iter::successors(Some(index), |index| parent(*index))
-            .for_each(|index| self.sift_down(index));
+        for index in std::iter::successors(Some(index), |index| parent(*index)) {
+            self.sift_down(index);
+        }
         removed.item
     }
 
@@ -140,7 +141,11 @@ impl<K: Copy> TaskEntry for HeapEntry<K> {
 impl<K: Ord + Copy> Ord for HeapEntry<K> {
     /// Compares in reverse, because the heap puts its greatest entry first.
     fn cmp(&self, other: &Self) -> Ordering {
-        (other.key, other.tie, other.item.task).cmp(&(self.key, self.tie, self.item.task))
+        (other.key, other.tie_breaker, other.item.task).cmp(&(
+            self.key,
+            self.tie_breaker,
+            self.item.task,
+        ))
     }
 }
 

@@ -37,7 +37,9 @@ impl<T: TaskEntry> TaskVec<T> {
     #[inline]
     pub fn swap_remove(&mut self, position: usize) -> T {
         let removed = self.entries[position];
-        if let Some(last) = self.pop().filter(|_| position < self.entries.len()) {
+        if let Some(last) = self.pop()
+            && position < self.entries.len()
+        {
             self.set(position, last);
         }
         removed

@@ -100,7 +100,10 @@ impl TenantQueues {
     /// preempt each other for ever.
     fn share(&self, item: &Item) -> Share {
         let tenant = self.tenants.get(item.tenant.index());
-        let weight = tenant.filter(|_| self.reclaims).map_or(item.weight, |tenant| tenant.weight);
+        let weight = match tenant {
+            Some(tenant) if self.reclaims => tenant.weight,
+            _ => item.weight,
+        };
         self.weighted_share(tenant.map_or(&[0; 3], |tenant| &tenant.held), weight)
     }
 
@@ -123,8 +126,10 @@ impl TenantQueues {
         let heads = self.tenants.iter().filter_map(|tenant| tenant.queue.front());
         let mut heads: Vec<_> = heads.map(|head| (self.share(head), head)).collect();
         heads.order_by(|(a, _), (b, _)| b.is_less_than(a).cmp(&a.is_less_than(b)));
-        let mut ahead = heads.iter().take_while(|(_, head)| Some(head.tenant.index()) != self.next);
-        let indices = ahead.find_map(|(_, head)| self.victims(head, cluster)).unwrap_or_default();
+        let mut passed_over =
+            heads.iter().take_while(|(_, head)| Some(head.tenant.index()) != self.next);
+        let indices =
+            passed_over.find_map(|(_, head)| self.victims(head, cluster)).unwrap_or_default();
         indices.into_iter().map(|index| cluster.held[index]).collect()
     }
 
@@ -197,7 +202,9 @@ impl QueueDiscipline for TenantQueues {
     /// Recomputes each tenant's resources from the tasks placed in `cluster`, and chooses the next
     /// tenant.
     fn watch(&mut self, _now: Time, cluster: &Cluster) {
-        self.tenants.iter_mut().for_each(|tenant| tenant.held = [0; 3]);
+        for tenant in &mut self.tenants {
+            tenant.held = [0; 3];
+        }
         for placed in cluster.held {
             let amounts = placed.item.demand.amounts();
             let tenant = self.tenant(&placed.item);
@@ -206,15 +213,19 @@ impl QueueDiscipline for TenantQueues {
                 tenant.weight = placed.item.weight;
             }
         }
+
         let up = cluster.machines.iter().filter(|machine| machine.up);
         self.total =
             up.fold([0; 3], |total, machine| add_amounts(&total, &machine.capacity.amounts()));
         self.machines.clear();
         self.machines.extend_from_slice(cluster.machines);
+
         self.next = self.choose_tenant();
         if self.reclaims {
             self.victims = self.reclaim_victims(cluster);
-            self.next = self.next.filter(|_| self.victims.is_empty());
+            if !self.victims.is_empty() {
+                self.next = None;
+            }
         }
     }
 

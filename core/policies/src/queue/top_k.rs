@@ -64,6 +64,7 @@ mod tests {
                     1 => drop(queue.remove(TaskId(step.saturating_sub(rng.below(9) as u32)))),
                     _ => {}
                 }
+
                 let mut expected = Vec::new();
                 queue.for_each(&mut |item| expected.push(*item));
                 expected.sort_by_key(|item| (queue.key(now, item), item.arrival, item.task));

@@ -194,7 +194,8 @@ impl Worker<'_> {
             self.queue.enqueue(Time(now), item, EnqueueReason::Arrived);
         }
         while let Some(index) = self.blocked.iter().position(|(end, _)| *end <= now) {
-            let (_, item) = self.blocked.remove(index).expect("it has this place");
+            let (_, item) =
+                self.blocked.remove(index).expect("the index is that of a blocked task");
             self.queue.enqueue(
                 Time(now),
                 Item { queued: Time(now), ..item },

@@ -62,7 +62,9 @@ impl Packing {
                 self.free.push(self.size);
             }
             let packed = fitting(&self.free[node]).min(count);
-            (0..3).for_each(|resource| self.free[node][resource] -= packed * pod[resource]);
+            for (free, request) in self.free[node].iter_mut().zip(pod) {
+                *free -= packed * request;
+            }
             count -= packed;
             self.pods += packed;
             node += 1;

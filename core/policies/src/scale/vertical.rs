@@ -71,7 +71,9 @@ impl UsageHistogram {
             let decay = libm::exp(
                 -std::f64::consts::LN_2 * now.since(last).as_secs_f64() / SECONDS_PER_DAY,
             );
-            self.weights.iter_mut().for_each(|weight| *weight *= decay);
+            for weight in &mut self.weights {
+                *weight *= decay;
+            }
         }
         let bucket = (libm::log(f64::from(usage.max(1))) / libm::log(BUCKET_RATIO)).ceil() as usize;
         self.weights.resize(self.weights.len().max(bucket + 1), 0.0);
@@ -119,9 +121,9 @@ mod tests {
     fn old_usage_fades_by_half_each_day() {
         let mut history = UsageHistogram::default();
         let mut target_after = |hours: std::ops::Range<u64>, usage| {
-            hours.for_each(|hour| {
+            for hour in hours {
                 history.add(Time::ZERO + Duration::from_secs(hour * 3_600), usage)
-            });
+            }
             history.recommendation().unwrap().target / (1.0 + DEFAULT_MARGIN)
         };
         assert!((1_000.0..1_050.0).contains(&target_after(0..480, 1_000)));

@@ -38,6 +38,7 @@ impl Balancer for ScriptedBalancer {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let offered = || nodes.iter().filter(|node| node.eligible);
         offered().next()?;
+
         let task =
             records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
         let arguments =
@@ -56,7 +57,10 @@ impl Balancer for ScriptedBalancer {
                 phrase!("one of the nodes that were offered", "候选节点之一"),
             );
         };
-        offered().for_each(|node| cx.record_candidate(node.id, to_millionths(node.active.into())));
+
+        for node in offered() {
+            cx.record_candidate(node.id, to_millionths(node.active.into()));
+        }
         Some(chosen.id)
     }
 

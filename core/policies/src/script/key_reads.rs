@@ -15,7 +15,9 @@ pub(super) struct KeyReads {
 
 impl KeyReads {
     pub fn insert(&mut self, turn: i64, cells: Vec<CellHash>) {
-        cells.iter().for_each(|cell| *self.counts.entry(*cell).or_default() += 1);
+        for cell in &cells {
+            *self.counts.entry(*cell).or_default() += 1;
+        }
         self.by_turn.insert(turn, cells);
     }
 

@@ -42,6 +42,7 @@ impl Placer for ScriptedPlacer {
         let request = waiting.first()?;
         let task =
             records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
+
         let mut best = None;
         for node in nodes.iter().filter(|node| node.can_take(request)) {
             let value = self
@@ -57,6 +58,7 @@ impl Placer for ScriptedPlacer {
                 f64::NEG_INFINITY,
                 phrase!("a number, or ()", "数或 ()"),
             )?;
+
             cx.record_candidate(node.id, to_millionths(number));
             if best.is_none_or(|(highest, _)| number > highest) {
                 best = Some((number, node.id));

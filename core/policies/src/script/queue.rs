@@ -79,6 +79,7 @@ impl ScriptedQueue {
     /// Computes a task's key. Also returns the call's result, which lists what the key depends on.
     fn compute_key(&self, now: Time, item: &Item) -> Option<(Key, CallResult)> {
         let returned = self.runner.call_pure("key", self.arguments(now, item))?;
+
         let encode = |value: &ScriptValue, expected: Phrase| {
             let number = self.runner.require_number("key", value, f64::NEG_INFINITY, expected)?;
             Some(total_order_bits(number.to_bits().cast_signed()))
@@ -161,14 +162,17 @@ impl QueueDiscipline for ScriptedQueue {
     fn peek(&mut self, now: Time) -> Option<&Item> {
         self.latest = now;
         if !self.keys_are_current(now) {
-            self.key_reads.iter_mut().for_each(KeyReads::clear);
-            std::mem::take(&mut self.waiting)
-                .iter()
-                .for_each(|waiting| self.push(now, waiting.item));
+            if let Some(key_reads) = &mut self.key_reads {
+                key_reads.clear();
+            }
+            for waiting in std::mem::take(&mut self.waiting).iter() {
+                self.push(now, waiting.item);
+            }
             self.keyed_at = Some(now);
         }
+
         // Once any script has failed, no script makes a decision.
-        self.waiting.first().filter(|_| !meter::has_failed())
+        if meter::has_failed() { None } else { self.waiting.first() }
     }
 
     fn dequeue(&mut self, now: Time) -> Option<Item> {
@@ -214,9 +218,10 @@ impl QueueDiscipline for ScriptedQueue {
             .iter()
             .take(RECORDED_CANDIDATES_MAX + 1)
             .find(|waiting| waiting.item.mark == item.mark && waiting.item.task == item.task);
-        let cached = waiting.filter(|_| self.keys_are_current(now)).map(|waiting| waiting.key);
-        let key = cached
-            .unwrap_or_else(|| self.compute_key(now, item).map(|(key, _)| key).unwrap_or_default());
+        let key = match waiting {
+            Some(waiting) if self.keys_are_current(now) => waiting.key,
+            _ => self.compute_key(now, item).map(|(key, _)| key).unwrap_or_default(),
+        };
         to_millionths(f64::from_bits(total_order_bits(key[0]).cast_unsigned()))
     }
 
@@ -226,11 +231,11 @@ impl QueueDiscipline for ScriptedQueue {
     }
 
     fn preemptive(&self) -> bool {
-        let answer = self
-            .runner
-            .has_function("preemptive")
-            .then(|| self.runner.call_pure("preemptive", Vec::new()))
-            .flatten();
+        let answer = if self.runner.has_function("preemptive") {
+            self.runner.call_pure("preemptive", Vec::new())
+        } else {
+            None
+        };
         match answer.map(|returned| returned.value) {
             Some(ScriptValue::Flag(flag)) => flag,
             other => other
@@ -250,8 +255,11 @@ impl QueueDiscipline for ScriptedQueue {
             .runner
             .has_function("quantum")
             .then(|| records::task_record(&self.runner.script, item, item.mark))?;
-        let value = Some(self.runner.call_pure("quantum", vec![task])?.value)
-            .filter(|value| *value != ScriptValue::Unit)?;
+        let value = self.runner.call_pure("quantum", vec![task])?.value;
+        if value == ScriptValue::Unit {
+            return None;
+        }
+
         let seconds = self.runner.require_number(
             "quantum",
             &value,

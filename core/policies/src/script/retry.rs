@@ -35,14 +35,18 @@ impl ScriptedRetry {
             .0
             .call("delay", vec![ScriptValue::Integer(pending.retry.into())], random_seed)?
             .value;
+        if value == ScriptValue::Unit {
+            return None;
+        }
+
         let seconds = self.0.require_number(
             "delay",
-            &Some(value).filter(|value| *value != ScriptValue::Unit)?,
+            &value,
             0.0,
             phrase!("seconds from 0 up, or ()", "非负的秒数或 ()"),
         )?;
         let delay_micros = to_millionths(seconds) as f64;
-        Some(delay_micros)
-            .filter(|delay| *delay < time_left.min(switchyard_base::clock::LONGEST_MICROS as f64))
+        let limit = time_left.min(switchyard_base::clock::LONGEST_MICROS as f64);
+        (delay_micros < limit).then_some(delay_micros)
     }
 }

@@ -40,6 +40,7 @@ pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Scri
         Reply::Failed(fault) => return Err(fault),
         Reply::Returned(_) | Reply::Aborted(..) => unreachable!("no function was called"),
     };
+
     for (index, (name, arguments)) in role.functions().iter().enumerate() {
         let signature = signature(name, arguments);
         let is_similar = |function: &&Function| nearest_word(&function.name, &[name]).is_some();
@@ -124,9 +125,13 @@ impl Runner {
         arguments: Vec<ScriptValue>,
         random_seed: u64,
     ) -> Option<CallResult> {
+        if meter::has_failed() {
+            return None;
+        }
+
         // Take the state, because the interpreter edits it in place only if it holds the sole
         // reference.
-        let state = self.state.take_if(|_| !meter::has_failed())?;
+        let state = self.state.take()?;
         let mut returned = self.run(function, arguments, state, Some(random_seed))?;
         self.state = Some(std::mem::take(&mut returned.state));
         Some(returned)
@@ -134,7 +139,10 @@ impl Runner {
 
     /// Calls a function that may neither change the state nor draw random numbers.
     pub fn call_pure(&self, function: &str, arguments: Vec<ScriptValue>) -> Option<CallResult> {
-        self.run(function, arguments, self.state.clone().filter(|_| !meter::has_failed())?, None)
+        if meter::has_failed() {
+            return None;
+        }
+        self.run(function, arguments, self.state.clone()?, None)
     }
 
     fn run(
@@ -151,6 +159,7 @@ impl Runner {
             Ok(_) => {}
             Err(fault) => return self.fail(function, fault.clone()),
         }
+
         let entries = arguments.iter().map(|argument| {
             if let ScriptValue::List(list) = argument { list.len() as u64 } else { 0 }
         });
@@ -160,6 +169,7 @@ impl Runner {
         if let Reply::Returned(CallResult { printed, .. }) | Reply::Aborted(_, printed) = &reply {
             meter::record_printed(self.role, printed);
         }
+
         let fault = match reply {
             Reply::Returned(returned) if meter::charge_operations(returned.operations) => {
                 self.return_line.set(returned.line);

@@ -66,12 +66,15 @@ impl Plan {
                 .map(|machine| AvailabilityProfile::new(machine.node, machine.speed, now, [0; 3]))
                 .collect();
         }
+
         // `cluster.held` lists the tasks that run on a machine or are in transit to one.
         let mut running_tasks = Vec::with_capacity(cluster.held.len());
         for running in cluster.held {
             let Some(index) = self.index_of(running.node) else { continue };
             let need = running.item.demand.amounts();
-            (0..3).for_each(|resource| capacities[index][resource] += need[resource]);
+            for (capacity, amount) in capacities[index].iter_mut().zip(&need) {
+                *capacity += amount;
+            }
             // An item's `remaining` is its predicted remaining work.
             let end = running.since + self.profiles[index].time_for(running.item.remaining);
             running_tasks.push(RunningTask {
@@ -81,6 +84,7 @@ impl Plan {
                 need,
             });
         }
+
         self.now = now;
         if !same_machines || capacities != self.capacities {
             self.capacities = capacities;
@@ -88,7 +92,9 @@ impl Plan {
             self.reset();
             return false;
         }
-        self.profiles.iter_mut().for_each(|profile| profile.advance(now));
+        for profile in &mut self.profiles {
+            profile.advance(now);
+        }
         self.sync_running(running_tasks);
         true
     }

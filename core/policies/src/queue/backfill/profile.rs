@@ -154,6 +154,7 @@ impl AvailabilityProfile {
         if from >= to {
             return max_free;
         }
+
         let first = self.split_step(self.index_at(from), from);
         let is_release = change.iter().any(|change| *change > 0);
         let mut next = first;
@@ -165,6 +166,7 @@ impl AvailabilityProfile {
                 step.free = zip_with(&step.free, change, |free, change| free + change);
                 next.step += 1;
             }
+
             block.range.take();
             let raised_range = FreeRange {
                 max: zip_with(&before.max, change, |free, change| free + change),
@@ -174,11 +176,13 @@ impl AvailabilityProfile {
             if is_release {
                 self.bounds.invalidate(next.block, &raised_range);
             }
+
             if self.block_starts.get(next.block + 1).is_none_or(|begin| *begin >= to) {
                 break StepIndex { step: next.step - 1, ..next };
             }
             next = StepIndex { block: next.block + 1, step: 0 };
         };
+
         self.end_change(last, to, change);
         self.merge_with_previous(first);
         self.rebalance_block(last.block);

@@ -112,13 +112,17 @@ impl AvailabilityProfile {
 
     fn free_from(&mut self, at: Time, demand: &Resources) {
         let first = self.step_at(at);
-        self.steps[first..].iter_mut().for_each(|(_, free)| free.release(demand));
+        for (_, free) in &mut self.steps[first..] {
+            free.release(demand);
+        }
     }
 
     fn change(&mut self, start: Time, length: Duration, change: impl Fn(&mut Resources)) {
         let first = self.step_at(start);
         let last = self.step_at(start + length);
-        self.steps[first..last].iter_mut().for_each(|(_, free)| change(free));
+        for (_, free) in &mut self.steps[first..last] {
+            change(free);
+        }
     }
 
     fn fits(&self, start: Time, demand: &Resources, length: Duration) -> bool {
@@ -179,7 +183,9 @@ impl ReferenceBackfill {
         for (slot, item) in slots {
             slot.start = slot.start.max(now);
             if !plan.fits(*slot, item) {
-                self.waiting.iter_mut().for_each(|waiting| waiting.slot = None);
+                for waiting in &mut self.waiting {
+                    waiting.slot = None;
+                }
                 return empty;
             }
             plan.insert(*slot, item);
@@ -302,9 +308,9 @@ impl DifferentialHarness {
             3..=4 => item.work.0 + rng.below(200),
             _ => item.work.0 / 2,
         };
-        self.queues
-            .iter_mut()
-            .for_each(|queue| queue.enqueue(self.now, item, EnqueueReason::Arrived));
+        for queue in &mut self.queues {
+            queue.enqueue(self.now, item, EnqueueReason::Arrived);
+        }
     }
 
     /// Advances time, and finishes the tasks that end meanwhile.
@@ -363,13 +369,15 @@ impl DifferentialHarness {
                 self.now,
                 [actual, expected].map(|(_, head, node)| (head, node))
             );
+
             let (_, Some(head), Some(node)) = actual else { return };
             // Now and then the choice is ignored.
             if !self.machines[node.index()].free.fits(&head.demand) || self.rng.below(20) == 0 {
                 return;
             }
+
             let [item, _] = self.queues.each_mut().map(|queue| queue.dequeue(self.now));
-            let item = item.expect("what is shown is given");
+            let item = item.expect("`peek` has returned a task");
             let machine = &mut self.machines[node.index()];
             machine.free.reserve(&item.demand);
             // `left` is the true remaining work, and `remaining` the predicted one.

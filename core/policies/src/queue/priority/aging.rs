@@ -49,13 +49,13 @@ impl AgingQueue {
         ((now.since(item.queued).0 / self.interval.0) as i64).saturating_mul(self.step)
     }
 
-    /// Adds a task. `tie` breaks ties between equal priority numbers.
-    pub fn push(&mut self, priority: i64, tie: i64, item: Item) {
+    /// Adds a task. `tie_breaker` breaks ties between equal priority numbers.
+    pub fn push(&mut self, priority: i64, tie_breaker: i64, item: Item) {
         let key = key_of(&item, self.interval);
         let number = i128::from(priority)
             + i128::from(item.queued.0 / self.interval.0) * i128::from(self.step);
-        self.tree.insert(((number, tie, item.task), key));
-        self.heap.push(priority, tie, item);
+        self.tree.insert(((number, tie_breaker, item.task), key));
+        self.heap.push(priority, tie_breaker, item);
     }
 
     pub fn first(&mut self, now: Time) -> Option<&Item> {
@@ -85,8 +85,8 @@ impl AgingQueue {
     fn find_first(&mut self, now: Time) -> Option<(usize, &Item)> {
         let passed = self.tree.min_up_to(key(now.0 % self.interval.0, u64::MAX));
         // A point of the tree is a task's rank and its key.
-        let ((number, tie, task), key) = self.tree.min_point()?;
-        let behind = ((number + i128::from(self.step), tie, task), key);
+        let ((number, tie_breaker, task), key) = self.tree.min_point()?;
+        let behind = ((number + i128::from(self.step), tie_breaker, task), key);
         let ((.., task), first) = passed.map_or(behind, |passed| passed.min(behind));
         self.heap.find_where(task, |item| key_of(item, self.interval) == first)
     }
@@ -105,15 +105,16 @@ mod tests {
             let mut reference = TaskHeap::default();
             let mut rng = Rng::stream(interval, "aging");
             let mut now = Time(0);
+
             for id in 0..3_000 {
                 now.0 += rng.below(20) * rng.below(2);
                 match rng.below(if id < 1_500 { 5 } else { 8 }) {
                     0..=2 => {
                         let new_item =
                             Item { queued: now, ..queue_item(id, now.0, 1, rng.below(20) as i32) };
-                        let tie = rng.below(50) as i64;
-                        queue.push(new_item.priority.into(), tie, new_item);
-                        reference.push(new_item.priority.into(), tie, new_item);
+                        let tie_breaker = rng.below(50) as i64;
+                        queue.push(new_item.priority.into(), tie_breaker, new_item);
+                        reference.push(new_item.priority.into(), tie_breaker, new_item);
                     }
                     3 => {
                         let task = TaskId(id.saturating_sub(rng.below(40) as u32));
@@ -123,7 +124,7 @@ mod tests {
                         let rank = |entry: &&HeapEntry| {
                             (
                                 entry.key - queue.aging_credit(now, &entry.item),
-                                entry.tie,
+                                entry.tie_breaker,
                                 entry.item.task,
                             )
                         };
@@ -135,6 +136,7 @@ mod tests {
                         );
                     }
                 }
+
                 assert!(
                     queue.iter().eq(reference.iter()),
                     "step {id} with an interval of {interval}"

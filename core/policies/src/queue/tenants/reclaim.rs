@@ -20,19 +20,15 @@ impl TenantQueues {
         let final_share = self
             .share_with(tenant, &add_amounts(&self.tenants[tenant].held, &head.demand.amounts()));
         let share = |held: &PlacedTask| self.share(&held.item);
-        let mut by_node =
-            vec![
-                Vec::new();
-                cluster.machines.iter().map(|machine| machine.node.index() + 1).max()?
-            ];
-        for (index, held) in cluster
-            .held
-            .iter()
-            .enumerate()
-            .filter(|(_, held)| final_share.is_less_than(&share(held)))
-        {
-            by_node[held.node.index()].push(index);
+
+        let node_count = cluster.machines.iter().map(|machine| machine.node.index() + 1).max()?;
+        let mut by_node = vec![Vec::new(); node_count];
+        for (index, held) in cluster.held.iter().enumerate() {
+            if final_share.is_less_than(&share(held)) {
+                by_node[held.node.index()].push(index);
+            }
         }
+
         let mut best: Option<Vec<usize>> = None;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
             let candidates = std::mem::take(&mut by_node[machine.node.index()]);
@@ -81,6 +77,7 @@ impl TenantQueues {
                 });
                 let share = self.share_with(tenant, &holdings);
                 let share_after = self.share_with(tenant, &subtract_demand(&holdings, item));
+
                 // If the victim's tenant ended up tied with the waiting one, it could win the freed
                 // capacity back.
                 let keeps_enough = !share_after.is_less_than(&final_share)
@@ -90,11 +87,14 @@ impl TenantQueues {
                     next = Some((position, share));
                 }
             }
+
             let (position, _) = next?;
             let index = candidates.remove(position);
             free.release(&held[index].item.demand);
             victims.push(index);
         }
+
+        // A later victim may have freed so much that an earlier one can be spared.
         for position in (0..victims.len()).rev() {
             let mut free_if_spared = free;
             free_if_spared.reserve(&held[victims[position]].item.demand);

@@ -40,18 +40,22 @@ impl WindowBounds {
     }
 
     pub fn split(&mut self, block: usize) {
-        self.0.iter_mut().for_each(|(_, bounds)| bounds.insert(block + 1, bounds[block]));
+        for (_, bounds) in &mut self.0 {
+            bounds.insert(block + 1, bounds[block]);
+        }
     }
 
     /// Updates the bounds when `block` absorbs the next block.
     pub fn merge(&mut self, block: usize) {
-        self.0
-            .iter_mut()
-            .for_each(|(_, bounds)| bounds[block] = bounds[block].max(bounds[block + 1]));
+        for (_, bounds) in &mut self.0 {
+            bounds[block] = bounds[block].max(bounds[block + 1]);
+        }
     }
 
     pub fn remove(&mut self, blocks: std::ops::Range<usize>) {
-        self.0.iter_mut().for_each(|(_, bounds)| drop(bounds.drain(blocks.clone())));
+        for (_, bounds) in &mut self.0 {
+            bounds.drain(blocks.clone());
+        }
     }
 
     fn for_need(&mut self, need: &Amounts, blocks: usize) -> Option<&mut [Duration]> {
@@ -131,6 +135,7 @@ impl Search<'_> {
                 next = StepIndex { block: next.block + skipped, step: 0 };
                 longest = Duration::ZERO;
             }
+
             let block = next.block;
             // The length of the window that extends from `block` into a later block, if any.
             let mut carried = Duration::ZERO;
@@ -145,6 +150,7 @@ impl Search<'_> {
                 if next > last {
                     return None;
                 }
+
                 let start = self.start_of(next);
                 let Some(end) = self.end_of(next, start) else { return Some(start) };
                 let length = self.profile.step(end).at.since(start);
@@ -152,6 +158,7 @@ impl Search<'_> {
                 longest = longest.max(length);
                 carried = if end.block > block { length } else { Duration::ZERO };
             }
+
             if let Some(bounds) = &mut bounds {
                 bounds[block] = longest;
                 bounds[block + 1..next.block].fill(carried);
@@ -245,9 +252,9 @@ mod tests {
                     reserved.swap_remove(rng.below(reserved.len() as u64) as usize)
                 };
             profile.add_free(Time(from.max(now)), Time(to), &change);
-            free[from as usize..to as usize]
-                .iter_mut()
-                .for_each(|free| *free = zip_with(free, &change, |a, b| a + b));
+            for free in &mut free[from as usize..to as usize] {
+                *free = zip_with(free, &change, |a, b| a + b);
+            }
             max_blocks = max_blocks.max(profile.blocks.len());
 
             let need = [rng.below(amounts[0]) as i64, rng.below(amounts[1]) as i64, 0];
@@ -269,7 +276,9 @@ mod tests {
 
     #[test]
     fn earliest_start_matches_a_plain_list() {
-        (0..4).for_each(|seed| check_against_plain_list(seed, [4, 2]));
+        for seed in 0..4 {
+            check_against_plain_list(seed, [4, 2]);
+        }
     }
 
     #[test]
