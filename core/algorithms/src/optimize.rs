@@ -78,7 +78,7 @@ impl<T> SearchResult<T> {
 
     /// Returns the best solution if it is proved optimal.
     pub fn optimum(&self) -> Option<&BestSolution<T>> {
-        self.best.as_ref().filter(|_| self.proved)
+        if self.proved { self.best.as_ref() } else { None }
     }
 }
 

@@ -45,6 +45,7 @@ impl BrokenLinear {
                 phrase!("expected at least one point, not 0", "至少要有一个点，而不是 0 个"),
             ));
         }
+
         for (index, pair) in points.windows(2).enumerate() {
             if pair[0].0 >= pair[1].0 {
                 let message = message!(
@@ -56,6 +57,7 @@ impl BrokenLinear {
                 return Err(ValidationError::new(format!("points[{}]", index + 1), message));
             }
         }
+
         let is_out_of_range =
             |(x, y): &(i64, i64)| x.unsigned_abs() > 1_000_000 || y.unsigned_abs() > 1_000_000;
         match points.iter().position(is_out_of_range) {
@@ -130,8 +132,11 @@ struct ScoredResources {
 impl ScoredResources {
     fn new(all: Vec<ScoredResource>) -> Self {
         let find = |resource| all.iter().find(|scored| scored.resource == resource).copied();
-        let cpu_and_memory = find(CPU).zip(find(MEMORY)).filter(|_| all.len() == 2);
-        Self { cpu_and_memory: cpu_and_memory.map(|(cpu, memory)| [cpu, memory]), all }
+        let cpu_and_memory = match (find(CPU), find(MEMORY)) {
+            (Some(cpu), Some(memory)) if all.len() == 2 => Some([cpu, memory]),
+            _ => None,
+        };
+        Self { cpu_and_memory, all }
     }
 
     /// Calls `visit` with each resource and its usage on `node`.
@@ -148,10 +153,11 @@ impl ScoredResources {
                 visit(cpu, &capacity.cpu);
                 visit(memory, &capacity.memory);
             }
-            None => self
-                .all
-                .iter()
-                .for_each(|scored| visit(scored, cluster.usage(scored.resource, node))),
+            None => {
+                for scored in &self.all {
+                    visit(scored, cluster.usage(scored.resource, node));
+                }
+            }
         }
     }
 }

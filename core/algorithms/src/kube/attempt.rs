@@ -68,9 +68,8 @@ impl<'a> Attempt<'a> {
     ) -> usize {
         let id_count = self.cluster.node_id_count();
         let node_count = self.cluster.node_count();
-        let wanted_count = Some(profile.sampling.feasible_nodes_to_find(node_count))
-            .filter(|wanted_count| *wanted_count < node_count)
-            .unwrap_or(usize::MAX);
+        let sample_size = profile.sampling.feasible_nodes_to_find(node_count);
+        let wanted_count = if sample_size < node_count { sample_size } else { usize::MAX };
         let mut feasible_count = 0;
         let mut examined = 0;
         for range in [start..id_count, 0..start] {
@@ -96,6 +95,7 @@ impl<'a> Attempt<'a> {
         let mut reject = |filter, reason: Option<Reason>| {
             rejections.extend(reason.map(|reason| Rejection::new(filter, reason)));
         };
+
         let is_cordoned = spec.unschedulable && self.template.avoids_unschedulable;
         reject(Filter::NodeUnschedulable, is_cordoned.then_some(Reason::Unschedulable));
         let required_name = pod.node_name.as_ref().filter(|name| **name != spec.name);
@@ -103,15 +103,18 @@ impl<'a> Attempt<'a> {
             Filter::NodeName,
             required_name.map(|name| Reason::OtherNode { wanted: name.clone() }),
         );
+
         reject(Filter::TaintToleration, taint::first_untolerated(pod, spec).map(Reason::from));
         reject(Filter::NodeAffinity, affinity::node_selector_rejection(pod, spec));
         reject(
             Filter::NodeAffinity,
             affinity::fails_required_terms(pod, spec).then_some(Reason::NoTermMet),
         );
+
         for reason in fit::shortages(self.cluster, &self.template.demand, node) {
             reject(Filter::NodeResourcesFit, Some(reason));
         }
+
         reject(
             Filter::PodTopologySpread,
             self.spread.as_ref().and_then(|spread| spread.rejection(node)),
@@ -219,10 +222,9 @@ impl Scorer<'_> {
                 }
                 RawScores::PerNode => {
                     normalize(*plugin, column);
-                    totals
-                        .iter_mut()
-                        .zip(&*column)
-                        .for_each(|(total, score)| *total += weight * score);
+                    for (total, score) in totals.iter_mut().zip(&*column) {
+                        *total += weight * score;
+                    }
                 }
             }
         }
@@ -242,8 +244,10 @@ impl Scorer<'_> {
     pub(super) fn explain(&self, nodes: &[NodeId]) -> Vec<Vec<PluginScore>> {
         let mut scores = vec![Vec::new(); nodes.len()];
         for (plugin, weight) in &self.profile.weights {
-            let column = self.plugin_scores(*plugin, *weight, nodes).into_iter().flatten();
-            scores.iter_mut().zip(column).for_each(|(scores, score)| scores.push(score));
+            let Some(column) = self.plugin_scores(*plugin, *weight, nodes) else { continue };
+            for (scores, score) in scores.iter_mut().zip(column) {
+                scores.push(score);
+            }
         }
         scores
     }
@@ -277,6 +281,7 @@ impl Scorer<'_> {
         let pod = &*template.pod;
         let to_outcome =
             |has_scores| if has_scores { RawScores::PerNode } else { RawScores::Skipped };
+
         match plugin {
             Plugin::TaintToleration if !cluster.has_soft_taints() => return RawScores::Same(0),
             Plugin::TaintToleration => {
@@ -348,7 +353,9 @@ fn normalize(plugin: Plugin, scores: &mut [i64]) {
     match plugin {
         Plugin::TaintToleration => {
             scale_to_max(scores);
-            scores.iter_mut().for_each(|score| *score = SCORE_MAX - *score);
+            for score in scores {
+                *score = SCORE_MAX - *score;
+            }
         }
         Plugin::NodeAffinity => scale_to_max(scores),
         Plugin::PodTopologySpread => spread::normalize(scores),
@@ -370,6 +377,8 @@ pub(super) fn normalize_score(plugin: Plugin, raw: i64, max: i64) -> i64 {
 fn scale_to_max(scores: &mut [i64]) {
     let max = scores.iter().max().copied().unwrap_or(0);
     if max > 0 {
-        scores.iter_mut().for_each(|score| *score = SCORE_MAX * *score / max);
+        for score in scores {
+            *score = SCORE_MAX * *score / max;
+        }
     }
 }

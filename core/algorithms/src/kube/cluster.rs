@@ -203,13 +203,17 @@ impl Cluster {
                 message!("there is a node {:?} already", "已经有节点“{}”", node.name),
             ));
         }
+
         let id = NodeId(self.nodes.len() as u32);
         self.nodes.push(None);
         self.statuses.push(NodeStatus::Removed);
         let unused = ResourceUsage::default();
         self.capacities.push(NodeCapacity { cpu: unused, memory: unused, pods: 0, pods_max: 0 });
-        self.other_usage.iter_mut().for_each(|column| column.push(unused));
+        for column in &mut self.other_usage {
+            column.push(unused);
+        }
         self.pods_by_node.push(Vec::new());
+
         self.set_node(id, Some(node));
         Ok(id)
     }
@@ -243,20 +247,24 @@ impl Cluster {
     pub(super) fn set_node(&mut self, id: NodeId, node: Option<Node>) {
         let index = id.index();
         if self.node(id).map(|old| &old.labels) != node.as_ref().map(|new| &new.labels) {
-            self.topologies.values_mut().for_each(|domains| *domains = Arc::default());
+            for domains in self.topologies.values_mut() {
+                *domains = Arc::default();
+            }
         }
         self.taint_classes = Arc::default();
+
         if let Some(old) = self.nodes[index].take() {
             self.by_name.remove(&old.name);
             self.soft_tainted_count -= u32::from(has_soft_taint(&old));
             for image in old.images.keys() {
-                let holders = self.images.get_mut(image).expect("the node has it");
+                let holders = self.images.get_mut(image).expect("a node's images are indexed");
                 holders.remove(holders.partition_point(|(other, _)| *other < id));
                 if holders.is_empty() {
                     self.images.remove(image);
                 }
             }
         }
+
         let amounts = node.as_ref().map(|node| node.allocatable.clone()).unwrap_or_default();
         for resource in amounts.keys() {
             self.intern_resource(resource);
@@ -267,6 +275,7 @@ impl Cluster {
         }
         self.capacities[index].pods_max =
             node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
+
         self.statuses[index] = NodeStatus::Removed;
         if let Some(mut node) = node {
             node.images = node
@@ -295,6 +304,7 @@ impl Cluster {
             return Ok(*existing);
         }
         pod.check()?;
+
         let demand = Demand::new(&pod, |resource| self.intern_resource(resource))?;
         let containers = pod.init_containers.iter().chain(&pod.containers);
         let images =
@@ -302,6 +312,7 @@ impl Cluster {
         let selects_nodes = pod.node_name.is_some()
             || !pod.node_selector.is_empty()
             || pod.node_affinity.required.is_some();
+
         let id = TemplateId(self.templates.len() as u32);
         Arc::make_mut(&mut self.by_label).add(id, &pod);
         let spread_keys = pod.spread.iter().map(|constraint| &constraint.topology_key);
@@ -310,6 +321,7 @@ impl Cluster {
         {
             self.topologies.entry(key.clone()).or_default();
         }
+
         let avoids_unschedulable = taint::avoids_unschedulable(&pod);
         let pod = Arc::new(pod);
         self.by_template.insert(pod.clone(), id);

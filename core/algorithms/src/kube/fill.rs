@@ -26,6 +26,7 @@ impl Scheduler {
             .filter(|node| passes_node_filters(&initial, template, *node));
         let mut candidates: Vec<(NodeId, i32)> =
             eligible.filter_map(|node| Some((node, local_plugins.score_if_fits(node)?))).collect();
+
         let mut nodes = Vec::new();
         let mut totals = Vec::new();
         let mut score_buffer = Vec::new();
@@ -38,6 +39,7 @@ impl Scheduler {
                 nodes.push(*node);
                 totals.push(i64::from(*score));
             }
+
             // Add the scores that are not node-local.
             Scorer { cluster: self.cluster(), template, profile: self.profile() }
                 .add_relative_scores(&nodes, &mut totals, &mut score_buffer);
@@ -45,8 +47,11 @@ impl Scheduler {
             else {
                 return;
             };
+
             let Ok(pod) = self.bind(id, best, 0) else { return };
-            filters.adjust_pod_counts(self.cluster().pod(pod).expect("it was just bound"), 1);
+            filters.adjust_pod_counts(self.cluster().pod(pod).expect("the pod was just bound"), 1);
+
+            // Binding changes the node-local score of this node only.
             let index = candidates.partition_point(|(node, _)| *node < best);
             match NodeLocalPlugins::new(self.cluster(), template, self.profile())
                 .score_if_fits(best)

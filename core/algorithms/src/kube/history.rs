@@ -96,7 +96,9 @@ impl History {
         let past = *self.decisions.iter().rev().take(self.len()).nth(ago)?;
         let mut cluster = current.clone();
         let changes_since = (self.change_count - past.changes) as usize;
-        self.changes.iter().rev().take(changes_since).for_each(|change| undo(&mut cluster, change));
+        for change in self.changes.iter().rev().take(changes_since) {
+            undo(&mut cluster, change);
+        }
         Some((past, cluster))
     }
 }
@@ -115,7 +117,9 @@ fn push_bounded<T>(queue: &mut VecDeque<T>, item: T, max: usize) {
 fn undo(cluster: &mut Cluster, change: &Change) {
     match change {
         Change::Bound(pod) => drop(cluster.unbind(*pod)),
-        Change::Unbound(bound) => drop(cluster.bind(*bound).expect("it was there before")),
+        Change::Unbound(bound) => {
+            cluster.bind(*bound).expect("the pod was bound to this node before");
+        }
         Change::Node(id, node) => cluster.set_node(*id, node.as_deref().cloned()),
         Change::Terminating(pod) => cluster.set_terminating(*pod, false),
         Change::Namespace(name, labels) => cluster.set_namespace(name.clone(), labels.clone()),

@@ -181,6 +181,7 @@ fn recommend_by_usage(
             phrase!("expected at least one pod, not 0", "至少要有一个 Pod，而不是 0 个"),
         ));
     }
+
     let mut counted = Vec::new();
     let mut missing = Vec::new();
     let mut unready = Vec::new();
@@ -198,6 +199,7 @@ fn recommend_by_usage(
             phrase!("no ready pod has metrics", "就绪的 Pod 都没有指标"),
         ));
     }
+
     let measured_ratio = ratio(&counted)?;
     let ready = counted.len();
     let up_with_unready = measured_ratio > 1.0 && !unready.is_empty();
@@ -208,6 +210,8 @@ fn recommend_by_usage(
             (measured_ratio * ready as f64).ceil() as u32
         });
     }
+
+    // Pods without a measurement get the usage that argues against the change, which damps it.
     if measured_ratio < 1.0 {
         counted.extend(missing.iter().map(|request| (*request, fallback_usage(*request))));
     } else if measured_ratio > 1.0 {
@@ -216,12 +220,14 @@ fn recommend_by_usage(
     if up_with_unready {
         counted.extend(unready);
     }
+
     let adjusted_ratio = ratio(&counted)?;
     let is_reversed = (measured_ratio < 1.0 && adjusted_ratio > 1.0)
         || (measured_ratio > 1.0 && adjusted_ratio < 1.0);
     if is_reversed || tolerance.covers(adjusted_ratio) {
         return Ok(current);
     }
+
     let desired = (adjusted_ratio * counted.len() as f64).ceil() as u32;
     let contradicts_ratio =
         (adjusted_ratio < 1.0 && desired > current) || (adjusted_ratio > 1.0 && desired < current);

@@ -169,23 +169,24 @@ impl<'a> PodAffinityFilter<'a> {
         if !has_required_terms && with_bound_pods.is_empty() {
             return None;
         }
+
         // If existing pods exclude this one in several topologies, the rejection names the topology
         // of the pod with the lowest ID.
         order::sort_by_key(&mut with_bound_pods, |(first, _)| (0, first.0));
-        let affinity_matches = DomainCounts::new();
-        let incoming_anti_affinity_matches = DomainCounts::new();
-        let existing_anti_affinity_matches = DomainCounts::new();
+
         let mut filter = Self {
             cluster,
             pod,
             pairs: pairs.into(),
-            affinity_matches,
+            affinity_matches: DomainCounts::new(),
             total_affinity_matches: 0,
-            incoming_anti_affinity_matches,
-            existing_anti_affinity_matches,
+            incoming_anti_affinity_matches: DomainCounts::new(),
+            existing_anti_affinity_matches: DomainCounts::new(),
         };
         for (_, other) in with_bound_pods {
-            cluster.pods_of(other).for_each(|bound| filter.adjust_pod_counts(bound, 1));
+            for bound in cluster.pods_of(other) {
+                filter.adjust_pod_counts(bound, 1);
+            }
         }
         Some(filter)
     }
@@ -314,11 +315,12 @@ pub(super) fn raw_scores(
     let mut has_scores = false;
     for other in cluster.related_templates(pod) {
         for (key, weight) in preferences(cluster, profile, pod, cluster.pod_template(other)) {
-            cluster
-                .pods_of(other)
-                .for_each(|bound| has_scores |= totals.add(cluster, key, bound.node, weight));
+            for bound in cluster.pods_of(other) {
+                has_scores |= totals.add(cluster, key, bound.node, weight);
+            }
         }
     }
+
     if has_scores {
         scores.extend(nodes.iter().map(|node| totals.sum(*node)));
     }

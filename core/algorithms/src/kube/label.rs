@@ -81,6 +81,7 @@ impl Requirement {
                 ),
             ));
         }
+
         values.order_by(Ord::cmp);
         let count_error = |expected: Phrase| {
             Err(ValidationError::new(

@@ -83,20 +83,21 @@ impl<'a> NodeLocalPlugins<'a> {
         let is_simple_pod = attempt.needs_only_capacity()
             && demand.other_requests.is_empty()
             && self.images.is_none();
-        let fast = self.fast.filter(|_| is_simple_pod);
+        let fast = if is_simple_pod { self.fast } else { None };
         // A resource that is not requested must pass even if the free amount is negative.
         let [cpu, memory] =
             demand.requested.map(|requested| if requested == 0 { i64::MIN } else { requested });
+
         for (node, status, capacity) in cluster.node_rows(0..cluster.node_id_count()) {
-            let fast_score = fast.filter(|_| status == NodeStatus::Unrestricted).and_then(|fast| {
-                if cpu > capacity.cpu.free()
-                    || memory > capacity.memory.free()
-                    || capacity.pods >= capacity.pods_max
-                {
-                    return Some(INFEASIBLE);
+            let fast_score = match fast {
+                Some(fast) if status == NodeStatus::Unrestricted => {
+                    let is_full = cpu > capacity.cpu.free()
+                        || memory > capacity.memory.free()
+                        || capacity.pods >= capacity.pods_max;
+                    if is_full { Some(INFEASIBLE) } else { fast.score(capacity) }
                 }
-                fast.score(capacity)
-            });
+                _ => None,
+            };
             let score = fast_score.unwrap_or_else(|| {
                 if attempt.admits(node) { self.score(node, capacity) } else { INFEASIBLE }
             });

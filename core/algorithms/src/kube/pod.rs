@@ -133,12 +133,14 @@ impl PodTemplate {
             }
         }
         demand::check_quantities(&self.overhead, "overhead")?;
+
         self.node_affinity.check().map_err(|invalid| invalid.with_parent("node_affinity"))?;
         for (index, constraint) in self.spread.iter().enumerate() {
             constraint
                 .check()
                 .map_err(|invalid| invalid.with_parent(&format!("spread[{index}]")))?;
         }
+
         let preferred = [
             ("preferred_affinity", &self.preferred_affinity),
             ("preferred_anti_affinity", &self.preferred_anti_affinity),

@@ -71,9 +71,10 @@ impl Scheduler {
             // The funnel is the sequence of filters, and the first that rejects the node decides.
             let is_resolvable =
                 funnel::first_filter_status(&attempt.rejections(node)) == Status::Unschedulable;
-            is_resolvable
-                .then(|| select_victims(cluster, &attempt, template, node, &mut matcher))
-                .flatten()
+            if !is_resolvable {
+                return None;
+            }
+            select_victims(cluster, &attempt, template, node, &mut matcher)
         });
         let keyed = candidates.map(|candidate| (cost(cluster, &candidate), candidate));
         let best = keyed.reduce(|best, next| if next.0 < best.0 { next } else { best });
@@ -83,7 +84,7 @@ impl Scheduler {
 
 /// Returns the key by which candidates are compared lexicographically. Lower is better.
 fn cost(cluster: &Cluster, candidate: &Preemption) -> (u32, i32, i64, usize, i64) {
-    let bound = |pod: &PodId| cluster.pod(*pod).expect("victims are there");
+    let bound = |pod: &PodId| cluster.pod(*pod).expect("a victim is a bound pod");
     let priority = |pod: &PodId| cluster.pod_template(bound(pod).template).priority;
     let highest = candidate.victims.iter().map(priority).max().unwrap_or(i32::MIN);
     let sum =
@@ -112,6 +113,7 @@ fn select_victims(
     if preemptible.is_empty() {
         return None;
     }
+
     order::sort_by_key(&mut preemptible, |(_, bound)| {
         // Flipping the sign bit preserves the order as an unsigned key, and `!` puts the highest
         // priority first.
@@ -120,11 +122,17 @@ fn select_victims(
         // The 96-bit key is the 32 bits of `importance` followed by the 64 bits of `start`.
         (u64::from(importance) << 32 | start >> 32, start as u32)
     });
+
     let mut trial = Trial::new(cluster, attempt.clone(), template, node);
-    preemptible.iter().for_each(|(_, bound)| trial.update(bound, -1));
+    for (_, bound) in &preemptible {
+        trial.update(bound, -1);
+    }
     if !trial.fits() {
         return None;
     }
+
+    // Put back as many pods as still fit. Those whose eviction would violate a budget go first, so
+    // that they are the most likely to be spared.
     let violating = matcher.violation_flags(cluster, &preemptible);
     let mut is_victim = vec![false; preemptible.len()];
     let mut violations = 0;
@@ -139,6 +147,7 @@ fn select_victims(
             }
         }
     }
+
     let victims = preemptible
         .iter()
         .zip(is_victim)
@@ -224,7 +233,7 @@ impl<'a> Trial<'a> {
     fn fits(&self) -> bool {
         let usage = |resource: ResourceId| {
             let found = self.other_usage.iter().find(|(id, _)| *id == resource);
-            let (_, usage) = found.expect("every resource that the pod asks for is there");
+            let (_, usage) = found.expect("the trial tracks every requested resource");
             usage
         };
         fit::fits(&self.cluster.template(self.template).demand, &self.capacity, usage)

@@ -209,6 +209,7 @@ impl Profile {
                 return Err(ValidationError::new(format!("weights[{index}]"), message));
             }
         }
+
         for (index, (_, weight)) in self.fit_resources.iter().enumerate() {
             if !(1..=100).contains(weight) {
                 let message = message!(
@@ -218,6 +219,7 @@ impl Profile {
                 return Err(ValidationError::new(format!("fit_resources[{index}]"), message));
             }
         }
+
         if check_weight(self.hard_pod_affinity_weight).is_err() {
             let message = message!(
                 "expected a whole number from 0 to 100, not {}",
@@ -226,6 +228,7 @@ impl Profile {
             );
             return Err(ValidationError::new("hard_pod_affinity_weight", message));
         }
+
         let added = NodeAffinity { required: None, preferred: self.added_affinity.clone() };
         added.check().map_err(|invalid| invalid.with_parent("added_affinity"))
     }

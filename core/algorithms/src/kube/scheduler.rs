@@ -57,7 +57,7 @@ pub struct Scheduler {
 impl Default for Scheduler {
     /// Creates a scheduler with the default profile of Kubernetes.
     fn default() -> Self {
-        Self::new(Profile::default()).expect("the default is sound")
+        Self::new(Profile::default()).expect("the default profile is valid")
     }
 }
 
@@ -141,6 +141,7 @@ impl Scheduler {
         // nodes.
         let local_plugins = NodeLocalPlugins::new(cluster, prepared, profile);
         let scorer = Scorer { cluster, template: prepared, profile };
+
         nodes.clear();
         totals.clear();
         top_nodes.clear();
@@ -155,10 +156,17 @@ impl Scheduler {
             self.scan_start =
                 (self.scan_start + examined).checked_rem(cluster.node_id_count()).unwrap_or(0);
         }
+
         let score_of_every_node = scorer.add_relative_scores(nodes, totals, column);
-        nodes.iter().zip(&*totals).for_each(|(node, total)| top_nodes.insert_if_top(*node, *total));
+        for (node, total) in nodes.iter().zip(&*totals) {
+            top_nodes.insert_if_top(*node, *total);
+        }
+
         let ties = top_nodes.nodes.len() as u64;
-        let draw = self.rng.as_mut().filter(|_| ties > 0).map_or(0, |rng| rng.below(ties) as usize);
+        let draw = match &mut self.rng {
+            Some(rng) if ties > 0 => rng.below(ties) as usize,
+            _ => 0,
+        };
         let winner = top_nodes.nodes.get(draw).copied();
         winner.map_or(Decision::PENDING, |node| Decision {
             node: Some(node),
@@ -262,6 +270,7 @@ fn verdicts(
     let pod_filters = Attempt::new(cluster, template);
     let mut feasible = Vec::new();
     let examined = pod_filters.for_each_feasible(profile, start, |node, _| feasible.push(node));
+
     let scorer = Scorer { cluster, template: cluster.template(template), profile };
     if !scorer.has_relative_scores() {
         feasible.retain(|node| is_wanted(*node));
@@ -272,6 +281,7 @@ fn verdicts(
         let total = plugins.iter().map(|plugin| plugin.weighted).sum();
         outcomes[node.index()] = Some(Outcome::Scored { plugins, total });
     }
+
     let was_examined = |node: NodeId| {
         (node.index() + cluster.node_id_count() - start) % cluster.node_id_count() < examined
     };

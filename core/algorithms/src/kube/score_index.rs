@@ -57,7 +57,9 @@ pub(super) struct ScoreIndex {
 impl ScoreIndex {
     /// Marks the scores of `node` as stale after its pods changed.
     pub(super) fn mark_stale(&mut self, node: NodeId) {
-        self.entries.iter_mut().for_each(|entry| entry.changed.push(node));
+        for entry in &mut self.entries {
+            entry.changed.push(node);
+        }
         // If there are more changes than nodes, rebuilding the entry is cheaper.
         self.entries.retain(|entry| entry.changed.len() <= entry.positions.len());
     }
@@ -88,7 +90,7 @@ impl ScoreIndex {
                 if self.entries.len() == TEMPLATES_MAX {
                     let oldest =
                         (0..self.entries.len()).min_by_key(|index| self.entries[*index].last_used);
-                    self.entries.swap_remove(oldest.expect("there are some"));
+                    self.entries.swap_remove(oldest.expect("a full index has an entry"));
                 }
                 self.entries.push(TemplateNodes::new(&scorer, template));
                 self.entries.len() - 1
@@ -150,6 +152,7 @@ impl TemplateNodes {
             || self.classes.iter().filter_map(|class| Some((class, class.tournament.best()?)));
         let max_affinity = feasible_classes().map(|(class, _)| class.affinity).max().unwrap_or(0);
         let max_taints = feasible_classes().map(|(class, _)| class.taints).max().unwrap_or(0);
+
         let affinity_weight = profile.weight(Plugin::NodeAffinity);
         let taint_weight = profile.weight(Plugin::TaintToleration);
         let total = |(class, (score, _)): (&Class, (i32, usize))| {
@@ -163,6 +166,7 @@ impl TemplateNodes {
             };
             i64::from(score) + affinity + taints
         };
+
         let Some(score) = feasible_classes().map(total).max() else { return Decision::PENDING };
         let winners = || feasible_classes().filter(|candidate| total(*candidate) == score);
         let node = match rng {

@@ -168,12 +168,15 @@ impl<'a> Spread<'a> {
         let constraints =
             pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == when);
         let spread = |constraint: &'a SpreadConstraint| {
-            let selector = constraint.selector.as_ref().filter(|_| constraint.counts_pods(pod));
-            let candidates = selector
-                .map_or(&[][..], |selector| cluster.candidate_templates(selector))
-                .iter()
-                .copied();
+            let candidates = match &constraint.selector {
+                Some(selector) if constraint.counts_pods(pod) => {
+                    cluster.candidate_templates(selector)
+                }
+                _ => &[],
+            };
             let counted = candidates
+                .iter()
+                .copied()
                 .filter(|other| constraint.matches(pod, cluster.pod_template(*other)))
                 .collect();
             Self { constraint, domains: cluster.domains(&constraint.topology_key), counted }
@@ -257,7 +260,7 @@ impl HardConstraint<'_> {
         let counts = self.counts.iter().flatten();
         let has_min_domains =
             counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
-        self.min_count = counts.min().filter(|_| has_min_domains).copied().unwrap_or(0);
+        self.min_count = if has_min_domains { counts.min().copied().unwrap_or(0) } else { 0 };
     }
 }
 
@@ -297,12 +300,16 @@ impl<'a> SpreadFilter<'a> {
     pub(super) fn adjust_pod_counts(&mut self, cluster: &Cluster, bound: &BoundPod, sign: i64) {
         let has_all =
             self.constraints.iter().all(|hard| hard.spread.domains.domain_of(bound.node).is_some());
-        for hard in self.constraints.iter_mut().filter(|_| has_all) {
+        if !has_all {
+            return;
+        }
+
+        for hard in &mut self.constraints {
             if hard.spread.counts_pod(bound)
                 && hard.spread.constraint.includes_node(cluster, self.template, bound.node)
             {
                 let domain =
-                    hard.spread.domains.domain_of(bound.node).expect("it has every topology");
+                    hard.spread.domains.domain_of(bound.node).expect("the node has every topology");
                 *hard.counts[domain].get_or_insert(0) += sign;
                 hard.update_min_count();
             }
@@ -356,10 +363,12 @@ pub(super) fn raw_scores(
     if spreads.is_empty() {
         return false;
     }
+
     let mut candidates = nodes.to_vec();
     if !spreads.iter().all(Spread::is_topology_optional) {
         candidates.retain(|node| has_all_topologies(&spreads, *node));
     }
+
     let mut sums = vec![0.0; candidates.len()];
     for spread in &spreads {
         let Spread { constraint, domains, .. } = spread;
@@ -380,6 +389,7 @@ pub(super) fn raw_scores(
             let domain_count = counts.iter().flatten().count() + usize::from(has_unlabelled);
             (counts.iter().map(|count| count.unwrap_or(0)).collect(), domain_count)
         };
+
         let weight = libm::log((domain_count + 2) as f64);
         for (sum, node) in sums.iter_mut().zip(&candidates) {
             if let Some(domain) = domains.domain_of(*node) {
@@ -388,11 +398,15 @@ pub(super) fn raw_scores(
             }
         }
     }
+
+    // `candidates` is a subsequence of `nodes`.
     let mut scored = 0;
-    scores.extend(nodes.iter().map(|node| {
-        let sum = sums.get(scored).filter(|_| candidates[scored] == *node);
-        scored += usize::from(sum.is_some());
-        sum.map_or(NO_TOPOLOGY, |sum| rounded(*sum))
+    scores.extend(nodes.iter().map(|node| match sums.get(scored) {
+        Some(sum) if candidates[scored] == *node => {
+            scored += 1;
+            rounded(*sum)
+        }
+        _ => NO_TOPOLOGY,
     }));
     true
 }

@@ -63,13 +63,16 @@ fn invalid_fields_are_reported_with_their_path() {
     );
     let message = "allocatable.cpu: expected a whole number from 0 to 9007199254740992, not -1";
     assert_eq!(scheduler.add_node(node("b", -1)).unwrap_err().to_string(), message);
+
     let message =
         "containers[0].requests.cpu: expected a whole number from 0 to 9007199254740992, not -1";
     assert_eq!(scheduler.add_template(pod(-1)).unwrap_err().to_string(), message);
+
     let mut limited = pod(100);
     limited.containers[0].limits = quantities(99, 10);
     let message = "containers[0].limits.cpu: expected at least what is requested, not 99";
     assert_eq!(scheduler.add_template(limited).unwrap_err().to_string(), message);
+
     let spread = vec![SpreadConstraint {
         topology_key: "zone".into(),
         max_skew: 0,
@@ -80,6 +83,7 @@ fn invalid_fields_are_reported_with_their_path() {
         scheduler.add_template(PodTemplate { spread, ..pod(1) }).unwrap_err().to_string(),
         message
     );
+
     let preferred_affinity = vec![Weighted { weight: 101, term: PodTerm::default() }];
     let message = "preferred_affinity[0].weight: expected a whole number from 0 to 100, not 101";
     assert_eq!(
@@ -89,11 +93,13 @@ fn invalid_fields_are_reported_with_their_path() {
             .to_string(),
         message
     );
+
     let template = scheduler.add_template(pod(1)).unwrap();
     assert_eq!(
         scheduler.bind(template, NodeId(7), 0).unwrap_err().to_string(),
         "node: there is no node 7"
     );
+
     assert!(
         Scheduler::new(Profile { hard_pod_affinity_weight: 101, ..Profile::default() }).is_err()
     );
@@ -220,6 +226,7 @@ fn disruption_budgets_affect_the_choice_of_victims() {
     let victims = |scheduler: &Scheduler, budgets: &[DisruptionBudget]| {
         scheduler.preempt(urgent, budgets).unwrap()
     };
+
     // The pod that started later is evicted, unless its budget is used up.
     assert_eq!(victims(&scheduler, &[]), Preemption { node, victims: vec![second], violations: 0 });
     let budget =
@@ -228,13 +235,16 @@ fn disruption_budgets_affect_the_choice_of_victims() {
         victims(&scheduler, &[budget("kept")]),
         Preemption { node, victims: vec![first], violations: 0 }
     );
+
     let both = [budget("kept"), budget("free")];
     assert_eq!(
         victims(&scheduler, &both),
         Preemption { node, victims: vec![second], violations: 1 }
     );
+
     let fills_node = scheduler.add_template(PodTemplate { priority: 10, ..pod(100) }).unwrap();
     assert_eq!(scheduler.preempt(fills_node, &both).unwrap().violations, 2);
+
     let non_preempting = scheduler
         .add_template(PodTemplate { priority: 10, never_preempts: true, ..pod(50) })
         .unwrap();

@@ -21,6 +21,7 @@
 pub fn assign(cost: &[Vec<i64>]) -> (Vec<usize>, i64) {
     let columns = cost.first().map_or(0, Vec::len);
     assert!(cost.len() <= columns || cost.is_empty(), "every row needs a column of its own");
+
     // Invariant: cost[row][column] >= row_price[row] + column_price[column], with equality for
     // assigned pairs.
     let mut row_price = vec![0; cost.len()];
@@ -44,6 +45,7 @@ pub fn assign(cost: &[Vec<i64>]) -> (Vec<usize>, i64) {
                     predecessor[column] = last_column;
                 }
             }
+
             let nearest = (0..columns)
                 .filter(|&column| !settled[column])
                 .min_by_key(|&column| distance[column]);
@@ -57,6 +59,8 @@ pub fn assign(cost: &[Vec<i64>]) -> (Vec<usize>, i64) {
                 None => break column,
             }
         };
+
+        // The new prices keep the invariant, and make it an equality along the path.
         row_price[new_row] += row_distance;
         for column in (0..columns).filter(|&column| settled[column]) {
             if let Some(owner) = row_of[column] {
@@ -64,6 +68,7 @@ pub fn assign(cost: &[Vec<i64>]) -> (Vec<usize>, i64) {
             }
             column_price[column] -= row_distance - distance[column];
         }
+
         // Augment: shift the assignments along the path back to the new row.
         let mut column = free_column;
         while let Some(previous) = predecessor[column] {
@@ -72,6 +77,7 @@ pub fn assign(cost: &[Vec<i64>]) -> (Vec<usize>, i64) {
         }
         row_of[column] = Some(new_row);
     }
+
     let mut chosen = vec![0; cost.len()];
     for (column, row) in row_of.iter().enumerate() {
         if let Some(row) = *row {

@@ -125,6 +125,7 @@ pub fn search(
     if let Some(oversized) = items.iter().position(|&item| item > capacity) {
         return Err(oversized);
     }
+
     let mut step_meter = StepMeter::new(budget);
     let vectors: Vec<Vec<u64>> = items.iter().map(|&item| vec![item]).collect();
     let heuristics = [
@@ -135,8 +136,11 @@ pub fn search(
     let packings = heuristics.map(|(fit, order)| {
         pack(&vectors, &[capacity], fit, order).expect("every item fits a bin")
     });
-    let mut best =
-        packings.into_iter().min_by_key(|packing| bin_count(packing)).expect("there are rules");
+    let mut best = packings
+        .into_iter()
+        .min_by_key(|packing| bin_count(packing))
+        .expect("`heuristics` is not empty");
+
     let mut bound = martello_toth_bound(capacity, items);
     if bound < bin_count(&best) {
         let kinds = ItemKinds::new(capacity, items);
@@ -147,6 +151,7 @@ pub fn search(
             best = kinds.bin_indices(&patterns, items);
         }
     }
+
     let value = bin_count(&best) as i64;
     let bound = bound as i64;
     Ok(SearchResult {

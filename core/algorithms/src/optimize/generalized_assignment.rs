@@ -93,18 +93,21 @@ impl Tree<'_> {
             self.is_truncated = true;
             return node.assigned_cost;
         }
+
         let unassigned: Vec<usize> =
             (0..node.agent.len()).filter(|&job| node.agent[job].is_none()).collect();
         if unassigned.is_empty() {
             self.keep_best(node.assigned_cost, node.agent.iter().flatten().copied().collect());
             return node.assigned_cost;
         }
+
         let Some((bound, bidders)) = self.bound(&mut node, &unassigned, rounds) else {
             return i64::MAX;
         };
         if self.best.as_ref().is_some_and(|best| bound >= best.value) {
             return bound;
         }
+
         // Branch on the job whose number of bidders is furthest from 1. Ties go to the job with the
         // fewest feasible agents.
         let disagreement = |job: usize| bidders[job].len().abs_diff(1);
@@ -112,6 +115,7 @@ impl Tree<'_> {
             (disagreement(job), std::cmp::Reverse(self.feasible_agents(&node, job).len()))
         });
         let Some(job) = job else { return bound };
+
         let mut agents = self.feasible_agents(&node, job);
         agents
             .order_by_key(|&agent| (!bidders[job].contains(&agent), self.cost[agent][job], agent));
@@ -148,6 +152,7 @@ impl Tree<'_> {
                 node.price[job] = cheapest * SCALE;
             }
         }
+
         let mut bound = i64::MIN;
         let mut stalled_rounds = 0;
         let mut step_scale = 2.0;
@@ -174,6 +179,7 @@ impl Tree<'_> {
                     step_scale /= 2.0;
                 }
             }
+
             self.repair(node, unassigned, &bidders);
             let best_cost = self.best.as_ref().map(|best| best.value);
             let squared_norm: i64 =
@@ -185,6 +191,7 @@ impl Tree<'_> {
             {
                 break;
             }
+
             // Aim at the best known cost or, if there is none yet, about 5 % above the current
             // value.
             let target_gap = best_cost.map_or(value.abs() / 20 + SCALE, |best_cost| {
@@ -195,6 +202,7 @@ impl Tree<'_> {
                 node.price[job] += (step * (1 - bidders[job].len() as i64) as f64) as i64;
             }
         }
+
         node.price = best_prices;
         Some((ceil_cost(bound) + node.assigned_cost, best_bidders))
     }

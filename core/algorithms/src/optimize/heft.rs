@@ -170,6 +170,7 @@ impl Dag {
         let mut busy: Vec<Vec<Slot>> = vec![Vec::new(); self.processors()];
         let mut slots = vec![Slot { start: 0, finish: 0, processor: 0 }; self.time.len()];
         let mut order = Vec::with_capacity(self.time.len());
+
         while let Some(index) = (0..ready.len())
             .max_by(|&a, &b| compare(ready[a], ready[b]).then(ready[b].cmp(&ready[a])))
         {
@@ -183,11 +184,13 @@ impl Dag {
                     .min_by_key(|slot| slot.finish)
                     .expect("there is a processor"),
             };
+
             slots[task] = slot;
             let insert_at = busy[slot.processor]
                 .partition_point(|other| (other.start, other.finish) <= (slot.start, slot.finish));
             busy[slot.processor].insert(insert_at, slot);
             order.push(task);
+
             for &(next, _) in &self.successors[task] {
                 in_degree[next] -= 1;
                 if in_degree[next] == 0 {

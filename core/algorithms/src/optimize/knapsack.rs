@@ -179,6 +179,7 @@ impl<'a> Core<'a> {
             }
             return false;
         }
+
         let weight = sign * self.items[item].weight;
         let profit = sign * self.items[item].profit;
         let old = std::mem::take(&mut self.states);
@@ -196,6 +197,7 @@ impl<'a> Core<'a> {
                 }
                 (state, _) => state.is_some(),
             };
+
             let is_undominated =
                 |profit: i64| merged.last().is_none_or(|last| last.profit < profit);
             if take_unchanged {
@@ -212,6 +214,7 @@ impl<'a> Core<'a> {
                 }
             }
         }
+
         self.states = merged;
         self.keep_promising();
         true

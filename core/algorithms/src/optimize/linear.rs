@@ -98,6 +98,7 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
     if program.bounds.iter().any(|(low, high)| low > high) {
         return Ok(Answer::Infeasible);
     }
+
     let mut variables = ProblemVariables::new();
     let bounded = program.bounds.iter().map(|&(low, high)| variable().min(low).max(high));
     let handles: Vec<Variable> = bounded.map(|definition| variables.add(definition)).collect();
@@ -108,6 +109,7 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
             .map(|(variable, coefficient)| *coefficient * *variable)
             .sum()
     };
+
     let objective = sum(&program.objective);
     let mut model = match program.sense {
         Sense::Minimise => variables.minimise(objective),
@@ -121,6 +123,7 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
             Relation::Equal => left.eq(row.limit),
         });
     }
+
     match model.solve() {
         Ok(solution) => {
             let x: Vec<f64> = handles.iter().map(|&variable| solution.value(variable)).collect();

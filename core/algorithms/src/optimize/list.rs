@@ -89,6 +89,7 @@ pub fn map_tasks(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
     let lowest = |key: &dyn Fn(usize) -> u64| {
         (0..ready.len()).min_by_key(|&machine| key(machine)).unwrap_or(0)
     };
+
     match rule {
         Rule::Opportunistic => {
             for task in 0..tasks {
@@ -130,7 +131,7 @@ fn assign_min_min_or_max_min(rule: Rule, time: &[Vec<u64>], mapping: &mut Mappin
             Rule::MaxMin => (0..remaining.len()).rev().max_by_key(finish),
             _ => (0..remaining.len()).min_by_key(finish),
         };
-        let task = remaining.remove(next.expect("some are left"));
+        let task = remaining.remove(next.expect("a task remains"));
         let (_, machine) = mapping.earliest_finish(time, task);
         mapping.assign(time, task, machine);
     }

@@ -25,6 +25,7 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> SearchResult<
     let mut longest_first: Vec<usize> = (0..lengths.len()).collect();
     longest_first.order_by_key(|&job| std::cmp::Reverse(lengths[job]));
     let mut best = longest_first_schedule(machines, lengths, &longest_first);
+
     let mean = lengths.iter().sum::<u64>().div_ceil(machines as u64);
     // Two of the `machines + 1` longest jobs must share a machine.
     let length = |rank: usize| longest_first.get(rank).map_or(0, |&job| lengths[job]);
@@ -33,6 +34,7 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> SearchResult<
     let mut bound = mean.max(length(0)).max(pair_bound);
     let mut low = bound;
     rebalance(machines, lengths, &mut best, bound, &mut step_meter);
+
     while low < makespan(machines, lengths, &best) {
         let high = makespan(machines, lengths, &best);
         let middle = low + (high - low) / 2;
@@ -49,6 +51,7 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> SearchResult<
             None => low = middle + 1,
         }
     }
+
     let value = makespan(machines, lengths, &best);
     let best = BestSolution { value: value as i64, answer: best };
     SearchResult {
@@ -71,6 +74,7 @@ fn rebalance(
     let mut load = loads(machines, lengths, machine_of);
     // One knapsack per machine takes about a tenth of the budget at most.
     let knapsack_budget = Budget(step_meter.budget / (10 * machines as u64));
+
     'improve: while let Some((longest, busiest)) =
         load.iter().copied().zip(0..).max().filter(|(longest, _)| *longest > bound)
     {
@@ -87,6 +91,7 @@ fn rebalance(
             if !step_meter.spend(found.steps + 100) {
                 return;
             }
+
             let Some(half) = found.best.filter(|half| total - (half.value as u64) < longest) else {
                 continue;
             };

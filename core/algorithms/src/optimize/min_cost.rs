@@ -140,6 +140,7 @@ impl<'a> NodeSetSearch<'a> {
         let (free, mut order): (Vec<usize>, Vec<usize>) =
             (0..nodes.len()).partition(|&node| nodes[node].cost == 0);
         order.order_by_key(|&node| (Reverse(nodes[node].cost), node));
+
         let by_price = |resource: usize| {
             let node = |index: usize| &nodes[order[index]];
             let mut indices: Vec<usize> =
@@ -150,6 +151,7 @@ impl<'a> NodeSetSearch<'a> {
             indices.order_by(|&a, &b| price(a, b).cmp(&price(b, a)));
             indices
         };
+
         let shape = |node: &Node| {
             nodes.iter().position(|other| other.capacity == node.capacity).unwrap_or(0)
         };

@@ -45,6 +45,7 @@ pub fn start_order(dependencies: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
             dependents[dependency].push(item);
         }
     }
+
     let mut wave_of = vec![0; dependencies.len()];
     let mut order = Vec::with_capacity(dependencies.len());
     let mut ready: BinaryHeap<_> =
@@ -62,6 +63,7 @@ pub fn start_order(dependencies: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
     if order.len() < dependencies.len() {
         return Err(find_cycle(dependencies, &in_degree));
     }
+
     let mut waves = vec![Vec::new(); wave_of.iter().max().map_or(0, |last| last + 1)];
     for (item, &wave) in wave_of.iter().enumerate() {
         waves[wave].push(item);
@@ -73,7 +75,8 @@ pub fn start_order(dependencies: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
 /// following the lowest such dependency must repeat an item.
 fn find_cycle(dependencies: &[Vec<usize>], in_degree: &[usize]) -> Cycle {
     let is_blocked = |item: &usize| in_degree[*item] > 0;
-    let mut path = vec![(0..dependencies.len()).find(is_blocked).expect("something waits")];
+    let mut path =
+        vec![(0..dependencies.len()).find(is_blocked).expect("a cycle blocks some item")];
     loop {
         let last = path[path.len() - 1];
         let next = dependencies[last]
@@ -81,7 +84,7 @@ fn find_cycle(dependencies: &[Vec<usize>], in_degree: &[usize]) -> Cycle {
             .copied()
             .filter(is_blocked)
             .min()
-            .expect("something that waits is what it waits for");
+            .expect("a blocked item has a blocked dependency");
         if let Some(start) = path.iter().position(|&item| item == next) {
             path.drain(..start);
             let lowest =

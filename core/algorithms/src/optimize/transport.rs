@@ -92,14 +92,19 @@ impl Network<'_> {
         };
         self.source_potential[source] =
             self.cost[source].iter().enumerate().filter_map(min_potential).max().unwrap_or(0);
+
         while remaining > 0 {
             let paths = self.shortest_paths(source, meter)?;
+
+            // The potentials keep every reduced cost non-negative, as Dijkstra's algorithm
+            // requires.
             for (potential, distance) in self.source_potential.iter_mut().zip(&paths.source) {
                 *potential += distance.map_or(paths.length, |distance| distance.min(paths.length));
             }
             for (potential, distance) in self.sink_potential.iter_mut().zip(&paths.sink) {
                 *potential += distance.map_or(paths.length, |distance| distance.min(paths.length));
             }
+
             // Find the bottleneck of the path.
             let mut flow = remaining.min(self.free[paths.nearest]);
             let mut current_source = paths.before_sink[paths.nearest];
@@ -107,6 +112,7 @@ impl Network<'_> {
                 flow = flow.min(self.amount[current_source][paths.before_source[current_source]]);
                 current_source = paths.before_sink[paths.before_source[current_source]];
             }
+
             let mut current_sink = paths.nearest;
             let mut current_source = paths.before_sink[paths.nearest];
             self.amount[current_source][current_sink] += flow;
@@ -137,6 +143,7 @@ impl Network<'_> {
         let mut settled = vec![false; sinks];
         let mut frontier = vec![from];
         paths.source[from] = Some(0);
+
         loop {
             for current_source in frontier.drain(..) {
                 let reached = paths.source[current_source].unwrap_or(0)
@@ -155,6 +162,7 @@ impl Network<'_> {
                     return None;
                 }
             }
+
             let unsettled = (0..sinks).filter(|&sink| !settled[sink]);
             let (distance, nearest) =
                 unsettled.filter_map(|sink| Some((paths.sink[sink]?, sink))).min()?;
@@ -164,6 +172,7 @@ impl Network<'_> {
                 paths.length = distance;
                 return Some(paths);
             }
+
             // The sources that ship to this full sink can be rerouted, at a reduced cost of 0.
             for source in (0..sources).filter(|&source| self.amount[source][nearest] > 0) {
                 if paths.source[source].is_none() {
@@ -191,7 +200,10 @@ mod tests {
         let Some((source, rest)) = units.split_first() else { return Some(0) };
         let mut best = None;
         for sink in 0..capacity.len() {
-            let Some(price) = cost[*source][sink].filter(|_| capacity[sink] > 0) else { continue };
+            let Some(price) = cost[*source][sink] else { continue };
+            if capacity[sink] == 0 {
+                continue;
+            }
             capacity[sink] -= 1;
             let total = brute_force(rest, capacity, cost).map(|total| total + i128::from(price));
             capacity[sink] += 1;
@@ -210,6 +222,7 @@ mod tests {
             let mut price = || Some(rng.below(12) as i64).filter(|price| *price < 10);
             let cost: Vec<Vec<_>> =
                 supply.iter().map(|_| capacity.iter().map(|_| price()).collect()).collect();
+
             let found = transport(&supply, &capacity, &cost, Budget::SECONDS);
             let units: Vec<usize> = (0..supply.len())
                 .flat_map(|source| std::iter::repeat_n(source, supply[source] as usize))
@@ -220,6 +233,7 @@ mod tests {
                 expected,
                 "{supply:?} {capacity:?} {cost:?}"
             );
+
             let Some(found) = found else { continue };
             feasible_cases += 1;
             for (row, supply) in found.amount.iter().zip(&supply) {

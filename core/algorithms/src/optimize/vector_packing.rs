@@ -55,6 +55,7 @@ pub fn search(
             }
         }
     }
+
     let mut step_meter = StepMeter::new(budget);
     let mut bound = bin_count_lower_bound(capacity, items);
     if bound < bin_count(&best) && items.len() <= ITEMS_MAX {
@@ -67,6 +68,7 @@ pub fn search(
             }
         }
     }
+
     let value = bin_count(&best) as i64;
     let bound = bound as i64;
     Ok(SearchResult {
@@ -171,14 +173,18 @@ impl Completion {
         else {
             return Some(None);
         };
+
         self.bins.clear();
         let all_items = (0..self.items.len()).map(|item| 1 << item).sum();
         if !self.fill(all_items, bins, &allowed_waste, step_meter) {
             return self.is_exhaustive.then_some(None);
         }
+
         let mut packing = vec![0; self.items.len()];
         for (bin, &set) in self.bins.iter().enumerate() {
-            set_bits(set).for_each(|item| packing[self.input_index[item]] = bin);
+            for item in set_bits(set) {
+                packing[self.input_index[item]] = bin;
+            }
         }
         Some(Some(packing))
     }
@@ -270,6 +276,7 @@ impl OpenBin<'_> {
         if self.fillings.len() > FILLINGS_MAX || !step_meter.spend(20) {
             return;
         }
+
         let candidates = self.remaining & u128::MAX.checked_shl(from as u32).unwrap_or(0);
         let fitting = set_bits(candidates).filter(|&item| self.fits(item, &available));
         let Some(next) = fitting.clone().next() else {
@@ -283,6 +290,7 @@ impl OpenBin<'_> {
             }
             return;
         };
+
         // Prune if the waste is too high even with every item that fits individually.
         let fitting_total = |resource: usize| {
             fitting.clone().map(|item| self.search.items[item][resource]).sum::<u64>()
@@ -293,8 +301,10 @@ impl OpenBin<'_> {
         }) {
             return;
         }
+
         let with_next = self.subtract_item(&available, next);
         self.extend(contents | 1 << next, next + 1, with_next, step_meter);
+
         // Skip identical items too, since choosing one of them instead would be symmetric.
         let is_identical = |&item: &usize| self.search.items[item] == self.search.items[next];
         let after = (next + 1..self.search.items.len())
@@ -346,10 +356,9 @@ mod tests {
         (0..available.len()).any(|bin| {
             let before = available[bin].clone();
             item.iter().zip(&before).all(|(demand, available)| demand <= available) && {
-                available[bin]
-                    .iter_mut()
-                    .zip(item)
-                    .for_each(|(available, demand)| *available -= demand);
+                for (available, demand) in available[bin].iter_mut().zip(item) {
+                    *available -= demand;
+                }
                 let fits = fits(rest, available);
                 available[bin] = before;
                 fits

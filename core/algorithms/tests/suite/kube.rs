@@ -23,7 +23,7 @@ fn config(cases: u32) -> Config {
 
 fn scheduler(search: Search, tie: Tie, sampling: Sampling) -> Scheduler {
     Scheduler::new(Profile { search, tie, sampling, ..Profile::default() })
-        .expect("the profile is sound")
+        .expect("the profile is valid")
 }
 
 proptest! {
@@ -52,7 +52,7 @@ proptest! {
         for step in 0..60 {
             let action = generator.next_action();
             if let random::Action::Place(pod, _) = &action {
-                let template = scheduler.add_template(PodTemplate::clone(pod)).expect("it is sound");
+                let template = scheduler.add_template(PodTemplate::clone(pod)).expect("generated input is valid");
                 let (mut filled, mut decided) = (scheduler.clone(), scheduler.clone());
                 filled.fill_with_pods(template, 12);
                 for _ in 0..12 {
@@ -74,7 +74,7 @@ proptest! {
         let mut funnels = Vec::new();
         for _ in 0..120 {
             let Some(decision) = generator.next_action().apply(&mut scheduler) else { continue };
-            let funnel = scheduler.funnel(0).expect("it was just decided");
+            let funnel = scheduler.funnel(0).expect("a decision was just made");
             prop_assert_eq!(funnel.winner, decision.node);
             prop_assert_eq!(funnel.score, decision.score);
             let totals: Vec<_> = funnel.nodes.iter().filter_map(NodeVerdict::total).collect();
@@ -92,7 +92,7 @@ proptest! {
             }
             let mut next = scheduler.clone();
             let (chosen, verdicts) = next.schedule_with_verdicts(funnel.template, 2);
-            let mut expected = next.funnel(0).expect("it was just decided").nodes;
+            let mut expected = next.funnel(0).expect("a decision was just made").nodes;
             expected.retain(|verdict| verdict.node.0 < 2 || Some(verdict.node) == chosen.node);
             prop_assert_eq!(verdicts, expected);
             funnels.push(funnel);
@@ -111,7 +111,7 @@ proptest! {
         for step in 0..120 {
             let action = generator.next_action();
             if let random::Action::Place(pod, _) = &action {
-                let template = scheduler.add_template(PodTemplate::clone(pod)).expect("it is sound");
+                let template = scheduler.add_template(PodTemplate::clone(pod)).expect("generated input is valid");
                 for verdict in scheduler.verdicts(template) {
                     let naive = NaiveScheduler { cluster: scheduler.cluster(), pod }.filter_status(verdict.node);
                     prop_assert_eq!(verdict.status(), naive, "step {}: {:?}\n{:?}", step, pod, verdict);
@@ -138,7 +138,7 @@ proptest! {
         for step in 0..80 {
             let action = generator.next_action();
             if let random::Action::Place(pod, _) = &action {
-                let template = scheduler.add_template(PodTemplate::clone(pod)).expect("it is sound");
+                let template = scheduler.add_template(PodTemplate::clone(pod)).expect("generated input is valid");
                 let found = scheduler.preempt(template, &[]);
                 if shape == PodFeatures::Resources {
                     let naive = NaiveScheduler { cluster: scheduler.cluster(), pod }.preemption();
@@ -148,7 +148,7 @@ proptest! {
                 let Some(found) = found else { continue };
                 let fits = |scheduler: &Scheduler| scheduler.rejections(template, found.node).is_empty();
                 let mut after = scheduler.clone();
-                let evicted: Vec<_> = found.victims.iter().map(|victim| after.unbind(*victim).expect("it is there")).collect();
+                let evicted: Vec<_> = found.victims.iter().map(|victim| after.unbind(*victim).expect("the pod is bound")).collect();
                 prop_assert!(fits(&after));
                 prop_assert_eq!(found.victims.is_empty(), scheduler.verdicts(template).iter().any(|verdict| verdict.status() == Status::Fits));
                 for bound in evicted {
@@ -156,7 +156,7 @@ proptest! {
                     // If only resources matter, restoring any one victim must make the pod stop
                     // fitting.
                     if shape == PodFeatures::Resources {
-                        let restored = after.bind(bound.template, bound.node, bound.start).expect("the node is there");
+                        let restored = after.bind(bound.template, bound.node, bound.start).expect("the node exists");
                         prop_assert!(!fits(&after));
                         after.unbind(restored);
                     }

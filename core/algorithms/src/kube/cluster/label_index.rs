@@ -34,9 +34,9 @@ impl LabelIndex {
             }
         };
         add_to(&mut self.all);
-        pod.labels
-            .values()
-            .for_each(|value| add_to(self.labelled.entry(value.clone()).or_default()));
+        for value in pod.labels.values() {
+            add_to(self.labelled.entry(value.clone()).or_default());
+        }
         for selector in pod.selectors() {
             add_to(match self.rarest_required_value(selector) {
                 Some(value) => self.selecting.entry(value.to_owned()).or_default(),
@@ -54,10 +54,11 @@ impl LabelIndex {
     /// Returns the templates that `pod` may select or be selected by, in ID order.
     pub(super) fn related(&self, pod: &PodTemplate) -> Vec<TemplateId> {
         let mut related = self.selecting_any.clone();
-        pod.labels
-            .values()
-            .for_each(|value| related.extend(templates_with(&self.selecting, value)));
+        for value in pod.labels.values() {
+            related.extend(templates_with(&self.selecting, value));
+        }
         pod.selectors().for_each(|selector| related.extend(self.candidates(selector)));
+
         if !related.is_sorted() {
             order::sort_by_key(&mut related, |id| (0, id.0));
         }

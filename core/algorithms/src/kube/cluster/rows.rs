@@ -81,7 +81,7 @@ impl Cluster {
 
     /// Returns the node with this ID. Panics if it was removed.
     pub(in crate::kube) fn existing_node(&self, node: NodeId) -> &Node {
-        self.nodes[node.index()].as_deref().expect("only nodes that are there are looked at")
+        self.nodes[node.index()].as_deref().expect("the node has not been removed")
     }
 
     /// Returns a pod template with the values that are precomputed from it.

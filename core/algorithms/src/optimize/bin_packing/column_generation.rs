@@ -77,6 +77,7 @@ fn dive(
         bins.extend(rest);
         return true;
     }
+
     if martello_toth_bound_for_counts(&kinds, &kinds.count) > max_bins || !meter.is_within_budget()
     {
         return false;
@@ -88,6 +89,7 @@ fn dive(
     };
     relaxation.used.order_by(|(_, a_bins), (_, b_bins)| b_bins.total_cmp(a_bins));
     let initial_len = bins.len();
+
     // Fix all whole and nearly whole bins at once, without branching.
     let mut fixed_bins = 0;
     for (pattern, multiplicity) in &relaxation.used {
@@ -110,6 +112,7 @@ fn dive(
         }
         return succeeded;
     }
+
     for (rank, (pattern, _)) in relaxation.used.iter().enumerate().take(discrepancies + 1) {
         let mut remaining = kinds.clone();
         remaining.remove_items(pattern);
@@ -264,9 +267,12 @@ impl<'a> Program<'a> {
             .filter(|&row| change[row] > 1e-9)
             .min_by(|a, b| ratio(a).total_cmp(&ratio(b)).then(change[*b].total_cmp(&change[*a])));
         let Some(leaving) = leaving else { return };
+
         let pivot = change[leaving];
         self.multiplicities[leaving] /= pivot;
-        self.inverse[leaving].iter_mut().for_each(|value| *value /= pivot);
+        for value in &mut self.inverse[leaving] {
+            *value /= pivot;
+        }
         let multiplicity = self.multiplicities[leaving];
         let pivot_row = self.inverse[leaving].clone();
         for row in (0..self.rows.len()).filter(|&row| row != leaving && change[row] != 0.0) {
@@ -276,6 +282,7 @@ impl<'a> Program<'a> {
                 *value -= change[row] * pivot;
             }
         }
+
         self.basis[leaving] = column;
         for (column, price) in self.prices.iter_mut().enumerate() {
             *price = self.inverse.iter().map(|row| row[column]).sum();

@@ -69,6 +69,7 @@ impl Completion<'_> {
             self.is_exhaustive = false;
             return false;
         }
+
         let state = (bins_left, self.remaining.clone());
         if bins_left == 0
             || martello_toth_bound_for_counts(self.kinds, &self.remaining) > bins_left
@@ -76,25 +77,27 @@ impl Completion<'_> {
         {
             return false;
         }
+
         for (waste, pattern) in self.fillings(largest, allowed_waste, step_budget) {
-            self.remaining
-                .iter_mut()
-                .zip(&pattern)
-                .for_each(|(remaining, in_bin)| *remaining -= in_bin);
+            for (remaining, in_bin) in self.remaining.iter_mut().zip(&pattern) {
+                *remaining -= in_bin;
+            }
             self.bins.push(pattern);
             if self.fill(bins_left - 1, allowed_waste - waste, step_budget) {
                 return true;
             }
-            let pattern = self.bins.pop().expect("it was pushed above");
-            self.remaining
-                .iter_mut()
-                .zip(&pattern)
-                .for_each(|(remaining, in_bin)| *remaining += in_bin);
+
+            let pattern = self.bins.pop().expect("the pattern was pushed above");
+            for (remaining, in_bin) in self.remaining.iter_mut().zip(&pattern) {
+                *remaining += in_bin;
+            }
             if !step_budget.is_within_budget() {
                 self.is_exhaustive = false;
                 return false;
             }
         }
+
+        // A search that was cut short does not prove that the state has no packing.
         if self.is_exhaustive && self.failures.len() < FAILURES_MAX {
             self.failures.insert(state);
         }
@@ -115,6 +118,7 @@ impl Completion<'_> {
             suffix_sizes[kind] =
                 suffix_sizes[kind + 1] + i128::from(sizes[kind]) * i128::from(self.remaining[kind]);
         }
+
         let mut contents = vec![0; sizes.len()];
         contents[largest] = 1;
         let mut bin = OpenBin {
@@ -126,6 +130,7 @@ impl Completion<'_> {
             fillings: Vec::new(),
         };
         bin.extend(largest, self.kinds.capacity - sizes[largest], step_budget);
+
         let mut fillings = bin.fillings;
         if fillings.len() > FILLINGS_MAX || !step_budget.is_within_budget() {
             // The list of fillings is incomplete, so it proves nothing if none of them works.

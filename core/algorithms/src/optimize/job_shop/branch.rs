@@ -53,6 +53,7 @@ impl BranchingSearch {
         let root = windows.undo_mark();
         let mut is_feasible = windows.try_horizon(best.makespan(windows.shop) - 1, meter);
         let mut choice_points: Vec<ChoicePoint> = Vec::new();
+
         let verdict = loop {
             if !is_feasible {
                 if let Some(machine) = windows.conflict_machine {
@@ -65,6 +66,7 @@ impl BranchingSearch {
                 is_feasible = windows.fix_order(second, first, meter);
                 continue;
             }
+
             let Some((first, second)) = self.next_pair(windows, best, meter) else {
                 let earliest_starts = windows.head.clone();
                 break BranchOutcome::Found(Schedule { starts: earliest_starts });
@@ -75,6 +77,7 @@ impl BranchingSearch {
             choice_points.push(ChoicePoint { mark: windows.undo_mark(), first, second });
             is_feasible = windows.fix_order(first, second, meter);
         };
+
         windows.undo_to(root);
         verdict
     }
@@ -105,6 +108,7 @@ impl BranchingSearch {
                 }
             }
         }
+
         let (_, a, b) = chosen?;
         let a_first = match self.search_count % 2 {
             1 => best.starts[a] < best.starts[b],
@@ -163,6 +167,7 @@ mod tests {
             let starts =
                 shop.time.iter().scan(0, |end, time| Some(std::mem::replace(end, *end + time)));
             let mut best = Schedule { starts: starts.collect() };
+
             let mut windows = TimeWindows::new(&shop).expect("machines have few operations");
             let mut branch = BranchingSearch::new(&shop);
             // The budget has enough steps for a few seconds.
@@ -178,6 +183,7 @@ mod tests {
                     BranchOutcome::Undecided => panic!("small shops are decided"),
                 }
             }
+
             let expected = brute_force(&jobs, &mut [0; 3], &mut [0; 3], &mut [0; 3]);
             assert_eq!(best.makespan(&shop) as u64, expected, "{jobs:?}");
         }

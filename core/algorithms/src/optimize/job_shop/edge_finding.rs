@@ -30,6 +30,7 @@ pub(super) fn raise_heads(
         if by_head[..rank].iter().any(|&other| deadline[other] == due) {
             continue;
         }
+
         // The set is all operations due by `due`. `ends[position]` is the earliest completion of
         // its members from that position on.
         let mut work = 0;
@@ -44,6 +45,7 @@ pub(super) fn raise_heads(
         if end > due {
             return false;
         }
+
         let mut earlier_end = MINUS_INFINITY;
         for (position, &operation) in by_head.iter().enumerate() {
             if deadline[operation] <= due {

@@ -31,7 +31,7 @@ impl ReadyOperations<'_> {
     pub(super) fn most_work_left(&self) -> usize {
         let work_left =
             |operation: &usize| (self.work_left[*operation], std::cmp::Reverse(*operation));
-        self.operations.iter().copied().max_by_key(work_left).expect("something is ready")
+        self.operations.iter().copied().max_by_key(work_left).expect("an operation is ready")
     }
 }
 
@@ -78,6 +78,7 @@ impl<'a> Sequence<'a> {
         for operation in (0..shop.len()).rev() {
             work_left[operation] += shop.job_successor(operation).map_or(0, |next| work_left[next]);
         }
+
         let mut order = vec![Vec::new(); shop.by_machine.len()];
         let mut machine_free_at = vec![0; shop.by_machine.len()];
         let mut arrival = vec![0; shop.len()];
@@ -103,6 +104,7 @@ impl<'a> Sequence<'a> {
                     work_left: &work_left,
                 })
             };
+
             let end = start(chosen) + shop.time[chosen];
             if shop.time[chosen] > 0 {
                 machine_free_at[shop.machine[chosen]] = end;
@@ -164,6 +166,7 @@ impl<'a> Sequence<'a> {
                 self.topological_order.push(operation);
             }
         }
+
         self.makespan = 0;
         let mut index = 0;
         while let Some(&operation) = self.topological_order.get(index) {
@@ -182,12 +185,14 @@ impl<'a> Sequence<'a> {
                 }
             }
         }
+
         for index in (0..self.topological_order.len()).rev() {
             let operation = self.topological_order[index];
             self.tail[operation] = self
                 .time_with_tail(self.shop.job_successor(operation))
                 .max(self.time_with_tail(self.machine_successor(operation)));
         }
+
         self.topological_order.len() == self.shop.len()
     }
 

@@ -126,17 +126,20 @@ impl<'a> TabuSearch<'a> {
         let mut lowest = sequence.makespan;
         let mut lowest_at = 0;
         let mut moves = 0;
+
         loop {
             if sequence.makespan < best_makespan {
                 best_makespan = sequence.makespan;
                 *best = sequence.to_schedule();
             }
+
             // Estimated work of one move: 8 steps per operation, plus a fixed overhead.
             let has_budget =
                 meter.spend(8 * self.shop.len() as u64 + 100) && meter.steps < step_limit;
             if !has_budget || best_makespan <= bound || moves - lowest_at > STAGNATION_MAX {
                 return;
             }
+
             moves += 1;
             let Some(candidate) = self.next_move(sequence, best_makespan, moves) else { return };
             self.forbid_undo(sequence, candidate, moves);
@@ -166,11 +169,13 @@ impl<'a> TabuSearch<'a> {
                 let draw = self.rng.next_u64();
                 if (estimate < best_makespan
                     || !self.is_forbidden(sequence, candidate, move_number))
-                    && chosen.is_none_or(|(lowest, tie, _)| (estimate, draw) < (lowest, tie))
+                    && chosen.is_none_or(|(lowest, lowest_draw, _)| {
+                        (estimate, draw) < (lowest, lowest_draw)
+                    })
                 {
                     chosen = Some((estimate, draw, candidate));
                 }
-                if fallback.is_none_or(|(tie, _)| draw < tie) {
+                if fallback.is_none_or(|(lowest_draw, _)| draw < lowest_draw) {
                     fallback = Some((draw, candidate));
                 }
             }
@@ -187,6 +192,7 @@ impl<'a> TabuSearch<'a> {
             sequence.head[*operation] == start
                 && start + sequence.time_with_tail(Some(*operation)) == sequence.makespan
         };
+
         let mut starts =
             (0..shop.len()).filter(|operation| is_critical(0, operation)).collect::<Vec<_>>();
         let mut blocks: Vec<Block> = Vec::new();
@@ -206,6 +212,7 @@ impl<'a> TabuSearch<'a> {
                     None => blocks.push(Block { machine, first: position, last: position }),
                 }
             }
+
             let end = sequence.end_time(Some(operation));
             starts.clear();
             let successors = [shop.job_successor(operation), sequence.machine_successor(operation)];

@@ -48,6 +48,7 @@ impl<'a> TimeWindows<'a> {
         if shop.by_machine.iter().any(|operations| operations.len() > MACHINE_OPERATIONS_MAX) {
             return None;
         }
+
         let mut position = vec![0; shop.len()];
         let mut successors = vec![0; shop.len()];
         for operations in &shop.by_machine {
@@ -62,6 +63,7 @@ impl<'a> TimeWindows<'a> {
                 }
             }
         }
+
         let (head, tail) = job_heads_and_tails(shop);
         Some(Self {
             shop,
@@ -225,6 +227,7 @@ impl<'a> TimeWindows<'a> {
         if !self.order_pairs(operations) {
             return false;
         }
+
         let mut head = [0; MACHINE_OPERATIONS_MAX];
         let mut tail = [0; MACHINE_OPERATIONS_MAX];
         let mut time = [0; MACHINE_OPERATIONS_MAX];
@@ -243,6 +246,7 @@ impl<'a> TimeWindows<'a> {
                 successors &= successors - 1;
             }
         }
+
         let mut by_head = [0; MACHINE_OPERATIONS_MAX];
         let mut by_tail = [0; MACHINE_OPERATIONS_MAX];
         let by_head = sorted_indices(&mut by_head, &head, operations.len());
@@ -263,6 +267,8 @@ impl<'a> TimeWindows<'a> {
                 &time,
             ));
         }
+
+        // A tail is a head in reversed time, so the same edge finding raises both.
         raise_heads(by_head, &head, &deadline, &time, &mut raised_head)
             && raise_heads(by_tail, &tail, &reversed_deadline, &time, &mut raised_tail)
             && operations.iter().enumerate().all(|(position, &operation)| {

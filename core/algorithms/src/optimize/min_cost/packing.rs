@@ -52,22 +52,29 @@ impl PackingProblem {
         let total_capacity = capacity
             .iter()
             .fold([0; RESOURCES_MAX], |total_capacity, capacity| plus(&total_capacity, capacity));
+
         // The size of an item or a node is the sum of its shares of each resource's total capacity.
         let shares = ShareScale::new(total_capacity);
         let mut input_index: Vec<usize> = (0..items.len()).collect();
         input_index
             .order_by_key(|&item| (Reverse(shares.sum(&items[item], &total_capacity)), item));
+
         let mut conflicts = vec![0; items.len()];
         let sorted_index = |item: usize| {
-            input_index.iter().position(|&other| other == item).expect("every item has its place")
+            input_index
+                .iter()
+                .position(|&other| other == item)
+                .expect("`input_index` lists every item")
         };
         for &(a, b) in conflicting_pairs.iter().filter(|(a, b)| a != b) {
             let (a, b) = (sorted_index(a), sorted_index(b));
             conflicts[a] |= 1 << b;
             conflicts[b] |= 1 << a;
         }
+
         let mut order: Vec<usize> = (0..nodes.len()).collect();
         order.order_by_key(|&node| shares.sum(&capacity[node], &total_capacity));
+
         let items: Vec<Amounts> = input_index.iter().map(|&item| amounts(&items[item])).collect();
         let dominates = |a: usize, b: usize| {
             items[a] != items[b] && fits(&items[b], &items[a]) && conflicts[a] | conflicts[b] == 0
@@ -91,6 +98,7 @@ impl PackingProblem {
         if !fits(&total, &total_capacity) {
             return Some(None);
         }
+
         meter.spend((nodes.len() * self.items.len()) as u64);
         // Try the largest nodes first, and then the smallest first.
         for _ in 0..2 {
@@ -99,6 +107,7 @@ impl PackingProblem {
                 return Some(Some(self.node_of(&nodes, &contents)));
             }
         }
+
         let all_items = (0..self.items.len()).map(|item| 1 << item).sum();
         // Either node order may be the faster one, so alternate between them with growing budgets.
         let mut turn_steps = FIRST_TURN_STEPS;
@@ -158,7 +167,9 @@ impl PackingProblem {
     fn node_of(&self, nodes: &[usize], contents: &[Items]) -> Vec<usize> {
         let mut node_of = vec![0; self.items.len()];
         for (&node, &contents) in nodes.iter().zip(contents) {
-            set_bits(contents).for_each(|item| node_of[self.input_index[item]] = node);
+            for item in set_bits(contents) {
+                node_of[self.input_index[item]] = node;
+            }
         }
         node_of
     }
@@ -215,6 +226,7 @@ impl Attempt<'_> {
             self.gave_up = true;
             return false;
         }
+
         let packing = self.packing;
         let accepts = |item: &usize| {
             packing.conflicts[*item] & contents == 0 && fits(&packing.items[*item], &available)
@@ -225,6 +237,7 @@ impl Attempt<'_> {
             fitting |= 1 << item;
             fitting_total = plus(&fitting_total, &packing.items[item]);
         }
+
         // This much stays unused even if all fitting candidates are added.
         let min_waste: Amounts = std::array::from_fn(|resource| {
             available[resource].saturating_sub(fitting_total[resource])
@@ -232,6 +245,7 @@ impl Attempt<'_> {
         if !fits(&min_waste, &allowed_waste) {
             return false;
         }
+
         if fitting == 0 {
             // If another item fits, or a larger one can replace a packed one, another branch has a
             // better filling.
@@ -247,6 +261,7 @@ impl Attempt<'_> {
             }
             return succeeded;
         }
+
         let next = fitting.trailing_zeros() as usize;
         let bit = 1 << next;
         let demand = &packing.items[next];
@@ -263,6 +278,7 @@ impl Attempt<'_> {
         if self.gave_up || (packing.conflicts[next] == 0 && fits(demand, &min_waste)) {
             return false;
         }
+
         // Exclude identical items too, since choosing one of them instead would be symmetric.
         let is_identical = |item: &usize| {
             packing.items[*item] == *demand && packing.conflicts[*item] == packing.conflicts[next]

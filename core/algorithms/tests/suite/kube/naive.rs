@@ -15,7 +15,7 @@ pub struct NaiveScheduler<'a> {
 impl NaiveScheduler<'_> {
     /// Returns the status from the first filter that rejects `node`, or `Status::Fits`.
     pub fn filter_status(&self, node: NodeId) -> Status {
-        let spec = self.cluster.node(node).expect("it is there");
+        let spec = self.cluster.node(node).expect("the node exists");
         if spec.unschedulable
             || !self.matches_node_name(spec)
             || !self.tolerates(spec)
@@ -55,7 +55,8 @@ impl NaiveScheduler<'_> {
                 |container: &Container| container.requests.get(resource).copied().unwrap_or(0);
             pod.containers.iter().map(request_of).sum()
         };
-        let template = |pod: &PodId| self.template(self.cluster.pod(*pod).expect("it is there"));
+        let template =
+            |pod: &PodId| self.template(self.cluster.pod(*pod).expect("the pod is bound"));
         let pods: Vec<&PodTemplate> = pods.iter().map(template).collect();
         let mut status = Status::Fits;
         if spec.pods_max.is_some_and(|max| pods.len() as u32 >= max) {
@@ -80,7 +81,7 @@ impl NaiveScheduler<'_> {
     /// Returns the node and the victims that preemption should choose when only resources matter.
     pub fn preemption(&self) -> Option<(NodeId, Vec<PodId>)> {
         let fits = |node: NodeId, victims: &[PodId]| {
-            let spec = self.cluster.node(node).expect("it is there");
+            let spec = self.cluster.node(node).expect("the node exists");
             let pods = self
                 .cluster
                 .pods_on(node)
@@ -90,13 +91,15 @@ impl NaiveScheduler<'_> {
                 .collect();
             self.resource_status_with(spec, pods) == Status::Fits
         };
-        let pod = |pod: &PodId| self.cluster.pod(*pod).expect("it is there");
+        let pod = |pod: &PodId| self.cluster.pod(*pod).expect("the pod is bound");
         let priority = |id: &PodId| self.template(pod(id)).priority;
+
         let candidate = |node: NodeId| {
             let node_pods = self.cluster.pods_on(node).iter().copied();
             let mut preemptible: Vec<PodId> =
                 node_pods.filter(|pod| priority(pod) < self.pod.priority).collect();
             preemptible.sort_by_key(|id| (-priority(id), pod(id).start));
+
             let mut victims = preemptible.clone();
             if !fits(node, &victims) {
                 return None;
@@ -108,6 +111,7 @@ impl NaiveScheduler<'_> {
                     victims = other_victims;
                 }
             }
+
             let highest = victims.iter().map(priority).max().unwrap_or(i32::MIN);
             // Priorities are measured from `i32::MIN`, so that no victim lowers the sum.
             let sum: i64 = victims.iter().map(|pod| i64::from(priority(pod)) + (1 << 31)).sum();
@@ -119,6 +123,7 @@ impl NaiveScheduler<'_> {
                 .unwrap_or(0);
             Some(((highest, sum, victims.len(), -earliest, node), victims))
         };
+
         let ((.., node), victims) =
             self.cluster.nodes().filter_map(|(node, _)| candidate(node)).min()?;
         Some((node, victims))
@@ -145,6 +150,7 @@ impl NaiveScheduler<'_> {
             let Some(domain) = node.labels.get(&constraint.topology_key) else {
                 return Status::UnschedulableAndUnresolvable;
             };
+
             let is_present = |key: &&String| self.pod.labels.contains_key(*key);
             let present_keys: Vec<&String> =
                 constraint.match_label_keys.iter().filter(is_present).collect();
@@ -167,9 +173,10 @@ impl NaiveScheduler<'_> {
                         || self.matches_node_affinity(node))
                     && (constraint.node_taints_policy == NodePolicy::Ignore || self.tolerates(node))
             };
+
             let count = |domain: &String| {
                 let counted = self.pods().filter(|(bound, host)| {
-                    let node = self.cluster.node(*host).expect("it is there");
+                    let node = self.cluster.node(*host).expect("a bound pod's node exists");
                     !bound.terminating
                         && counts_pods
                         && matches(self.template(bound))
@@ -178,18 +185,18 @@ impl NaiveScheduler<'_> {
                 });
                 counted.count() as i64
             };
+
             let nodes = self.cluster.nodes().filter(|(_, node)| counts_node(node));
             let mut domains: Vec<&String> =
                 nodes.map(|(_, node)| &node.labels[&constraint.topology_key]).collect();
             domains.sort();
             domains.dedup();
             let has_min_domains = domains.len() >= constraint.min_domains.unwrap_or(1) as usize;
-            let min_count = domains
-                .iter()
-                .map(|domain| count(domain))
-                .min()
-                .filter(|_| has_min_domains)
-                .unwrap_or(0);
+            let min_count = if has_min_domains {
+                domains.iter().map(|domain| count(domain)).min().unwrap_or(0)
+            } else {
+                0
+            };
             if count(domain) + i64::from(matches(self.pod)) - min_count
                 > i64::from(constraint.max_skew)
             {
@@ -206,6 +213,7 @@ impl NaiveScheduler<'_> {
         let in_domain = |host: NodeId, key: &str| {
             node.labels.contains_key(key) && self.label(host, key) == node.labels.get(key)
         };
+
         if self.pod.affinity.iter().any(|term| !node.labels.contains_key(&term.topology_key)) {
             return Status::UnschedulableAndUnresolvable;
         }
@@ -227,6 +235,7 @@ impl NaiveScheduler<'_> {
                 return Status::UnschedulableAndUnresolvable;
             }
         }
+
         let refuses = |owner: &PodTemplate, other: &PodTemplate, host: NodeId| {
             owner
                 .anti_affinity

@@ -54,11 +54,12 @@ impl Action {
             }
             Self::Namespace(name, labels) => scheduler.set_namespace(name.clone(), labels.clone()),
             Self::Place(template, start) => {
-                let template =
-                    scheduler.add_template(PodTemplate::clone(template)).expect("it is sound");
+                let template = scheduler
+                    .add_template(PodTemplate::clone(template))
+                    .expect("generated input is valid");
                 let decision = scheduler.schedule(template);
                 if let Some(node) = decision.node {
-                    scheduler.bind(template, node, *start).expect("the node is there");
+                    scheduler.bind(template, node, *start).expect("the node exists");
                 }
                 return Some(decision);
             }
@@ -215,7 +216,8 @@ impl ActionGenerator {
                 Operator::Gt | Operator::Lt => &["2"],
             };
             let values = values.iter().map(|value| (*value).to_owned()).collect();
-            Requirement::new(generator.pick(keys), operator, values).expect("it is sound")
+            Requirement::new(generator.pick(keys), operator, values)
+                .expect("generated input is valid")
         };
         self.random_list(2, requirement).into_iter().collect()
     }
@@ -228,9 +230,15 @@ impl ActionGenerator {
         Weighted { weight: self.below(101) as i32, term: make(self) }
     }
 
+    /// Returns a selector of pods, or `None` in one case of eight.
+    fn pod_selector(&mut self) -> Option<Selector> {
+        let selector = self.selector(&["app", "tier"]);
+        (self.below(8) > 0).then_some(selector)
+    }
+
     fn pod_term(&mut self) -> PodTerm {
         PodTerm {
-            selector: Some(self.selector(&["app", "tier"])).filter(|_| self.below(8) > 0),
+            selector: self.pod_selector(),
             topology_key: self.pick(&["zone", "kubernetes.io/hostname"]).to_owned(),
             namespaces: self
                 .maybe(|generator| vec![generator.pick(&["default", "other"]).to_owned()])
@@ -248,7 +256,7 @@ impl ActionGenerator {
             topology_key: self.pick(&["zone", "kubernetes.io/hostname"]).to_owned(),
             when_unsatisfiable: self
                 .pick(&[WhenUnsatisfiable::DoNotSchedule, WhenUnsatisfiable::ScheduleAnyway]),
-            selector: Some(self.selector(&["app", "tier"])).filter(|_| self.below(8) > 0),
+            selector: self.pod_selector(),
             min_domains: self.maybe(|generator| 1 + generator.below(4)),
             node_affinity_policy: self.pick(&policy),
             node_taints_policy: self.pick(&policy),
@@ -271,6 +279,7 @@ impl ActionGenerator {
         if self.features == PodFeatures::Resources {
             return pod;
         }
+
         pod.tolerations = self.random_list(2, Self::toleration);
         pod.node_selector = self.maybe(|generator| generator.labels(&["zone"])).unwrap_or_default();
         pod.node_name = (self.below(12) == 0).then(|| format!("n{}", self.below(8)));
@@ -282,6 +291,7 @@ impl ActionGenerator {
         if self.features == PodFeatures::Nodes {
             return pod;
         }
+
         pod.namespace = self.pick(&["default", "other"]).to_owned();
         pod.labels = self.labels(&["app", "tier"]);
         pod.affinity =

@@ -145,6 +145,7 @@ fn heft_and_cpop_match_the_published_example() {
         (8, 9, 13),
     ];
     let dag = Dag::new(time.map(Vec::from).to_vec(), &edges).unwrap();
+
     assert_eq!(dag.heft().makespan(), 80);
     assert_eq!(dag.cpop().makespan(), 86);
     let critical = [0, 1, 8, 9].map(|task| dag.cpop().slots[task].processor);

@@ -15,9 +15,13 @@ fn brute_force_bins(items: &[Vec<u64>], free: &mut Vec<Vec<u64>>, capacity: &[u6
     free.pop();
     for bin in 0..free.len() {
         if item.iter().zip(&free[bin]).all(|(demand, free)| demand <= free) {
-            free[bin].iter_mut().zip(item).for_each(|(free, demand)| *free -= demand);
+            for (free, demand) in free[bin].iter_mut().zip(item) {
+                *free -= demand;
+            }
             best = best.min(brute_force_bins(rest, free, capacity));
-            free[bin].iter_mut().zip(item).for_each(|(free, demand)| *free += demand);
+            for (free, demand) in free[bin].iter_mut().zip(item) {
+                *free += demand;
+            }
         }
     }
     best
@@ -39,6 +43,7 @@ pub(super) fn brute_force_cost(
                 node
             })
             .collect();
+
         let used = |node: usize| node_of.contains(&node);
         let fits = nodes.iter().enumerate().all(|(index, node)| {
             (0..node.capacity.len()).all(|resource| {
@@ -50,6 +55,7 @@ pub(super) fn brute_force_cost(
         (fits && no_conflict)
             .then(|| (0..nodes.len()).filter(|&node| used(node)).map(|node| nodes[node].cost).sum())
     };
+
     if nodes.is_empty() {
         items.is_empty().then_some(0)
     } else {
