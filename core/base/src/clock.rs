@@ -210,6 +210,7 @@ pub fn parse_compound_seconds(
         let mut digits = rest.match_indices(|ch: char| ch.is_ascii_digit()).map(|(index, _)| index);
         let (first, next) =
             rest.split_at(digits.find(|index| ends_unit(&rest[..*index])).unwrap_or(rest.len()));
+
         match parse_term(first.trim_end())? {
             (number, unit) if last_unit.is_none() && next.is_empty() => {
                 return Some(number * unit.unwrap_or(default_unit));
@@ -241,8 +242,12 @@ impl FromStr for Duration {
                 Some(seconds_per_unit(&name.trim_start().to_lowercase())?)
             };
             let is_plain = number.bytes().all(|b| b.is_ascii_digit() || b".eE+-".contains(&b));
-            Some((number.parse().ok().filter(|_| is_plain)?, unit))
+            if !is_plain {
+                return None;
+            }
+            Some((number.parse().ok()?, unit))
         };
+
         let secs = parse_compound_seconds(text, 1.0, &term);
         secs.and_then(Self::from_secs_f64).ok_or_else(|| ParseDurationError::new(text, secs))
     }

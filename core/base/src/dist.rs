@@ -77,6 +77,7 @@ impl Sampler {
     /// Returns an error if [`Distribution::check`] fails.
     pub fn new(distribution: &Distribution) -> Result<Self, String> {
         distribution.check().map_err(|(_, message)| message)?;
+
         let tables = Ziggurat::tables();
         Ok(Self(match *distribution {
             Distribution::Fixed(length) => Shape::Fixed(length),
@@ -462,6 +463,7 @@ mod tests {
                 Err(message.to_owned())
             );
         }
+
         assert_eq!(Distribution::Fixed(Duration::ZERO).check(), Ok(()));
     }
 }

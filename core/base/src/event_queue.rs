@@ -177,7 +177,9 @@ impl<T: Copy> EventQueue<T> {
     {
         let stays = |entry: &Entry<T>| entry.order & SLOT_MASK != NO_SLOT || entry.item != item;
         self.heap.retain(stays);
-        self.lanes.iter_mut().for_each(|lane| lane.retain(stays));
+        for lane in &mut self.lanes {
+            lane.retain(stays);
+        }
         self.remove_cancelled();
         self.len = self.heap.len() + self.lanes.iter().map(SliceQueue::len).sum::<usize>();
     }
@@ -373,6 +375,7 @@ mod tests {
         let mut alive = Vec::new();
         let mut ids = Vec::new();
         let rank_of = |item: u32| [EventRank::Arrival, EventRank::Timer][item as usize % 2];
+
         for item in 0..20_000_u32 {
             // The queue alternately fills and drains.
             match rng.below(if item % 4_000 < 2_000 { 10 } else { 30 }) {

@@ -62,6 +62,7 @@ impl Graph {
     /// itself directly or indirectly, or if there are more than [`DEPENDENCIES_MAX`] edges.
     pub fn new(vertices: &[(Option<&str>, &[String])]) -> Result<Self, DependencyError> {
         let fault = |vertex: usize, message: String| Err(DependencyError { vertex, message });
+
         // A name that two vertices have maps to `None`.
         let mut index_by_name: BTreeMap<&str, Option<u32>> = BTreeMap::new();
         for (vertex, (name, _)) in vertices.iter().enumerate() {
@@ -72,6 +73,7 @@ impl Graph {
                     .or_insert(Some(vertex as u32));
             }
         }
+
         let mut predecessors: Vec<Vec<u32>> = Vec::with_capacity(vertices.len());
         let mut edges = 0;
         // The last dependent seen for each vertex, so that a dependency listed twice counts once.
@@ -105,6 +107,7 @@ impl Graph {
                     }
                 }
             }
+
             edges += list.len();
             if edges > DEPENDENCIES_MAX {
                 return fault(
@@ -117,10 +120,14 @@ impl Graph {
             }
             predecessors.push(list);
         }
+
         let mut successors = vec![Vec::new(); vertices.len()];
         for (vertex, list) in predecessors.iter().enumerate() {
-            list.iter().for_each(|other| successors[*other as usize].push(vertex as u32));
+            for other in list {
+                successors[*other as usize].push(vertex as u32);
+            }
         }
+
         let order = topological_order(&predecessors, &successors);
         if order.len() < vertices.len() {
             let cycle = find_cycle(&predecessors, &order);
@@ -138,6 +145,7 @@ impl Graph {
                 ),
             );
         }
+
         Ok(Self {
             predecessors: Table::from_lists(&predecessors),
             successors: Table::from_lists(&successors),
@@ -235,20 +243,25 @@ fn topological_order(predecessors: &[Vec<u32>], successors: &[Vec<u32>]) -> Vec<
 /// waits for.
 fn find_cycle(predecessors: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
     let mut stuck = vec![true; predecessors.len()];
-    order.iter().for_each(|vertex| stuck[*vertex as usize] = false);
+    for vertex in order {
+        stuck[*vertex as usize] = false;
+    }
     // Every stuck vertex has a stuck predecessor.
     let next = |vertex: u32| {
         predecessors[vertex as usize].iter().copied().find(|other| stuck[*other as usize])
     };
+
     let mut path = Vec::new();
     let mut seen = vec![false; predecessors.len()];
     let mut current = (0..predecessors.len() as u32).find(|vertex| stuck[*vertex as usize]);
-    while let Some(vertex) =
-        current.filter(|vertex| !std::mem::replace(&mut seen[*vertex as usize], true))
+    while let Some(vertex) = current
+        && !seen[vertex as usize]
     {
+        seen[vertex as usize] = true;
         path.push(vertex);
         current = next(vertex);
     }
+
     let start = path.iter().position(|vertex| Some(*vertex) == current).unwrap_or(0);
     path.split_off(start)
 }

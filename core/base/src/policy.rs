@@ -55,9 +55,10 @@ pub trait Family: 'static {
     /// Returns the entry with this [`Policy::index`], which may be the entry for scripts. A custom
     /// policy has none here; use [`Policy::entry`].
     fn entry_at(index: usize) -> Option<&'static Entry<Self::Object>> {
-        Self::TABLE
-            .get(index)
-            .or_else(|| Some(&Self::SCRIPTED.filter(|_| index == script::INDEX)?.entry))
+        match Self::TABLE.get(index) {
+            None if index == script::INDEX => Some(&Self::SCRIPTED?.entry),
+            entry => entry,
+        }
     }
 
     /// Returns the entry with this key, which may be the entry for scripts.
@@ -160,7 +161,7 @@ impl<F: Family> Policy<F> {
 
     /// Returns the script, if this is a scripted policy.
     pub fn script(&self) -> Option<&Script> {
-        self.script.as_ref().filter(|_| self.index == script::INDEX)
+        if self.index == script::INDEX { self.script.as_ref() } else { None }
     }
 
     /// Returns the stored script, even if it does not implement this policy. The released scenario

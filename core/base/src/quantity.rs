@@ -22,7 +22,7 @@ fn parse_number(text: &str) -> Option<f64> {
     match parse_lenient_number(text)? {
         Value::Unsigned(number) => Some(number as f64),
         Value::Negative(number) => Some(number as f64),
-        Value::Real(number) => Some(number).filter(|number| number.is_finite()),
+        Value::Real(number) if number.is_finite() => Some(number),
         _ => None,
     }
 }

@@ -299,7 +299,8 @@ impl<'a> Builder<'a> {
                     column: error.marker().col() as u32 + 1,
                 };
                 let info = error.info();
-                Err(match info.contains("tab").then(|| self.tab_from(position.line)).flatten() {
+                let tab = if info.contains("tab") { self.tab_from(position.line) } else { None };
+                Err(match tab {
                     Some(tab) => ReadError::at(
                         tab,
                         phrase!(
@@ -338,6 +339,7 @@ impl<'a> Builder<'a> {
             ));
         }
         self.count(1, mark)?;
+
         let (anchor, tag, value) = match event {
             Event::Scalar { value, style, anchor_id, tag, .. } => {
                 let is_text = tag.as_ref().is_some_and(|tag| tag.suffix() == "str");
@@ -354,6 +356,7 @@ impl<'a> Builder<'a> {
                 return Err(ReadError::at(mark, phrase!("a value was expected", "这里应有一个值")));
             }
         };
+
         let value = match tag {
             Some(tag) if self.dialect == Dialect::Native => {
                 return Err(ReadError::at(
@@ -372,6 +375,7 @@ impl<'a> Builder<'a> {
             }
             _ => value,
         };
+
         let node = Node { mark, value };
         // The parser gives the ID 0 to a node without an anchor.
         if anchor > 0 {
@@ -443,6 +447,7 @@ impl<'a> Builder<'a> {
                     ));
                 }
             };
+
             if self.dialect == Dialect::Foreign && key == MERGE_KEY {
                 let (event, span) = self.next()?;
                 let merged = self
@@ -451,6 +456,7 @@ impl<'a> Builder<'a> {
                 defaults.push(merged);
                 continue;
             }
+
             if let Some(first) = pairs.iter().find(|pair| pair.key == key) {
                 let line = first.key_mark.line;
                 return Err(ReadError::at(
@@ -471,6 +477,7 @@ impl<'a> Builder<'a> {
                     ),
                 ));
             }
+
             let (event, span) = self.next()?;
             let node =
                 self.node(event, &span, depth + 1).map_err(|error| error.with_parent_key(&key))?;

@@ -212,6 +212,7 @@ impl Arrivals {
                 check_rate(rate)?;
                 check_positive("on", on)?;
                 check_not_too_long("off", off)?;
+
                 let burst = rate * on.as_secs_f64();
                 if burst >= BURST_MIN {
                     Ok(())
@@ -238,6 +239,7 @@ impl Arrivals {
                         ),
                     );
                 }
+
                 let tasks = rate * period.as_secs_f64();
                 if tasks <= PERIOD_TASKS_MAX {
                     Ok(())

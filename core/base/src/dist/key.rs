@@ -50,7 +50,9 @@ mod tests {
             let sampler = KeySampler::new(&Keys { count: 3, skew });
             let mut rng = Rng::stream(1, "test");
             let mut seen = [0_u32; 3];
-            (0..30_000).for_each(|_| seen[sampler.sample(&mut rng) as usize] += 1);
+            for _ in 0..30_000 {
+                seen[sampler.sample(&mut rng) as usize] += 1;
+            }
             let total: f64 = weights.iter().sum();
             for (seen, weight) in seen.iter().zip(weights) {
                 assert!(

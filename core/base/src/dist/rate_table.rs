@@ -96,6 +96,7 @@ impl RateTable {
             };
             return Err((format!("table.{index}.{key}"), message));
         }
+
         if self.rows.len() > ROWS_MAX || self.peak_rate() == 0.0 {
             let message = localise!(
                 "expected 1 to {ROWS_MAX} rows, at least one with a rate above 0",
@@ -132,7 +133,9 @@ impl RateTable {
 
     /// Multiplies every rate by `factor`.
     pub fn scale(&mut self, factor: f64) {
-        self.rows.iter_mut().for_each(|row| row.rate *= factor);
+        for row in &mut self.rows {
+            row.rate *= factor;
+        }
     }
 
     fn segments(&self) -> impl Iterator<Item = Segment> {

@@ -187,6 +187,7 @@ impl Quantiles {
             check_not_too_long("", *time)?;
             points.push([score, time.0 as f64]);
         }
+
         points.order_by(|[score, _], [other_score, _]| score.total_cmp(other_score));
         let inner = points.iter().filter(|[score, _]| score.is_finite());
         let knots: Vec<_> = inner.map(|&[score, time]| [score, libm::log(time.max(1.0))]).collect();
@@ -203,6 +204,7 @@ impl Quantiles {
                 ),
             ));
         }
+
         let bound =
             |key, otherwise| times.get(key).map_or(otherwise, |time: &Duration| time.0 as f64);
         Ok(Self { knots, min: bound("min", 0.0), max: bound("max", f64::MAX) })
@@ -243,7 +245,7 @@ mod tests {
     /// Parses a service time and returns it with sorted draws, in seconds.
     fn draws(json: &str) -> (ServiceTime, Vec<f64>) {
         let time: ServiceTime = serde_json::from_str(json).expect("a service time");
-        let sampler = time.sampler().expect("a sound one");
+        let sampler = time.sampler().expect("the service time is valid");
         let mut rng = Rng::stream(1, "service");
         let mut draws: Vec<_> =
             (0..100_000).map(|_| sampler.sample(&mut rng).as_secs_f64()).collect();

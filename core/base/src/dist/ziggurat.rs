@@ -128,7 +128,8 @@ mod tests {
     fn the_tail_is_reached_and_as_heavy_as_it_should_be() {
         let mut rng = Rng::stream(3, "tail");
         let beyond = (0..1_000_000)
-            .filter(|_| Ziggurat::tables().exponential(&mut rng) > TAIL)
+            .map(|_| Ziggurat::tables().exponential(&mut rng))
+            .filter(|sample| *sample > TAIL)
             .count() as f64;
         let expected = 1e6 * libm::exp(-TAIL);
         assert!((beyond - expected).abs() < 4.0 * expected.sqrt(), "{beyond} {expected}");

@@ -87,6 +87,7 @@ impl State {
         let size = |value: &ScriptValue| keys.last().map_or(0, Key::size) + value.size();
         let added =
             if let Change::Set(value) | Change::Insert(value) = &change { size(value) } else { 0 };
+
         let old = match (keys.split_last(), change) {
             (None, Change::Set(value)) => Some(std::mem::replace(variable, value)),
             (None, _) => return None,
@@ -118,6 +119,7 @@ impl State {
                 }
             }
         };
+
         self.size = self.size + added - old.as_ref().map_or(0, size);
         old
     }

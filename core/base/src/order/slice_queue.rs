@@ -196,6 +196,7 @@ mod tests {
                 }
                 _ => assert_eq!(queue.pop_front().copied(), reference.pop_front()),
             }
+
             assert!(queue.iter().eq(&reference));
             assert!(queue.clone() == queue);
             assert_eq!(queue.len(), reference.len());

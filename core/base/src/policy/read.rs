@@ -42,12 +42,14 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
                 "脚本需要源代码：{script: {source: ...}}"
             )));
         }
+
         // A custom policy is one that a user of the library defines, outside the built-in
         // `F::TABLE`.
         let custom = custom_keys::resolve_key(F::NAME, key).map_err(E::custom)?;
         if let Some(entry) = custom.and_then(|entry| entry.downcast_ref()) {
             return Ok(Policy::with_defaults(CUSTOM_INDEX, entry));
         }
+
         let normalized = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
         let abbreviated = || {
             let (_, full_key) = F::ABBREVIATIONS
@@ -148,8 +150,12 @@ impl<F: Family> Visitor<'_> for PolicyKey<F> {
     }
 
     fn visit_str<E: de::Error>(self, key: &str) -> Result<Policy<F>, E> {
-        let scripted = (key == script::KEY).then(|| Policy::scripted(Script::default())).flatten();
-        scripted.map_or_else(|| PolicyVisitor(self.0).visit_str(key), Ok)
+        if key == script::KEY
+            && let Some(scripted) = Policy::scripted(Script::default())
+        {
+            return Ok(scripted);
+        }
+        PolicyVisitor(self.0).visit_str(key)
     }
 }
 
@@ -160,8 +166,9 @@ impl<'de, F: Family> DeserializeSeed<'de> for Params<F> {
     /// Deserializes the parameters, or a script. A script is compiled here, so its errors have a
     /// source position wherever a policy can appear.
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Policy<F>, D::Error> {
-        let Some(scripted) = F::SCRIPTED.filter(|_| self.0.script.is_some()) else {
-            return deserializer.deserialize_any(self);
+        let scripted = match F::SCRIPTED {
+            Some(scripted) if self.0.script.is_some() => scripted,
+            _ => return deserializer.deserialize_any(self),
         };
         let script = Script::deserialize(deserializer)?;
         (scripted.check)(&script).map_err(de::Error::custom)?;
@@ -231,6 +238,7 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamValue<'_, F> {
                 OneOrMany::deserialize(deserializer).map(|list| Value::Integers(list.0))
             }
         }?;
+
         if kind.allows(&value) {
             Ok(value)
         } else {

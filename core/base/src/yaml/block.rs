@@ -76,10 +76,12 @@ impl<'a> Lines<'a> {
         if depth >= DEPTH_MAX {
             return None;
         }
+
         self.skip(key_len + 1);
         let text = self.unread;
         let mark = self.mark;
         self.advance();
+
         let is_nested = self.mark.column > key_mark.column;
         let node = match text {
             "" if self.mark.column >= key_mark.column && self.is_at_item() => {
@@ -90,7 +92,8 @@ impl<'a> Lines<'a> {
                 mark: SourcePosition { column: key_mark.column + key_len as u32, ..mark },
                 value: Value::Null,
             },
-            _ => match simple_value(text).filter(|_| !is_nested) {
+            _ if is_nested => self.parsed_text(start, key_mark)?,
+            _ => match simple_value(text) {
                 Some(value) => Node { mark, value },
                 None => self.parsed_text(start, key_mark)?,
             },
