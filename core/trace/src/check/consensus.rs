@@ -95,6 +95,7 @@ impl LogChecker {
         let old_status = before.status;
         let last = before.status.last;
         let keeps_old_entries = replica.term_at(last) == Some(before.last_term);
+
         let is_leader = status.role == Role::Leader;
         let was_leader = old_status.role == Role::Leader && old_status.term == status.term;
         // Compaction only removes entries from the front of the log, up to index `status.base`.
@@ -115,11 +116,13 @@ impl LogChecker {
                 return Err(violation(Invariant::LeaderCompleteness, last));
             }
         }
+
         if replica.has_log_matching() {
             let from = if keeps_old_entries { last } else { status.base };
             self.check_log_matching(replica, from, status.last)
                 .map_err(|index| violation(Invariant::LogMatching, index))?;
         }
+
         if let Some(invariant) = replica.broken() {
             return Err(violation(invariant, Index::ZERO));
         }
@@ -190,6 +193,7 @@ impl LogChecker {
                 previous = replica.term_at(index);
                 continue;
             };
+
             // Two logs must also agree on the previous entry, whose term may be unknown after the
             // log was cut.
             let entry_digest = EntryDigest {
@@ -203,6 +207,7 @@ impl LogChecker {
                 _ => self.entries.push((index, entry_digest)),
             }
         }
+
         while self.entries.len() > 2 * ENTRIES_MAX {
             self.entries.pop_front();
         }
@@ -274,6 +279,7 @@ impl LogChecker {
             }
             index = index.next();
         }
+
         while self.committed.len() > ENTRIES_MAX {
             self.committed.pop_front();
             self.committed_first = self.committed_first.next();
@@ -339,7 +345,8 @@ mod tests {
     /// The others must pass.
     fn last_violation(states: &[(u8, Replica)]) -> Option<Invariant> {
         let mut checker = LogChecker::default();
-        let ((last_id, last_replica), others) = states.split_last().expect("there are looks");
+        let ((last_id, last_replica), others) =
+            states.split_last().expect("the test gives at least one state");
         for (id, replica) in others {
             assert_eq!(checker.check_replica(ReplicaId(*id), replica), Ok(()));
         }

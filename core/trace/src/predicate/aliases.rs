@@ -50,7 +50,7 @@ pub fn canonical_metric_key(name: &str) -> String {
     // A dotted name is not a column, though it may begin with a task class such as `clients_eu`.
     let column_key =
         |(prefix, key): &(&str, &str)| Some(format!("{key}{}", name.strip_prefix(prefix)?));
-    let key = COLUMNS.iter().filter(|_| !name.contains('.')).find_map(column_key);
+    let key = if name.contains('.') { None } else { COLUMNS.iter().find_map(column_key) };
     rename_ending(&rename_group(key.as_deref().unwrap_or(name), PLAIN, RELEASED), PLAIN, RELEASED)
 }
 

@@ -37,8 +37,12 @@ impl ValidNames<'_> {
                 valid_names.push(name);
             }
         };
-        workers.into_iter().for_each(|name| add_unique(&mut self.workers, name));
-        control.into_iter().for_each(|name| add_unique(&mut self.control, name));
+        for name in workers {
+            add_unique(&mut self.workers, name);
+        }
+        for name in control {
+            add_unique(&mut self.control, name);
+        }
         self
     }
 
@@ -91,6 +95,7 @@ impl ValidNames<'_> {
         if valid_names.contains(&name.text) {
             return Ok(());
         }
+
         let valid_names: Vec<_> =
             valid_names.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
         let alternatives = if valid_names.is_empty() {

@@ -143,12 +143,14 @@ impl Parser {
         } else {
             None
         };
+
         let count = if operator.is_none() && self.take("no") {
             Some((Comparison::Equal, 0.0))
         } else {
             // A bare number means "at least".
             self.number().map(|number| (operator.unwrap_or(Comparison::AtLeast), number))
         };
+
         let (Some((operator, number)), Some(node_count)) = (count, self.node_count()) else {
             if operator.is_some()
                 || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no"))

@@ -83,11 +83,13 @@ fn read_token(rest: &[char]) -> Result<(TokenKind, usize), String> {
         };
         return Ok((TokenKind::Name(rest[1..=end].iter().collect()), end + 2));
     }
+
     for (spelling, canonical) in SYMBOLS {
         if spelling.chars().eq(rest.iter().copied().take(spelling.chars().count())) {
             return Ok((TokenKind::Symbol(canonical), spelling.chars().count()));
         }
     }
+
     let is_word_char = |c: &char| c.is_alphanumeric() || "._-%/:".contains(*c);
     if !(first.is_alphanumeric() || first == '.' || first == '-' || first == '_') {
         return Err(localise!(
@@ -97,6 +99,7 @@ fn read_token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     }
     let length = rest.iter().take_while(|c| is_word_char(c)).count();
     let word: String = rest[..length].iter().collect();
+
     let is_number = first.is_ascii_digit()
         || ((first == '.' || first == '-') && rest.get(1).is_some_and(char::is_ascii_digit));
     if !is_number {

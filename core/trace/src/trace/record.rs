@@ -163,7 +163,7 @@ impl Trace {
     #[cold]
     fn close_chunk(&mut self) {
         // The dropped chunk is reused unless a clone shares it.
-        let evicted = (self.skipped >= CHUNK_LEN).then(|| self.full.pop_front()).flatten();
+        let evicted = if self.skipped >= CHUNK_LEN { self.full.pop_front() } else { None };
         if evicted.is_some() {
             self.skipped -= CHUNK_LEN;
         }

@@ -72,6 +72,7 @@ impl Fingerprint {
             }
             other => return *self = self.with(other),
         }
+
         // The inlined kinds own no heap data, and calling their destructor would force them into
         // memory.
         std::mem::forget(kind);
