@@ -93,14 +93,16 @@ fn classify(
             if std::ptr::eq(&parts.lhs, variable) =>
         {
             // In `a[b][c]`, the tree has `b` on the left of a link, although it is a key.
-            let is_link = matches!(outer.last(), Some(ASTNode::Expr(outer)) if next_link(outer).is_some_and(|link| std::ptr::eq(link, *chain)));
-            if is_link {
+            if let Some(ASTNode::Expr(outer)) = outer.last()
+                && next_link(outer).is_some_and(|link| std::ptr::eq(link, *chain))
+            {
                 return None;
             }
             (*chain, outer, depth_and_method(chain))
         }
         _ => (variable, parents, (0, None)),
     };
+
     let is_implemented = |name: &str, count: usize| {
         PROXY_METHODS.contains(&(name, count)) && !script_functions.contains(&name)
     };
@@ -108,7 +110,10 @@ fn classify(
         (Some(method), _) if is_implemented(&method.name, method.args.len()) => Action::Method,
         (Some(method), _) => {
             let mut mutators = MUTATORS.split(',').chain(PROXY_METHODS.map(|(name, _)| name));
-            (!mutators.any(|prefix| method.name.starts_with(prefix))).then_some(Action::Read)?
+            if mutators.any(|prefix| method.name.starts_with(prefix)) {
+                return None;
+            }
+            Action::Read
         }
         (None, Some(ASTNode::Stmt(Stmt::Assignment(assignment))))
             if std::ptr::eq(&assignment.1.lhs, operand) =>
@@ -136,6 +141,7 @@ fn classify(
         }
         _ => Action::Read,
     };
+
     (depth > 0 || matches!(action, Action::Add | Action::Method))
         .then_some(Access { depth, action })
 }

@@ -26,6 +26,7 @@ pub fn new() -> Engine {
     for symbol in DISABLED {
         engine.disable_symbol(symbol);
     }
+
     engine
         .set_max_call_levels(CALL_DEPTH_MAX)
         .set_max_expr_depths(48, 48)
@@ -40,6 +41,7 @@ pub fn new() -> Engine {
             .is_err()
             .then_some(Dynamic::UNIT)
     });
+
     engine.register_debugger(
         |_, debugger| debugger,
         |mut cx, event, node, _, position| {
@@ -57,9 +59,10 @@ pub fn new() -> Engine {
             Ok(DebuggerCommand::StepInto)
         },
     );
+
     engine.on_def_var(|is_running, variable, _| {
         context::with_current(|context| {
-            if let Some(top_level) = context.top_level.as_mut().filter(|_| is_running) {
+            if is_running && let Some(top_level) = &mut context.top_level {
                 let is_constant = variable.is_const() && variable.nesting_level() == 0;
                 top_level.current_constant = is_constant.then(|| variable.name().to_owned());
             }
@@ -73,6 +76,7 @@ pub fn new() -> Engine {
         }
         local => use_variable(name, local),
     });
+
     engine.on_print(|text| context::with_current(|context| context.print(text)));
     engine.on_debug(|text, _, _| context::with_current(|context| context.print(text)));
     engine
@@ -113,11 +117,14 @@ fn use_variable(
     context::with_current(|context| {
         // Track whether the script ever reads its function's last argument.
         context.unread_argument.take_if(|unread| *unread == name);
-        let tables = context.tables.as_ref().filter(|_| local.is_none());
-        let constant = tables.and_then(|tables| {
-            tables.constants.iter().rfind(|(constant_name, _)| constant_name == name)
-        });
+        let constant = match &context.tables {
+            Some(tables) if local.is_none() => {
+                tables.constants.iter().rfind(|(constant_name, _)| constant_name == name)
+            }
+            _ => None,
+        };
         let constant = constant.map(|(_, value)| value);
+
         let cost = local.or(constant).map_or(Some(0), data::copy_cost);
         let cost = cost.ok_or_else(|| to_rhai_error(script_error(0, NESTED_TOO_DEEPLY)))?;
         let constant = constant.cloned();

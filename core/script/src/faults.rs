@@ -80,6 +80,7 @@ impl ScriptSource<'_> {
         let python = PYTHON_KEYWORDS
             .iter()
             .find(|(python, _)| word_tokens(line).any(|word| word == *python));
+
         let fault = match (*kind, python) {
             _ if line.starts_with('#') && !line.starts_with("#{") => {
                 script_error(0, phrase!("a comment begins with //", "注释以 // 开头"))
@@ -144,6 +145,7 @@ impl ScriptSource<'_> {
                 ),
             ),
         };
+
         let mut fault = with_position(position, fault);
         fault.line = fault.line.clamp(1, self.text.lines().count().max(1) as u32);
         fault
@@ -177,6 +179,7 @@ impl ScriptSource<'_> {
                 ),
             );
         }
+
         // The name may be a field of a record that scripts receive, such as `task`.
         let fields = RecordKind::ALL.iter().filter(|record| record.fields().contains(&name));
         let field = fields
@@ -199,6 +202,7 @@ impl ScriptSource<'_> {
                 ),
             );
         }
+
         let suggestion = (nearest_word(name, &others).map(str::to_owned))
             .or(is_assignment.then(|| format!("let {name}")))
             .or(field.map(|record| format!("{record}.{name}")));
@@ -307,6 +311,7 @@ impl ScriptSource<'_> {
                 )
             }
         };
+
         let has_position = !error.is_system_exception() && !error.position().is_none();
         with_position(if has_position { error.position() } else { context.position }, fault)
     }

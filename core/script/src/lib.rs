@@ -61,13 +61,16 @@ pub fn serve_remote(
     Message { mut request, version, variables, next: version_after_edit }: Message<'_>,
 ) -> Answer {
     // Version 0 stands for the script's initial state.
-    if let Some(call) = request.call.as_mut().filter(|_| version != 0) {
+    if version != 0
+        && let Some(call) = &mut request.call
+    {
         let state = variables
             .map(State::new)
             .or_else(|| CACHE.with_borrow_mut(|cache| cache.take(version)));
         let Some(state) = state else { return Answer::Miss };
         call.state = state;
     }
+
     let mut reply = handle_request(request, version == 0);
     if let Reply::Returned(returned) = &mut reply
         && let version @ 1.. = if returned.edits.is_empty() { version } else { version_after_edit }

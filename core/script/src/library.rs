@@ -26,6 +26,7 @@ pub fn register(engine: &mut Engine) {
     BasicStringPackage::new().register_into_engine(engine);
     BasicArrayPackage::new().register_into_engine(engine);
     BasicMapPackage::new().register_into_engine(engine);
+
     register_maths(engine);
     register_records(engine);
     engine.register_fn("param", param);
@@ -37,6 +38,7 @@ pub fn register(engine: &mut Engine) {
             phrase!("random(n) needs an n of at least 1", "random(n) 的 n 至少为 1"),
         ))),
     });
+
     engine.register_fn("starts_with", |text: &str, start: &str| text.starts_with(start));
     engine.register_fn("len", |text: &str| text.chars().count() as i64);
     engine.register_fn("pad", pad);
@@ -146,11 +148,12 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     let default = to_number(&default)?;
     let min = to_number(&min)?;
     let max = to_number(&max)?;
+
     let declared = context::with_current(|context| {
-        let top_level = context
-            .top_level
-            .as_mut()
-            .filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
+        if !(min..=max).contains(&default) || !(max - min).is_finite() {
+            return None;
+        }
+        let top_level = context.top_level.as_mut()?;
         let name = top_level.current_constant.take()?;
         let value = top_level
             .params
@@ -160,6 +163,7 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
         top_level.sliders.push(Slider::new(name.clone(), [value, min, max], is_integer));
         Some((name, value))
     });
+
     let message = match declared {
         Some((_, value)) if (min..=max).contains(&value) => return Ok(value),
         Some((name, value)) => message!(

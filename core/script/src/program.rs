@@ -159,6 +159,7 @@ impl Program {
         for (index, name) in self.state_names.iter().enumerate() {
             scope.push(name.as_str(), StateProxy::for_variable(index));
         }
+
         let signature = self
             .signatures
             .iter()
@@ -174,6 +175,7 @@ impl Program {
             store: Store::new(state, seed.is_none()),
             ..Context::default()
         };
+
         let arguments: Vec<_> = arguments.into_iter().map(to_dynamic).collect();
         let options = CallFnOptions::new().eval_ast(false);
         let (value, mut context) = context::run_in(context, || {
@@ -185,6 +187,7 @@ impl Program {
             ScriptSource { text: &self.source, state_names: &self.state_names }
                 .runtime_fault(&error, &context)
         });
+
         // `Scope::iter_raw` starts with the newest variable.
         let variables =
             scope.iter_raw().zip((0..scope.len()).rev()).map(|((.., value), index)| (index, value));

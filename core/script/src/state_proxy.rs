@@ -252,6 +252,7 @@ fn call_list_method(
     // Unlike `[]` and `remove`, these methods clamp an index before the start to 0.
     let clamped =
         raw_index.map(|index| resolve_index(len, index).unwrap_or(if index < 0 { 0 } else { len }));
+
     Ok(Some(match (method, clamped, arguments) {
         ("len" | "is_empty", ..) => {
             context.store.record_read(&proxy.path);

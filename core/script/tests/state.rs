@@ -222,7 +222,9 @@ fn a_call_costs_at_most_twice_as_much_with_100_times_the_state() {
     for interpreter in [serve, serve_serialised] {
         let cost = |entries: i64| {
             let mut instance = Instance::new(interpreter, source.to_owned());
-            (0..entries).for_each(|index| drop(instance.call("fill", index).unwrap()));
+            for index in 0..entries {
+                instance.call("fill", index).unwrap();
+            }
             let allocated_before = ALLOCATED.get();
             let sent_before = SENT.get();
             let calls = (0..20).flat_map(|index| [("churn", index), ("peek", index)]);
@@ -292,6 +294,7 @@ fn edit_that_changes_a_pure_result_overlaps_its_reads() {
         "m.l.insert(0, 5)",
         "n += 1",
     ];
+
     let mut independent = 0;
     for (term, edit) in terms.into_iter().flat_map(|term| edits.map(|edit| (term, edit))) {
         let mut instance = Instance::new(
@@ -300,6 +303,7 @@ fn edit_that_changes_a_pure_result_overlaps_its_reads() {
         );
         let before = instance.call("peek", 0).unwrap();
         let edits = instance.call("f", 0).unwrap().edits;
+
         // Cells are the parts of the state for which reads and writes are tracked.
         if !edits.iter().any(|edit| edit.cells_written().any(|cell| before.reads.contains(&cell))) {
             assert_eq!(
