@@ -79,7 +79,9 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        (0..THREADS).for_each(|_| self.http.unblock());
+        for _ in 0..THREADS {
+            self.http.unblock();
+        }
     }
 }
 
