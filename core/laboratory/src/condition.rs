@@ -38,6 +38,7 @@ impl Condition {
         }) {
             return Ok(Self::Violation(guarantee));
         }
+
         let qualify = |word| {
             if matches!(word, "p50" | "p95" | "p99") {
                 format!("all.response.{word}")
@@ -48,6 +49,7 @@ impl Condition {
         let sentence = text.split(' ').map(qualify).collect::<Vec<String>>().join(" ");
         let parsed = Predicate::parse(&sentence)
             .and_then(|parsed| parsed.check_names(names).map(|()| parsed));
+
         parsed.map(Self::Predicate).map_err(|error| {
             let suggestions: Vec<_> = Guarantee::all()
                 .map(Guarantee::violation_text)

@@ -19,8 +19,7 @@ struct EventKey {
 /// The rank of messages and timers within an instant.
 pub(super) const DEFAULT_TIE_BREAK_RANK: u8 = 1;
 
-/// A queue of pending events `E`, each for one lane (the index of a node). `T` identifies a
-/// replica's timers.
+/// A queue of pending events `E`, each for one participant. `T` identifies a replica's timers.
 #[derive(Clone)]
 pub(super) struct EventQueue<E, T> {
     events: BTreeMap<EventKey, (usize, E)>,
@@ -43,9 +42,9 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
         self.last_sequence_number
     }
 
-    pub fn push(&mut self, at: Time, rank: u8, lane: usize, event: E) {
+    pub fn push(&mut self, at: Time, rank: u8, participant: usize, event: E) {
         let key = EventKey { time: at, rank, sequence_number: self.next_sequence_number() };
-        self.events.insert(key, (lane, event));
+        self.events.insert(key, (participant, event));
     }
 
     pub fn next_time(&self) -> Option<Time> {
@@ -53,13 +52,14 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
     }
 
     pub fn pop(&mut self) -> Option<(Time, usize, E)> {
-        self.events.pop_first().map(|(key, (lane, event))| (key.time, lane, event))
+        self.events.pop_first().map(|(key, (participant, event))| (key.time, participant, event))
     }
 
-    /// Removes a lane's timers and events, except the events for which `survives` returns true.
-    pub fn clear_lane(&mut self, lane: usize, survives: impl Fn(&E) -> bool) {
-        self.events.retain(|_, (owner, event)| *owner != lane || survives(event));
-        self.timers.retain(|(owner, _), _| *owner != lane);
+    /// Removes a participant's timers and events, except the events for which `survives` returns
+    /// true.
+    pub fn clear_participant(&mut self, participant: usize, survives: impl Fn(&E) -> bool) {
+        self.events.retain(|_, (owner, event)| *owner != participant || survives(event));
+        self.timers.retain(|(owner, _), _| *owner != participant);
     }
 
     /// Sets or replaces a replica's timer, with a delay drawn uniformly from `min..=max`. `event`
@@ -67,30 +67,30 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
     pub fn set_timer(
         &mut self,
         now: Time,
-        (lane, timer): (usize, T),
+        (participant, timer): (usize, T),
         [min, max]: [Duration; 2],
         mut rng: Rng,
         event: fn(T, u64) -> E,
     ) {
-        self.cancel_timer(lane, timer);
+        self.cancel_timer(participant, timer);
         let key = EventKey {
             time: now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)),
             rank: DEFAULT_TIE_BREAK_RANK,
             sequence_number: self.next_sequence_number(),
         };
-        self.events.insert(key, (lane, event(timer, key.sequence_number)));
-        self.timers.insert((lane, timer), key);
+        self.events.insert(key, (participant, event(timer, key.sequence_number)));
+        self.timers.insert((participant, timer), key);
     }
 
-    pub fn cancel_timer(&mut self, lane: usize, timer: T) {
-        if let Some(key) = self.timers.remove(&(lane, timer)) {
+    pub fn cancel_timer(&mut self, participant: usize, timer: T) {
+        if let Some(key) = self.timers.remove(&(participant, timer)) {
             self.events.remove(&key);
         }
     }
 
     /// Returns whether the timer with this sequence number has not been reset or cancelled since
     /// its event was popped.
-    pub fn is_timer_current(&self, lane: usize, timer: T, number: u64) -> bool {
-        self.timers.get(&(lane, timer)).is_some_and(|key| key.sequence_number == number)
+    pub fn is_timer_current(&self, participant: usize, timer: T, number: u64) -> bool {
+        self.timers.get(&(participant, timer)).is_some_and(|key| key.sequence_number == number)
     }
 }

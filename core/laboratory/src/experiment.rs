@@ -90,11 +90,13 @@ impl Experiment {
             self.threat.as_ref().map(System::Threat),
         ];
         let mut systems = systems.into_iter().flatten();
-        let only = systems.next().filter(|_| systems.next().is_none());
-        only.ok_or_else(|| Problem {
-            path: String::new(),
-            message: format!("expected exactly one of {}", SYSTEM_KEYS.join(", ")),
-        })
+        match (systems.next(), systems.next()) {
+            (Some(only), None) => Ok(only),
+            _ => Err(Problem {
+                path: String::new(),
+                message: format!("expected exactly one of {}", SYSTEM_KEYS.join(", ")),
+            }),
+        }
     }
 
     /// Serialises the experiment as YAML.
@@ -124,13 +126,11 @@ pub(super) fn encode_link(text: &str) -> Option<String> {
 /// Decodes the text in a laboratory link, or in a URL that ends in one. Returns `None` for any
 /// other input.
 pub(super) fn decode_link(link: &str) -> Option<Result<String, String>> {
-    let payload = link
-        .rsplit('#')
-        .next()?
-        .strip_prefix(LINK_PREFIX)
-        .filter(|_| !link.contains(char::is_whitespace))?;
-    let text = Some(payload)
-        .filter(|payload| payload.len() <= LINK_LIMIT)
-        .and_then(|payload| unpack(payload).ok());
+    if link.contains(char::is_whitespace) {
+        return None;
+    }
+
+    let payload = link.rsplit('#').next()?.strip_prefix(LINK_PREFIX)?;
+    let text = if payload.len() <= LINK_LIMIT { unpack(payload).ok() } else { None };
     Some(text.ok_or_else(|| "the link was cut or changed, or holds too much".to_owned()))
 }

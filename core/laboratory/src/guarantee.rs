@@ -103,6 +103,7 @@ impl Guarantee {
                 ];
             }
         };
+
         match invariant {
             Invariant::ElectionSafety => {
                 ["election_safety", "选举安全性", "two leaders in one term", "同一任期有两个领导者"]

@@ -69,7 +69,8 @@ impl<'a> CounterexampleSearch<'a> {
             condition,
             Condition::Predicate(_) | Condition::Violation(Guarantee::Progress)
         );
-        Ok(Self { target, condition, fixed_yaml: fixed_yaml.filter(|_| is_about_safety) })
+        let fixed_yaml = if is_about_safety { fixed_yaml } else { None };
+        Ok(Self { target, condition, fixed_yaml })
     }
 
     pub fn run(
@@ -82,20 +83,21 @@ impl<'a> CounterexampleSearch<'a> {
     }
 
     fn attempt(&self, seed: u64) -> Result<Option<Counterexample>, String> {
-        let (original, unvaried_seeds) = match self.target {
-            SearchTarget::Schedule(_, schedule) => {
-                (Some(&schedule.control), UNVARIED_SCHEDULE_SEEDS)
+        let control_to_vary = match self.target {
+            _ if self.fixed_yaml.is_none() => None,
+            SearchTarget::Schedule(_, schedule) if seed >= UNVARIED_SCHEDULE_SEEDS => {
+                Some(&schedule.control)
             }
-            SearchTarget::World(config) => (
-                config.scenario.control.as_ref().filter(|_| config.scenario.is_replicated()),
-                UNVARIED_SCENARIO_SEEDS,
-            ),
+            SearchTarget::World(config)
+                if seed >= UNVARIED_SCENARIO_SEEDS && config.scenario.is_replicated() =>
+            {
+                config.scenario.control.as_ref()
+            }
+            _ => None,
         };
+
         let mut rng = Rng::stream(seed, "parameters");
-        match (
-            self.target,
-            original.filter(|_| seed >= unvaried_seeds && self.fixed_yaml.is_some()),
-        ) {
+        match (self.target, control_to_vary) {
             (SearchTarget::Schedule(_, schedule), None) => {
                 Ok(self.walk(schedule, schedule.clone(), seed))
             }
@@ -169,6 +171,7 @@ impl<'a> CounterexampleSearch<'a> {
                     |key| !is_fixed(key) && self.can_vary(key),
                     rng,
                 );
+
                 let varied = scenario_search::with_control(config, control);
                 let faults = scenario_search::faults_with_late_messages(&varied.scenario, seed);
                 // A value or a delay may conflict with the rest of the scenario, which is no error
@@ -176,6 +179,7 @@ impl<'a> CounterexampleSearch<'a> {
                 if scenario_search::with_steps(&varied, &faults).check().is_err() {
                     return Ok(None);
                 }
+
                 scenario_search::find_counterexample(
                     &varied,
                     Some(original),
@@ -290,6 +294,7 @@ impl<'a> CounterexampleSearch<'a> {
             |key| self.can_vary(key) && (!seeks_liveness_failure || key == "pre_vote"),
             rng,
         );
+
         let Some(builtin) =
             builtins().find(|builtin| seeks_liveness_failure && builtin.name == LIVENESS_BUILTIN)
         else {
@@ -302,6 +307,7 @@ impl<'a> CounterexampleSearch<'a> {
                 seed,
             );
         };
+
         let mut config = RunConfig::parse(builtin.text).map_err(|error| error.to_string())?;
         config.scenario.control = Some(control);
         let condition = Condition::parse(

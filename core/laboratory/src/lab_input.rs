@@ -6,7 +6,7 @@ use super::builtin::{Builtin, builtins};
 use super::experiment::{self, Experiment, SYSTEM_KEYS, System, encode_link};
 use super::hunt::{CounterexampleSearch, SearchTarget};
 use super::report::{Counterexample, LabInputInfo, exploration_from_report};
-use super::{protocol_params, scenario_search, store};
+use super::{protocol_params, scenario_search};
 use std::ops::Range;
 use switchyard_base::clock::Time;
 use switchyard_base::yaml::top_level_keys;
@@ -78,6 +78,7 @@ impl LabInput {
                 None => text.to_owned(),
             },
         };
+
         let keys = top_level_keys(&text);
         let has = |wanted: &[&str]| keys.iter().any(|key| wanted.contains(&key.as_ref()));
         let kind = if has(&SYSTEM_KEYS) {
@@ -101,6 +102,7 @@ impl LabInput {
                     .into(),
             )
         };
+
         let replaced = overrides.iter().flat_map(|&(path, value)| ["\n", path, ": ", value]);
         let fixed_yaml = (!matches!(kind, Kind::Recorded(_)))
             .then(|| [&*text].into_iter().chain(replaced).collect());
@@ -139,6 +141,7 @@ impl LabInput {
         };
         let text = self.text.clone();
         let link = || encode_link(&self.text);
+
         match &self.kind {
             Kind::Experiment(experiment) => LabInputInfo {
                 text,
@@ -206,30 +209,27 @@ impl LabInput {
             }
             (_, Some((experiment, System::Store(store)))) => {
                 return Ok(store.hunt(condition, seeds, progress)?.map(|found| {
-                    let store::Counterexample {
-                        found_at: first_hit_seed,
-                        seed,
-                        store,
-                        steps_before: steps_before_shrinking,
-                        steps,
-                        storyboard: narrative,
-                    } = found;
-                    let text = Experiment { seed, store: Some(store), ..experiment.empty_copy() }
-                        .to_yaml();
+                    let text = Experiment {
+                        seed: found.seed,
+                        store: Some(found.store),
+                        ..experiment.empty_copy()
+                    }
+                    .to_yaml();
                     let link = encode_link(&text).unwrap_or_default();
                     Counterexample {
-                        seed: first_hit_seed,
-                        steps_before: steps_before_shrinking,
-                        steps,
+                        seed: found.found_at,
+                        steps_before: found.steps_before,
+                        steps: found.steps,
                         text,
                         link,
                         on_playground: false,
-                        storyboard: narrative,
+                        storyboard: found.storyboard,
                     }
                 }));
             }
             _ => return Err(NOT_SEARCHABLE.to_owned()),
         };
+
         CounterexampleSearch::new(target, condition, self.fixed_yaml.as_deref())?
             .run(seeds, progress)
     }

@@ -136,7 +136,7 @@ fn step_labels<M: Describe>(model: &M, path: &[M::Step]) -> Vec<String> {
     path.iter().map(take_step).collect()
 }
 
-/// Replays the steps with the given labels and records them as a sequence diagram, with one lane
+/// Replays the steps with the given labels and records them as a sequence diagram, with one column
 /// per node. Stops at the first violated safety property.
 fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     let initial_message = |(from, to, label)| Message { from, to, sent: 0, arrived: None, label };
@@ -147,6 +147,7 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
         messages,
         ..Recording::default()
     };
+
     let mut state = model.start();
     let properties = model.properties();
     for (at, label) in (1..).zip(steps) {
@@ -165,6 +166,7 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
         };
         state = next;
         record_step(&mut recording, description, at);
+
         let mut always =
             properties.iter().enumerate().filter(|(_, property)| property.expect == Expect::Always);
         if let Some((_, property)) = always.find(|(index, _)| !model.holds(*index, &state)) {
@@ -182,22 +184,21 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
 
 fn record_step(
     recording: &mut Recording,
-    StepDescription { lane, received, sent, becomes: change, .. }: StepDescription,
+    StepDescription { lane: participant, received, sent, becomes: change, .. }: StepDescription,
     at: i64,
 ) {
     if let Some((from, label)) = received {
-        let mut matching = recording
-            .messages
-            .iter_mut()
-            .filter(|message| (message.from, message.to, &message.label) == (from, lane, &label));
+        let mut matching = recording.messages.iter_mut().filter(|message| {
+            (message.from, message.to, &message.label) == (from, participant, &label)
+        });
         if let Some(message) = matching.find(|message| message.arrived.is_none()) {
             message.arrived = Some(at);
         }
     }
-    let message = |(to, label)| Message { from: lane, to, sent: at, arrived: None, label };
+    let message = |(to, label)| Message { from: participant, to, sent: at, arrived: None, label };
     recording.messages.extend(sent.into_iter().map(message));
     recording.marks.extend(change.map(|(en, zh)| Mark {
-        lane,
+        lane: participant,
         at,
         text: Text { en, zh },
         tone: Severity::Plain,

@@ -34,12 +34,14 @@ pub(super) fn random_walk(
 ) -> Option<Vec<Step>> {
     let weights = WEIGHTS.map(|choices| choices[rng.below(4) as usize]);
     let prefer_recent_tenths = [0, 6, 9][rng.below(3) as usize];
+
     let mut steps = Vec::new();
     let mut enabled = Vec::new();
     while !replicas.meets(condition) {
         if steps.len() == length || replicas.violation.is_some() {
             return None;
         }
+
         enabled.clear();
         replicas.enabled_steps(&mut enabled);
         let mut messages: Vec<_> = replicas.deliverable_messages().collect();
@@ -48,14 +50,26 @@ pub(super) fn random_walk(
             let latest =
                 messages.iter().map(|(send_index, _)| *send_index).max().unwrap_or_default();
             messages.retain(|(send_index, _)| latest - send_index < replicas.replica_set().len());
-            enabled.retain(|step| !matches!(step, Step::Deliver(target) | Step::Duplicate(target) if messages.iter().all(|(_, message)| message != target)));
+            enabled.retain(|step| match step {
+                Step::Deliver(target) | Step::Duplicate(target) => {
+                    messages.iter().any(|(_, message)| message == target)
+                }
+                _ => true,
+            });
         }
+
         for (_, message) in messages {
             // Each further replica joins the `Talk` step with probability 1/4.
-            let extra_replicas = replicas.replica_set().iter().filter(|_| rng.below(4) == 0);
-            let talk = Step::Talk(extra_replicas.chain([message.from, message.to]).collect());
+            let mut talkers = ReplicaSet::EMPTY.with(message.from).with(message.to);
+            for id in replicas.replica_set().iter() {
+                if rng.below(4) == 0 {
+                    talkers = talkers.with(id);
+                }
+            }
+            let talk = Step::Talk(talkers);
             enabled.extend([talk, Step::Drop(message.from, message.to), Step::Exchange(message)]);
         }
+
         let step = choose_weighted_step(&enabled, &weights, rng)?.clone();
         replicas.take_step(&step);
         steps.push(step);
@@ -70,12 +84,20 @@ pub(super) fn choose_weighted_step<'a>(
     rng: &mut Rng,
 ) -> Option<&'a Step> {
     let mut counts = [0; Step::KIND_COUNT];
-    enabled.iter().for_each(|step| counts[step.kind_index()] += 1);
+    for step in enabled {
+        counts[step.kind_index()] += 1;
+    }
+
     let weight = |kind: usize| if counts[kind] > 0 { weights[kind] } else { 0 };
     let mut ticket = rng.below((0..Step::KIND_COUNT).map(weight).sum::<u64>().max(1));
-    let kind = (0..Step::KIND_COUNT)
-        .find(|kind| ticket.checked_sub(weight(*kind)).map(|rest| ticket = rest).is_none())?;
-    enabled.iter().filter(|step| step.kind_index() == kind).nth(rng.below(counts[kind]) as usize)
+    for (kind, &count) in counts.iter().enumerate() {
+        if ticket < weight(kind) {
+            let mut steps = enabled.iter().filter(|step| step.kind_index() == kind);
+            return steps.nth(rng.below(count) as usize);
+        }
+        ticket -= weight(kind);
+    }
+    None
 }
 
 /// Replays `steps` until `condition` holds. Returns the resulting replicas and the number of steps

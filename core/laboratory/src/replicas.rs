@@ -115,6 +115,7 @@ impl Replicas {
         let params = config.params().expect("a checked schedule has a protocol");
         let voters = config.nodes();
         let (voters, all) = (ReplicaSet::first_n(voters), ReplicaSet::first_n(voters + learners));
+
         let mut replicas = Self {
             params,
             mistake: control.injected_bug(),
@@ -134,7 +135,10 @@ impl Replicas {
             last_events: EventCategories::default(),
             events: recorded.then(Vec::new),
         };
-        all.iter().for_each(|id| replicas.start_replica(id));
+
+        for id in all.iter() {
+            replicas.start_replica(id);
+        }
         replicas
     }
 
@@ -153,7 +157,9 @@ impl Replicas {
         }
         self.node_steps(steps);
         for (_, message_ref) in self.deliverable_messages() {
-            steps.extend((!self.has_ordered_links()).then(|| Step::Duplicate(message_ref.clone())));
+            if !self.has_ordered_links() {
+                steps.push(Step::Duplicate(message_ref.clone()));
+            }
             steps.push(Step::Deliver(message_ref));
         }
     }
@@ -211,6 +217,7 @@ impl Replicas {
     fn try_to_take(&mut self, step: &Step) -> Option<()> {
         let node = |id: &ReplicaId| self.nodes.get(id.index());
         let number = self.step_counts[step.kind_index()].checked_add(1);
+
         match step {
             Step::Campaign(id) => {
                 let node = node(id).filter(|node| node.replica.status().role != Role::Leader)?;
@@ -226,7 +233,9 @@ impl Replicas {
             Step::Heartbeat(id) => self.fire_nth(*id, TimerPurpose::Heartbeat, 0)?,
             Step::Timer(id, index) => self.fire_nth(*id, TimerPurpose::Other, *index)?,
             Step::Write(id) => {
-                node(id).filter(|node| node.replica.status().role == Role::Leader)?;
+                if node(id)?.replica.status().role != Role::Leader {
+                    return None;
+                }
                 // The stamp (client session and serial number) only serves to detect retries, and
                 // there are none.
                 let proposal =
@@ -272,8 +281,9 @@ impl Replicas {
                         && reply_serials.contains(&envelope.serial)
                 });
             }
+            Step::Duplicate(_) | Step::Drop(..) if self.has_ordered_links() => return None,
             Step::Duplicate(message_ref) => {
-                let index = self.index_of(message_ref).filter(|_| !self.has_ordered_links())?;
+                let index = self.index_of(message_ref)?;
                 self.send(
                     message_ref.from,
                     message_ref.to,
@@ -282,7 +292,7 @@ impl Replicas {
             }
             Step::Drop(from, to) => {
                 let is_on_link = |envelope: &Envelope| (envelope.from, envelope.to) == (*from, *to);
-                self.network.iter().position(is_on_link).filter(|_| !self.has_ordered_links())?;
+                self.network.iter().position(is_on_link)?;
                 self.network.retain(|envelope| !is_on_link(envelope));
             }
             Step::Talk(nodes) => {
@@ -377,7 +387,9 @@ impl Replicas {
                 .copied()
                 .filter(|timer| ends_a_lease(*timer))
                 .collect();
-            leases.into_iter().for_each(|lease| self.fire(id, lease));
+            for lease in leases {
+                self.fire(id, lease);
+            }
         }
     }
 

@@ -70,6 +70,7 @@ pub(super) fn exploration_from_report<S>(
             text: finding.path.map(&to_yaml),
         }
     };
+
     Exploration {
         states,
         transitions,

@@ -46,16 +46,23 @@ const ESTIMATE_COUNT: u64 = 20;
 const CAUSES_MAX: usize = 8;
 
 pub(super) fn suggested_conditions(scenario: &Scenario) -> Vec<Text> {
-    let task_conditions =
-        [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
-    let task_conditions = task_conditions.into_iter().chain([Guarantee::Progress.violation_text()]);
-    let violations = [Guarantee::Log(Invariant::ElectionSafety), Guarantee::Linearizability];
-    let replica_conditions = [any_violation_text(), text!("two leaders", "同时有两个领导者")];
-    let replica_conditions = replica_conditions
-        .into_iter()
-        .chain(violations.map(Guarantee::violation_text))
-        .filter(|_| scenario.is_replicated());
-    replica_conditions.chain(task_conditions.filter(|_| !scenario.nodes.is_empty())).collect()
+    let mut conditions = Vec::new();
+    if scenario.is_replicated() {
+        conditions.extend([
+            any_violation_text(),
+            text!("two leaders", "同时有两个领导者"),
+            Guarantee::Log(Invariant::ElectionSafety).violation_text(),
+            Guarantee::Linearizability.violation_text(),
+        ]);
+    }
+    if !scenario.nodes.is_empty() {
+        conditions.extend([
+            text!("p99 above 2 s", "p99 超过 2 秒"),
+            text!("on deadline miss", "有任务错过截止时间"),
+            Guarantee::Progress.violation_text(),
+        ]);
+    }
+    conditions
 }
 
 /// Runs `config` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with
@@ -77,18 +84,23 @@ pub(super) fn find_counterexample(
         return Ok(None);
     }
     let Some(mut last_hit) = first_hit(&run, condition)? else { return Ok(None) };
+
     faults.retain(|step| step.at <= last_hit.at);
     let steps_before = faults.len();
     let mut holds = |run: &RunConfig| {
-        first_hit(run, condition).ok().flatten().map(|hit| last_hit = hit).is_some()
+        let Ok(Some(hit)) = first_hit(run, condition) else { return false };
+        last_hit = hit;
+        true
     };
     let faults = shrink(faults, &mut |faults| holds(&with_faults(faults)));
+
     // The expectations, lanes (variants to compare) and summary apply only to the author's original
     // run.
     let mut found = with_faults(&faults);
     found.scenario.expect.clear();
     found.scenario.lanes.clear();
     found.scenario.summary.clear();
+
     if let Some((original, varied)) = original.zip(found.scenario.control.clone()) {
         let mut holds = |control: &ControlPolicy| {
             let run = with_control(&found, control.clone());
@@ -98,6 +110,7 @@ pub(super) fn find_counterexample(
         found.scenario.control =
             Some(protocol_params::revert_unneeded(original, varied, &mut holds));
     }
+
     let causes = found
         .scenario
         .control
@@ -121,6 +134,7 @@ pub(super) fn find_counterexample(
             .map(|fault| (fault.at, describe_step(fault)))
             .chain([(last_hit.at, join_sentences(verdict))]),
     )?;
+
     let text = found.to_yaml();
     let link = playground_link(found, last_hit.at);
     Ok(Some(Counterexample {
@@ -168,6 +182,7 @@ pub(super) fn control_plane_scenario(
         control: Some(control),
         ..Scenario::parse(BARE_SCENARIO).map_err(|error| error.to_string())?
     };
+
     let mut rng = Rng::stream(seed, "storm");
     let kinds = if protocol_features.membership && rng.below(4) == 0 {
         &MEMBERSHIP_FAULTS[..]
@@ -184,6 +199,7 @@ pub(super) fn control_plane_scenario(
     let (mut steps, end) = storm.generate(kinds, FaultStorm::write, fault_rounds);
     steps.retain(|step| step.input.check_supported(protocol_features).is_ok());
     keep_clocks_within_allowance(&scenario, &mut steps);
+
     let time_after_faults = Duration::from_millis(400);
     Ok((Scenario { until: Some(end + time_after_faults), ..scenario }, steps))
 }
@@ -218,6 +234,7 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
             .any(|step| matches!(&step.input, Input::RemoveNode(removed) if removed == name))
     };
     names.workers = scenario.node_names().into_iter().filter(|name| !leaves(name)).collect();
+
     let end = scenario.until.map_or(DEFAULT_FAULTS_END, |until| Time(until.0 / 2));
     // Half of the seeds start their faults at time zero, and the others at a random whole
     // millisecond.
@@ -229,10 +246,11 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
         .map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
     // Half of the seeds get a long sequence of faults, and the others a short one.
     let fault_rounds = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
+
     let protocol_features = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     let mut steps =
-        match protocol_features.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
-            Some(features) => {
+        match protocol_features {
+            Some(features) if names.workers.is_empty() || rng.below(3) > 0 => {
                 let kinds = [&LOG_SAFETY_FAULTS[..], &READ_AND_LIVENESS_FAULTS].concat();
                 let (steps, _) = FaultStorm::new(rng, names.control, start, message_delay)
                     .generate(&kinds, FaultStorm::write, fault_rounds);
@@ -242,14 +260,15 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
                 let may_change = features.membership && scenario.script.iter().any(is_change);
                 steps.into_iter().filter(|step| may_change || !is_change(step)).collect()
             }
-            None if names.workers.is_empty() => Vec::new(),
-            None => {
+            _ if names.workers.is_empty() => Vec::new(),
+            _ => {
                 let message_delay = Duration(end.0 / 400).max(message_delay);
                 let (steps, _) = FaultStorm::new(rng, names.workers, start, message_delay)
                     .generate(&WORKER_FAULTS, FaultStorm::reboot, fault_rounds / 2);
                 steps
             }
         };
+
     steps.retain(|step| step.at < end);
     keep_clocks_within_allowance(scenario, &mut steps);
     sort_by_key(&mut steps, |step| (step.at.0, 0));
@@ -370,10 +389,12 @@ pub(super) fn estimate_probabilities(
         let script = script.iter().filter(|step| step.at <= at).cloned().collect();
         config.with_scenario(Scenario { script, faults: None, ..scenario.clone() })
     };
+
     let hit = first_hit(&up_to(Time::NEVER), &parsed)?
         .ok_or_else(|| super::never_happens_error(condition))?;
     // A continuation may take a quarter longer than the original run to meet the condition.
     let horizon = hit.at + Duration(hit.at.0 / 4);
+
     let scripted = script
         .iter()
         .map(|step| step.at)
@@ -384,6 +405,7 @@ pub(super) fn estimate_probabilities(
         Time((u128::from(hit.at.0) * u128::from(part) / u128::from(ESTIMATE_COUNT)) as u64)
     });
     let times: BTreeSet<_> = evenly_spaced.chain(scripted).collect();
+
     let mut before = None;
     let estimate = |at: Time| {
         let mut past = World::from_config(&up_to(at)).map_err(|problem| problem.to_string())?;
@@ -396,6 +418,7 @@ pub(super) fn estimate_probabilities(
         };
         let hits =
             if happened { samples } else { (0..samples).filter(meets_condition).count() as u32 };
+
         let since = before.replace(at);
         let causes = script
             .iter()

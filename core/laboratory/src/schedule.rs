@@ -153,6 +153,7 @@ impl Schedule {
         let invalid = |path: &str, message: String| {
             Err(Problem { path: format!("schedule.{path}"), message })
         };
+
         let plan = self.control.build();
         let Some(capabilities) = self.control.abilities() else {
             return invalid("control", "expected a protocol, such as raft".to_owned());
@@ -169,6 +170,7 @@ impl Schedule {
                 format!("expected at most {CONTROL_NODES_MAX} replicas in all"),
             );
         }
+
         if self.steps.len() > STEPS_MAX {
             return invalid("steps", format!("expected at most {STEPS_MAX}"));
         }
@@ -176,6 +178,7 @@ impl Schedule {
             return invalid("at_most.drift", format!("expected 0 to {DRIFT_MAX}"));
         }
         self.check_messages()?;
+
         let names = self.initial_replicas(false).names();
         for (key, _, predicates) in self.predicates() {
             if predicates.len() > PROPERTIES_MAX {
@@ -255,16 +258,16 @@ impl Schedule {
             profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
         let task_invariants = [Invariant::ExactlyOnce, Invariant::Fencing];
         let common = Invariant::COMMON.into_iter().filter(move |it| !task_invariants.contains(it));
-        let has_election_rules = self.is_timed() && self.control.key() == "raft";
+        let election_rules: &[_] = if self.is_timed() && self.control.key() == "raft" {
+            &[Guarantee::ElectionTimer, Guarantee::PreVoteTerm]
+        } else {
+            &[]
+        };
         common
             .chain(protocol_invariants.iter().copied())
             .map(Guarantee::Log)
             .chain([Guarantee::CommitConsistency, Guarantee::Linearizability])
-            .chain(
-                [Guarantee::ElectionTimer, Guarantee::PreVoteTerm]
-                    .into_iter()
-                    .filter(move |_| has_election_rules),
-            )
+            .chain(election_rules.iter().copied())
     }
 
     pub(super) fn suggested_conditions(&self) -> Vec<Text> {
@@ -280,7 +283,9 @@ impl Schedule {
     /// the run.
     pub(super) fn recording(&self) -> Recording {
         let mut recording = record_steps(self.initial_replicas(true), &self.control, &self.steps);
-        recording.facts.extend(self.drifts_too_far().then(protocol_params::excess_drift_text));
+        if self.drifts_too_far() {
+            recording.facts.push(protocol_params::excess_drift_text());
+        }
         recording
     }
 
@@ -304,12 +309,14 @@ impl Schedule {
         let allows_stale_reads = matches!(condition, Condition::AnyViolation)
             && protocol_params::reads_locally(&self.control);
         let condition = if allows_stale_reads { &except_stale_reads } else { condition };
+
         let mut rng = Rng::stream(seed, "walk");
         let steps = if self.is_timed() {
             timed_walk(self.initial_replicas(false), condition, &mut rng)?
         } else {
             random_walk(self.initial_replicas(false), condition, WALK_STEPS, &mut rng)?
         };
+
         let steps_before = steps.len();
         let steps = shrink_steps(&self.initial_replicas(false), steps, condition);
         self.revert_unneeded(original, |schedule| {
@@ -318,13 +325,13 @@ impl Schedule {
         self.steps = shrink_steps(&self.initial_replicas(false), steps, condition);
         let (final_state, _) = replay_until(&self.initial_replicas(false), &self.steps, condition)?;
         let violation = final_state.violation.map(|(guarantee, _)| guarantee);
+
         let learners =
             (self.learners != original.learners).then(|| format!("learners: {}", self.learners));
-        let drift = self
-            .at_most
-            .drift
-            .filter(|_| !original.is_timed())
-            .map(|drift| format!("at_most.drift: {drift}"));
+        let drift = match self.at_most.drift {
+            Some(drift) if !original.is_timed() => Some(format!("at_most.drift: {drift}")),
+            _ => None,
+        };
         let changes = protocol_params::describe_changes(
             &original.control,
             &self.control,
@@ -335,6 +342,7 @@ impl Schedule {
             .chain(protocol_params::violation_causes(&self.control, violation))
             .chain(changes)
             .chain(self.drifts_too_far().then(protocol_params::excess_drift_text));
+
         let mut storyboard =
             describe_steps(self.initial_replicas(true), &self.control, &self.steps);
         storyboard.push(protocol_params::join_sentences(verdict));
@@ -376,11 +384,13 @@ impl Schedule {
         let parsed = Condition::parse(condition, &replicas.names())?;
         let (_, length) = replay_until(&replicas, &self.steps, &parsed)
             .ok_or_else(|| super::never_happens_error(condition))?;
+
         let estimate = |taken: usize| {
             let last = taken
                 .checked_sub(1)
                 .map(|last| &self.steps[last])
                 .filter(|step| replicas.take_step(step));
+
             let remaining = (length - taken + EXTRA_STEPS).min(WALK_STEPS);
             let meets_condition = |sample: &u32| {
                 random_walk(
@@ -410,6 +420,7 @@ impl Schedule {
         let budget = std::array::from_fn(|kind_index| {
             limits[kind_index].map(|max| max.saturating_add(start.step_counts[kind_index]))
         });
+
         let mut properties: Vec<_> = self
             .guarantees()
             .map(|it| (it.name(), Expect::Always, PropertyCheck::NotViolated(it)))

@@ -128,9 +128,9 @@ impl Store {
         self.quorum.as_ref().map_or_else(|| self.control_plan().nodes().max(1), Quorum::ring_size)
     }
 
-    /// Returns the names of the participants, each of which has a lane in the space-time diagram:
-    /// the clients, the nodes, and then the resource that a lock protects.
-    fn lane_names(&self) -> Vec<String> {
+    /// Returns the names of the participants: the clients, the nodes, and then the resource that a
+    /// lock protects.
+    fn participant_names(&self) -> Vec<String> {
         let clients = ('A'..='Z').take(self.clients.count as usize).map(String::from);
         let nodes = (1..=self.node_count()).map(|number| format!("n{number}"));
         clients

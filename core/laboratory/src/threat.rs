@@ -140,8 +140,8 @@ impl ThreatScenario {
         Self { defences: &self.defences ^ &BTreeSet::from([defence]), ..self.clone() }
     }
 
-    /// Returns the names of the clients, control nodes and workers. An index into this list is
-    /// called a lane. The attacker is not listed, and has the lane after the last worker.
+    /// Returns the names of the clients, control nodes and workers. A participant is identified by
+    /// its index in this list. The attacker is not listed, and has the index after the last worker.
     fn participant_names(&self) -> Vec<String> {
         let numbered = |prefix, count| (1..=count).map(move |number| format!("{prefix}{number}"));
         let clients = self.clients.iter().map(|client| client.name.clone());
@@ -151,7 +151,7 @@ impl ThreatScenario {
             .collect()
     }
 
-    fn client_lanes(&self) -> Range<usize> {
+    fn client_indices(&self) -> Range<usize> {
         0..self.clients.len()
     }
 

@@ -48,6 +48,7 @@ pub(super) fn timed_walk(
         timeouts: 0,
         release_at: Vec::new(),
     };
+
     let mut steps = Vec::new();
     let mut planned = Vec::new().into_iter();
     let mut next_episode = 0;
@@ -60,11 +61,13 @@ pub(super) fn timed_walk(
         if steps.len() == STEPS_MAX || replicas.violation.is_some() {
             return None;
         }
+
         if steps.len() >= next_episode {
             next_episode = steps.len() + EPISODE_STEPS + rng.below(EPISODE_STEPS as u64) as usize;
             planned = episode_opening_steps(replicas.replica_set(), rng).into_iter();
             delays.stall_links(replicas.replica_set(), rng);
         }
+
         let step = match planned.find(|step| replicas.take_step(step)) {
             Some(step) => step,
             None => {
@@ -91,7 +94,11 @@ fn episode_opening_steps(all: ReplicaSet, rng: &mut Rng) -> Vec<Step> {
         steps.extend(all.iter().map(Step::Heartbeat));
         steps.push(Step::Talk(all));
     }
-    steps.extend(all.iter().filter(|_| rng.below(4) > 0).map(Step::Timeout));
+    for id in all.iter() {
+        if rng.below(4) > 0 {
+            steps.push(Step::Timeout(id));
+        }
+    }
     steps
 }
 
@@ -110,10 +117,14 @@ struct Delays {
 impl Delays {
     /// Chooses the links that stall in this episode, each with probability 1/4.
     fn stall_links(&mut self, all: ReplicaSet, rng: &mut Rng) {
-        let pairs = all
-            .iter()
-            .flat_map(|second| all.iter().take(second.index()).map(move |first| [first, second]));
-        self.stalled = pairs.filter(|_| rng.below(4) == 0).map(ReplicaSet::from_iter).collect();
+        self.stalled.clear();
+        for second in all.iter() {
+            for first in all.iter().take(second.index()) {
+                if rng.below(4) == 0 {
+                    self.stalled.push(ReplicaSet::from_iter([first, second]));
+                }
+            }
+        }
     }
 
     fn enabled_steps(&mut self, replicas: &Replicas, rng: &mut Rng) -> Vec<Step> {

@@ -38,7 +38,10 @@ pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> EtcdTrace {
     let voters = replicas.membership.voters;
     let mut tracer =
         Tracer { voters, nodes: vec![Node::default(); voters.len()], ..Tracer::default() };
-    voters.iter().for_each(|id| tracer.emit(id, Action::Local("InitState")));
+    for id in voters.iter() {
+        tracer.emit(id, Action::Local("InitState"));
+    }
+
     for (number, step) in (1..).zip(steps) {
         let duplicated =
             if let Step::Duplicate(message) = step { replicas.index_of(message) } else { None };
@@ -55,9 +58,11 @@ pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> EtcdTrace {
             }
         }
     }
+
     while tracer.lines.len() < LINES_MIN {
         tracer.emit(ReplicaId(0), Action::Local("Ready"));
     }
+
     let text = tracer
         .lines
         .iter()
@@ -106,6 +111,7 @@ impl Tracer {
             Event::Sent(from, to, message) => to_etcd_message(*from, *to, message),
             _ => None,
         });
+
         let mut is_received = false;
         for event in events {
             match *event {
@@ -114,13 +120,16 @@ impl Tracer {
                         self.by_serial[serial].is_some_and(|index| self.receive(index, response));
                 }
                 Event::Sent(from, to, ref message) => {
-                    let message = to_etcd_message(from, to, message)
-                        .filter(|_| self.voters.contains(from) && self.voters.contains(to))
-                        .filter(|message| {
-                            is_received
-                                || matches!(message.kind, MessageKind::Vote | MessageKind::Append)
-                        });
-                    let index = message.map(|message| self.send(message));
+                    let is_between_voters = self.voters.contains(from) && self.voters.contains(to);
+                    let index = if is_between_voters
+                        && let Some(message) = to_etcd_message(from, to, message)
+                        && (is_received
+                            || matches!(message.kind, MessageKind::Vote | MessageKind::Append))
+                    {
+                        Some(self.send(message))
+                    } else {
+                        None
+                    };
                     self.by_serial.push(index);
                 }
                 Event::Restarted(id) if self.voters.contains(id) => {
@@ -174,6 +183,7 @@ impl Tracer {
         let mut message = sent.message;
         let node = &mut self.nodes[message.to.index()];
         let state = node.state;
+
         match message.kind {
             // The specification cannot send a response twice, and the second copy would change
             // nothing.
@@ -196,6 +206,7 @@ impl Tracer {
             }
             _ => {}
         }
+
         // A duplicate is sent together with its original, because the sender's state may have
         // changed since.
         let group = &mut self.lines[sent.group];
@@ -205,6 +216,7 @@ impl Tracer {
         }
         group.push(send);
         sent.has_arrived = true;
+
         self.lines.push(vec![TraceLine {
             id: message.to,
             state,
@@ -220,16 +232,15 @@ impl Tracer {
         let role = if after.role == Role::PreCandidate { Role::Follower } else { after.role };
         let state = ReplicaState { role, term: after.term, vote, ..before };
         let is_new_term = after.term != before.term;
+
         if role == Role::Follower && (is_new_term || before.role != role) {
-            self.change(
-                id,
-                "BecomeFollower",
-                ReplicaState { vote: vote.filter(|_| !is_new_term), ..state },
-            );
+            let vote = if is_new_term { None } else { vote };
+            self.change(id, "BecomeFollower", ReplicaState { vote, ..state });
         } else if is_new_term {
             self.change(id, "BecomeCandidate", ReplicaState { role: Role::Candidate, ..state });
             self.send_to_itself(Message::new(MessageKind::VoteResponse, id, id, after.term));
         }
+
         if role == Role::Leader && before.role != role {
             self.nodes[id.index()].match_index.fill(Index::ZERO);
             self.change(id, "BecomeLeader", state);
@@ -237,6 +248,7 @@ impl Tracer {
         while role == Role::Leader && self.nodes[id.index()].state.last_index < after.last {
             self.replicate(id);
         }
+
         self.nodes[id.index()].state = ReplicaState {
             last_index: after.last,
             commit: after.commit.max(before.commit),

@@ -53,8 +53,11 @@ impl Facts for Replicas {
     }
 
     fn count(&self, group: NodeGroup, state: Option<NodeState>) -> u64 {
-        let nodes = self.nodes.iter().filter(|_| group == NodeGroup::Control);
-        nodes
+        if group != NodeGroup::Control {
+            return 0;
+        }
+        self.nodes
+            .iter()
             .filter(|node| state.is_none_or(|state| is_in_state(node.replica.status(), state)))
             .count() as u64
     }

@@ -57,6 +57,7 @@ impl Replicas {
         if let Some(clock) = &mut self.lease_clock {
             clock.cancel_timers(|(owner, _)| owner == id);
         }
+
         let storage =
             self.nodes.get(id.index()).map(|node| node.storage.clone()).unwrap_or_default();
         // Notes explain a replica's decisions in a trace, and are not needed here.
@@ -71,6 +72,7 @@ impl Replicas {
         if let Some(injected_bug) = self.mistake {
             replica.break_rule(injected_bug);
         }
+
         let status = replica.status();
         let register = Register::default();
         let node = Arc::new(Node {
@@ -206,12 +208,14 @@ impl Replicas {
         if let Err(violation) = self.checker.check_replica(id, replica) {
             self.record_violation(Guarantee::Log(violation.invariant), id);
         }
+
         let decides = after.role != Role::Follower || before.role != Role::Follower;
         if decides {
             self.decided_index = self.decided_index.max(after.commit);
         } else if has_log_matching && after.commit > self.decided_index {
             self.record_violation(Guarantee::CommitConsistency, id);
         }
+
         let became = |role| after.role == role && (before.role, before.term) != (role, after.term);
         let categories = [
             (became(Role::Candidate), EventCategory::Election),
@@ -221,6 +225,7 @@ impl Replicas {
         for (_, category) in categories.into_iter().filter(|(happened, _)| *happened) {
             self.last_events = self.last_events.union(category.into());
         }
+
         if let Some(events) = &mut self.events {
             events.push(Event::StatusChanged(
                 id,

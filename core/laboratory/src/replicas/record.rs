@@ -111,12 +111,16 @@ pub(crate) fn describe_steps(
 }
 
 impl<'a> Recorder<'a> {
-    /// Creates a recorder with a lane for each replica, and records their start.
+    /// Creates a recorder with a column for each replica, and records their start.
     fn new(control: &'a ControlPolicy, replicas: &mut Replicas) -> Self {
-        let lanes = replicas.replica_set().iter().map(replica_name).collect();
+        let participants = replicas.replica_set().iter().map(replica_name).collect();
         let mut recorder = Self {
             control,
-            recording: Recording { scale: TimeScale::Steps, lanes, ..Recording::default() },
+            recording: Recording {
+                scale: TimeScale::Steps,
+                lanes: participants,
+                ..Recording::default()
+            },
             ballots: BallotHistory::new(replicas.nodes.len()),
             operations: Vec::new(),
             at: 0,
@@ -217,7 +221,7 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    /// Adds a labelled event to the lane of replica `id`.
+    /// Adds a labelled event to the timeline of replica `id`.
     fn mark(&mut self, id: ReplicaId, text: Text, severity: Severity) {
         self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone: severity });
         self.recording.causes.push(self.cause);

@@ -146,6 +146,7 @@ impl TryFrom<String> for Step {
                 _ => Err("expected a message, its sender and its receiver, such as Prepare n1 n2"
                     .to_owned()),
             };
+
         Ok(match text.split_whitespace().collect::<Vec<_>>()[..] {
             ["campaign", name] => Self::Campaign(node(name)?),
             ["timeout", name] => Self::Timeout(node(name)?),

@@ -22,6 +22,7 @@ pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<S
     let Some(params) = protocol.params() else { return steps };
     // A forced timeout is a clock that jumps, which no lease allows for.
     steps.retain(|step| !params.abilities().leases || !matches!(step.input, Input::Timeout(_)));
+
     let [_, max_election_timeout] = params.patience();
     let end = scenario.until.map_or(DEFAULT_FAULTS_END, |until| Time(until.0 / 2));
     let control_node_names = scenario.condition_names().control;
@@ -32,6 +33,7 @@ pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<S
         if from == to {
             continue;
         }
+
         let impair = |delay| {
             Input::Impair(Impair {
                 from: from.clone(),
@@ -51,6 +53,7 @@ pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<S
         });
         steps.push(Step { at: end.min(at + max_election_timeout), input: impair(Duration::ZERO) });
     }
+
     sort_by_key(&mut steps, |step| (step.at.0, 0));
     steps
 }

@@ -24,9 +24,11 @@ pub(super) fn add_replica_states(
     let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
     let mut before = Vec::new();
     let with_states = |(at, line): (Time, Text)| {
-        let Some(protocol) = scenario.control.as_ref().filter(|_| scenario.is_replicated()) else {
-            return line;
+        let protocol = match &scenario.control {
+            Some(protocol) if scenario.is_replicated() => protocol,
+            _ => return line,
         };
+
         world.run(at, &mut ());
         let state = |node: &ControlView| {
             let log = format_log(protocol, &node.replica);
@@ -34,6 +36,7 @@ pub(super) fn add_replica_states(
         };
         let is_up = |node: &&ControlView| world.node(&node.name, NodeState::Up) == Some(true);
         let states: Vec<_> = world.view().control.iter().filter(is_up).map(state).collect();
+
         let line = join_sentences(
             [line].into_iter().chain(states.iter().filter(|it| !before.contains(*it)).cloned()),
         );

@@ -30,7 +30,7 @@ pub(super) struct Call {
     pub command: Command,
     pub started_at: Time,
     target: ReadTarget,
-    /// The lane (participant index) of the contacted node.
+    /// The participant index of the contacted node.
     to: usize,
 }
 
@@ -41,7 +41,7 @@ impl Sim<'_> {
             client,
             command,
             ReadTarget::Leader,
-            self.first_node_lane() + self.clients[client].leader,
+            self.first_node_index() + self.clients[client].leader,
         );
     }
 
@@ -71,7 +71,7 @@ impl Sim<'_> {
     }
 
     pub fn on_not_leader(&mut self, request_id: u64, leader: Option<usize>) {
-        let first = self.first_node_lane();
+        let first = self.first_node_index();
         let nodes = self.nodes.len();
         let Some(call) = self.calls.get_mut(&request_id) else { return };
         let client = call.client;
@@ -90,7 +90,7 @@ impl Sim<'_> {
     pub fn on_reply(&mut self, request_id: u64, reply: Option<Reply>) {
         let Some(call) = self.calls.remove(&request_id) else { return };
         let client = call.client;
-        let contacted = call.to - self.first_node_lane();
+        let contacted = call.to - self.first_node_index();
         if reply.is_none()
             && call.target == ReadTarget::Leader
             && self.clients[client].leader == contacted

@@ -44,7 +44,7 @@ impl Store {
         self.quorum.iter().try_for_each(|quorum| self.check_quorum(quorum))?;
         self.recipe.iter().try_for_each(|recipe| self.check_recipe(recipe))?;
         check_range("script", self.script.len(), 0..=STEPS_MAX)?;
-        let participants = self.lane_names();
+        let participants = self.participant_names();
         let mut written = BTreeSet::new();
         for (index, step) in self.script.iter().enumerate() {
             self.check_step(step, &participants, &mut written)
@@ -75,6 +75,7 @@ impl Store {
         check_range("quorum.r", quorum.r, 1..=quorum.n)?;
         check_range("quorum.w", quorum.w, 1..=quorum.n)?;
         check_range("quorum.nodes", quorum.nodes.unwrap_or(quorum.n), quorum.n..=NODES_MAX)?;
+
         let has_spares = quorum.ring_size() > quorum.n as usize;
         require(
             !quorum.sloppy || has_spares,
@@ -85,11 +86,13 @@ impl Store {
             !quorum.write_back || is_ordered,
             "quorum.write_back: expected versions: last_writer_wins",
         )?;
-        let clients = &self.lane_names()[..self.clients.count as usize];
+
+        let clients = &self.participant_names()[..self.clients.count as usize];
         for (client, clock_offset) in &quorum.ahead {
             check_name("quorum.ahead", client, clients, &[])?;
             check_range(&format!("quorum.ahead.{client}"), *clock_offset, DURATION_RANGE)?;
         }
+
         require(
             self.consistency == ConsistencyLevel::Linearizable,
             "consistency: expected none with quorum, where r and w decide; promise says what is checked",
@@ -138,6 +141,7 @@ impl Store {
             step.action_count() == 1,
             ": expected one operation or one fault, such as write: {x: 1} or crash: n1",
         )?;
+
         // `via` names the node that serves a read.
         let reads_a_log = step.read.is_some() && self.quorum.is_none();
         require(
@@ -149,6 +153,7 @@ impl Store {
             !has_level || reads_a_log,
             ".consistency: expected only with a read, and without quorum",
         )?;
+
         let Some(op) = step.op() else {
             require(step.client.is_none(), ".client: expected only with an operation")?;
             return check_fault(step, participants);
@@ -157,9 +162,13 @@ impl Store {
             self.recipe.is_none(),
             ": expected a fault: with a recipe the clients have no other operations",
         )?;
+
         let (clients, nodes) = participants.split_at(self.clients.count as usize);
         check_name(".client", step.client.as_deref().unwrap_or_default(), clients, &[])?;
-        step.via.iter().try_for_each(|via| check_name(".via", via, nodes, &[]))?;
+        if let Some(via) = &step.via {
+            check_name(".via", via, nodes, &[])?;
+        }
+
         let writes = op.writes();
         check_range(".transaction", op.reads().len() + writes.len(), 1..=TRANSACTION_KEYS_MAX)?;
         for key in op.reads().iter().chain(writes.iter().map(|(key, _)| *key)) {
@@ -186,8 +195,11 @@ fn check_fault(step: &Step, participants: &[String]) -> CheckResult {
     let single_targets =
         [(".crash", &step.crash), (".pause", &step.pause), (".isolate", &step.isolate)];
     for (path, name) in single_targets {
-        name.iter().try_for_each(|name| check_name(path, name, participants, &[LEADER]))?;
+        if let Some(name) = name {
+            check_name(path, name, participants, &[LEADER])?;
+        }
     }
+
     let cut = step.cut.as_ref();
     let slow = step.slow.as_ref();
     let wildcard_targets = [
@@ -199,18 +211,23 @@ fn check_fault(step: &Step, participants: &[String]) -> CheckResult {
         (".slow.to", slow.map(|slow| &slow.to)),
     ];
     for (path, name) in wildcard_targets {
-        name.iter()
-            .try_for_each(|name| check_name(path, name, participants, &[LEADER, ALL_PEERS]))?;
+        if let Some(name) = name {
+            check_name(path, name, participants, &[LEADER, ALL_PEERS])?;
+        }
     }
-    slow.iter().try_for_each(|slow| check_range(".slow.by", slow.by, DURATION_RANGE))?;
+    if let Some(slow) = slow {
+        check_range(".slow.by", slow.by, DURATION_RANGE)?;
+    }
+
     let Some(groups) = &step.partition else { return Ok(()) };
     let are_groups = groups.len() >= 2 && groups.iter().all(|group| !group.is_empty());
     require(are_groups, ".partition: expected two or more groups of names")?;
     let mut seen = BTreeSet::new();
-    groups.iter().flatten().try_for_each(|name| {
+    for name in groups.iter().flatten() {
         check_name(".partition", name, participants, &[])?;
-        require(seen.insert(name), &format!(".partition: expected {name} in one group only"))
-    })
+        require(seen.insert(name), &format!(".partition: expected {name} in one group only"))?;
+    }
+    Ok(())
 }
 
 fn require(holds: bool, error: &str) -> CheckResult {

@@ -71,10 +71,10 @@ impl Store {
                 conditions.extend(
                     levels.map(|level| (Condition::LevelViolated(level), level.violation_text())),
                 );
-                conditions.extend(
-                    self.reads_identify_writes()
-                        .then(|| (Condition::StaleRead, text!("a read was stale", "读到了旧值"))),
-                );
+                if self.reads_identify_writes() {
+                    conditions
+                        .push((Condition::StaleRead, text!("a read was stale", "读到了旧值")));
+                }
                 conditions.push((Condition::LostWrite, text!("a write was lost", "有写入丢失")));
             }
             Some(RecipeKind::Lock) => conditions.extend([
@@ -102,6 +102,7 @@ impl Store {
             )),
             Some(RecipeKind::Barrier) => return conditions,
         }
+
         conditions.push((Condition::TimedOut, text!("an operation timed out", "有操作超时")));
         conditions
     }

@@ -4,8 +4,7 @@
 //! The host follows the contract in the crate documentation of [`switchyard_consensus`]. If there
 //! is no protocol, a single node applies each command immediately, and its state is durable.
 //!
-//! A lane is the index of a participant (clients first, then nodes). Background traffic, such as
-//! heartbeats, is left out of recordings.
+//! Background traffic, such as heartbeats, is left out of recordings.
 
 use super::network::Packet;
 use super::server::AcceptedCall;
@@ -81,8 +80,10 @@ impl Sim<'_> {
     /// Starts all nodes. n1 campaigns at once, so that a short run does not begin with an election
     /// timeout.
     pub fn start_nodes(&mut self) {
-        let first = self.first_node_lane();
-        (first..first + self.nodes.len()).for_each(|lane| self.start_node(lane));
+        let first = self.first_node_index();
+        for participant in first..first + self.nodes.len() {
+            self.start_node(participant);
+        }
         if !self.nodes.is_empty() {
             self.call_handler(first, true, |replica, out| {
                 replica.on_request(Request::Campaign, out)
@@ -90,16 +91,16 @@ impl Sim<'_> {
         }
     }
 
-    pub fn start_node(&mut self, lane: usize) {
+    pub fn start_node(&mut self, participant: usize) {
         if self.uses_bounded_staleness() {
-            self.schedule_after(Duration::ZERO, lane, Event::Tick);
+            self.schedule_after(Duration::ZERO, participant, Event::Tick);
         }
         let ControlPlaneConfig::Replicas { nodes, params, .. } = self.protocol_config else {
-            return self.start_lease_timers(lane);
+            return self.start_lease_timers(participant);
         };
-        let id = self.replica_id(lane);
+        let id = self.replica_id(participant);
         let fresh = Node::new(self.store);
-        let storage = std::mem::replace(self.node_mut(lane), fresh).storage;
+        let storage = std::mem::replace(self.node_mut(participant), fresh).storage;
         let membership = Membership::from_voters(ReplicaSet::first_n(nodes.into()));
         // Notes are the reasons for a replica's decisions, which are not needed here.
         let mut out = Outbox::without_notes();
@@ -112,34 +113,35 @@ impl Sim<'_> {
         {
             replica.break_rule(injected_bug);
         }
-        let node = self.node_mut(lane);
+        let node = self.node_mut(participant);
         node.replica = Some(replica);
         node.storage = storage;
-        self.process_outbox(lane, out, true);
+        self.process_outbox(participant, out, true);
     }
 
-    pub fn node(&self, lane: usize) -> &Node {
-        &self.nodes[lane - self.first_node_lane()]
+    pub fn node(&self, participant: usize) -> &Node {
+        &self.nodes[participant - self.first_node_index()]
     }
 
-    pub fn node_mut(&mut self, lane: usize) -> &mut Node {
-        &mut self.nodes[lane - self.clients.len()]
+    pub fn node_mut(&mut self, participant: usize) -> &mut Node {
+        &mut self.nodes[participant - self.clients.len()]
     }
 
     /// Returns whether the node believes that it is the leader.
-    pub fn is_leader(&self, lane: usize) -> bool {
-        match &self.node(lane).replica {
+    pub fn is_leader(&self, participant: usize) -> bool {
+        match &self.node(participant).replica {
             Some(replica) => replica.status().role == Role::Leader,
             None => self.protocol_config == ControlPlaneConfig::None,
         }
     }
 
-    /// Returns the lane of the leader with the highest term.
-    pub fn leader_lane(&self) -> Option<usize> {
-        let lanes = self.first_node_lane()..self.first_node_lane() + self.nodes.len();
-        let term =
-            |lane: &usize| self.node(*lane).replica.as_ref().map(|replica| replica.status().term);
-        lanes.filter(|lane| self.is_leader(*lane)).max_by_key(term)
+    /// Returns the participant index of the leader with the highest term.
+    pub fn leader_index(&self) -> Option<usize> {
+        let participants = self.first_node_index()..self.first_node_index() + self.nodes.len();
+        let term = |participant: &usize| {
+            self.node(*participant).replica.as_ref().map(|replica| replica.status().term)
+        };
+        participants.filter(|participant| self.is_leader(*participant)).max_by_key(term)
     }
 
     /// Returns the leader, if it has applied everything that earlier leaders committed and no
@@ -147,7 +149,8 @@ impl Sim<'_> {
     pub fn established_leader(&self) -> Option<&Node> {
         let latest =
             self.nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.status().term)).max();
-        Some(self.node(self.leader_lane()?)).filter(|leader| leader.led_term == latest)
+        let leader = self.node(self.leader_index()?);
+        (leader.led_term == latest).then_some(leader)
     }
 
     /// Returns whether all nodes have the same data as the leader, or `None` if no leader is
@@ -173,61 +176,69 @@ impl Sim<'_> {
 
     pub fn on_peer_message(
         &mut self,
-        (from, lane): (usize, usize),
+        (from, participant): (usize, usize),
         message: Message,
         is_background: bool,
     ) {
         let from = self.replica_id(from);
-        self.call_handler(lane, is_background, |replica, out| {
+        self.call_handler(participant, is_background, |replica, out| {
             replica.on_message(from, message, out)
         });
     }
 
-    pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, timer_seq: u64) {
+    pub fn on_timer(&mut self, participant: usize, timer: AnyTimer, timer_seq: u64) {
         // A timer that expired during a pause may have been reset by a message that was queued
         // before it.
-        if self.events.is_timer_current(lane, timer, timer_seq) {
+        if self.events.is_timer_current(participant, timer, timer_seq) {
             let purpose = timer.alarm();
-            self.call_handler(lane, purpose != TimerPurpose::Election, |replica, out| {
+            self.call_handler(participant, purpose != TimerPurpose::Election, |replica, out| {
                 replica.on_timer(timer, out)
             });
         }
     }
 
-    pub fn on_synced(&mut self, lane: usize) {
-        if let Some((effects, is_background)) = self.node_mut(lane).pending_effects.pop_front() {
-            self.apply_effects(lane, effects, is_background);
+    pub fn on_synced(&mut self, participant: usize) {
+        if let Some((effects, is_background)) =
+            self.node_mut(participant).pending_effects.pop_front()
+        {
+            self.apply_effects(participant, effects, is_background);
         }
     }
 
     /// Calls a handler of a node's replica and carries out the resulting effects.
     pub fn call_handler(
         &mut self,
-        lane: usize,
+        participant: usize,
         is_background: bool,
         handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>),
     ) {
-        let Some(replica) = &mut self.node_mut(lane).replica else { return };
+        let Some(replica) = &mut self.node_mut(participant).replica else { return };
         let mut out = Outbox::without_notes();
         handler(replica, &mut out);
-        self.process_outbox(lane, out, is_background);
+        self.process_outbox(participant, out, is_background);
     }
 
-    fn replica_id(&self, lane: usize) -> ReplicaId {
-        ReplicaId((lane - self.first_node_lane()) as u8)
+    fn replica_id(&self, participant: usize) -> ReplicaId {
+        ReplicaId((participant - self.first_node_index()) as u8)
     }
 
     /// Applies timer effects immediately, and the other effects once all earlier writes are
     /// durable.
-    fn process_outbox(&mut self, lane: usize, out: Outbox<Replica>, is_background: bool) {
+    fn process_outbox(&mut self, participant: usize, out: Outbox<Replica>, is_background: bool) {
         let effects = out.into_effects();
         for effect in &effects {
             match *effect {
                 Effect::SetTimer { timer, min, max } => {
-                    let rng = self.rng_for(DrawPurpose::Timer, lane);
-                    self.events.set_timer(self.now, (lane, timer), [min, max], rng, Event::Timer);
+                    let rng = self.rng_for(DrawPurpose::Timer, participant);
+                    self.events.set_timer(
+                        self.now,
+                        (participant, timer),
+                        [min, max],
+                        rng,
+                        Event::Timer,
+                    );
                 }
-                Effect::CancelTimer(timer) => self.events.cancel_timer(lane, timer),
+                Effect::CancelTimer(timer) => self.events.cancel_timer(participant, timer),
                 _ => {}
             }
         }
@@ -237,55 +248,63 @@ impl Sim<'_> {
             _ => Duration::ZERO,
         };
         let now = self.now;
-        let node = self.node_mut(lane);
+        let node = self.node_mut(participant);
         if node.pending_effects.is_empty() && sync.is_zero() {
-            return self.apply_effects(lane, effects, is_background);
+            return self.apply_effects(participant, effects, is_background);
         }
         node.synced_at = node.synced_at.max(now) + sync;
         node.pending_effects.push_back((effects, is_background));
         let due = node.synced_at;
-        self.events.push(due, DEFAULT_TIE_BREAK_RANK, lane, Event::Synced);
+        self.events.push(due, DEFAULT_TIE_BREAK_RANK, participant, Event::Synced);
     }
 
-    fn apply_effects(&mut self, lane: usize, effects: Vec<Effect<Replica>>, is_background: bool) {
+    fn apply_effects(
+        &mut self,
+        participant: usize,
+        effects: Vec<Effect<Replica>>,
+        is_background: bool,
+    ) {
         let mut snapshot = None;
         for effect in effects {
             match effect {
-                Effect::Persist(write) => Replica::write(&mut self.node_mut(lane).storage, write),
+                Effect::Persist(write) => {
+                    Replica::write(&mut self.node_mut(participant).storage, write)
+                }
                 Effect::Send { to, message } => {
                     self.send(
-                        lane,
-                        self.first_node_lane() + to.index(),
+                        participant,
+                        self.first_node_index() + to.index(),
                         Packet::Peer { message, is_background },
                     );
                 }
                 Effect::Apply { first, entries } => {
                     for (offset, entry) in entries.iter().enumerate() {
-                        self.apply_entry(lane, first.plus(offset), entry.command());
+                        self.apply_entry(participant, first.plus(offset), entry.command());
                     }
                 }
                 Effect::Lead { term } => {
-                    self.node_mut(lane).led_term = Some(term);
-                    self.record_mark(lane, Severity::Good, || text!("leads", "成为领导者"));
-                    self.start_lease_timers(lane);
+                    self.node_mut(participant).led_term = Some(term);
+                    self.record_mark(participant, Severity::Good, || text!("leads", "成为领导者"));
+                    self.start_lease_timers(participant);
                 }
                 Effect::Restore { index, state } => {
-                    let node = self.node_mut(lane);
+                    let node = self.node_mut(participant);
                     node.state_machine = state;
                     node.applied_index = index;
                 }
                 Effect::TakeSnapshot { index } => {
-                    snapshot = Some((index, self.node(lane).state_machine.clone()))
+                    snapshot = Some((index, self.node(participant).state_machine.clone()))
                 }
-                Effect::Respond(response) => self.on_response(lane, response),
+                Effect::Respond(response) => self.on_response(participant, response),
                 Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
             }
         }
-        self.answer_reads(lane);
+
+        self.answer_reads(participant);
         if let Some((index, state)) = snapshot {
             // A snapshot costs one unit of work per 4 keys.
             self.work_spent += state.etcd.keys().len() as u64 / 4;
-            self.call_handler(lane, true, |replica, out| {
+            self.call_handler(participant, true, |replica, out| {
                 replica.on_request(Request::Snapshot { index, state, bytes: 1 }, out)
             });
         }

@@ -55,6 +55,7 @@ impl Store {
     ) -> Result<Option<Counterexample>, String> {
         self.check()?;
         let (condition, label) = self.parse_condition(condition)?;
+
         for (found_at, tried) in seeds.zip(1..) {
             if let Some(store) = self.counterexample_for_seed(found_at, condition) {
                 let steps_before = store.step_count();
@@ -72,6 +73,7 @@ impl Store {
                     storyboard,
                 }));
             }
+
             if !progress(tried) {
                 break;
             }
@@ -126,8 +128,8 @@ impl Store {
 
     fn with_faults(&self, seed: u64, end: Time) -> Self {
         let mut rng = Rng::stream(seed, "faults");
-        // The clients come first. Each participant has a lane in the run's diagram.
-        let participants = self.lane_names();
+        // The clients come first.
+        let participants = self.participant_names();
         let mut store = self.clone();
         let [start, end, until] =
             [self.clients.start.0, end.0, self.until.0].map(|micros| micros / 1_000);
@@ -167,6 +169,7 @@ impl Store {
         };
         let recovery_target =
             Some(if victim == LEADER { ALL_PEERS.to_owned() } else { victim.clone() });
+
         let step = Step::default;
         let heal = Step { heal: Some(All::All), ..Step::default() };
         match rng.below(6) {

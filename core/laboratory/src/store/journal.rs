@@ -1,6 +1,5 @@
 //! The journal of a simulated run of a replicated store. It always records the operation history,
-//! and records messages and annotations only for a space-time diagram, which has a lane for each
-//! client and node.
+//! and records messages and annotations only for a space-time diagram.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -129,12 +128,17 @@ impl Sim<'_> {
         }
     }
 
-    pub fn record_mark(&mut self, lane: usize, severity: Severity, label: impl FnOnce() -> Text) {
+    pub fn record_mark(
+        &mut self,
+        participant: usize,
+        severity: Severity,
+        label: impl FnOnce() -> Text,
+    ) {
         if self.journal.detail == JournalDetail::Diagram
             && self.journal.marks.len() < RECORDED_ITEMS_MAX
         {
             self.journal.marks.push(Mark {
-                lane,
+                lane: participant,
                 at: self.now.0 as i64,
                 text: label(),
                 tone: severity,
@@ -144,7 +148,7 @@ impl Sim<'_> {
 
     pub fn record_span(
         &mut self,
-        lane: usize,
+        participant: usize,
         during: Range<Time>,
         severity: Severity,
         label: impl FnOnce() -> Text,
@@ -154,7 +158,13 @@ impl Sim<'_> {
         {
             let from = during.start.0 as i64;
             let to = during.end.0 as i64;
-            self.journal.spans.push(Span { lane, from, to, text: label(), tone: severity });
+            self.journal.spans.push(Span {
+                lane: participant,
+                from,
+                to,
+                text: label(),
+                tone: severity,
+            });
         }
     }
 
@@ -179,7 +189,7 @@ impl Sim<'_> {
             None if self.journal.has_transactions => (Model::Transactions, int_value(0)),
             None | Some(RecipeKind::Configuration) => (Model::Register, int_value(0)),
         };
-        let clients = self.lane_names[..self.first_node_lane()]
+        let clients = self.participant_names[..self.first_node_index()]
             .iter()
             .map(|name| name.as_str().into())
             .collect();
@@ -204,13 +214,14 @@ impl Sim<'_> {
             .iter()
             .filter(|operation| !matches!(operation.action, Action::Acquire | Action::Release));
         for entry in entries {
-            let name = &self.lane_names[entry.client];
+            let name = &self.participant_names[entry.client];
             let call = format_call(entry);
             calls.push((
                 entry.called,
                 Severity::Plain,
                 text!("{name} calls {call}", "{name} 发起 {call}"),
             ));
+
             let reply_text = match &entry.outcome {
                 Outcome::Ok(Value::Nil) => {
                     text!("{name}'s {call} is answered", "{name} 的 {call} 得到应答")
@@ -224,14 +235,16 @@ impl Sim<'_> {
             };
             answers.extend(entry.answered.map(|at| (at, Severity::Plain, reply_text)));
         }
+
         let marks = self.journal.marks.iter().map(|mark| {
-            let name = &self.lane_names[mark.lane];
+            let name = &self.participant_names[mark.lane];
             let Text { en, zh } = &mark.text;
             // A mark's `tone` is its severity.
             (mark.at, mark.tone, text!("{name} {en}", "{name} {zh}"))
         });
         let mut events: Vec<_> = marks.chain(answers).chain(calls).collect();
         events.order_by_key(|(at, ..)| *at);
+
         let timed = |(at, severity, Text { en, zh }): (i64, Severity, Text)| {
             // Round to the nearest 100 µs.
             let time = Duration((at as u64 + 50) / 100 * 100);

@@ -163,15 +163,17 @@ impl Sim<'_> {
     ) {
         let label = packet.label();
         let is_background = packet.is_background();
-        // The journal records the run for its diagram, in which a mark is a labelled event on one
-        // participant's lane.
+        // A mark is a labelled event in the run's diagram.
         let marks_before = self.journal.marks.len();
+
         match packet {
             Packet::Query { op, key } => self.on_query((from, to), op, &key),
             Packet::QueryReply { op, versions } => self.on_query_reply((from, to), op, versions),
             Packet::Put { op, key, versions, home } => {
                 self.store_versions(to, home, &key, &versions);
-                op.into_iter().for_each(|op| self.send(to, from, Packet::Stored { op }));
+                if let Some(op) = op {
+                    self.send(to, from, Packet::Stored { op });
+                }
             }
             Packet::Stored { op } => self.on_stored((from, to), op),
             Packet::Handoff { key, versions } => {
@@ -193,35 +195,37 @@ impl Sim<'_> {
                 self.on_resource_reply(to, op, Some(is_accepted))
             }
         }
+
         // Draw a background message after all if it had a visible effect, as when a heartbeat
         // announces a commit.
         let had_visible_effect = is_background && self.journal.marks.len() > marks_before;
-        if let Some(message_index) = if had_visible_effect {
+        let message_index = if had_visible_effect {
             self.journal.record_message((from, to), sent, label)
         } else {
             message_index
-        } {
+        };
+        if let Some(message_index) = message_index {
             self.journal.messages[message_index].arrived = Some(self.now.0 as i64);
         }
     }
 
     /// Restores every link. Ordered connections resend the packets that a cut held back.
     pub fn heal_links(&mut self) {
-        for (from, to) in pairs(self.lane_names.len()) {
+        for (from, to) in pairs(self.participant_names.len()) {
             let link = &mut self.links[from][to];
             link.is_cut = false;
             link.extra_delay = Duration::ZERO;
-            std::mem::take(&mut link.backlog)
-                .into_iter()
-                .for_each(|packet| self.send(from, to, packet));
+            for packet in std::mem::take(&mut link.backlog) {
+                self.send(from, to, packet);
+            }
         }
     }
 
-    /// Drops the backlog of all connections of the crashed participant at index `lane`.
-    pub fn disconnect(&mut self, lane: usize) {
-        for other in 0..self.lane_names.len() {
-            self.links[lane][other].backlog.clear();
-            self.links[other][lane].backlog.clear();
+    /// Drops the backlog of all connections of the crashed `participant`.
+    pub fn disconnect(&mut self, participant: usize) {
+        for other in 0..self.participant_names.len() {
+            self.links[participant][other].backlog.clear();
+            self.links[other][participant].backlog.clear();
         }
     }
 }

@@ -32,6 +32,7 @@ impl Store {
     ) -> Result<Vec<FailureEstimate>, String> {
         self.check()?;
         let (condition, _) = self.parse_condition(condition)?;
+
         let mut full_run = Sim::with_recording(self, seed);
         full_run.run_to(Time::NEVER);
         let end = self
@@ -39,12 +40,14 @@ impl Store {
             .unwrap_or(full_run.idle_since.unwrap_or(full_run.now))
             .0
             .max(INTERVALS);
+
         let mut sim = Sim::new(self, seed);
         let mut sentences = full_run.event_descriptions().into_iter().peekable();
         let mut curve = Vec::new();
         for interval in 0..=INTERVALS {
             let at = Time(end * interval / INTERVALS);
             sim.run_to(at);
+
             let mut causes: Vec<_> =
                 std::iter::from_fn(|| sentences.next_if(|(time, ..)| *time < at.0 as i64))
                     .collect();
@@ -58,6 +61,7 @@ impl Store {
                 );
             }
             let causes = causes.into_iter().map(|(.., text)| text).collect();
+
             let mut estimate = FailureEstimate { at: at.0 as i64, hits: 0, samples: 0, causes };
             let mut spent = 0;
             while estimate.samples < samples.max(1) && spent < BUDGET / (INTERVALS + 1) {

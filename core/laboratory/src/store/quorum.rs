@@ -46,8 +46,7 @@ impl Version {
 pub(super) struct QuorumState {
     /// The stored versions, by node and key. Like the hints, they survive a crash.
     pub data: Vec<BTreeMap<String, Siblings>>,
-    /// The hinted writes that each node holds, by the home replica's lane (participant index) and
-    /// the key.
+    /// The hinted writes that each node holds, by the home replica's participant index and the key.
     pub hints: Vec<BTreeMap<(usize, String), Siblings>>,
     /// The vector clock of everything that a client has read and written, by client and key.
     contexts: BTreeMap<(usize, String), Clock>,
@@ -88,13 +87,13 @@ impl QuorumState {
 // limited.
 impl<'a> Sim<'a> {
     pub fn quorum(&self) -> &'a Quorum {
-        self.store.quorum.as_ref().expect("only a store with quorums sends their messages")
+        self.store.quorum.as_ref().expect("only a quorum store runs quorum rounds")
     }
 
-    /// Returns the lanes of all nodes in ring order, starting at the position of `key`. The key `x`
-    /// starts at n1.
+    /// Returns the participant indices of all nodes in ring order, starting at the position of
+    /// `key`. The key `x` starts at n1.
     pub fn preference_list(&self, key: &str) -> impl Iterator<Item = usize> + use<> {
-        let first = self.first_node_lane();
+        let first = self.first_node_index();
         let ring = self.quorum().ring_size();
         let start = key.bytes().map(usize::from).sum::<usize>().abs_diff(usize::from(b'x'));
         (0..ring).map(move |step| first + (start + step) % ring)
@@ -104,37 +103,44 @@ impl<'a> Sim<'a> {
         let (key, value) = match operation {
             Op::Read(key) => (key, None),
             Op::Write(key, value) => (key, Some(value)),
-            Op::Cas(_) | Op::Transaction(_) => unreachable!("the check refuses them with quorums"),
+            Op::Cas(_) | Op::Transaction(_) => unreachable!("a quorum store only reads and writes"),
         };
         self.quorum_state.rounds.push(Round { key, value, ..Round::default() });
         self.schedule_after(self.store.clients.timeout, client, Event::Deadline(op));
         match value {
             Some(value) if !self.quorum().write_back => {
-                let clock_offset =
-                    self.quorum().ahead.get(&self.lane_names[client]).copied().unwrap_or_default();
+                let clock_offset = self
+                    .quorum()
+                    .ahead
+                    .get(&self.participant_names[client])
+                    .copied()
+                    .unwrap_or_default();
                 self.write(client, op, value, (self.now + clock_offset).0);
             }
             _ => self.begin_phase(client, op),
         }
     }
 
-    pub fn on_query(&mut self, (client, lane): (usize, usize), op: usize, key: &str) {
-        let node = lane - self.first_node_lane();
+    pub fn on_query(&mut self, (client, participant): (usize, usize), op: usize, key: &str) {
+        let node = participant - self.first_node_index();
         let rule = self.quorum().versions;
         let mut versions = self.quorum_state.data[node].get(key).cloned().unwrap_or_default();
-        for home in self.preference_list(key).filter(|_| !self.quorum_state.hints[node].is_empty())
-        {
-            if let Some(hinted) = self.quorum_state.hints[node].get(&(home, key.to_owned())) {
-                merge_versions(&mut versions, hinted, rule);
+        let hints = &self.quorum_state.hints[node];
+        if !hints.is_empty() {
+            for home in self.preference_list(key) {
+                if let Some(hinted) = hints.get(&(home, key.to_owned())) {
+                    merge_versions(&mut versions, hinted, rule);
+                }
             }
         }
+
         self.work_spent += versions.len() as u64;
-        self.send(lane, client, Packet::QueryReply { op, versions });
+        self.send(participant, client, Packet::QueryReply { op, versions });
     }
 
     pub fn on_query_reply(
         &mut self,
-        (lane, client): (usize, usize),
+        (participant, client): (usize, usize),
         op: usize,
         versions: Siblings,
     ) {
@@ -144,10 +150,12 @@ impl<'a> Sim<'a> {
         if round.is_storing {
             return;
         }
+
         self.work_spent += (round.newest.len() + versions.len()) as u64;
         merge_versions(&mut round.newest, &versions, quorum.versions);
-        round.answered.insert(lane);
-        round.replies.push((lane, versions));
+        round.answered.insert(participant);
+        round.replies.push((participant, versions));
+
         match round.value {
             _ if round.answered.len() < quorum.r as usize => {}
             _ if !is_pending => self.send_read_repairs(client, op),
@@ -167,8 +175,8 @@ impl<'a> Sim<'a> {
         }
     }
 
-    pub fn on_stored(&mut self, (lane, client): (usize, usize), op: usize) {
-        self.quorum_state.rounds[op].answered.insert(lane);
+    pub fn on_stored(&mut self, (participant, client): (usize, usize), op: usize) {
+        self.quorum_state.rounds[op].answered.insert(participant);
         if self.is_pending(client, op)
             && self.quorum_state.rounds[op].answered.len() >= self.quorum().w as usize
         {
@@ -179,15 +187,15 @@ impl<'a> Sim<'a> {
     /// Stores `versions` at a node, either as a replica or as a hint for `home`.
     pub fn store_versions(
         &mut self,
-        lane: usize,
+        participant: usize,
         home: Option<usize>,
         key: &str,
         versions: &[Version],
     ) {
-        let node = lane - self.first_node_lane();
+        let node = participant - self.first_node_index();
         let rule = self.quorum().versions;
         if home.is_some() && self.quorum_state.hints[node].is_empty() {
-            self.schedule_after(HANDOFF_INTERVAL, lane, Event::Handoff);
+            self.schedule_after(HANDOFF_INTERVAL, participant, Event::Handoff);
         }
         let stored = match home {
             Some(home) => self.quorum_state.hints[node].entry((home, key.to_owned())).or_default(),
@@ -196,9 +204,9 @@ impl<'a> Sim<'a> {
         self.work_spent += (stored.len() + versions.len()) as u64;
         if merge_versions(stored, versions, rule) {
             let value = read_value(stored);
-            let home = home.map(|home| self.lane_names[home].clone());
+            let home = home.map(|home| self.participant_names[home].clone());
             // A mark is a labelled event in the run's diagram.
-            self.record_mark(lane, Severity::Plain, || match home {
+            self.record_mark(participant, Severity::Plain, || match home {
                 Some(home) => {
                     text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}")
                 }
@@ -216,9 +224,9 @@ impl<'a> Sim<'a> {
         let silent: Vec<_> =
             homes.iter().copied().filter(|home| !round.answered.contains(home)).collect();
         if self.is_pending(client, op) {
-            silent.into_iter().zip(spares).for_each(|(home, spare)| {
-                self.send_replica_request(client, op, *spare, Some(home))
-            });
+            for (home, spare) in silent.into_iter().zip(spares) {
+                self.send_replica_request(client, op, *spare, Some(home));
+            }
         }
     }
 
@@ -228,24 +236,24 @@ impl<'a> Sim<'a> {
         }
     }
 
-    pub fn on_handoff(&mut self, lane: usize) {
-        let hints = self.quorum_state.hints[lane - self.first_node_lane()].clone();
+    pub fn on_handoff(&mut self, participant: usize) {
+        let hints = self.quorum_state.hints[participant - self.first_node_index()].clone();
         if !hints.is_empty() {
-            self.schedule_after(HANDOFF_INTERVAL, lane, Event::Handoff);
+            self.schedule_after(HANDOFF_INTERVAL, participant, Event::Handoff);
         }
         self.work_spent += hints.len() as u64;
-        hints.into_iter().for_each(|((home, key), versions)| {
-            self.send(lane, home, Packet::Handoff { key, versions })
-        });
+        for ((home, key), versions) in hints {
+            self.send(participant, home, Packet::Handoff { key, versions });
+        }
     }
 
     pub fn on_handed_off(
         &mut self,
-        (home, lane): (usize, usize),
+        (home, participant): (usize, usize),
         key: String,
         versions: &[Version],
     ) {
-        let node = lane - self.first_node_lane();
+        let node = participant - self.first_node_index();
         let hint = (home, key);
         if self.quorum_state.hints[node].get(&hint).is_some_and(|stored| stored == versions) {
             self.quorum_state.hints[node].remove(&hint);
@@ -259,7 +267,7 @@ impl<'a> Sim<'a> {
     fn write(&mut self, client: usize, op: usize, value: u32, stamp: u64) {
         let round = &mut self.quorum_state.rounds[op];
         let context = self.quorum_state.contexts.entry((client, round.key.clone())).or_default();
-        *context.0.entry(self.lane_names[client].clone()).or_default() += 1;
+        *context.0.entry(self.participant_names[client].clone()).or_default() += 1;
         let version =
             Version { value, stamp: (stamp, op), vector_clock: Arc::new(context.clone()) };
         // The run's journal keeps each write's position in the store's write order.
@@ -272,10 +280,10 @@ impl<'a> Sim<'a> {
 
     fn begin_phase(&mut self, client: usize, op: usize) {
         self.quorum_state.rounds[op].answered.clear();
-        for lane in
+        for participant in
             self.preference_list(&self.quorum_state.rounds[op].key).take(self.quorum().n as usize)
         {
-            self.send_replica_request(client, op, lane, None);
+            self.send_replica_request(client, op, participant, None);
         }
         if self.quorum().sloppy {
             // Spare nodes are tried after a quarter of the client's timeout.
@@ -287,7 +295,13 @@ impl<'a> Sim<'a> {
         }
     }
 
-    fn send_replica_request(&mut self, client: usize, op: usize, lane: usize, home: Option<usize>) {
+    fn send_replica_request(
+        &mut self,
+        client: usize,
+        op: usize,
+        participant: usize,
+        home: Option<usize>,
+    ) {
         let round = &self.quorum_state.rounds[op];
         let packet = if round.is_storing {
             Packet::Put {
@@ -299,7 +313,7 @@ impl<'a> Sim<'a> {
         } else {
             Packet::Query { op, key: round.key.clone() }
         };
-        self.send(client, lane, packet);
+        self.send(client, participant, packet);
     }
 
     fn send_read_repairs(&mut self, client: usize, op: usize) {
@@ -308,13 +322,13 @@ impl<'a> Sim<'a> {
         }
         let Round { key, newest, replies, .. } = self.quorum_state.rounds[op].clone();
         let homes: Vec<_> = self.preference_list(&key).take(self.quorum().n as usize).collect();
-        for (index, (lane, versions)) in replies.iter().enumerate() {
-            if *versions != newest && homes.contains(lane) {
+        for (index, (participant, versions)) in replies.iter().enumerate() {
+            if *versions != newest && homes.contains(participant) {
                 let (_, replica_versions) = &mut self.quorum_state.rounds[op].replies[index];
                 replica_versions.clone_from(&newest);
                 self.send(
                     client,
-                    *lane,
+                    *participant,
                     Packet::Put {
                         op: None,
                         key: key.clone(),
@@ -329,7 +343,9 @@ impl<'a> Sim<'a> {
     fn end_round(&mut self, client: usize, op: usize) {
         let round = &self.quorum_state.rounds[op];
         let context = self.quorum_state.contexts.entry((client, round.key.clone())).or_default();
-        round.newest.iter().for_each(|version| context.merge(&version.vector_clock));
+        for version in &round.newest {
+            context.merge(&version.vector_clock);
+        }
         let answer = if round.value.is_some() { Value::Nil } else { read_value(&round.newest) };
         self.finish_operation(client, Outcome::Ok(answer));
     }

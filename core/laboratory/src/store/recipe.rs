@@ -86,7 +86,7 @@ impl RecipeClient {
 
 impl<'a> Sim<'a> {
     pub fn recipe(&self) -> &'a Recipe {
-        self.store.recipe.as_ref().expect("only a store with a recipe has members")
+        self.store.recipe.as_ref().expect("only a store with a recipe has recipe clients")
     }
 
     /// Ends a round, and schedules the next one, if any, after a think time.
@@ -234,6 +234,7 @@ impl<'a> Sim<'a> {
         state.session.number += 1;
         state.phase = Phase::Calling;
         state.since = self.now;
+
         let name = state.item_name();
         let round = state.session.number;
         match self.recipe().kind {
@@ -288,9 +289,9 @@ impl<'a> Sim<'a> {
         if let Some(late) = (0..self.clients.len())
             .find(|other| !self.journal.barrier_arrivals.contains(&(round, *other)))
         {
-            // The run's diagram has one lane per participant, starting with the clients.
-            let name = &self.lane_names[client];
-            let late = &self.lane_names[late];
+            // The clients are the first participants.
+            let name = &self.participant_names[client];
+            let late = &self.participant_names[late];
             let message = text!(
                 "{name} passes the barrier before {late} arrives.",
                 "{late} 尚未到达，{name} 就通过了屏障。"

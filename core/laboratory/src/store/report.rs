@@ -1,7 +1,7 @@
 //! Evaluates a finished simulation of a replicated key-value store: finds lost writes, compares the
 //! replicas, and builds the recording with its summary sentences (`facts`). The recording describes
-//! a space-time diagram, with a lane for each client or node, marks for instants and spans for
-//! intervals. These come from the journal, the log of what happened in the run.
+//! a space-time diagram, with marks for instants and spans for intervals. These come from the
+//! journal, the log of what happened in the run.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -25,15 +25,21 @@ impl Sim<'_> {
         let facts = self.summary_lines();
         let violation = self.unreported_violation();
         let eventual = self.eventual_consistency_query();
+
         // Background timers may have run long after the last event in the diagram.
         let arrivals =
             self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
         // Close the spans that are still open: of clients that hold a lock or the like, and of
         // outages.
-        (0..self.recipe_clients.len()).for_each(|client| self.record_holding_span(client));
+        for client in 0..self.recipe_clients.len() {
+            self.record_holding_span(client);
+        }
         self.now.0 = last as u64;
-        (0..self.lanes.len()).for_each(|lane| self.end_outage(lane));
+        for participant in 0..self.participants.len() {
+            self.end_outage(participant);
+        }
+
         let history = self.history();
         let consistency_check = self.consistency_query(WorkBudget::DEFAULT).or(eventual);
         let mut messages = self.journal.messages;
@@ -41,12 +47,13 @@ impl Sim<'_> {
         messages.order_by_key(|message| message.sent);
         spans.retain(|span| span.from <= span.to);
         spans.order_by_key(|span| span.from);
-        let lanes = self.lane_names.to_vec();
+
+        let participants = self.participant_names.to_vec();
         let marks = self.journal.marks;
         Recording {
             scale: TimeScale::Microseconds,
             causes: Vec::new(),
-            lanes,
+            lanes: participants,
             marks,
             messages,
             spans,
@@ -83,11 +90,12 @@ impl Sim<'_> {
         }
         let Some(quorum) = &self.store.quorum else { return self.replicas_agree() };
         Some(self.merged_versions().iter().all(|(key, newest)| {
-            let stored =
-                |lane: usize| self.quorum_state.data[lane - self.first_node_lane()].get(*key);
+            let stored = |participant: usize| {
+                self.quorum_state.data[participant - self.first_node_index()].get(*key)
+            };
             self.preference_list(key)
                 .take(quorum.n as usize)
-                .all(|lane| stored(lane) == Some(newest))
+                .all(|participant| stored(participant) == Some(newest))
         }))
     }
 
@@ -119,10 +127,10 @@ impl Sim<'_> {
     /// Returns the acknowledged writes whose log entry was replaced, or lies beyond the end of the
     /// last leader's log.
     fn lost_from_log(&self) -> Vec<&Operation> {
-        let end = self
-            .established_leader()
-            .filter(|_| self.has_healed())
-            .map_or(u64::MAX, |leader| leader.applied_index.0);
+        let end = match self.established_leader() {
+            Some(leader) if self.has_healed() => leader.applied_index.0,
+            _ => u64::MAX,
+        };
         // A write's rank is its position in the store's order of writes, starting with its log
         // index.
         let beyond = self
@@ -135,6 +143,7 @@ impl Sim<'_> {
             .chain(&self.journal.replaced_writes)
             .map(|(key, value)| (key.as_str().into(), int_value(*value)))
             .collect_ordered();
+
         let is_dropped =
             |key: &Value, value: &Value| dropped.contains(&(key.clone(), value.clone()));
         let is_lost = |entry: &&Operation| match &entry.action {
@@ -203,6 +212,7 @@ impl Sim<'_> {
         } else {
             self.recipe_summary_lines()
         };
+
         let timeouts = self.journal.timeout_count;
         let now = Duration(self.now.0);
         if timeouts > 0 {
@@ -224,6 +234,7 @@ impl Sim<'_> {
             }
             _ => {}
         }
+
         if self.journal.messages.len().max(self.journal.marks.len()) >= RECORDED_ITEMS_MAX {
             facts.push(text!(
                 "Only the first {RECORDED_ITEMS_MAX} messages and marks are kept.",
@@ -242,6 +253,7 @@ impl Sim<'_> {
                 "已确认却丢失的写入：{lost} 次。"
             ));
         }
+
         if self.store.quorum.is_some() {
             let newest = self.merged_versions();
             let is_known = |key, write: &Version| {
@@ -257,6 +269,7 @@ impl Sim<'_> {
                 "Acknowledged writes that a concurrent write replaced: {unseen}.",
                 "已确认却被并发写入覆盖的写入：{unseen} 次。",
             ));
+
             // List at most 3 keys, to keep the summary short.
             for (key, siblings) in newest.iter().filter(|(_, versions)| versions.len() > 1).take(3)
             {
@@ -267,6 +280,7 @@ impl Sim<'_> {
                 ));
             }
         }
+
         if self.store.checked_consistency() == ConsistencyLevel::Eventual
             && self.replicas_converged().is_none()
         {
@@ -275,14 +289,14 @@ impl Sim<'_> {
                 "未比较各副本：运行结束时故障尚未全部恢复，或副本尚未稳定。",
             ));
         }
-        if self.store.node_count() > 1 {
-            facts.extend(self.replicas_converged().map(|are_equal| {
-                if are_equal {
-                    text!("At the end all replicas are equal.", "结束时所有副本一致。")
-                } else {
-                    divergence_text()
-                }
-            }));
+        if self.store.node_count() > 1
+            && let Some(are_equal) = self.replicas_converged()
+        {
+            facts.push(if are_equal {
+                text!("At the end all replicas are equal.", "结束时所有副本一致。")
+            } else {
+                divergence_text()
+            });
         }
         facts
     }
@@ -290,9 +304,9 @@ impl Sim<'_> {
     /// Returns observations about the history beyond whether it meets the guaranteed consistency
     /// level.
     fn consistency_summary_lines(&self) -> Vec<Text> {
-        let (Some(history), guaranteed) = (self.history(), self.store.checked_consistency()) else {
-            return Vec::new();
-        };
+        let Some(history) = self.history() else { return Vec::new() };
+        let guaranteed = self.store.checked_consistency();
+
         let mut facts = Vec::new();
         let lags = staleness::lags(&history, VERDICT_WORK_MAX).ok().flatten().unwrap_or_default();
         // A read's lag is the number of versions that it missed, and how many microseconds it was
@@ -309,12 +323,12 @@ impl Sim<'_> {
                 "{reads} 次读取中有 {count} 次读到旧值，最多落后 {max_lag}。",
             ));
         }
+
         let is_violated = self.holds(Condition::LevelViolated(guaranteed));
-        let stronger = guaranteed.next_stronger().filter(|level| {
-            self.store.reads_identify_writes() || !level.needs_single_key_operations()
-        });
-        if let Some(stronger) =
-            stronger.filter(|level| !is_violated && self.holds(Condition::LevelViolated(*level)))
+        if !is_violated
+            && let Some(stronger) = guaranteed.next_stronger()
+            && (self.store.reads_identify_writes() || !stronger.needs_single_key_operations())
+            && self.holds(Condition::LevelViolated(stronger))
         {
             let Text { en, zh } = stronger.violation_text();
             facts.push(text!(
@@ -336,6 +350,7 @@ impl Sim<'_> {
         let max_holders = self.journal.holders_max;
         let refused = self.journal.refused_writes;
         let recipe = self.recipe();
+
         match recipe.kind {
             RecipeKind::Lock => vec![text!(
                 "Grants of the lock: {grants}. Writes refused for an old token: {refused}.",

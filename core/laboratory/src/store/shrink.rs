@@ -127,7 +127,11 @@ impl Shrinker {
         let changes: [fn(&mut Store); 3] = [
             |store| store.clients.count -= 1,
             |store| store.clients.operations /= 2,
-            |store| store.recipe.iter_mut().for_each(|recipe| recipe.rounds /= 2),
+            |store| {
+                if let Some(recipe) = &mut store.recipe {
+                    recipe.rounds /= 2;
+                }
+            },
         ];
         changes.into_iter().any(|change| {
             let mut candidate = self.store.clone();
@@ -150,12 +154,11 @@ fn close_gaps(store: &Store, seed: u64) -> Store {
             compacted.script[index + 1].at = Time(compacted.script[index].at.0 + gap);
         }
     } else {
-        compacted
-            .script
-            .iter_mut()
-            .for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
-        // Each participant has a lane in the run's diagram, and the clients come first.
-        let names = store.lane_names();
+        for step in &mut compacted.script {
+            step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4)));
+        }
+        // The clients are the first participants.
+        let names = store.participant_names();
         for client in compacted.script.iter_mut().filter_map(|step| step.client.as_mut()) {
             client.clone_from(&names[rng.below(store.clients.count.into()) as usize]);
         }

@@ -1,10 +1,10 @@
 //! The event loop of a store simulation. A [`Sim`] can be cloned at any time, and a clone with
 //! another seed continues differently.
 //!
-//! Each participant has an index, called its lane: first the clients, then the nodes, then the
-//! resource that a lock protects. At equal times, faults come first, then messages and timers, then
-//! client calls in client order. A random operation therefore runs identically once it is turned
-//! into a script step.
+//! Each participant has an index: first the clients, then the nodes, then the resource that a lock
+//! protects. At equal times, faults come first, then messages and timers, then client calls in
+//! client order. A random operation therefore runs identically once it is turned into a script
+//! step.
 
 use super::call::Call;
 use super::host::{Node, Proposal};
@@ -94,7 +94,7 @@ pub(super) struct Sim<'a> {
     pub store: &'a Store,
     pub seed: u64,
     pub now: Time,
-    pub lane_names: Arc<[String]>,
+    pub participant_names: Arc<[String]>,
     /// The consensus protocol and its parameters.
     pub protocol_config: ControlPlaneConfig,
     pub latency: Sampler,
@@ -103,7 +103,7 @@ pub(super) struct Sim<'a> {
     pub events: EventQueue<Event, AnyTimer>,
     /// The simulation effort so far, in the units of [`WORK_MAX`].
     pub work_spent: u64,
-    pub lanes: Vec<ParticipantState>,
+    pub participants: Vec<ParticipantState>,
     /// The links, indexed by sender and then by receiver.
     pub links: Vec<Vec<Link>>,
     pub clients: Vec<Client>,
@@ -155,8 +155,8 @@ impl<'a> Sim<'a> {
     }
 
     fn with_journal(store: &'a Store, seed: u64, journal: Journal) -> Self {
-        let lane_names: Arc<[String]> = store.lane_names().into();
-        let count = lane_names.len();
+        let participant_names: Arc<[String]> = store.participant_names().into();
+        let count = participant_names.len();
         let clients = store.clients.count as usize;
         let sampler =
             |distribution| Sampler::new(distribution).expect("the store has passed its check");
@@ -165,11 +165,12 @@ impl<'a> Sim<'a> {
             .iter()
             .filter_map(|step| step.op()?.writes().iter().map(|&(_, value)| value).max());
         let fences = store.recipe.as_ref().is_some_and(|recipe| recipe.fencing);
+
         let mut sim = Self {
             store,
             seed,
             now: Time::ZERO,
-            lane_names,
+            participant_names,
             protocol_config: store.control_plan(),
             latency: sampler(&store.network.latency),
             think_sampler: sampler(&store.clients.think),
@@ -177,7 +178,7 @@ impl<'a> Sim<'a> {
             events: EventQueue::new(),
             // Setting up costs one unit for every 8 links and one for each script step.
             work_spent: (count * count / 8 + store.script.len()) as u64,
-            lanes: vec![ParticipantState::default(); count],
+            participants: vec![ParticipantState::default(); count],
             links: vec![vec![Link::default(); count]; count],
             clients: vec![Client::default(); clients],
             random_operations_left: store.clients.operations,
@@ -192,18 +193,19 @@ impl<'a> Sim<'a> {
             chosen_entries: BTreeMap::new(),
             calls: BTreeMap::new(),
             last_request_id: 0,
-            recipe_clients: store
-                .recipe
-                .iter()
-                .flat_map(|_| (0..clients).map(RecipeClient::new))
-                .collect(),
+            recipe_clients: if store.recipe.is_some() {
+                (0..clients).map(RecipeClient::new).collect()
+            } else {
+                Vec::new()
+            },
             resource: if fences { Resource::Fenced(0) } else { Resource::Trusting },
             journal,
             idle_since: None,
             end_reason: None,
         };
+
         for (index, step) in store.script.iter().enumerate() {
-            let client = step.client.as_ref().and_then(|name| sim.lane_by_name(name));
+            let client = step.client.as_ref().and_then(|name| sim.participant_by_name(name));
             sim.events.push(
                 step.at,
                 client.map_or(0, call_rank),
@@ -226,10 +228,10 @@ impl<'a> Sim<'a> {
             if self.end_reason.is_some() || next >= Some(end) {
                 return;
             }
-            let Some((at, lane, event)) = self.events.pop() else { return };
+            let Some((at, participant, event)) = self.events.pop() else { return };
             self.now = at;
             self.work_spent += 1;
-            self.handle_event(lane, event);
+            self.handle_event(participant, event);
             let is_idle =
                 self.steps_left == 0 && (0..self.clients.len()).all(|client| self.is_done(client));
             self.idle_since = is_idle.then(|| self.idle_since.unwrap_or(self.now));
@@ -253,57 +255,60 @@ impl<'a> Sim<'a> {
         }
     }
 
-    pub fn handle_event(&mut self, lane: usize, event: Event) {
+    pub fn handle_event(&mut self, participant: usize, event: Event) {
         // `alarm` returns a timer's purpose. Leases expire even during a pause.
         let fires_while_paused =
             matches!(event, Event::Timer(timer, _) if timer.alarm() == TimerPurpose::Expiry);
+
         match event {
             Event::Step(index) => {
                 self.steps_left -= 1;
                 match self.store.script[index].client {
-                    Some(_) => self.on_script_step(lane, index),
+                    Some(_) => self.on_script_step(participant, index),
                     None => self.on_fault(&self.store.script[index]),
                 }
             }
-            _ if self.lanes[lane].down_since.is_some() => {}
-            _ if self.lanes[lane].paused_since.is_some() && !fires_while_paused => {
-                self.lanes[lane].deferred.push(event)
+            _ if self.participants[participant].down_since.is_some() => {}
+            _ if self.participants[participant].paused_since.is_some() && !fires_while_paused => {
+                self.participants[participant].deferred.push(event)
             }
             Event::Deliver { from, sent, message_index, packet } => {
-                self.on_packet((from, lane), sent, message_index, packet)
+                self.on_packet((from, participant), sent, message_index, packet)
             }
-            Event::Start if self.recipe_clients.is_empty() => self.schedule_random_operation(lane),
-            Event::Start => self.end_round_and_think(lane),
-            Event::DrawOperation => self.on_draw_operation(lane),
-            Event::QuorumTimeout(op) => self.on_quorum_timeout(lane, op),
-            Event::Deadline(op) => self.on_deadline(lane, op),
-            Event::Handoff => self.on_handoff(lane),
+            Event::Start if self.recipe_clients.is_empty() => {
+                self.schedule_random_operation(participant)
+            }
+            Event::Start => self.end_round_and_think(participant),
+            Event::DrawOperation => self.on_draw_operation(participant),
+            Event::QuorumTimeout(op) => self.on_quorum_timeout(participant, op),
+            Event::Deadline(op) => self.on_deadline(participant, op),
+            Event::Handoff => self.on_handoff(participant),
             Event::Retry(request_id) => self.send_call(request_id),
             Event::Timeout(request_id) => self.on_reply(request_id, None),
-            Event::Timer(timer, number) => self.on_timer(lane, timer, number),
-            Event::Synced => self.on_synced(lane),
-            Event::Tick => self.on_tick(lane),
-            Event::Expire(session, renewal) => self.on_expire(lane, session, renewal),
-            Event::ClientTimer(timer, session) => self.on_client_timer(lane, timer, session),
+            Event::Timer(timer, number) => self.on_timer(participant, timer, number),
+            Event::Synced => self.on_synced(participant),
+            Event::Tick => self.on_tick(participant),
+            Event::Expire(session, renewal) => self.on_expire(participant, session, renewal),
+            Event::ClientTimer(timer, session) => self.on_client_timer(participant, timer, session),
         }
     }
 
-    pub fn schedule_after(&mut self, delay: Duration, lane: usize, event: Event) {
-        self.events.push(self.now + delay, DEFAULT_TIE_BREAK_RANK, lane, event);
+    pub fn schedule_after(&mut self, delay: Duration, participant: usize, event: Event) {
+        self.events.push(self.now + delay, DEFAULT_TIE_BREAK_RANK, participant, event);
     }
 
-    /// Returns the random stream for `purpose` and `subject` (a lane or a link) in the current
-    /// millisecond.
+    /// Returns the random stream for `purpose` and `subject` (a participant or a link) in the
+    /// current millisecond.
     pub fn rng_for(&self, purpose: DrawPurpose, subject: usize) -> Rng {
         Rng::from_key(self.seed, [(purpose as u64) << 32 | subject as u64, self.now.0 / 1_000])
     }
 
-    pub fn lane_by_name(&self, name: &str) -> Option<usize> {
-        self.lane_names.iter().position(|candidate| candidate == name)
+    pub fn participant_by_name(&self, name: &str) -> Option<usize> {
+        self.participant_names.iter().position(|candidate| candidate == name)
     }
 
-    /// Returns the lane of the first node.
-    pub fn first_node_lane(&self) -> usize {
+    /// Returns the participant index of the first node.
+    pub fn first_node_index(&self) -> usize {
         self.clients.len()
     }
 

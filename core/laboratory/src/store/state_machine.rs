@@ -184,6 +184,7 @@ impl StateMachine {
             }
             _ => {}
         }
+
         let (succeeded, items) = match &mut self.tree {
             Some(tree) => apply_to_tree(tree, command, woken),
             None => apply_to_etcd(&mut self.etcd, command, woken),
@@ -208,6 +209,7 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
     let all_items = |store: &Etcd| {
         store.keys().iter().map(|(key, entry)| item_from_entry(key, entry)).collect::<Vec<_>>()
     };
+
     match command {
         Command::Data(op) => {
             let answer = run(store, transaction(op));
@@ -235,7 +237,9 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
             );
         }
         Command::List(session) => {
-            session.iter().for_each(|session| drop(run(store, watch(session, DIRECTORY))));
+            if let Some(session) = session {
+                run(store, watch(session, DIRECTORY));
+            }
             let mut items = all_items(store);
             items.order_by_key(|item| item.order_key);
             return (true, items);
@@ -286,12 +290,14 @@ fn apply_to_tree(
     if let Command::CloseSession(session) | Command::ExpireSession(session, _) = command {
         tree.close(session.id(), &mut events);
     }
+
     let mut run = |session: usize, path: &str, command| {
         tree.apply((session, path), command, &mut events).ok()
     };
     let names =
         |answer| if let Some(Answer::Children(names)) = answer { names } else { Vec::new() };
     let data = |answer| if let Some(Answer::Data(value, _)) = answer { as_u32(&value) } else { 0 };
+
     let mut succeeded = true;
     let mut items = Vec::new();
     match command {
@@ -339,6 +345,7 @@ fn apply_to_tree(
         }
         _ => {}
     }
+
     tree.close(THROWAWAY_SESSION, &mut events);
     // The low byte of a session ID is the client (see `Session::id`).
     woken.extend(

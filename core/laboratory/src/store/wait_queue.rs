@@ -45,6 +45,7 @@ impl Sim<'_> {
         let state = &mut self.recipe_clients[client];
         let session = state.session;
         let phase = state.phase;
+
         match (&call.command, reply) {
             (Command::CloseSession(_) | Command::Unlock(_), reply) => {
                 let answer =
@@ -93,6 +94,7 @@ impl Sim<'_> {
         let session = state.session;
         let lease_expiry = state.lease_expiry;
         let token = state.value;
+
         match (timer, state.phase) {
             (
                 ClientTimer::Renew,
@@ -123,17 +125,17 @@ impl Sim<'_> {
                     Action::Write(int_value(self.last_generated_value)),
                 );
                 self.recipe_clients[client].phase = Phase::Writing;
+
                 let op = self.journal.operations.len() - 1;
                 self.schedule_after(
                     self.store.clients.timeout,
                     client,
                     Event::ClientTimer(ClientTimer::WriteTimeout(op), session),
                 );
-                // The resource is the last participant. A participant's index is its lane in the
-                // run's diagram.
+                // The resource is the last participant.
                 self.send(
                     client,
-                    self.lane_names.len() - 1,
+                    self.participant_names.len() - 1,
                     Packet::ResourceWrite { op, token: token.into() },
                 );
             }
@@ -145,20 +147,25 @@ impl Sim<'_> {
 
     /// Handles a write that reaches the resource which the lock protects. The result goes into the
     /// journal (the run's record), and into the diagram as a mark (a labelled event).
-    pub fn on_resource_write(&mut self, (client, lane): (usize, usize), op: usize, token: u64) {
+    pub fn on_resource_write(
+        &mut self,
+        (client, participant): (usize, usize),
+        op: usize,
+        token: u64,
+    ) {
         let is_accepted = self.resource.write(token);
-        let name = self.lane_names[client].clone();
+        let name = self.participant_names[client].clone();
         let newer = self.journal.newest_writer.filter(|(highest, _)| *highest > token);
         if !is_accepted {
             self.journal.refused_writes += 1;
-            self.record_mark(lane, Severity::Good, || {
+            self.record_mark(participant, Severity::Good, || {
                 text!("refuses token {token} of {name}", "拒绝 {name} 的令牌 {token}")
             });
         } else if let Some((highest, other)) = newer {
-            self.record_mark(lane, Severity::Bad, || {
+            self.record_mark(participant, Severity::Bad, || {
                 text!("takes the old token {token} of {name}", "接受了 {name} 的旧令牌 {token}")
             });
-            let other = &self.lane_names[other];
+            let other = &self.participant_names[other];
             let message = text!(
                 "The resource takes a write of {name} with token {token} after one of {other} with token {highest}.",
                 "资源在接受 {other} 持令牌 {highest} 的写入之后，又接受了 {name} 持令牌 {token} 的写入。",
@@ -166,11 +173,11 @@ impl Sim<'_> {
             self.record_violation(FENCING_PROPERTY, message);
         } else {
             self.journal.newest_writer = Some((token, client));
-            self.record_mark(lane, Severity::Plain, || {
+            self.record_mark(participant, Severity::Plain, || {
                 text!("takes token {token} of {name}", "接受 {name} 的令牌 {token}")
             });
         }
-        self.send(lane, client, Packet::ResourceReply { op, is_accepted });
+        self.send(participant, client, Packet::ResourceReply { op, is_accepted });
     }
 
     /// Handles the resource's reply to a write. `is_accepted` is `None` if the write timed out.
@@ -244,6 +251,7 @@ impl Sim<'_> {
         let lease_expiry = state.lease_expiry;
         self.record_recipe_outcome(client, Outcome::Ok(int_value(token)));
         self.journal.acquisition_count += 1;
+
         self.schedule_after(
             self.recipe().hold,
             client,
@@ -257,11 +265,12 @@ impl Sim<'_> {
                 Event::ClientTimer(ClientTimer::LeaseExpiry, session),
             );
         }
+
         // A lock's holder does not step down, so it is expected to overlap with the next once its
         // lease is over.
         let ends_with_lease = self.steps_down() || kind == RecipeKind::Lock;
         let holders =
-            self.recipe_clients.iter().zip(self.lane_names.iter()).filter(|(state, _)| {
+            self.recipe_clients.iter().zip(self.participant_names.iter()).filter(|(state, _)| {
                 matches!(state.phase, Phase::Holding | Phase::Writing)
                     && (!ends_with_lease || self.now < state.lease_expiry)
             });
@@ -270,6 +279,7 @@ impl Sim<'_> {
         let en = names.join(" and ");
         let zh = names.join("、");
         self.journal.holders_max = self.journal.holders_max.max(count);
+
         let severity = if count > self.permits() { Severity::Bad } else { Severity::Good };
         self.record_mark(client, severity, || match kind {
             RecipeKind::Election => text!("is elected", "当选"),

@@ -2,8 +2,7 @@
 //! their guarantees need.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
-//! Each client and node has a lane, its line in the run's diagram. The journal records the history
-//! of operations.
+//! The journal records the history of operations.
 
 use super::call::ReadTarget;
 use super::journal::JournalDetail;
@@ -42,7 +41,7 @@ pub(super) struct Client {
 impl Sim<'_> {
     pub fn is_done(&self, client: usize) -> bool {
         let Client { open_operation, backlog, .. } = &self.clients[client];
-        self.lanes[client].down_since.is_some()
+        self.participants[client].down_since.is_some()
             || match self.recipe_clients.get(client) {
                 Some(recipe_client) => recipe_client.is_done(),
                 None => {
@@ -83,11 +82,11 @@ impl Sim<'_> {
         }
         self.random_operations_left -= 1;
         let op = self.random_operation(client, &mut self.rng_for(DrawPurpose::Operation, client));
-        self.begin_operation(client, Step::from_op(self.now, &self.lane_names[client], op));
+        self.begin_operation(client, Step::from_op(self.now, &self.participant_names[client], op));
     }
 
     pub fn on_script_step(&mut self, client: usize, step: usize) {
-        if self.lanes[client].down_since.is_none() {
+        if self.participants[client].down_since.is_none() {
             self.clients[client].backlog.push_back(step);
             self.start_queued_script_step(client);
         }
@@ -95,7 +94,7 @@ impl Sim<'_> {
 
     pub fn start_queued_script_step(&mut self, client: usize) {
         let is_free = self.clients[client].open_operation.is_none()
-            && self.lanes[client].paused_since.is_none();
+            && self.participants[client].paused_since.is_none();
         if let Some(step) = self.clients[client].backlog.pop_front_if(|_| is_free) {
             self.begin_operation(client, self.store.script[step].clone());
         }
@@ -124,16 +123,15 @@ impl Sim<'_> {
     pub fn on_data_reply(&mut self, client: usize, op: &Op, reply: &Reply) {
         let state = &mut self.clients[client];
         let Some((index, level)) = state.open_operation else { return };
+
         let mut read_values = Vec::new();
         for (key, item) in op.reads().iter().zip(&reply.items) {
-            let own_write = state
-                .last_writes
-                .get(key)
-                .filter(|_| matches!(level, ConsistencyLevel::Causal | ConsistencyLevel::Session));
+            let reads_own_writes =
+                matches!(level, ConsistencyLevel::Causal | ConsistencyLevel::Session);
             // The `order_key` of a key that was read is the revision of its last write.
-            let value = match own_write.filter(|(_, revision)| *revision >= item.order_key) {
-                Some((value, _)) => *value,
-                None => {
+            let value = match state.last_writes.get(key) {
+                Some(&(value, revision)) if reads_own_writes && revision >= item.order_key => value,
+                _ => {
                     state.read_revision = state.read_revision.max(item.order_key);
                     item.value
                 }
@@ -141,12 +139,16 @@ impl Sim<'_> {
             state.values.insert(key.clone(), value);
             read_values.push(value);
         }
+
         state.seen_revision = state.seen_revision.max(reply.revision);
-        for (key, value) in op.writes().into_iter().filter(|_| reply.succeeded) {
-            state.written_revision = reply.revision;
-            state.last_writes.insert(key.clone(), (value, reply.revision));
-            state.values.insert(key.clone(), value);
+        if reply.succeeded {
+            for (key, value) in op.writes() {
+                state.written_revision = reply.revision;
+                state.last_writes.insert(key.clone(), (value, reply.revision));
+                state.values.insert(key.clone(), value);
+            }
         }
+
         let answer = match op {
             _ if matches!(self.journal.operations[index].action, Action::Transaction(_)) => {
                 self.journal.operations[index].action =
@@ -201,19 +203,21 @@ impl Sim<'_> {
             ConsistencyLevel::Linearizable
         };
         self.clients[client].open_operation = Some((index, level));
+
         if self.store.quorum.is_some() {
             self.begin_quorum_round(client, index, op);
         } else if let Some(target) = self.read_target(client, level) {
             let via = step
                 .via
                 .as_ref()
-                .and_then(|name| self.lane_by_name(name))
+                .and_then(|name| self.participant_by_name(name))
                 .unwrap_or_else(|| self.random_replica(client));
-            step.via = Some(self.lane_names[via].clone());
+            step.via = Some(self.participant_names[via].clone());
             self.call_node(client, Command::Data(op), target, via);
         } else {
             self.call_leader(client, Command::Data(op));
         }
+
         if self.journal.detail == JournalDetail::Diagram {
             self.journal.steps.push(Step { at: self.now, ..step });
         }
@@ -243,7 +247,7 @@ impl Sim<'_> {
     fn random_replica(&self, client: usize) -> usize {
         // The last node of primary-backup is the view service, which has no data.
         let replicas = (self.nodes.len() - usize::from(self.has_view_service())).max(1);
-        self.first_node_lane()
+        self.first_node_index()
             + self.rng_for(DrawPurpose::Replica, client).below(replicas as u64) as usize
     }
 }
@@ -261,12 +265,13 @@ fn as_transaction(op: &Op, result: Option<(&[u32], bool)>) -> Action {
         .iter()
         .enumerate()
         .map(|(index, key)| Access::Read(key.as_str().into(), value(index)));
-    let writes = op.writes().into_iter().filter(|_| result.is_none_or(|(_, succeeded)| succeeded));
-    Action::Transaction(
-        reads
-            .chain(writes.map(|(key, value)| Access::Write(key.as_str().into(), int_value(value))))
-            .collect(),
-    )
+    let mut accesses: Vec<_> = reads.collect();
+    if result.is_none_or(|(_, succeeded)| succeeded) {
+        for (key, value) in op.writes() {
+            accesses.push(Access::Write(key.as_str().into(), int_value(value)));
+        }
+    }
+    Action::Transaction(accesses)
 }
 
 fn key_name(rank: u32) -> String {

@@ -1,5 +1,4 @@
-//! The simulated attacker: what it observes, and how it carries out attacks. A lane is the index of
-//! a client or node.
+//! The simulated attacker: what it observes, and how it carries out attacks.
 //!
 //! The attacker does not know which defences are enabled. It attaches the best credential and
 //! signature that it can derive, and sends within a session whose key it has, or else in the clear.
@@ -66,16 +65,16 @@ impl AttackSimulation<'_> {
     pub fn init_attacker(&mut self) {
         let attacker = &self.threat.attacker;
         for name in &attacker.stolen_tokens {
-            self.learn(self.credential(self.lane_by_name(name)).into_term());
+            self.learn(self.credential(self.participant_by_name(name)).into_term());
         }
         for name in attacker.stolen_keys.iter().chain(&attacker.captured) {
-            self.learn_private_key(self.lane_by_name(name));
+            self.learn_private_key(self.participant_by_name(name));
         }
         for (index, attempt) in attacker.script.iter().enumerate() {
             for repetition in 0..u64::from(attempt.times) {
                 self.schedule_after(
                     attempt.at.0 + repetition * attempt.every.0,
-                    self.attacker_lane(),
+                    self.attacker_index(),
                     Event::Attempt(index),
                 );
             }
@@ -84,8 +83,8 @@ impl AttackSimulation<'_> {
 
     /// Reveals a node's new secret to the attacker if the attacker has captured (taken control of)
     /// that node.
-    pub fn leak_if_captured(&mut self, lane: usize, secret: Term) {
-        if self.is_captured(lane) {
+    pub fn leak_if_captured(&mut self, participant: usize, secret: Term) {
+        if self.is_captured(participant) {
             self.learn(secret);
         }
     }
@@ -93,9 +92,9 @@ impl AttackSimulation<'_> {
     /// Carries out the attack at `index` in the attacker's script.
     pub fn on_attempt(&mut self, index: usize) {
         match &self.threat.attacker.script[index].tries {
-            Attack::Replay(name) => self.replay(self.lane_by_name(name)),
+            Attack::Replay(name) => self.replay(self.participant_by_name(name)),
             Attack::Forge { of: victim, command } => {
-                let client = self.lane_by_name(victim);
+                let client = self.participant_by_name(victim);
                 let serial = FORGED_SERIALS + self.events.next_sequence_number();
                 self.forge(
                     [client, self.leader()],
@@ -106,33 +105,34 @@ impl AttackSimulation<'_> {
                 _ = self
                     .attacker_state
                     .intercepts
-                    .insert(self.lane_by_name(victim), command.clone())
+                    .insert(self.participant_by_name(victim), command.clone())
             }
             Attack::Heartbeat(name) => {
-                self.forge([self.lane_by_name(name), self.leader()], MessageBody::Heartbeat)
+                self.forge([self.participant_by_name(name), self.leader()], MessageBody::Heartbeat)
             }
             Attack::Drop { between, lasting: duration } => {
                 self.attacker_state.cuts.push((between.clone(), self.now + duration.0))
             }
             Attack::VoteTwice(name) => {
-                _ = self.attacker_state.impersonated.insert(self.lane_by_name(name))
+                _ = self.attacker_state.impersonated.insert(self.participant_by_name(name))
             }
             Attack::Erase { of: victim, entry } => {
-                let lane = self.lane_by_name(victim);
+                let participant = self.participant_by_name(victim);
                 let description = text!(
                     "erases entry {entry} of the log of {victim}",
                     "删除 {victim} 日志的第 {entry} 条"
                 );
-                let outcome = if !self.is_captured(lane) {
+                let outcome = if !self.is_captured(participant) {
                     AttackOutcome::NotCapable
-                } else if self.node_mut(lane).audit_log.erase(*entry as usize) {
+                } else if self.node_mut(participant).audit_log.erase(*entry as usize) {
                     AttackOutcome::Succeeded
                 } else {
                     AttackOutcome::MissingInput
                 };
+
                 if outcome == AttackOutcome::Succeeded {
                     // A mark is a labelled event in the run's diagram.
-                    self.record_mark(self.attacker_lane(), Severity::Fault, description.clone());
+                    self.record_mark(self.attacker_index(), Severity::Fault, description.clone());
                 }
                 self.record_step(description, outcome);
             }
@@ -151,6 +151,7 @@ impl AttackSimulation<'_> {
                 self.attacker_state.recorded.insert(packet.from, packet.clone());
             }
         }
+
         let is_cut = self
             .attacker_state
             .cuts
@@ -158,6 +159,7 @@ impl AttackSimulation<'_> {
             .any(|(between, until)| self.now < *until && self.matches_link(between, ends));
         let is_intercepted = self.has_capability(Capability::Drop, ends)
             && (is_cut || self.replacement_for(packet).is_some());
+
         if !is_intercepted
             && !is_handshake
             && self.attacker_state.intercepts.remove(&packet.from).is_some()
@@ -175,6 +177,7 @@ impl AttackSimulation<'_> {
                 outcome,
             );
         }
+
         self.attacker_state.dropped_count += u32::from(is_intercepted);
         is_intercepted
     }
@@ -200,10 +203,11 @@ impl AttackSimulation<'_> {
     pub fn on_attack_refused(&mut self, attack_step: usize, refusal: Refusal) -> bool {
         let AttackStep { outcome, forgery, .. } =
             &mut self.attacker_state.attack_steps[attack_step];
-        let Some((ends, _)) = forgery.clone().filter(|_| refusal == Refusal::NotEncrypted) else {
+        let (Refusal::NotEncrypted, &mut Some((ends, _))) = (refusal, forgery) else {
             *outcome = AttackOutcome::Refused(refusal);
             return true;
         };
+
         let key = Key::Ephemeral(self.events.next_sequence_number());
         self.learn(Term::PrivateKey(key));
         // The ephemeral public key is attached to the `Hello`.
@@ -226,7 +230,11 @@ impl AttackSimulation<'_> {
     fn replacement_for(&self, packet: &Packet) -> Option<([usize; 2], MessageBody)> {
         let from = packet.from;
         let to = packet.to;
-        match self.decrypt(packet).filter(|_| self.has_capability(Capability::Read, [from, to]))? {
+        if !self.has_capability(Capability::Read, [from, to]) {
+            return None;
+        }
+
+        match self.decrypt(packet)? {
             MessageBody::Command(command) => Some((
                 [from, to],
                 MessageBody::Command(Command {
@@ -328,8 +336,9 @@ impl AttackSimulation<'_> {
         let best = credentials.max_by_key(|credential| {
             (knowledge.can_derive(&Term::PrivateKey(credential.key())), credential.expiry)
         });
-        let key =
-            best.as_ref().map_or(Key::Identity { lane: from, generation: 0 }, Credential::key);
+        let key = best
+            .as_ref()
+            .map_or(Key::Identity { participant: from, generation: 0 }, Credential::key);
         let signature = Some(SignedMessage::signature(key, to, &content))
             .filter(|signature| knowledge.can_derive(signature));
         let credential = best.map_or(Term::Nothing, Credential::into_term);
@@ -348,7 +357,7 @@ impl AttackSimulation<'_> {
             .sent_terms
             .push((self.attacker_state.seen_terms.len(), packet.term.clone()));
         let label = format!("{} ({})", packet.label, self.participant_name(packet.from));
-        self.transmit([self.attacker_lane(), packet.to], Packet { label, ..packet });
+        self.transmit([self.attacker_index(), packet.to], Packet { label, ..packet });
     }
 
     fn record_step(&mut self, description: Text, outcome: AttackOutcome) -> usize {
@@ -356,10 +365,10 @@ impl AttackSimulation<'_> {
         self.attacker_state.attack_steps.len() - 1
     }
 
-    fn learn_private_key(&mut self, lane: usize) {
-        let credential = self.credential(lane);
+    fn learn_private_key(&mut self, participant: usize) {
+        let credential = self.credential(participant);
         self.learn(Term::PrivateKey(credential.key()));
-        if lane >= self.threat.clients.len() {
+        if participant >= self.threat.clients.len() {
             self.learn(credential.into_term());
         }
     }
@@ -372,7 +381,7 @@ impl AttackSimulation<'_> {
                 Term::Nonce(Nonce::Token { client, .. }) => {
                     let client = self.participant_name(client);
                     self.record_mark(
-                        self.attacker_lane(),
+                        self.attacker_index(),
                         Severity::Fault,
                         text!("has the token of {client}", "得到 {client} 的令牌"),
                     );
@@ -386,7 +395,7 @@ impl AttackSimulation<'_> {
         let attacker = &self.threat.attacker;
         // A neighbour shares a network with the attacker.
         let is_neighbour =
-            |lane: usize| attacker.neighbour_of.contains(&self.recording.lanes[lane]);
+            |participant: usize| attacker.neighbour_of.contains(&self.recording.lanes[participant]);
         attacker
             .links
             .iter()
@@ -397,14 +406,14 @@ impl AttackSimulation<'_> {
     }
 
     fn matches_link(&self, [first, second]: &[String; 2], [from, to]: [usize; 2]) -> bool {
-        let matches_name = |name: &String, lane: usize| {
-            name == WILDCARD_NAME || *name == self.recording.lanes[lane]
+        let matches_name = |name: &String, participant: usize| {
+            name == WILDCARD_NAME || *name == self.recording.lanes[participant]
         };
         matches_name(first, from) && matches_name(second, to)
             || matches_name(first, to) && matches_name(second, from)
     }
 
-    fn is_captured(&self, lane: usize) -> bool {
-        self.threat.attacker.captured.contains(&self.recording.lanes[lane])
+    fn is_captured(&self, participant: usize) -> bool {
+        self.threat.attacker.captured.contains(&self.recording.lanes[participant])
     }
 }

@@ -37,7 +37,9 @@ impl AuditLog {
         let mut previous = Term::Nothing;
         for (entry, hash) in &mut self.stored {
             previous = chain_hash(previous, entry);
-            hash.iter_mut().for_each(|hash| *hash = previous.clone());
+            if let Some(hash) = hash {
+                *hash = previous.clone();
+            }
         }
         true
     }
@@ -46,8 +48,8 @@ impl AuditLog {
     /// the auditor's.
     pub fn verify(&self) -> bool {
         let last = self.stored.iter().try_fold(Term::Nothing, |previous, (entry, hash)| {
-            Some(chain_hash(previous, entry))
-                .filter(|computed| hash.as_ref().is_none_or(|hash| hash == computed))
+            let computed = chain_hash(previous, entry);
+            hash.as_ref().is_none_or(|hash| *hash == computed).then_some(computed)
         });
         last.is_some_and(|last| self.head.as_ref().is_none_or(|head| *head == last))
     }

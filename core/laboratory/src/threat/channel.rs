@@ -1,5 +1,5 @@
 //! Channels between honest endpoints: handshakes, encrypted records and sender authentication.
-//! Messages and keys are symbolic `Term`s. A lane is the index of a client or node.
+//! Messages and keys are symbolic `Term`s.
 //!
 //! A handshake takes one round trip, as in TLS 1.3 (RFC 8446). `Hello` carries an ephemeral public
 //! key, and `Welcome` the session's key encrypted for it, so a long-term key opens no recorded
@@ -76,6 +76,7 @@ impl AttackSimulation<'_> {
             .entry(to)
             .or_insert(PendingHandshake { key, hello_sent: None, held: Vec::new() });
         handshake.held.push((now, body, origin));
+
         if handshake.hello_sent.is_none_or(|sent| now >= sent + HELLO_RETRY) {
             handshake.hello_sent = Some(now);
             let key = handshake.key;
@@ -127,8 +128,8 @@ impl AttackSimulation<'_> {
 
     /// Returns a client's current token or a node's current certificate. Both are renewed after two
     /// thirds of their lifetime, but a certificate only if rotation is enabled.
-    pub fn credential(&self, lane: usize) -> Credential {
-        let is_client = lane < self.threat.clients.len();
+    pub fn credential(&self, participant: usize) -> Credential {
+        let is_client = participant < self.threat.clients.len();
         let lifetime = if is_client {
             self.threat.token_lifetime.0
         } else {
@@ -141,11 +142,11 @@ impl AttackSimulation<'_> {
             0
         };
         let subject = if is_client {
-            Term::Nonce(Nonce::Token { client: lane, generation })
+            Term::Nonce(Nonce::Token { client: participant, generation })
         } else {
-            Term::PublicKey(Key::Identity { lane, generation })
+            Term::PublicKey(Key::Identity { participant, generation })
         };
-        Credential { lane, subject, expiry: generation * period + lifetime }
+        Credential { participant, subject, expiry: generation * period + lifetime }
     }
 
     pub fn on_packet(&mut self, packet: &Packet) {
@@ -154,19 +155,20 @@ impl AttackSimulation<'_> {
         }
     }
 
-    /// Records that `lane` refused a message, and marks notable refusals in the run's diagram.
-    pub fn refuse(&mut self, lane: usize, origin: Origin, refusal: Refusal) {
+    /// Records that `participant` refused a message, and marks notable refusals in the run's
+    /// diagram.
+    pub fn refuse(&mut self, participant: usize, origin: Origin, refusal: Refusal) {
         let should_report = match origin {
             Origin::AttackStep(attack_step) => self.on_attack_refused(attack_step, refusal),
             _ => {
-                self.refusals.insert((lane, refusal))
+                self.refusals.insert((participant, refusal))
                     || matches!(refusal, Refusal::InsufficientRole | Refusal::QuotaExceeded)
             }
         };
         if should_report {
             let Text { en, zh } = refusal.text();
             self.record_mark(
-                lane,
+                participant,
                 Severity::Fault,
                 Text { en: format!("refuses: {en}"), zh: format!("拒绝：{zh}") },
             );
@@ -232,6 +234,7 @@ impl AttackSimulation<'_> {
                 Err(Refusal::NoSignature)
             }
         };
+
         if from >= self.threat.clients.len() && self.threat.has_defence(Defence::Certificates) {
             require_signature(
                 require_credential(Refusal::NoCertificate, Refusal::CertificateExpired)?.key(),
@@ -241,7 +244,7 @@ impl AttackSimulation<'_> {
             require_credential(Refusal::NoToken, Refusal::TokenExpired)?;
         }
         if matches!(body, MessageBody::Command(_)) && self.threat.has_defence(Defence::Signatures) {
-            require_signature(Key::Identity { lane: from, generation: 0 })?;
+            require_signature(Key::Identity { participant: from, generation: 0 })?;
         }
         Ok(())
     }
@@ -250,48 +253,52 @@ impl AttackSimulation<'_> {
     /// the attacker.
     fn on_hello(
         &mut self,
-        &Packet { from: peer, to: lane, origin, .. }: &Packet,
+        &Packet { from: peer, to: participant, origin, .. }: &Packet,
         public_key: &Term,
     ) {
         let key = Term::Nonce(Nonce::Session {
-            ends: [peer, lane],
+            ends: [peer, participant],
             number: self.events.next_sequence_number(),
         });
-        self.leak_if_captured(lane, key.clone());
+        self.leak_if_captured(participant, key.clone());
         let term = self.wrap_in_envelope(
-            lane,
+            participant,
             peer,
             MessageBody::Welcome
                 .into_content_with_attachments([Term::encrypted(public_key.clone(), key.clone())]),
         );
-        self.endpoints[lane].sessions.push(Session {
+        self.endpoints[participant].sessions.push(Session {
             peer,
             key,
             is_confirmed: false,
             received_record_numbers: BTreeSet::new(),
         });
         let reply_to =
-            if matches!(origin, Origin::AttackStep(_)) { self.attacker_lane() } else { peer };
+            if matches!(origin, Origin::AttackStep(_)) { self.attacker_index() } else { peer };
         self.transmit(
-            [lane, reply_to],
-            Packet { from: lane, to: peer, term, label: MessageBody::Welcome.label(), origin },
+            [participant, reply_to],
+            Packet {
+                from: participant,
+                to: peer,
+                term,
+                label: MessageBody::Welcome.label(),
+                origin,
+            },
         );
     }
 
     fn on_welcome(
         &mut self,
-        &Packet { from: peer, to: lane, .. }: &Packet,
+        &Packet { from: peer, to: participant, .. }: &Packet,
         public_key: &Term,
         key: &Term,
     ) {
-        let endpoint = &mut self.endpoints[lane];
-        let Some(handshake) = endpoint
-            .pending_handshakes
-            .get_mut(&peer)
-            .filter(|handshake| Term::PublicKey(handshake.key) == *public_key)
-        else {
+        let endpoint = &mut self.endpoints[participant];
+        let Some(handshake) = endpoint.pending_handshakes.get_mut(&peer) else { return };
+        if Term::PublicKey(handshake.key) != *public_key {
             return;
-        };
+        }
+
         let held = std::mem::take(&mut handshake.held);
         endpoint.pending_handshakes.remove(&peer);
         endpoint.sessions.push(Session {
@@ -300,12 +307,13 @@ impl AttackSimulation<'_> {
             is_confirmed: true,
             received_record_numbers: BTreeSet::new(),
         });
+
         self.handshake_cost.handshakes += 1;
         for (since, body, origin) in held {
             self.handshake_cost.held_messages += 1;
             self.handshake_cost.longest_wait =
                 self.handshake_cost.longest_wait.max(self.now - since);
-            self.send(lane, peer, body, origin);
+            self.send(participant, peer, body, origin);
         }
     }
 }

@@ -1,5 +1,4 @@
-//! Validation of an attack scenario, and the bounds that keep a run short. A lane is the index of a
-//! client or node.
+//! Validation of an attack scenario, and the bounds that keep a run short.
 
 use super::script::WILDCARD_NAME;
 use super::{Action, Attack, ThreatScenario};
@@ -41,25 +40,27 @@ impl ThreatScenario {
         // `patience` is the time within which a submitted task must start.
         check_range("patience", self.patience, DURATION_RANGE)?;
         self.check_clients()?;
+
         check_range("script", self.script.len(), 0..=STEPS_MAX)?;
         for (index, step) in self.script.iter().enumerate() {
             check_range(&format!("script.{index}.at"), step.at, Duration::ZERO..=self.until)?;
             let action = &step.does;
             let allowed_actors = match action {
-                Action::Crash => self.node_lanes(),
+                Action::Crash => self.node_indices(),
                 Action::Campaign => self.control_node_indices(),
-                _ => self.client_lanes(),
+                _ => self.client_indices(),
             };
             self.check_name(&format!("script.{index}.who"), &step.who, allowed_actors)?;
             self.check_action(&format!("script.{index}.does"), action)?;
         }
+
         self.check_attacker()
     }
 
     fn check_clients(&self) -> CheckResult {
         check_range("clients", self.clients.len(), 0..=4)?;
         let names = self.participant_names();
-        for (index, name) in names[self.client_lanes()].iter().enumerate() {
+        for (index, name) in names[self.client_indices()].iter().enumerate() {
             let path = format!("clients.{index}.name");
             let is_word = (1..=NAME_CHARS_MAX).contains(&name.chars().count())
                 && name.chars().all(char::is_alphanumeric);
@@ -83,18 +84,20 @@ impl ThreatScenario {
             let capabilities = &link.can;
             check_range(&format!("attacker.links.{index}.can"), capabilities.len(), 1..=4)?;
         }
-        for (key, names, lanes) in [
+
+        for (key, names, participants) in [
             // The participants that share a network with the attacker.
-            ("neighbour_of", &attacker.neighbour_of, self.lanes()),
-            ("stolen_tokens", &attacker.stolen_tokens, self.client_lanes()),
-            ("stolen_keys", &attacker.stolen_keys, self.lanes()),
-            ("captured", &attacker.captured, self.node_lanes()),
+            ("neighbour_of", &attacker.neighbour_of, self.participants()),
+            ("stolen_tokens", &attacker.stolen_tokens, self.client_indices()),
+            ("stolen_keys", &attacker.stolen_keys, self.participants()),
+            ("captured", &attacker.captured, self.node_indices()),
         ] {
             check_range(&format!("attacker.{key}"), names.len(), 0..=LIST_MAX)?;
             for (index, name) in names.iter().enumerate() {
-                self.check_name(&format!("attacker.{key}.{index}"), name, lanes.clone())?;
+                self.check_name(&format!("attacker.{key}.{index}"), name, participants.clone())?;
             }
         }
+
         let mut attempts = 0;
         for (index, attempt) in attacker.script.iter().enumerate() {
             let path = format!("attacker.script.{index}");
@@ -115,7 +118,9 @@ impl ThreatScenario {
 
     fn check_attack(&self, path: &str, attack: &Attack) -> CheckResult {
         match attack {
-            Attack::Replay(name) => self.check_name(&format!("{path}.replay"), name, self.lanes()),
+            Attack::Replay(name) => {
+                self.check_name(&format!("{path}.replay"), name, self.participants())
+            }
             Attack::Forge { of: victim, command } => {
                 self.check_forgery(&format!("{path}.forge"), victim, command)
             }
@@ -141,7 +146,7 @@ impl ThreatScenario {
     }
 
     fn check_forgery(&self, path: &str, client: &str, command: &Action) -> CheckResult {
-        self.check_name(&format!("{path}.of"), client, self.client_lanes())?;
+        self.check_name(&format!("{path}.of"), client, self.client_indices())?;
         let path = format!("{path}.command");
         require(&path, command.is_command(), "expected submit, cancel, drain or policy")?;
         let has_secret = matches!(command, Action::Submit { secret: true, .. });
@@ -164,12 +169,12 @@ impl ThreatScenario {
     fn check_link_ends(&self, path: &str, ends: &[String; 2]) -> CheckResult {
         let mut named = ends.iter().enumerate().filter(|(_, name)| *name != WILDCARD_NAME);
         named.try_for_each(|(end, name)| {
-            self.check_name(&format!("{path}.{end}"), name, self.lanes())
+            self.check_name(&format!("{path}.{end}"), name, self.participants())
         })
     }
 
-    fn check_name(&self, path: &str, name: &str, lanes: Range<usize>) -> CheckResult {
-        let names = &self.participant_names()[lanes];
+    fn check_name(&self, path: &str, name: &str, participants: Range<usize>) -> CheckResult {
+        let names = &self.participant_names()[participants];
         let expected = match names {
             [] => "a name from `clients`".to_owned(),
             _ => format!("one of {}", names.join(", ")),
@@ -181,11 +186,11 @@ impl ThreatScenario {
         )
     }
 
-    fn lanes(&self) -> Range<usize> {
+    fn participants(&self) -> Range<usize> {
         0..self.worker_indices().end
     }
 
-    fn node_lanes(&self) -> Range<usize> {
+    fn node_indices(&self) -> Range<usize> {
         self.clients.len()..self.worker_indices().end
     }
 }

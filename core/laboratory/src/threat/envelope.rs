@@ -47,7 +47,7 @@ pub(super) struct SignedMessage {
 /// it is a nonce.
 pub(super) struct Credential {
     /// The index of the client or node that owns the credential.
-    pub lane: usize,
+    pub participant: usize,
     pub subject: Term,
     pub expiry: u64,
 }
@@ -156,17 +156,18 @@ impl Credential {
     pub fn into_term(self) -> Term {
         Term::signed(
             Key::Authority,
-            Term::list([Term::Name(self.lane), self.subject, Term::Number(self.expiry)]),
+            Term::list([Term::Name(self.participant), self.subject, Term::Number(self.expiry)]),
         )
     }
 
-    /// Parses a credential. Returns `None` unless the authority has signed it for the owner `lane`.
-    pub fn from_term(term: &Term, lane: usize) -> Option<Self> {
+    /// Parses a credential. Returns `None` unless the authority has signed it for the owner
+    /// `participant`.
+    pub fn from_term(term: &Term, participant: usize) -> Option<Self> {
         let Term::Signed(Key::Authority, content) = term else { return None };
         let [&Term::Name(named), subject, &Term::Number(expiry)] = content.items()[..] else {
             return None;
         };
-        (named == lane).then(|| Self { lane, subject: subject.clone(), expiry })
+        (named == participant).then(|| Self { participant, subject: subject.clone(), expiry })
     }
 
     /// Returns the owner's signing key. Control nodes know the clients' keys in advance.
@@ -174,7 +175,7 @@ impl Credential {
         if let Term::PublicKey(key) = self.subject {
             key
         } else {
-            Key::Identity { lane: self.lane, generation: 0 }
+            Key::Identity { participant: self.participant, generation: 0 }
         }
     }
 }

@@ -1,6 +1,5 @@
 //! The checker of security and safety properties, which observes the whole run without taking part.
-//! A lane is the index of a client or node, and a mark is a label on that participant's timeline in
-//! the run's diagram.
+//! A mark is a label on a participant's timeline in the run's diagram.
 
 use super::control::RaftMessage;
 use super::envelope::{Command, Refusal};
@@ -33,7 +32,7 @@ pub(super) struct Checker {
     pub settled_commands: Vec<Command>,
     /// The highest log index that any replica has applied.
     pub applied: Index,
-    /// The lane of each term's leader.
+    /// The participant index of each term's leader.
     leaders: BTreeMap<Term, usize>,
     /// The control nodes whose logs failed the audit.
     pub failed_audits: Vec<usize>,
@@ -74,25 +73,26 @@ impl Guarantee {
 impl AttackSimulation<'_> {
     /// Checks election safety for a new leader. A second leader in one term ends the run, since
     /// Raft's assumptions no longer hold.
-    pub fn on_elected(&mut self, lane: usize) {
-        let term = self.nodes[&lane].raft.term();
-        let Some(other) = self.checker.leaders.insert(term, lane).filter(|other| *other != lane)
+    pub fn on_elected(&mut self, participant: usize) {
+        let term = self.nodes[&participant].raft.term();
+        let Some(other) =
+            self.checker.leaders.insert(term, participant).filter(|other| *other != participant)
         else {
             return self.record_mark(
-                lane,
+                participant,
                 Severity::Good,
                 text!("leads in term {term}", "成为任期 {term} 的领导者"),
             );
         };
-        let first = self.participant_name(other.min(lane));
-        let second = self.participant_name(other.max(lane));
+        let first = self.participant_name(other.min(participant));
+        let second = self.participant_name(other.max(participant));
         let sentence = text!(
             "{first} and {second} both lead in term {term}.",
             "{first} 和 {second} 都是任期 {term} 的领导者。"
         );
         self.record_violation(
             Guarantee::ElectionSafety,
-            lane,
+            participant,
             text!("also leads in term {term}", "也成为任期 {term} 的领导者"),
             sentence,
         );
@@ -101,13 +101,13 @@ impl AttackSimulation<'_> {
 
     /// Returns false, and ends the run, if `message` shows that a leader of the node's term or a
     /// later one lacks an entry that the node knows to be committed.
-    pub fn check_leader_completeness(&mut self, lane: usize, message: &RaftMessage) -> bool {
+    pub fn check_leader_completeness(&mut self, participant: usize, message: &RaftMessage) -> bool {
         let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } =
             message
         else {
             return true;
         };
-        let raft = &self.nodes[&lane].raft;
+        let raft = &self.nodes[&participant].raft;
         let terms = [*prev_log_term].into_iter().chain(entries.iter().map(|entry| entry.term));
         let mut sent = terms.enumerate().map(|(offset, term)| (prev_log_index.plus(offset), term));
         let differs = |index, term| {
@@ -123,7 +123,7 @@ impl AttackSimulation<'_> {
         );
         self.record_violation(
             Guarantee::LeaderCompleteness,
-            lane,
+            participant,
             text!("would lose a committed entry", "已提交的条目将被覆盖"),
             sentence,
         );
@@ -131,7 +131,7 @@ impl AttackSimulation<'_> {
         false
     }
 
-    pub fn on_executed(&mut self, lane: usize, command: &Command) {
+    pub fn on_executed(&mut self, participant: usize, command: &Command) {
         let client = self.participant_name(command.client);
         let label = command.action.label();
         if !self.checker.issued_commands.contains(command) {
@@ -141,7 +141,7 @@ impl AttackSimulation<'_> {
             );
             self.record_violation(
                 Guarantee::Authenticity,
-                lane,
+                participant,
                 text!("obeys a forged command", "执行了伪造的命令"),
                 sentence,
             );
@@ -152,7 +152,7 @@ impl AttackSimulation<'_> {
             );
             self.record_violation(
                 Guarantee::Authenticity,
-                lane,
+                participant,
                 text!("obeys a second time", "再次执行同一命令"),
                 sentence,
             );
@@ -168,7 +168,7 @@ impl AttackSimulation<'_> {
         );
         self.record_violation(
             Guarantee::Confidentiality,
-            self.attacker_lane(),
+            self.attacker_index(),
             text!("reads a secret input", "读到机密输入"),
             sentence,
         );
@@ -178,6 +178,7 @@ impl AttackSimulation<'_> {
         if self.checker.settled_commands.contains(command) {
             return;
         }
+
         let client = self.participant_name(command.client);
         // `threat` is the configuration of the attack experiment.
         let start_timeout = self.threat.patience;
@@ -200,6 +201,7 @@ impl AttackSimulation<'_> {
             "A task of {client} does not start within {start_timeout}{en}.",
             "{client} 的任务在 {start_timeout} 内没有开始{zh}。"
         );
+
         self.record_violation(
             Guarantee::Availability,
             command.client,
@@ -210,11 +212,11 @@ impl AttackSimulation<'_> {
 
     /// Checks a heartbeat that a leader has accepted. A full timeout after the worker's crash, no
     /// genuine heartbeat can still be in flight.
-    pub fn on_heartbeat(&mut self, lane: usize, worker: usize) {
+    pub fn on_heartbeat(&mut self, participant: usize, worker: usize) {
         let is_long_dead =
             self.crash_times.get(&worker).is_some_and(|crash| self.now > crash + SUSPICION_TIMEOUT);
         if is_long_dead && !self.checker.violations.contains_key(&Guarantee::FailureDetection) {
-            let leader = self.participant_name(lane);
+            let leader = self.participant_name(participant);
             let worker = self.participant_name(worker);
             let sentence = text!(
                 "{worker} is dead, and {leader} believes it is alive.",
@@ -222,7 +224,7 @@ impl AttackSimulation<'_> {
             );
             self.record_violation(
                 Guarantee::FailureDetection,
-                lane,
+                participant,
                 text!("trusts the dead {worker}", "仍信任已宕机的 {worker}"),
                 sentence,
             );
@@ -230,13 +232,13 @@ impl AttackSimulation<'_> {
     }
 
     pub fn verify_audit_logs(&mut self) {
-        for lane in self.threat.control_node_indices() {
-            let log = &self.nodes[&lane].audit_log;
-            let node = self.participant_name(lane);
+        for participant in self.threat.control_node_indices() {
+            let log = &self.nodes[&participant].audit_log;
+            let node = self.participant_name(participant);
             if !log.verify() {
-                self.checker.failed_audits.push(lane);
+                self.checker.failed_audits.push(participant);
                 self.record_mark(
-                    lane,
+                    participant,
                     Severity::Good,
                     text!("the audit finds the edit", "审计发现日志被改动"),
                 );
@@ -247,7 +249,7 @@ impl AttackSimulation<'_> {
                 );
                 self.record_violation(
                     Guarantee::TamperEvidence,
-                    lane,
+                    participant,
                     text!("passes the audit", "通过了审计"),
                     sentence,
                 );
@@ -255,8 +257,14 @@ impl AttackSimulation<'_> {
         }
     }
 
-    fn record_violation(&mut self, guarantee: Guarantee, lane: usize, mark: Text, text: Text) {
-        self.record_mark(lane, Severity::Bad, mark);
+    fn record_violation(
+        &mut self,
+        guarantee: Guarantee,
+        participant: usize,
+        mark: Text,
+        text: Text,
+    ) {
+        self.record_mark(participant, Severity::Bad, mark);
         self.checker.violations.entry(guarantee).or_insert(ViolatedProperty {
             promise: guarantee.key(),
             at: self.now as i64,

@@ -18,6 +18,7 @@ pub(super) fn compare_defences(threat: &ThreatScenario, seed: u64) -> Recording 
     // The most severe violation is reported as the recording's `broken` property, so only the
     // others are listed.
     facts.extend(sim.checker.violations.values().skip(1).map(|violation| violation.text.clone()));
+
     let mut cost = sim.handshake_cost;
     let mut without_effect = Vec::new();
     for defence in Defence::ALL {
@@ -38,6 +39,7 @@ pub(super) fn compare_defences(threat: &ThreatScenario, seed: u64) -> Recording 
             "单独切换下列开关不会改变结果：{zh}。"
         ));
     }
+
     facts.push(encryption_cost(cost, threat));
     if sim.is_cut_short {
         let end = Duration(sim.end);
@@ -61,19 +63,18 @@ impl AttackSimulation<'_> {
         text!("The attacker knows: {en}.", "攻击者掌握了：{zh}。")
     }
 
-    /// Names the secret that the symbolic cryptographic `term` stands for, if any. A `lane` is the
-    /// index of a participant.
+    /// Names the secret that the symbolic cryptographic `term` stands for, if any.
     fn secret_label(&self, term: &Term) -> Option<Text> {
         let (Text { en, zh }, owner) = match *term {
-            Term::PrivateKey(Key::Identity { lane, .. }) => {
-                (text!("the private key", "私钥"), lane)
+            Term::PrivateKey(Key::Identity { participant, .. }) => {
+                (text!("the private key", "私钥"), participant)
             }
             Term::Nonce(Nonce::Token { client, .. }) => (text!("the token", "令牌"), client),
             Term::Nonce(Nonce::Input { client, .. }) => {
                 (text!("a secret input", "机密输入"), client)
             }
             Term::Nonce(Nonce::Session { ends, .. }) => {
-                let [first, second] = ends.map(|lane| self.participant_name(lane));
+                let [first, second] = ends.map(|participant| self.participant_name(participant));
                 return Some(text!(
                     "a session key for {first} and {second}",
                     "{first} 与 {second} 的会话密钥"
@@ -88,34 +89,32 @@ impl AttackSimulation<'_> {
     fn attack_summary_lines(&self) -> Vec<Text> {
         let read = self.attacker_state.read_count;
         let dropped = self.attacker_state.dropped_count;
-        let traffic = text!(
-            "Of the cluster's messages it reads {read} and drops {dropped}.",
-            "集群的消息中，它读取了 {read} 条，拦下了 {dropped} 条。"
-        );
+        let mut lines = Vec::new();
+        if !is_default(&self.threat.attacker) {
+            lines.push(text!(
+                "Of the cluster's messages it reads {read} and drops {dropped}.",
+                "集群的消息中，它读取了 {read} 条，拦下了 {dropped} 条。"
+            ));
+        }
+
         let actions = self.attacker_state.attack_steps.iter().map(|attack_step| {
             join_texts(
                 [attack_step.description.clone(), outcome_text(attack_step.outcome)],
                 [": ", "："],
             )
         });
-        let actions = collapse_duplicates(actions)
-            .into_iter()
-            .map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
-        let audits =
-            self.checker.failed_audits.iter().map(|lane| self.participant_name(*lane)).map(
-                |node| {
-                    text!(
-                        "The log of {node} does not lead to the auditor's hash.",
-                        "{node} 的日志与审计方保存的哈希值不符。"
-                    )
-                },
-            );
-        (!is_default(&self.threat.attacker))
-            .then_some(traffic)
-            .into_iter()
-            .chain(actions)
-            .chain(audits)
-            .collect()
+        for Text { en, zh } in collapse_duplicates(actions) {
+            lines.push(text!("It {en}.", "它{zh}。"));
+        }
+
+        for participant in &self.checker.failed_audits {
+            let node = self.participant_name(*participant);
+            lines.push(text!(
+                "The log of {node} does not lead to the auditor's hash.",
+                "{node} 的日志与审计方保存的哈希值不符。"
+            ));
+        }
+        lines
     }
 
     /// Describes the properties that hold in only one of the two runs, or returns `None` if the

@@ -44,6 +44,7 @@ impl Scheduler {
         {
             return Err(Refusal::ReplayedSerial);
         }
+
         let needed = match command.action {
             Action::Submit { .. } => Role::User,
             Action::Cancel(task)
@@ -57,6 +58,7 @@ impl Scheduler {
         if threat.has_defence(Defence::Roles) && threat.clients[command.client].role < needed {
             return Err(Refusal::InsufficientRole);
         }
+
         let unfinished = self
             .tasks
             .iter()

@@ -1,5 +1,4 @@
-//! The event loop, network, clients and workers of an attack scenario. A lane is the index of a
-//! client, a node or the attacker.
+//! The event loop, network, clients and workers of an attack scenario.
 
 use super::attacker::AttackerState;
 use super::channel::{Endpoint, HandshakeCost};
@@ -32,7 +31,7 @@ pub(super) struct AttackSimulation<'a> {
     pub events: EventQueue<Event, raft::Timer>,
     /// The crash time of each node that is down.
     pub crash_times: BTreeMap<usize, u64>,
-    /// The session state of each client and node, by lane.
+    /// The session state of each client and node, by participant.
     pub endpoints: Vec<Endpoint>,
     pub nodes: BTreeMap<usize, Node>,
     /// The task of each busy worker, with the index of its span in the recording.
@@ -89,9 +88,9 @@ pub(super) enum Origin {
 impl<'a> AttackSimulation<'a> {
     /// Runs a checked scenario to its end.
     pub fn run(threat: &'a ThreatScenario, seed: u64) -> Self {
-        let mut lanes = threat.participant_names();
-        let endpoints = lanes.iter().map(|_| Endpoint::default()).collect();
-        lanes.push("attacker".to_owned());
+        let mut participants = threat.participant_names();
+        let endpoints = participants.iter().map(|_| Endpoint::default()).collect();
+        participants.push("attacker".to_owned());
         let mut sim = Self {
             threat,
             seed,
@@ -107,12 +106,17 @@ impl<'a> AttackSimulation<'a> {
             checker: Checker::default(),
             handshake_cost: HandshakeCost::default(),
             refusals: BTreeSet::new(),
-            recording: Recording { scale: TimeScale::Microseconds, lanes, ..Recording::default() },
+            recording: Recording {
+                scale: TimeScale::Microseconds,
+                lanes: participants,
+                ..Recording::default()
+            },
         };
         sim.begin();
+
         let mut count = 0;
-        while let Some((Time(at), lane, event)) =
-            sim.events.pop().filter(|(at, ..)| at.0 <= sim.end)
+        while let Some((Time(at), participant, event)) = sim.events.pop()
+            && at <= sim.end
         {
             sim.now = at;
             count += 1;
@@ -121,12 +125,15 @@ impl<'a> AttackSimulation<'a> {
                 sim.is_cut_short = true;
                 break;
             }
-            if !sim.crash_times.contains_key(&lane) {
-                sim.on_event(lane, event);
+            if !sim.crash_times.contains_key(&participant) {
+                sim.on_event(participant, event);
             }
         }
+
         sim.now = sim.end;
-        sim.running.clone().into_keys().for_each(|worker| sim.stop_task(worker));
+        for worker in sim.running.clone().into_keys() {
+            sim.stop_task(worker);
+        }
         sim.verify_audit_logs();
         sim
     }
@@ -136,55 +143,59 @@ impl<'a> AttackSimulation<'a> {
         self.init_attacker();
         self.start_replicas();
         for (index, step) in threat.script.iter().enumerate() {
-            self.schedule_after(step.at.0, self.lane_by_name(&step.who), Event::Step(index));
+            self.schedule_after(step.at.0, self.participant_by_name(&step.who), Event::Step(index));
         }
-        for lane in threat.control_node_indices().chain(threat.worker_indices()) {
-            self.schedule_after(HEARTBEAT_INTERVAL, lane, Event::Tick);
+        for participant in threat.control_node_indices().chain(threat.worker_indices()) {
+            self.schedule_after(HEARTBEAT_INTERVAL, participant, Event::Tick);
         }
     }
 
-    fn on_event(&mut self, lane: usize, event: Event) {
+    fn on_event(&mut self, participant: usize, event: Event) {
         match event {
-            Event::Step(index) => self.on_step(lane, self.threat.script[index].does.clone()),
+            Event::Step(index) => self.on_step(participant, self.threat.script[index].does.clone()),
             Event::Attempt(index) => self.on_attempt(index),
             Event::Arrive(packet, message_index) => {
                 if let Some(index) = message_index {
                     self.recording.messages[index].arrived = Some(self.now as i64);
                 }
-                if lane == self.attacker_lane() {
+                if participant == self.attacker_index() {
                     self.on_intercepted(&packet)
                 } else {
                     self.on_packet(&packet)
                 }
             }
             Event::Tick => {
-                self.schedule_after(HEARTBEAT_INTERVAL, lane, Event::Tick);
-                if self.nodes.contains_key(&lane) {
-                    self.detect_failures(lane)
+                self.schedule_after(HEARTBEAT_INTERVAL, participant, Event::Tick);
+                if self.nodes.contains_key(&participant) {
+                    self.detect_failures(participant)
                 } else {
-                    self.send(lane, self.leader(), MessageBody::Heartbeat, Origin::Background)
+                    self.send(
+                        participant,
+                        self.leader(),
+                        MessageBody::Heartbeat,
+                        Origin::Background,
+                    )
                 }
             }
-            Event::Timer(timer) => {
-                self.call_handler(lane, Origin::Honest, |raft, out| raft.on_timer(timer, out))
-            }
-            Event::Finish(task) if self.is_running(lane, task) => {
-                self.stop_task(lane);
-                self.send(lane, self.leader(), MessageBody::Done(task), Origin::Honest);
+            Event::Timer(timer) => self
+                .call_handler(participant, Origin::Honest, |raft, out| raft.on_timer(timer, out)),
+            Event::Finish(task) if self.is_running(participant, task) => {
+                self.stop_task(participant);
+                self.send(participant, self.leader(), MessageBody::Done(task), Origin::Honest);
             }
             Event::Finish(_) => {}
             Event::StartDeadline(command) => self.on_start_deadline(&command),
         }
     }
 
-    fn on_step(&mut self, lane: usize, action: Action) {
+    fn on_step(&mut self, participant: usize, action: Action) {
         match action {
             Action::Crash => {
-                self.crash_times.insert(lane, self.now);
-                self.stop_task(lane);
-                self.record_mark(lane, Severity::Fault, text!("crashes", "宕机"));
+                self.crash_times.insert(participant, self.now);
+                self.stop_task(participant);
+                self.record_mark(participant, Severity::Fault, text!("crashes", "宕机"));
             }
-            Action::Campaign => self.call_handler(lane, Origin::Honest, |raft, out| {
+            Action::Campaign => self.call_handler(participant, Origin::Honest, |raft, out| {
                 raft.on_request(Request::Campaign, out)
             }),
             action => {
@@ -192,19 +203,25 @@ impl<'a> AttackSimulation<'a> {
                     .checker
                     .issued_commands
                     .iter()
-                    .filter(|command| command.client == lane)
+                    .filter(|command| command.client == participant)
                     .count();
-                let command = Command { client: lane, serial: earlier as u64 + 1, action };
+                let command = Command { client: participant, serial: earlier as u64 + 1, action };
                 self.checker.issued_commands.push(command.clone());
+
                 if matches!(command.action, Action::Submit { .. }) {
                     // The task must start within `patience`.
                     self.schedule_after(
                         self.threat.patience.0,
-                        lane,
+                        participant,
                         Event::StartDeadline(command.clone()),
                     );
                 }
-                self.send(lane, self.leader(), MessageBody::Command(command), Origin::Honest);
+                self.send(
+                    participant,
+                    self.leader(),
+                    MessageBody::Command(command),
+                    Origin::Honest,
+                );
             }
         }
     }
@@ -250,8 +267,8 @@ impl<'a> AttackSimulation<'a> {
         }
     }
 
-    /// Sends a packet between two lanes. The attacker may read or intercept packets between honest
-    /// participants.
+    /// Sends a packet between two participants. The attacker may read or intercept packets between
+    /// honest ones.
     pub fn transmit(&mut self, [from, to]: [usize; 2], packet: Packet) {
         let message_index =
             (packet.origin != Origin::Background).then_some(self.recording.messages.len());
@@ -266,35 +283,40 @@ impl<'a> AttackSimulation<'a> {
         let delay =
             min_delay + Rng::from_key(self.seed, [from as u64, to as u64]).below(min_delay / 5 + 1);
         let is_intercepted =
-            ![from, to].contains(&self.attacker_lane()) && self.try_intercept(&packet);
-        let to = if is_intercepted { self.attacker_lane() } else { to };
+            ![from, to].contains(&self.attacker_index()) && self.try_intercept(&packet);
+        let to = if is_intercepted { self.attacker_index() } else { to };
         if let Some(index) = message_index {
             self.recording.messages[index].to = to;
         }
         self.schedule_after(delay, to, Event::Arrive(packet, message_index));
     }
 
-    pub fn schedule_after(&mut self, delay: u64, lane: usize, event: Event) {
-        self.events.push(Time(self.now + delay), DEFAULT_TIE_BREAK_RANK, lane, event);
+    pub fn schedule_after(&mut self, delay: u64, participant: usize, event: Event) {
+        self.events.push(Time(self.now + delay), DEFAULT_TIE_BREAK_RANK, participant, event);
     }
 
-    pub fn timer_rng(&self, lane: usize) -> Rng {
-        Rng::from_key(!self.seed, [lane as u64, self.now])
+    pub fn timer_rng(&self, participant: usize) -> Rng {
+        Rng::from_key(!self.seed, [participant as u64, self.now])
     }
 
-    pub fn record_mark(&mut self, lane: usize, severity: Severity, text: Text) {
-        self.recording.marks.push(Mark { lane, at: self.now as i64, text, tone: severity });
+    pub fn record_mark(&mut self, participant: usize, severity: Severity, text: Text) {
+        self.recording.marks.push(Mark {
+            lane: participant,
+            at: self.now as i64,
+            text,
+            tone: severity,
+        });
     }
 
-    pub fn attacker_lane(&self) -> usize {
+    pub fn attacker_index(&self) -> usize {
         self.endpoints.len()
     }
 
-    pub fn participant_name(&self, lane: usize) -> String {
-        self.recording.lanes[lane].clone()
+    pub fn participant_name(&self, participant: usize) -> String {
+        self.recording.lanes[participant].clone()
     }
 
-    pub fn lane_by_name(&self, name: &str) -> usize {
+    pub fn participant_by_name(&self, name: &str) -> usize {
         self.recording
             .lanes
             .iter()

@@ -8,7 +8,7 @@ use std::rc::Rc;
 pub(super) enum Term {
     /// The end of a list, or a field that is left empty.
     Nothing,
-    /// The name of the client or node with this index, which is called its lane.
+    /// The name of the client or node with this index.
     Name(usize),
     Number(u64),
     /// A protocol message body, which contains no secret.
@@ -33,7 +33,7 @@ pub(super) enum Key {
     /// The long-term key pair of a client or node.
     Identity {
         /// The owner's index.
-        lane: usize,
+        participant: usize,
         /// The number of times that the key has been rotated.
         generation: u64,
     },

@@ -16,13 +16,15 @@ struct File {
 }
 
 fn builtin(name: &str) -> ThreatScenario {
-    let (_, text, ..) =
-        BUILTINS.iter().find(|(candidate, ..)| *candidate == name).expect("it is built in");
-    from_text::<File>(text).expect("it is read").threat
+    let (_, text, ..) = BUILTINS
+        .iter()
+        .find(|(candidate, ..)| *candidate == name)
+        .expect("the scenario is built in");
+    from_text::<File>(text).expect("the scenario parses").threat
 }
 
 fn parse_threat(text: &str) -> ThreatScenario {
-    from_text(text).expect("it is read")
+    from_text(text).expect("the scenario parses")
 }
 
 fn pick<T: Clone>(rng: &mut Rng, choices: &[T]) -> T {

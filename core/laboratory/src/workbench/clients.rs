@@ -112,9 +112,10 @@ impl Host<'_> {
         };
         let mut workers: Vec<_> = (self.hosted_nodes.len()..self.workers.len()).collect();
         let mut rng = Rng::stream(self.script.seed, "final reads");
-        (1..workers.len())
-            .rev()
-            .for_each(|last| workers.swap(last, rng.below(last as u64 + 1) as usize));
+        for last in (1..workers.len()).rev() {
+            workers.swap(last, rng.below(last as u64 + 1) as usize);
+        }
+
         for worker in workers {
             self.workers[worker]
                 .queue
@@ -170,6 +171,7 @@ impl Host<'_> {
                 return self.record_completion(worker, Kind::Info, None, None);
             }
         };
+
         self.record_invocation(worker, function, value);
         self.send_request(worker, function, fields);
     }
@@ -259,9 +261,10 @@ impl Host<'_> {
         msg_id: Option<u64>,
     ) -> Option<(usize, &'static str)> {
         let worker = &mut self.workers[self.worker_of_client[client]];
-        let request = worker
-            .awaited_request
-            .take_if(|_| worker.client == client && Some(worker.msg_id) == msg_id)?;
+        if worker.client != client || Some(worker.msg_id) != msg_id {
+            return None;
+        }
+        let request = worker.awaited_request.take()?;
         Some((self.worker_of_client[client], request))
     }
 
@@ -275,6 +278,7 @@ impl Host<'_> {
         let Some(open) = self.workers[worker].pending_invocation else {
             return self.on_setup_answer(worker, request, outcome.err(), line);
         };
+
         let Entry { f: function, value: argument, .. } = &self.run.history[open];
         let workload = self.test.workload;
         let is_poll = *function == "poll";
@@ -299,6 +303,7 @@ impl Host<'_> {
                 );
             }
         }
+
         if is_poll
             && self.workers[worker].pending_invocation.is_none()
             && self.poll_again_later(worker)

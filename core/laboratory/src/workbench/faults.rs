@@ -98,7 +98,9 @@ impl Host<'_> {
             _ => initialised..initialised + 1,
         };
         let body = json!({"topology": self.topology()});
-        nodes.for_each(|node| self.send_request(node, "topology", body.clone()));
+        for node in nodes {
+            self.send_request(node, "topology", body.clone());
+        }
     }
 
     fn topology(&self) -> Map<String, Value> {
@@ -171,7 +173,7 @@ impl Host<'_> {
         };
         self.active_faults.remove(position);
         let outage = self.run.fault_periods.iter_mut().rfind(|(index, _)| *index == fault);
-        let (_, period) = outage.expect("it was entered when it began");
+        let (_, period) = outage.expect("an active fault has a period");
         period.end = self.now;
         let effect = &self.script.faults[fault].effect;
         let [_, end_name] = effect.history_function_names();

@@ -206,11 +206,15 @@ impl KeySlots {
     pub fn resolve(&mut self, operation: &mut Operation) {
         match operation {
             Operation::Assign { keys, .. } => {
-                keys.iter_mut().for_each(|key| *key = self.slots[*key as usize].key)
+                for key in keys {
+                    *key = self.slots[*key as usize].key;
+                }
             }
             Operation::Send { key, message } => self.resolve_access(key, Some(message)),
             Operation::Txn(steps) => {
-                steps.iter_mut().for_each(|(key, value)| self.resolve_access(key, value.as_mut()))
+                for (key, value) in steps {
+                    self.resolve_access(key, value.as_mut());
+                }
             }
             _ => {}
         }

@@ -41,9 +41,10 @@ impl Run {
                 .iter()
                 .filter(|entry| entry.is_final && entry.error == Some(Failure::Timeout))
                 .count();
-            hints.extend((late > 0).then(|| {
-                format!("{} got no answer in time.", count_with_noun(late, "final operation"))
-            }));
+            if late > 0 {
+                let operations = count_with_noun(late, "final operation");
+                hints.push(format!("{operations} got no answer in time."));
+            }
         }
         hints
     }
@@ -54,16 +55,17 @@ impl Run {
         let lag = self.machine_lag?;
         match reason.name.as_str() {
             // Latencies add up over hops, and messages on a timer are spread over fewer operations.
-            "threshold" => (self.overload_text())
-                .or_else(|| {
-                    (lag.mean_wait > Duration::from_millis(1))
-                        .then(|| format!("nodes waited {} for a processor", lag.mean_wait))
-                })
-                .or_else(|| {
-                    (2 * self.script.calls.len() < self.planned_call_count)
-                        .then(|| "most operations were dropped".to_owned())
-                }),
-            name => self.overload_text().filter(|_| TIMING_FINDINGS.contains(&name)),
+            "threshold" => self.overload_text().or_else(|| {
+                if lag.mean_wait > Duration::from_millis(1) {
+                    Some(format!("nodes waited {} for a processor", lag.mean_wait))
+                } else if 2 * self.script.calls.len() < self.planned_call_count {
+                    Some("most operations were dropped".to_owned())
+                } else {
+                    None
+                }
+            }),
+            name if TIMING_FINDINGS.contains(&name) => self.overload_text(),
+            _ => None,
         }
     }
 
@@ -91,10 +93,12 @@ impl Run {
     }
 
     fn describe_lost_append(&self) -> Option<String> {
+        if self.test.workload != Workload::TxnListAppend {
+            return None;
+        }
+
         let mut appended = BTreeMap::<String, Vec<(&Value, &Entry)>>::new();
-        for (call, outcome) in
-            self.committed_transactions().filter(|_| self.test.workload == Workload::TxnListAppend)
-        {
+        for (call, outcome) in self.committed_transactions() {
             for step in steps(outcome) {
                 // A step is `[function, key, value]`.
                 let key = &step[1];

@@ -66,8 +66,8 @@ pub(super) struct Host<'a> {
     pub script: &'a Script,
     pub nodes: &'a mut dyn Nodes,
     pub now: Time,
-    /// The pending events. An event's lane is its node's index, or the node count if it belongs to
-    /// no node.
+    /// The pending events. An event's participant is its node's index, or the node count if it
+    /// belongs to no node.
     pub events: EventQueue<Event, ()>,
     pub phase: Phase,
     pub hosted_nodes: Vec<HostedNode>,
@@ -109,6 +109,7 @@ impl<'a> Host<'a> {
         let mut executed = script.clone();
         executed.calls = Vec::new();
         executed.has_unresolved_keys = false;
+
         Self {
             test,
             script,
@@ -158,9 +159,9 @@ impl<'a> Host<'a> {
             if let Some((at, node, output)) = self.nodes.next_output(due)? {
                 self.now = self.now.max(at);
                 self.on_output(node, output)?;
-            } else if let Some((at, lane, event)) = self.events.pop() {
+            } else if let Some((at, participant, event)) = self.events.pop() {
                 self.now = self.now.max(at);
-                self.on_event(lane, event)?;
+                self.on_event(participant, event)?;
                 self.advance_phase()?;
             }
         }
@@ -188,16 +189,16 @@ impl<'a> Host<'a> {
         Ok(())
     }
 
-    pub fn on_event(&mut self, lane: usize, event: Event) -> Result<(), Abort> {
-        if self.must_defer(lane, &event) {
-            self.hosted_nodes[lane].deferred.push(event);
+    pub fn on_event(&mut self, participant: usize, event: Event) -> Result<(), Abort> {
+        if self.must_defer(participant, &event) {
+            self.hosted_nodes[participant].deferred.push(event);
             return Ok(());
         }
         match event {
             Event::Deliver(id, line) => self.on_deliver(id, &line)?,
-            Event::Duplicate(id, line) => self.on_duplicate(lane, id, &line)?,
-            Event::Alarm if self.hosted_nodes[lane].status == NodeStatus::Down => {}
-            Event::Alarm => self.nodes.send_input(self.now, lane, Input::Alarm)?,
+            Event::Duplicate(id, line) => self.on_duplicate(participant, id, &line)?,
+            Event::Alarm if self.hosted_nodes[participant].status == NodeStatus::Down => {}
+            Event::Alarm => self.nodes.send_input(self.now, participant, Input::Alarm)?,
             Event::Timeout(client, msg_id) => self.on_timeout(client, msg_id)?,
             Event::Call(index) => self.on_call(index),
             Event::BeginFault(fault) => self.begin_fault(fault)?,

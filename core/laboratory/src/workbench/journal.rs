@@ -102,7 +102,9 @@ impl Journal {
     pub fn record(&mut self, mut sent: SentMessage) {
         self.bytes =
             self.bytes.saturating_add(sent.json_line.as_ref().map_or(0, |line| line.len()));
-        sent.json_line = sent.json_line.filter(|_| self.bytes <= BYTES_MAX);
+        if self.bytes > BYTES_MAX {
+            sent.json_line = None;
+        }
         self.messages.push(sent);
     }
 

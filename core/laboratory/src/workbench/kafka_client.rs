@@ -107,6 +107,7 @@ impl Host<'_> {
             }
             _ => self.workers[worker].uncommitted_poll.take(),
         };
+
         self.record_completion(worker, Kind::Ok, value, None);
     }
 
@@ -153,7 +154,9 @@ impl Host<'_> {
         }
         // After an unanswered poll the worker has a new client with no assigned keys, so assign
         // them again.
-        worker.queue.extend(worker.next_offsets.is_empty().then_some((None, Operation::Rewind)));
+        if worker.next_offsets.is_empty() {
+            worker.queue.push_back((None, Operation::Rewind));
+        }
         worker.queue.push_back((None, Operation::Poll));
         self.schedule(
             self.now + POLL_INTERVAL,

@@ -33,6 +33,7 @@ impl Run {
             |name: &str| self.test.nodes.iter().position(|candidate| candidate == name);
         let origin = node_index(&call.node)?;
         let node = node_index(name)?;
+
         // The history counts nanoseconds, and `Time` microseconds.
         let since = Time(call.time / 1_000);
         // The journal is the run's record of sent messages.
@@ -47,6 +48,7 @@ impl Run {
         if later().any(|(_, sent)| sent.json_line.is_none()) {
             return None;
         }
+
         // The nodes that have the value. A message of another node cannot carry it, whatever its
         // body has.
         let mut informed = BTreeSet::from([origin]);
@@ -61,10 +63,13 @@ impl Run {
                 carriers.push(id);
                 if let Delivery::Arrived(at) = sent.delivery {
                     informed.insert(to);
-                    learned = learned.or((to == node).then_some(at));
+                    if to == node && learned.is_none() {
+                        learned = Some(at);
+                    }
                 }
             }
         }
+
         let (at, sentence) = match learned {
             Some(learned) => {
                 let is_killed =
@@ -89,7 +94,10 @@ impl Run {
                 return None;
             }
             None => {
-                let is_to_uninformed = |sent: &&SentMessage| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
+                let is_to_uninformed = |sent: &&SentMessage| match sent.to {
+                    Address::Node(to) => !informed.contains(&to),
+                    _ => false,
+                };
                 let failed: Vec<_> =
                     carriers.iter().map(|id| &messages[*id]).filter(is_to_uninformed).collect();
                 let direct: Vec<_> =
@@ -107,6 +115,7 @@ impl Run {
                 )
             }
         };
+
         Some(LostValue { missing: missing.clone(), carrier_message_ids: carriers, at, sentence })
     }
 }

@@ -81,7 +81,10 @@ impl Nemesis {
 
     fn random_effect(self, count: usize, rng: &mut Rng) -> FaultEffect {
         let mut order: Vec<_> = (0..count).collect();
-        (1..count).for_each(|index| order.swap(index, rng.below(index as u64 + 1) as usize));
+        for index in 1..count {
+            order.swap(index, rng.below(index as u64 + 1) as usize);
+        }
+
         let cut = |is_cut: &dyn Fn(usize, usize) -> bool| {
             let pairs = (0..count).flat_map(|from| (0..count).map(move |to| (from, to)));
             FaultEffect::Cut(

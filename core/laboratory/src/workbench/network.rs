@@ -53,6 +53,7 @@ impl Host<'_> {
                 "exceeds the run's {MESSAGES_MAX} messages, or {megabytes} MB on their way"
             )));
         }
+
         let mut message: Value = serde_json::from_str(line).map_err(|_| {
             abort("printed a line that is not JSON (a log belongs on standard error)")
         })?;
@@ -66,12 +67,12 @@ impl Host<'_> {
             None => format!("{{\"id\":{id},{}", &line.trim()[1..]),
         };
         self.send(Address::Node(node), ends, line.into());
+
         let is_storm_check_due =
             (self.hosted_nodes[node].sent_in_second as usize).is_multiple_of(STORM_SAMPLE);
-        if let Some(storm) = (is_storm_check_due
-            && !self.run.symptoms.contains_key(&Symptom::MessageStorm))
-        .then(|| self.detect_message_storm(node))
-        .flatten()
+        if is_storm_check_due
+            && !self.run.symptoms.contains_key(&Symptom::MessageStorm)
+            && let Some(storm) = self.detect_message_storm(node)
         {
             self.nodes.notify(RunNotification::MessageStorm(node, &storm))?;
             self.run.symptoms.insert(Symptom::MessageStorm, storm);
@@ -88,11 +89,13 @@ impl Host<'_> {
         let mut client_requests = 0;
         for sent in self.run.journal.messages.iter().rev() {
             client_requests += usize::from(sent.from.is_client());
-            let (true, Address::Node(to)) = (sent.from == Address::Node(node), sent.to) else {
+            let Address::Node(to) = sent.to else { continue };
+            if sent.from != Address::Node(node) {
                 continue;
-            };
-            if let Some(body) =
-                sent.body().as_object_mut().filter(|body| !body.contains_key("in_reply_to"))
+            }
+
+            if let Some(body) = sent.body().as_object_mut()
+                && !body.contains_key("in_reply_to")
             {
                 body.remove("msg_id");
                 *repeats
@@ -104,6 +107,7 @@ impl Host<'_> {
                 break;
             }
         }
+
         let ((to, body), count) = repeats.into_iter().max_by_key(|(_, count)| *count)?;
         let names = &self.test.nodes;
         let at = format_seconds(self.now);
@@ -119,9 +123,10 @@ impl Host<'_> {
 
     /// Parses `src` and `dest`, or returns a description of what the node did wrong.
     fn parse_endpoints(&self, message: &Value) -> Result<[Address; 2], String> {
-        let fields = message.as_object().filter(|_| message["body"].is_object());
-        let fields =
-            fields.ok_or("printed a line that is not a message, which is an object with a body")?;
+        let (Value::Object(fields), Value::Object(_)) = (message, &message["body"]) else {
+            let reason = "printed a line that is not a message, which is an object with a body";
+            return Err(reason.to_owned());
+        };
         if let Some(key) =
             fields.keys().find(|key| !["id", "src", "dest", "body"].contains(&key.as_str()))
         {
@@ -130,6 +135,7 @@ impl Host<'_> {
                 truncate_for_message(key)
             ));
         }
+
         let end = |field: &str| {
             let address = message[field].as_str().and_then(|name| self.address(name));
             address.ok_or_else(|| {
@@ -173,10 +179,13 @@ impl Host<'_> {
         let id = self.run.journal.messages.len();
         let is_between_servers = !src.is_client() && !to.is_client();
         let mut rng = self.rng_for(src, to);
+
         let mut delivery = Delivery::Pending;
         let mut is_duplicated = false;
-        if let (Address::Node(src), Address::Node(to)) = (src, to) {
-            for fault in self.active_faults.iter().filter(|_| src != to) {
+        if let (Address::Node(src), Address::Node(to)) = (src, to)
+            && src != to
+        {
+            for fault in &self.active_faults {
                 // The nemesis is the fault injector.
                 let mut is_hit = || rng.next_f64() < self.test.nemesis_probability;
                 match &self.script.faults[*fault].effect {
@@ -191,6 +200,7 @@ impl Host<'_> {
                 }
             }
         }
+
         self.run.journal.record(SentMessage {
             at: self.now,
             from,
@@ -202,8 +212,9 @@ impl Host<'_> {
         if delivery != Delivery::Pending {
             return;
         }
-        // An event's lane is the index of its node. All other receivers share one more lane.
-        let lane = if let Address::Node(node) = to { node } else { self.hosted_nodes.len() };
+
+        // In the event queue, all receivers that are not nodes count as one participant.
+        let participant = if let Address::Node(node) = to { node } else { self.hosted_nodes.len() };
         let copy = is_duplicated.then(|| Event::Duplicate(id, line.clone()));
         let mut arrival = self.now;
         let length = line.len();
@@ -217,7 +228,7 @@ impl Host<'_> {
                 arrival = arrival + LATENCY_MIN;
             }
             self.bytes_in_flight += length;
-            self.events.push(arrival, DEFAULT_TIE_BREAK_RANK, lane, event);
+            self.events.push(arrival, DEFAULT_TIE_BREAK_RANK, participant, event);
         }
     }
 
@@ -243,9 +254,8 @@ impl Host<'_> {
         self.bytes_in_flight -= line.len();
         let sent = &mut self.run.journal.messages[id];
         sent.delivery = Delivery::Arrived(self.now);
-        let parsed = |line: &str| {
-            serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent")
-        };
+        let parsed =
+            |line: &str| serde_json::from_str::<Value>(line).expect("a sent line is valid JSON");
         match sent.to {
             Address::Node(node) if self.hosted_nodes[node].status == NodeStatus::Down => {
                 sent.delivery = Delivery::ReceiverDown
@@ -280,9 +290,10 @@ impl Host<'_> {
                 format!("{name} does not answer the request {kind} of {src}: it has {supported}.")
             });
         };
+
         // The missed value is the up-to-date one, if the reply was stale.
-        if let Some(newest) =
-            self.services.take_missed_value().filter(|_| matches!(self.phase, Phase::Final(_)))
+        if let Some(newest) = self.services.take_missed_value()
+            && matches!(self.phase, Phase::Final(_))
         {
             let key = truncate_for_message(&request["key"].to_string());
             let newest = truncate_for_message(&newest.to_string());
@@ -293,9 +304,10 @@ impl Host<'_> {
                 )
             });
         }
+
         answer["in_reply_to"] = request["msg_id"].clone();
-        self.address(src)
-            .into_iter()
-            .for_each(|to| self.send_body(Address::Service(service), to, &answer));
+        if let Some(to) = self.address(src) {
+            self.send_body(Address::Service(service), to, &answer);
+        }
     }
 }

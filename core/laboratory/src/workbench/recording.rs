@@ -1,5 +1,5 @@
-//! A Maelstrom-style test run as a recording for the space-time diagram. Each server has a lane
-//! (its timeline); an operation is a mark on the lane of its node.
+//! A Maelstrom-style test run as a recording for the space-time diagram. An operation is a mark on
+//! the timeline of its node.
 
 use super::journal::{Address, Delivery, SentMessage};
 use super::lost_value::LostValue;
@@ -73,6 +73,7 @@ impl Run {
     ) -> Recording {
         let mut recording = Recording { scale: TimeScale::Microseconds, ..Recording::default() };
         recording.lanes.clone_from(&self.test.nodes);
+
         let duplicate_arrivals: BTreeMap<_, _> = self.journal.duplicates.iter().copied().collect();
         for id in ids {
             let sent = &self.journal.messages[*id];
@@ -82,6 +83,7 @@ impl Run {
                 .map(|at| Message { arrived: Some(at.0 as i64), ..message.clone() });
             recording.messages.extend([message].into_iter().chain(copy));
         }
+
         recording
             .marks
             .extend(operations.iter().map(|operation| self.operation_mark(*operation, reason)));
@@ -89,6 +91,7 @@ impl Run {
             self.draw_fault(&self.script.faults[*fault].effect, time, &mut recording);
         }
         recording.marks.sort_by_key(|mark| mark.at);
+
         recording.broken =
             reason.filter(|reason| reason.holds == Holds::No).map(|reason| ViolatedProperty {
                 // The key of the violated property.
@@ -124,16 +127,19 @@ impl Run {
             (None, _) if is_cited => (operation_label(call, outcome), Severity::Bad),
             _ => (operation_label(call, outcome), Severity::Plain),
         };
-        let lane = self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
-        Mark { lane, at: (call.time / 1_000) as i64, text, tone: severity }
+        let participant =
+            self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
+        Mark { lane: participant, at: (call.time / 1_000) as i64, text, tone: severity }
     }
 
     fn draw_fault(&self, effect: &FaultEffect, time: &Range<Time>, recording: &mut Recording) {
         let names = &self.test.nodes;
         let from = time.start.0 as i64;
         let to = time.end.min(self.ended_at).0 as i64;
-        let mut span =
-            |lane, text| recording.spans.push(Span { lane, from, to, text, tone: Severity::Fault });
+        let mut span = |participant, text| {
+            recording.spans.push(Span { lane: participant, from, to, text, tone: Severity::Fault })
+        };
+
         match effect {
             FaultEffect::Kill(node) => span(*node, text!("down", "宕机")),
             FaultEffect::Pause(node) => span(*node, text!("paused", "暂停")),
@@ -177,16 +183,16 @@ fn window_around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
     &items[end.saturating_sub(EVENTS_MAX)..end]
 }
 
-/// Converts a message for the diagram, adding a lane for a service at its first message.
-fn diagram_message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
+/// Converts a message for the diagram, adding a column for a service at its first message.
+fn diagram_message(sent: &SentMessage, participants: &mut Vec<String>) -> Message {
     let [from, to] = [sent.from, sent.to].map(|address| match address {
         Address::Service(service) => {
-            lanes.iter().position(|name| name == SERVICES[service]).unwrap_or_else(|| {
-                lanes.push(SERVICES[service].to_owned());
-                lanes.len() - 1
+            participants.iter().position(|name| name == SERVICES[service]).unwrap_or_else(|| {
+                participants.push(SERVICES[service].to_owned());
+                participants.len() - 1
             })
         }
-        Address::Node(lane) | Address::Client(lane) => lane,
+        Address::Node(participant) | Address::Client(participant) => participant,
     });
     let arrived = if let Delivery::Arrived(at) = sent.delivery { Some(at.0 as i64) } else { None };
     let body = sent.body();
@@ -200,7 +206,8 @@ fn diagram_message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
         .collect();
     let kind = truncate_for_message(body["type"].as_str().unwrap_or_default());
     // A message that does not arrive is drawn as a stub, which does not show whom it was for.
-    let receiver = if arrived.is_some() { String::new() } else { format!(" → {}", lanes[to]) };
+    let receiver =
+        if arrived.is_some() { String::new() } else { format!(" → {}", participants[to]) };
     let label =
         truncate_chars(&format!("{kind}{receiver}{fields}"), 200).replace(char::is_control, " ");
     Message { from, to, sent: sent.at.0 as i64, arrived, label }

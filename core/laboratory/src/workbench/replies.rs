@@ -57,16 +57,20 @@ pub(super) fn parse_reply(
             truncate_for_message(&body["type"].to_string())
         ));
     }
+
     let field = payload_field(workload, request);
     let is_known =
         |key: &str| RESERVED_FIELDS.contains(&key) || field.is_some_and(|(name, ..)| name == key);
     let extra = body.as_object().and_then(|fields| fields.keys().find(|key| !is_known(key)));
-    if let Some(key) = extra.filter(|_| request != "init") {
+    if request != "init"
+        && let Some(key) = extra
+    {
         return malformed(format!(
             "{request}_ok must not have the field {:?}",
             truncate_for_message(key)
         ));
     }
+
     let Some((name, expected, is_valid)) = field else { return Ok(Value::Null) };
     match body.get_mut(name) {
         Some(value) if is_valid(value) => Ok(value.take()),

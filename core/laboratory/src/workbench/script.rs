@@ -46,6 +46,7 @@ impl Script {
     pub fn parse(text: &str, test: &TestSettings) -> Result<Self, String> {
         let script: Self = serde_json::from_str(text)
             .map_err(|error| switchyard_base::hint::truncate_chars(&error.to_string(), 300))?;
+
         let nodes = test.nodes.len();
         let end = test.time_limit.0;
         let has_nodes = |fault: &Fault| match &fault.effect {
@@ -72,6 +73,7 @@ impl Script {
                 "faults that end within the time limit",
             ),
         ];
+
         match rules.into_iter().find(|(holds, _)| !holds) {
             Some((_, expected)) => Err(format!("expected {expected}")),
             None => Ok(script),

@@ -121,11 +121,14 @@ impl Sequential {
             self.missed_value = self.newest.get(&key).filter(|newest| old != Some(newest)).cloned();
             return Some(answer);
         }
+
+        // A request that changes something has to run again, on the newest state.
         let (answer, written) = apply(request, self.newest.get(&key), creates_if_missing(request))?;
         let before = match written {
             Some(value) => self.newest.insert(key.clone(), value.clone()),
             None => self.newest.get(&key).cloned(),
         };
+
         self.undo.push_back((key, before));
         if self.undo.len() == STATES_MAX {
             self.undo.pop_front();
@@ -244,6 +247,7 @@ mod tests {
                 "{request}"
             );
         }
+
         assert!((0..4).all(|service| {
             services.handle_request(Time::ZERO, service, "n0", &json!({"type": "x"})).is_none()
         }));
@@ -252,7 +256,9 @@ mod tests {
     #[test]
     fn seq_kv_is_stale_by_up_to_31_states_never_goes_back_and_catches_up_at_a_write() {
         let mut services = Services::new(0);
-        (1..=100).for_each(|value| write(&mut services, 1, "n0", "x", value));
+        for value in 1..=100 {
+            write(&mut services, 1, "n0", "x", value);
+        }
         let first =
             (1..500).filter_map(|node| read(&mut services, Time::ZERO, 1, &format!("n{node}")));
         assert_eq!(first.collect::<BTreeSet<_>>(), (69..=100).collect());
@@ -266,7 +272,9 @@ mod tests {
     #[test]
     fn the_replicas_of_lww_kv_differ_until_they_merge_and_the_last_write_wins() {
         let mut services = Services::new(1);
-        (1..=2).for_each(|value| write(&mut services, 2, "n0", "x", value));
+        for value in 1..=2 {
+            write(&mut services, 2, "n0", "x", value);
+        }
         let mut reads =
             |now| (0..50).map(|_| read(&mut services, now, 2, "n0")).collect::<BTreeSet<_>>();
         assert!(reads(Time::ZERO).is_superset(&[None, Some(2)].into()));

@@ -152,6 +152,7 @@ impl TestSettings {
             if holds { Ok(()) } else { Err(format!("--{flag}: expected {expected}")) }
         };
         let is_share = |share: f64| (0.0..=1.0).contains(&share);
+
         expect(
             (1..=NODES_MAX).contains(&self.nodes.len()),
             "node-count",
@@ -166,6 +167,7 @@ impl TestSettings {
             )?;
             expect(!self.nodes[..index].contains(name), "nodes", &format!("{name} only once"))?;
         }
+
         expect(
             (1..=WORKERS_MAX).contains(&self.concurrency),
             "concurrency",
@@ -178,6 +180,7 @@ impl TestSettings {
             "concurrency",
             "a multiple of 2n, since lin-kv has 2 workers for each node and key",
         )?;
+
         expect(self.time_limit <= TIME_MAX, "time-limit", "at most a day")?;
         let is_bounded =
             self.rate >= 0.0 && self.rate * self.time_limit.as_secs_f64() <= OPERATIONS_MAX as f64;
@@ -187,11 +190,13 @@ impl TestSettings {
             &format!("0 to {OPERATIONS_MAX} operations within the time limit"),
         )?;
         expect(self.latency <= TIME_MAX, "latency", "at most a day")?;
+
         let shortest = Duration(self.time_limit.0 / FAULTS_MAX).max(Duration::from_millis(1));
         let is_bounded =
             self.nemeses.is_empty() || (shortest..=TIME_MAX).contains(&self.nemesis_interval);
         expect(is_bounded, "nemesis-interval", &format!("{shortest} to a day"))?;
         expect(is_share(self.nemesis_probability), "nemesis-probability", "0 to 1")?;
+
         expect(self.checks.availability.is_none_or(is_share), "availability", "total, or 0 to 1")?;
         expect((1..=1_000).contains(&self.key_count), "key-count", "1 to 1000")?;
         expect((1..=100).contains(&self.max_txn_length), "max-txn-length", "1 to 100")?;

@@ -25,6 +25,7 @@ impl Nodes for FloodingNodes {
             self.nodes.remove(&node);
         }
         let Input::Line(line) = input else { return Ok(()) };
+
         let message: Value = serde_json::from_str(line).unwrap();
         let src = &message["src"];
         let name = message["dest"].as_str().unwrap();
@@ -38,13 +39,16 @@ impl Nodes for FloodingNodes {
                 Output::Line(json!({"src": name, "dest": dest, "body": body}).to_string()),
             ));
         };
+
         neighbours.extend(body["topology"][name].as_array().into_iter().flatten().cloned());
-        if let Some(value) = body["message"].as_u64().filter(|value| seen.insert(*value)) {
-            neighbours
-                .iter()
-                .filter(|neighbour| *neighbour != src)
-                .for_each(|neighbour| send(neighbour, json!({"type": "gossip", "message": value})));
+        if let Some(value) = body["message"].as_u64()
+            && seen.insert(value)
+        {
+            for neighbour in neighbours.iter().filter(|neighbour| *neighbour != src) {
+                send(neighbour, json!({"type": "gossip", "message": value}));
+            }
         }
+
         match kind {
             "gossip" => {}
             "read" => send(

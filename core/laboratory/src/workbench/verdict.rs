@@ -92,13 +92,13 @@ impl Run {
         let missed = self.test.thresholds.and_then(|thresholds| {
             thresholds.missed_text(messages_per_operation, report.stable_latencies)
         });
+
         let mut parts =
             vec![("net", self.journal.statistics(operations)), ("exceptions", self.exceptions())];
-        parts.extend(
-            self.test
-                .thresholds
-                .map(|thresholds| ("thresholds", thresholds.result_edn(missed.as_deref()))),
-        );
+        if let Some(thresholds) = self.test.thresholds {
+            parts.push(("thresholds", thresholds.result_edn(missed.as_deref())));
+        }
+
         let run_failure = |name: &str, sentence| FailureReason {
             name: name.to_owned(),
             holds: Holds::No,
@@ -108,15 +108,18 @@ impl Run {
             lost_value: None,
         };
         let missed = missed.map(|sentence| run_failure("threshold", sentence));
-        let isolated = (self.test.needs_replication && self.test.nodes.len() > 1)
-            .then(|| self.node_without_remote_reads())
-            .flatten();
+        let isolated = if self.test.needs_replication && self.test.nodes.len() > 1 {
+            self.node_without_remote_reads()
+        } else {
+            None
+        };
         let isolated = isolated.map(|node| {
             run_failure(
                 "not-replicated",
                 format!("{node} never reads what another node has written"),
             )
         });
+
         let [lenient_failure, strict_failure] =
             [(Rules::Maelstrom, None), (Rules::Strict, isolated)].map(|(rules, isolated)| {
                 let found = report.findings.iter().filter(|finding| finding.rules <= rules);
@@ -136,6 +139,7 @@ impl Run {
             });
         report.verdict = lenient_failure.as_ref().map_or(Holds::Yes, |reason| reason.holds);
         report.strict = strict_failure.as_ref().map_or(Holds::Yes, |reason| reason.holds);
+
         let facts = self.statistics_lines(&report, operations, messages_per_operation);
         let results = report.results(parts);
         Verdict {
@@ -161,9 +165,10 @@ impl Run {
     }
 
     fn downgrade_if_host_was_slow(&self, reason: FailureReason) -> FailureReason {
-        let Some(caveat) = self.timing_caveat(&reason).filter(|_| reason.holds == Holds::No) else {
+        if reason.holds != Holds::No {
             return reason;
-        };
+        }
+        let Some(caveat) = self.timing_caveat(&reason) else { return reason };
         let sentence = format!("{}. The machine may be the cause: {caveat}", reason.sentence);
         FailureReason { holds: Holds::Unknown, sentence, ..reason }
     }
@@ -204,6 +209,7 @@ impl Run {
             format!("{operations}: {ok} ok, {failed} failed, {unknown} unknown."),
             format!("{messages} between servers, {messages_per_operation:.2} per operation."),
         ];
+
         if self.script.is_shrunk {
             facts.push(
                 "The script is shrunk, so the checks that need a whole workload do not count."
@@ -213,35 +219,39 @@ impl Run {
         let issued = self.script.calls.len();
         let planned = self.planned_call_count;
         // Dropped calls are mentioned if fewer than 90 % were issued.
-        facts.extend((10 * issued < 9 * planned).then(|| {
-            format!("Only {issued} of {planned} planned operations were made: the others found no free client.")
-        }));
-        facts.extend(
-            self.overload_text().map(|overload| format!("The machine fell behind: {overload}.")),
-        );
+        if 10 * issued < 9 * planned {
+            facts.push(format!(
+                "Only {issued} of {planned} planned operations were made: the others found no \
+                 free client."
+            ));
+        }
+        if let Some(overload) = self.overload_text() {
+            facts.push(format!("The machine fell behind: {overload}."));
+        }
+
         facts.push(self.faults_text());
         facts.extend(self.latencies_text());
         // Stable latency is the time until a value becomes permanently visible.
-        facts.extend(report.stable_latencies.map(|Latencies { median, p95, max, .. }| {
-            format!(
+        if let Some(Latencies { median, p95, max, .. }) = report.stable_latencies {
+            facts.push(format!(
                 "Stable latency: median {median} ms, 95th percentile {p95} ms, maximum {max} ms."
-            )
-        }));
-        facts.extend(self.malformed_replies().next().map(|(entry, reason)| {
-            format!(
+            ));
+        }
+        if let Some((entry, reason)) = self.malformed_replies().next() {
+            facts.push(format!(
                 "{}, the first from {}: {reason}.",
                 count_with_noun(self.malformed_replies().count(), "malformed answer"),
                 entry.node
-            )
-        }));
+            ));
+        }
         facts
     }
 
     fn faults_text(&self) -> String {
         let mut counts = BTreeMap::<_, usize>::new();
-        self.fault_periods.iter().for_each(|(fault, _)| {
-            *counts.entry(self.script.faults[*fault].effect.label()).or_default() += 1
-        });
+        for (fault, _) in &self.fault_periods {
+            *counts.entry(self.script.faults[*fault].effect.label()).or_default() += 1;
+        }
         let counts: Vec<_> =
             counts.into_iter().map(|(noun, number)| count_with_noun(number, noun)).collect();
         format!(
@@ -252,9 +262,8 @@ impl Run {
 
     fn latencies_text(&self) -> Option<String> {
         let latency = |(call, outcome): (usize, Option<usize>)| {
-            let outcome =
-                Some(&self.history[outcome?]).filter(|outcome| outcome.kind == Kind::Ok)?;
-            Some(outcome.time - self.history[call].time)
+            let outcome = &self.history[outcome?];
+            (outcome.kind == Kind::Ok).then(|| outcome.time - self.history[call].time)
         };
         let mut latencies: Vec<_> =
             operation_entry_indices(&self.history).into_iter().filter_map(latency).collect();
@@ -324,8 +333,8 @@ impl Thresholds {
             (max >= maximum_ms)
                 .then(|| format!("the maximum latency of {max} ms is not below {maximum_ms} ms")),
         ];
-        Some(clauses.into_iter().flatten().collect::<Vec<_>>().join("; "))
-            .filter(|sentence| !sentence.is_empty())
+        let sentence = clauses.into_iter().flatten().collect::<Vec<_>>().join("; ");
+        (!sentence.is_empty()).then_some(sentence)
     }
 
     fn result_edn(self, missed: Option<&str>) -> Edn {

@@ -53,6 +53,7 @@ fn hunt_finds_each_injected_bug_and_shrinks_it_to_at_most_the_published_length()
         let (setting, _) = text.split_once("  steps:").unwrap();
         let counterexample = hunt(&open(setting), "a property is violated", 5_000).unwrap();
         assert_eq!(counterexample.seed, seed, "{name}");
+
         // Shrinking can end in a local minimum, so the next two counterexamples count too.
         let next =
             |after: u64| open(setting).hunt("", after + 1..5_000, &mut |_| true).unwrap().unwrap();
@@ -60,6 +61,7 @@ fn hunt_finds_each_injected_bug_and_shrinks_it_to_at_most_the_published_length()
             if last.steps <= steps { last } else { next(last.seed) }
         });
         assert!(best.steps <= steps, "{name}: {best:?}");
+
         assert_eq!(
             [violated_property(&counterexample.link), violated_property(name)],
             [Some(property); 2],
@@ -67,6 +69,7 @@ fn hunt_finds_each_injected_bug_and_shrinks_it_to_at_most_the_published_length()
         );
         // The storyboard describes each step, and ends with the verdict.
         assert_eq!(counterexample.storyboard.len(), counterexample.steps + 1);
+
         let protocol = name.split('-').next().unwrap();
         let fixed = LabInput::open_with(
             &counterexample.text,
@@ -166,6 +169,7 @@ fn hunt_varies_unnamed_parameters_on_later_seeds_and_reports_them() {
     };
     let hunt_later_seeds =
         |input: LabInput, end| input.hunt("", 3_000..end, &mut |_| true).unwrap();
+
     let counterexample = hunt_later_seeds(open_with(&[]), 4_000).unwrap();
     let verdict = &counterexample.storyboard.last().unwrap().en;
     assert!(verdict.contains("vote_counted_twice (What if"), "{counterexample:?}");
@@ -174,6 +178,7 @@ fn hunt_varies_unnamed_parameters_on_later_seeds_and_reports_them() {
         counterexample.storyboard.iter().any(|line| line.en.contains(": leader, term 1, log ")),
         "{counterexample:?}"
     );
+
     assert_eq!(
         hunt_later_seeds(open_with(&[]).with_fixed_parameters(), counterexample.seed + 1),
         None
@@ -421,10 +426,12 @@ fn input_errors_include_the_problem_and_its_location() {
         let error = LabInput::open(&text).unwrap_err();
         assert!(error.contains(expected), "{text}: {error}");
     }
+
     let error = open("raft-two-campaigns")
         .hunt("two leaders in one trem", 0..1, &mut |_| true)
         .unwrap_err();
     assert!(error.contains("two leaders in one term"), "{error}");
+
     let skipped = recording(&schedule("steps: [write n9, deliver append n1 n2]"));
     assert_eq!(skipped.facts[1].en, "Step 2 cannot be taken: deliver append n1 n2.");
 }
@@ -437,6 +444,7 @@ fn a_trace_for_etcds_specification_receives_only_what_was_sent() {
         .map(|line| serde_json::from_str::<Value>(line).unwrap()["event"].take())
         .collect();
     let names: Vec<_> = events.iter().map(|event| event["name"].as_str().unwrap()).collect();
+
     assert_eq!(
         names[2..7],
         [
@@ -447,6 +455,7 @@ fn a_trace_for_etcds_specification_receives_only_what_was_sent() {
             "ReceiveRequestVoteResponse"
         ]
     );
+
     for (index, event) in
         events.iter().enumerate().filter(|(index, _)| names[*index].starts_with("Receive"))
     {
@@ -459,6 +468,7 @@ fn a_trace_for_etcds_specification_receives_only_what_was_sent() {
         );
         assert_eq!(event["nid"], event["msg"]["to"]);
     }
+
     assert!(["BecomeLeader", "Replicate", "Commit"].iter().all(|name| names.contains(name)));
     assert_eq!(open("zab-no-trunc").etcd_trace(), None);
 }

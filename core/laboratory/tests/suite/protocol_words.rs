@@ -18,8 +18,13 @@ fn facts(recording: &Recording) -> Vec<&str> {
     recording.facts.iter().map(|fact| fact.en.as_str()).collect()
 }
 
-fn marks(recording: &Recording, lane: usize) -> Vec<&str> {
-    recording.marks.iter().filter(|mark| mark.lane == lane).map(|mark| &*mark.text.en).collect()
+fn marks(recording: &Recording, participant: usize) -> Vec<&str> {
+    recording
+        .marks
+        .iter()
+        .filter(|mark| mark.lane == participant)
+        .map(|mark| &*mark.text.en)
+        .collect()
 }
 
 fn delivered(recording: &Recording) -> Vec<&str> {

@@ -1,7 +1,7 @@
 //! Tests that each built-in experiment with a replicated store behaves as its summary describes. A
-//! run is recorded as one lane per participant, with messages and marks (labelled events). Its
-//! verdict says whether its history satisfies the consistency model, and `broken` holds the promise
-//! (safety property) that it violated, if any.
+//! run is recorded as messages and marks (labelled events). Its verdict says whether its history
+//! satisfies the consistency model, and `broken` holds the promise (safety property) that it
+//! violated, if any.
 
 use super::{
     BUILTINS, marks_containing, operation_results, run_builtin, summary_contains, verdict,

@@ -68,6 +68,7 @@ fn invalid_value_is_reported_with_its_path() {
         assert!(summary_contains(&store.run(1), expected), "{text}");
         assert!(store.estimate_probabilities(1, "", 1).is_err(), "{text}");
     }
+
     assert!(from_text::<Store>("clients: {cuont: 2}").is_err());
 }
 

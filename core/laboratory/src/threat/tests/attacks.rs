@@ -14,7 +14,7 @@ fn violates(threat: &ThreatScenario, seed: u64, guarantee: Guarantee) -> bool {
 }
 
 fn attack_outcomes(threat: &ThreatScenario) -> Vec<AttackOutcome> {
-    threat.check().expect("it is valid");
+    threat.check().expect("the scenario is valid");
     AttackSimulation::run(threat, 1)
         .attacker_state
         .attack_steps
@@ -69,7 +69,7 @@ fn a_forged_heartbeat_fails_on_certificates() {
         Defence::Certificates,
         refused(Refusal::NoCertificate),
     );
-    // In the run's diagram, a span is a running task, and its lane is the worker's index.
+    // In the run's diagram, a span is a running task, and its `lane` is the worker's index.
     let workers = |threat: ThreatScenario| {
         threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>()
     };
@@ -271,7 +271,7 @@ fn a_handshake_delays_a_message_by_one_round_trip() {
             .messages
             .into_iter()
             .find(|message| message.label == label)
-            .expect("it is sent")
+            .expect("the message was sent")
     };
     let encrypted = plain.with_toggled(Defence::Encryption);
     let before = sent(&plain, "Drain w1").sent;

@@ -53,21 +53,29 @@ impl Fixpoint {
                         found.push(plaintext)
                     }
                     Term::PublicKey(_) => {}
-                    _ => found.extend(self.has(key).then_some(&**plaintext)),
+                    _ if self.has(key) => found.push(plaintext),
+                    _ => {}
                 },
                 (_, true) | (Term::PrivateKey(_) | Term::Nonce(_), false) => {}
                 (Term::Pair(a, b) | Term::Encrypted(a, b), false) => {
-                    found.extend((self.has(a) && self.has(b)).then_some(term))
+                    if self.has(a) && self.has(b) {
+                        found.push(term);
+                    }
                 }
                 (Term::Signed(key, content), false) => {
-                    found.extend(
-                        (self.has(&Term::PrivateKey(*key)) && self.has(content)).then_some(term),
-                    );
+                    if self.has(&Term::PrivateKey(*key)) && self.has(content) {
+                        found.push(term);
+                    }
                 }
-                (Term::Hash(content), false) => found.extend(self.has(content).then_some(term)),
+                (Term::Hash(content), false) => {
+                    if self.has(content) {
+                        found.push(term);
+                    }
+                }
                 (_, false) => found.push(term),
             }
         }
+
         let new: Vec<_> = found
             .into_iter()
             .filter(|term| !self.has(term))
@@ -114,6 +122,7 @@ fn random_threat(seed: u64) -> ThreatScenario {
         ];
         attempts.push(format!("{{at: {}ms, tries: {{{}}}}}", rng.below(400), pick(rng, &attacks)));
     }
+
     let initial_access = pick(
         rng,
         &[
@@ -135,10 +144,14 @@ fn random_threat(seed: u64) -> ThreatScenario {
         pick(rng, &["n1", "w1", "w2"]),
         attempts.join(", ")
     );
-    ThreatScenario {
-        defences: Defence::ALL.into_iter().filter(|_| rng.below(3) > 0).collect(),
-        ..parse_threat(&text)
+
+    let mut defences = std::collections::BTreeSet::new();
+    for defence in Defence::ALL {
+        if rng.below(3) > 0 {
+            defences.insert(defence);
+        }
     }
+    ThreatScenario { defences, ..parse_threat(&text) }
 }
 
 #[test]
@@ -149,7 +162,9 @@ fn the_closure_equals_a_naive_fixpoint() {
         let [seen, queries] =
             [6, 4].map(|count| (0..count).map(|_| random_term(rng, 3)).collect::<Vec<_>>());
         let mut knowledge = Knowledge::default();
-        seen.iter().for_each(|term| _ = knowledge.learn(term.clone()));
+        for term in &seen {
+            knowledge.learn(term.clone());
+        }
         for (term, is_derivable) in Fixpoint::new(&seen, &queries).0 {
             assert_eq!(knowledge.can_derive(&term), is_derivable, "seed {seed}: {term:?}");
             verdict_counts[usize::from(is_derivable)] += 1;
@@ -164,12 +179,14 @@ fn attacker_learns_and_sends_only_derivable_terms() {
     let mut sent = 0;
     for seed in 0..30 {
         let threat = random_threat(seed);
-        threat.check().expect("it is valid");
+        threat.check().expect("a generated scenario is valid");
         let sim = AttackSimulation::run(&threat, seed);
+
         let intruder = &sim.attacker_state;
         let fixpoint = Fixpoint::new(&sim.attacker_state.seen_terms, &[]);
         assert!(intruder.knowledge.terms().iter().all(|term| fixpoint.has(term)), "seed {seed}");
         assert!(!fixpoint.has(&Term::PrivateKey(Key::Authority)));
+
         // This nonce stands for the confidential input of the first client's task.
         let leaked = fixpoint.has(&Term::Nonce(Nonce::Input { client: 0, serial: 1 }));
         assert_eq!(
@@ -177,6 +194,7 @@ fn attacker_learns_and_sends_only_derivable_terms() {
             sim.checker.violations.contains_key(&Guarantee::Confidentiality),
             "seed {seed}"
         );
+
         if let Some((seen_count, term)) = intruder.sent_terms.first() {
             assert!(
                 Fixpoint::new(&intruder.seen_terms[..*seen_count], std::slice::from_ref(term))
@@ -187,6 +205,7 @@ fn attacker_learns_and_sends_only_derivable_terms() {
         }
         leaks += u32::from(leaked);
     }
+
     assert!((1..30).contains(&leaks), "{leaks} {sent}");
     assert!(sent > 15, "{leaks} {sent}");
 }

@@ -10,7 +10,10 @@ fn every_builtin_is_short_deterministic_and_round_trips() {
     for (name, ..) in BUILTINS {
         let threat = builtin(name);
         assert_eq!(threat.check(), Ok(()));
-        assert_eq!(parse_threat(&serde_json::to_string(&threat).expect("it is written")), threat);
+        assert_eq!(
+            parse_threat(&serde_json::to_string(&threat).expect("a scenario serialises")),
+            threat
+        );
         let recording = threat.run(1);
         let violated_property = &recording.broken;
         assert!(violated_property.is_some(), "{name}");
@@ -21,7 +24,10 @@ fn every_builtin_is_short_deterministic_and_round_trips() {
 
 #[test]
 fn defaults_are_left_out_and_unknown_fields_refused() {
-    assert_eq!(serde_json::to_string(&ThreatScenario::default()).expect("it is written"), "{}");
+    assert_eq!(
+        serde_json::to_string(&ThreatScenario::default()).expect("a scenario serialises"),
+        "{}"
+    );
     for text in [
         "worker: 2",
         "attacker: {link: []}",

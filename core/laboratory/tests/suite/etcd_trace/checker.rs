@@ -117,6 +117,7 @@ impl Server {
             }
             _ => return None,
         }
+
         self.check_state(event)
     }
 

@@ -49,6 +49,7 @@ fn expected_stall_reports_its_cause_and_no_liveness_violation() {
         ),
         (Cause::NoRoom, 5, format!("{web}}}]")),
     ];
+
     for (cause, since, extra_yaml) in cases {
         let unfinished = run(&format!("{ONE_TASK_SCENARIO}{extra_yaml}"))
             .progress()
