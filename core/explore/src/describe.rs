@@ -4,8 +4,8 @@ use crate::Model;
 
 /// A model checker's model whose paths (sequences of steps) can be written down and drawn.
 pub trait Describe: Model {
-    /// Returns the node names, one per lane of a sequence diagram. A [`StepDescription`] refers to
-    /// nodes by their index in this list.
+    /// Returns the node names, one per column of a sequence diagram. A [`StepDescription`] refers
+    /// to nodes by their index in this list.
     fn lanes(&self) -> Vec<String>;
 
     /// Describes `step`, which is enabled in the state `before`.

@@ -51,7 +51,9 @@ impl Hasher for FoldHasher {
     #[inline]
     fn write(&mut self, bytes: &[u8]) {
         let (words, rest) = bytes.as_chunks();
-        words.iter().for_each(|word| self.write_u64(u64::from_le_bytes(*word)));
+        for word in words {
+            self.write_u64(u64::from_le_bytes(*word));
+        }
         // The leading 1 distinguishes a zero byte from a missing byte.
         self.write_u64(rest.iter().fold(1, |word, byte| word << 8 | u64::from(*byte)));
     }

@@ -158,11 +158,15 @@ impl<M: Model> Search<'_, M> {
         let is_last = self.limits.depth.is_some_and(|limit| self.tree.depth() >= limit as usize);
         let mut has_more = false;
         let mut parents = 0..0;
-        workers.iter_mut().for_each(Worker::start_level);
+        for worker in workers.iter_mut() {
+            worker.start_level();
+        }
+
         while parents.end < self.tree.frontier_size() {
             if !progress(self.counts) || (has_more && self.distinct.is_none()) {
                 return Err(Stopped);
             }
+
             parents = self.batch_from(parents.end);
             let batch = Batch {
                 model: self.model,
@@ -187,6 +191,7 @@ impl<M: Model> Search<'_, M> {
                 }
             }
         }
+
         if has_more { Err(Stopped) } else { Ok(()) }
     }
 

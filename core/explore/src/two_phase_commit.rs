@@ -165,8 +165,7 @@ impl Model for TwoPhaseCommit {
     }
 }
 
-/// Each participant has a lane (a column of the sequence diagram). The coordinator is the paper's
-/// transaction manager, `TM`, in lane 0.
+/// The coordinator is the paper's transaction manager, `TM`, and has index 0.
 impl Describe for TwoPhaseCommit {
     fn lanes(&self) -> Vec<String> {
         std::iter::once("TM".to_owned())
@@ -176,15 +175,16 @@ impl Describe for TwoPhaseCommit {
 
     /// Describes `step`: its text, the messages received and sent, and the participant's new state.
     fn tell(&self, _: &State, step: &Step) -> StepDescription {
-        let lane = match *step {
+        let participant = match *step {
             Step::Count(_) | Step::Decide(_) => 0,
             Step::Prepare(manager) | Step::Refuse(manager) | Step::Learn(manager, _) => {
                 usize::from(manager) + 1
             }
         };
+
         let (text, change) = match *step {
-            Step::Prepare(_) => (format!("prepare RM{lane}"), Some(("prepared", "已准备"))),
-            Step::Refuse(_) => (format!("abort RM{lane}"), Some(("aborted", "已中止"))),
+            Step::Prepare(_) => (format!("prepare RM{participant}"), Some(("prepared", "已准备"))),
+            Step::Refuse(_) => (format!("abort RM{participant}"), Some(("aborted", "已中止"))),
             Step::Count(manager) => (format!("deliver Prepared RM{} TM", manager + 1), None),
             Step::Decide(Decision::Commit) => {
                 ("commit TM".to_owned(), Some(("decides to commit", "决定提交")))
@@ -193,12 +193,13 @@ impl Describe for TwoPhaseCommit {
                 ("abort TM".to_owned(), Some(("decides to abort", "决定中止")))
             }
             Step::Learn(_, Decision::Commit) => {
-                (format!("deliver Commit TM RM{lane}"), Some(("committed", "已提交")))
+                (format!("deliver Commit TM RM{participant}"), Some(("committed", "已提交")))
             }
             Step::Learn(_, Decision::Abort) => {
-                (format!("deliver Abort TM RM{lane}"), Some(("aborted", "已中止")))
+                (format!("deliver Abort TM RM{participant}"), Some(("aborted", "已中止")))
             }
         };
+
         let received = match *step {
             Step::Count(manager) => Some((usize::from(manager) + 1, "Prepared".to_owned())),
             Step::Learn(_, decision) => Some((0, format!("{decision:?}"))),
@@ -211,9 +212,10 @@ impl Describe for TwoPhaseCommit {
                 .collect(),
             _ => Vec::new(),
         };
+
         StepDescription {
             words: text,
-            lane,
+            lane: participant,
             received,
             sent,
             becomes: change.map(|(en, zh)| (en.to_owned(), zh.to_owned())),

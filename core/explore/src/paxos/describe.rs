@@ -5,7 +5,7 @@ use super::{Ballot, Envelope, Message, Paxos, Proposal, SERVERS, State, Value};
 use crate::{Describe, Model, StepDescription};
 
 impl Describe for Paxos {
-    /// Returns the node names, one for each lane of a sequence diagram.
+    /// Returns the node names, one for each column of a sequence diagram.
     fn lanes(&self) -> Vec<String> {
         (0..SERVERS + self.client_count()).map(node_name).collect()
     }
@@ -16,10 +16,14 @@ impl Describe for Paxos {
         // Two nodes exchange at most one message of each kind in each direction.
         let kind = label.split(' ').next().unwrap_or_default();
         let text = format!("deliver {kind} {} {}", node_name(step.from), node_name(step.to));
-        let lane = step.to.into();
+        let participant = step.to.into();
         let received = Some((step.from.into(), label));
-        let mut description =
-            StepDescription { words: text, lane, received, ..StepDescription::default() };
+        let mut description = StepDescription {
+            words: text,
+            lane: participant,
+            received,
+            ..StepDescription::default()
+        };
         if let Some((after, outbox)) = self.deliver(before, step) {
             description.sent =
                 outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();

@@ -77,9 +77,12 @@ impl Server {
         // reported carries it.
         let latest = self.promises.iter().flatten().flatten().max();
         // `own_value` injects a bug: the leader proposes its client's value regardless.
-        if let Some(latest) = latest.filter(|_| !rules.own_value) {
+        if !rules.own_value
+            && let Some(latest) = latest
+        {
             self.value = Some(latest.value);
         }
+
         let proposal = Proposal {
             ballot: self.ballot,
             value: self.value.expect("a ballot begins with a Put"),

@@ -46,7 +46,9 @@ impl FingerprintSet {
     /// them.
     fn grow(&mut self) {
         let additional = self.shards[0].home_slots / 8 + 16;
-        self.shards.iter_mut().for_each(|shard| shard.grow(additional));
+        for shard in &mut self.shards {
+            shard.grow(additional);
+        }
         self.spare_capacity = additional * self.shards.len() / 8 * 7;
     }
 }

@@ -60,6 +60,7 @@ impl<M: Model> Batch<'_, M> {
                 .map(|first| (first, worker.expand(self, first..parents.end.min(first + CHUNK))))
                 .collect()
         };
+
         let (local_worker, others) =
             workers.split_first_mut().expect("the caller's thread is a worker");
         let helpers = others.len().min(parents.len().div_ceil(CHUNK) - 1);
@@ -79,6 +80,8 @@ impl<M: Model> Batch<'_, M> {
                 chunks
             })
         };
+
+        // The results must not depend on which thread took which chunk.
         chunks.sort_unstable_by_key(|(first, _)| *first);
         chunks.into_iter().map(|(_, expansion)| expansion)
     }
@@ -119,17 +122,18 @@ impl<M: Model> Worker<M> {
             let before = expansion.transitions;
             self.steps.clear();
             model.steps(&from.state, &mut self.steps);
+
             for (step_index, transition) in self.steps.iter().enumerate() {
                 let Some(state) = model.next(&from.state, transition) else { continue };
                 expansion.transitions += 1;
                 let fingerprint = model.fingerprint(&state);
                 let node = Node::new(model, state, from.unmet);
                 let key = node.key(fingerprint);
+
                 let mixed_key = splitmix64(key);
-                if std::mem::replace(&mut self.recent[mixed_key as usize % RECENT_SLOTS], mixed_key)
-                    != mixed_key
-                    && !seen.contains(key)
-                {
+                let slot = &mut self.recent[mixed_key as usize % RECENT_SLOTS];
+                let is_recent = std::mem::replace(slot, mixed_key) == mixed_key;
+                if !is_recent && !seen.contains(key) {
                     let decided_properties = undecided.decided_by(model, &node.state);
                     expansion.candidates.push(CandidateNode {
                         key,
@@ -139,6 +143,7 @@ impl<M: Model> Worker<M> {
                     });
                 }
             }
+
             if expansion.transitions == before && from.unmet != 0 {
                 expansion.terminal_nodes.push((parent, from.unmet));
             }

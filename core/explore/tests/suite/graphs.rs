@@ -131,20 +131,26 @@ fn counts_and_shortest_paths_match_the_reference_search() {
                 .with_property(Expect::Eventually, one_in(5, !seed)),
         };
         let report = graph.explore(SearchLimits::default());
+
         let shortest: Vec<_> =
             (0..graph.properties.len()).map(|property| graph.shortest(property)).collect();
         let first = shortest.iter().flatten().min().copied();
         for (property, finding) in report.findings.iter().enumerate() {
             let expected = shortest[property].filter(|length| Some(*length) == first);
             assert_eq!(finding.path.as_ref().map(Vec::len), expected, "seed {seed}");
-            finding.path.iter().for_each(|path| graph.check_path(property, path));
+            if let Some(path) = &finding.path {
+                graph.check_path(property, path);
+            }
         }
         assert_eq!(report.complete, kind == 1 || first.is_none(), "seed {seed}");
+
         let mut levels = states_by_depth(&graph, |_| true);
         // A refuted `Eventually` is noticed while its node is expanded, which adds one level.
-        levels.truncate(
-            first.filter(|_| kind != 1).map_or(usize::MAX, |length| length + 1 + kind / 2),
-        );
+        if kind != 1
+            && let Some(length) = first
+        {
+            levels.truncate(length + 1 + kind / 2);
+        }
         assert_eq!(report.states, levels.concat().len() as u64, "seed {seed}");
         assert_eq!(report.depth, levels.len() as u32 - 1, "seed {seed}");
         if kind == 1 {
@@ -154,6 +160,7 @@ fn counts_and_shortest_paths_match_the_reference_search() {
         }
         outcomes[kind][usize::from(first.is_some())] += 1;
     }
+
     assert!(outcomes.as_flattened().iter().all(|count| *count >= 10), "{outcomes:?}");
 }
 

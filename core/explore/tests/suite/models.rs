@@ -107,6 +107,7 @@ fn symmetry_leaves_one_state_of_each_orbit() {
         let mut renamings: Vec<_> = (0..size.pow(size)).map(names).filter(is_permutation).collect();
         // The first copy keeps its names.
         renamings.sort();
+
         let mut seen = BTreeSet::new();
         let mut orbits = BTreeSet::new();
         let mut open = vec![vec![model.start(); renamings.len()]];
@@ -124,6 +125,7 @@ fn symmetry_leaves_one_state_of_each_orbit() {
                 open.push(copies.iter().zip(&renamings).map(take).collect());
             }
         }
+
         assert_eq!(explore_fully(&model).states, seen.len() as u64);
         let report = explore_fully(&TwoPhaseCommit { symmetry: true, ..model });
         assert_eq!(report.states, orbits.len() as u64);

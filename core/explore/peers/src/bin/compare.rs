@@ -19,6 +19,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut arguments = std::env::args().skip(1);
     let rounds: usize =
         arguments.next().ok_or("expected ROUNDS and cases such as commit-7 paxos-2")?.parse()?;
+
     println!(
         "| case | checker | 1,000 states/s | ratio (least to most) | processor s | resident MB | heap MB |"
     );
@@ -32,6 +33,7 @@ fn main() -> Result<(), Box<dyn Error>> {
                 runs.push(Measurement { states, seconds, processor_seconds, resident_bytes });
             }
         }
+
         let states = runs[0][0].states;
         assert!(runs.iter().flatten().all(|run| run.states == states), "{case}: {runs:?}");
         for (checker, checker_runs) in CHECKERS.iter().zip(&runs) {
@@ -47,6 +49,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             let speed = states / seconds / 1e3;
             let resident = resident / 1e6;
             let heap = run("counted", checker, &case)?[0] / 1e6;
+
             print!(
                 "| {case}, {states} states | {checker} | {speed:.0} | {ratio:.1} ({min_ratio:.1} to {max_ratio:.1}) "
             );
