@@ -52,7 +52,9 @@ impl Canvas {
     /// Returns the drawn elements as XML.
     pub fn into_xml(mut self) -> String {
         let mut out = String::new();
-        self.svg.take_elements().iter().for_each(|element| element.write(&mut out));
+        for element in self.svg.take_elements() {
+            element.write(&mut out);
+        }
         out
     }
 

@@ -37,23 +37,25 @@ pub(crate) fn from_recording(
     history_caption: Option<Caption>,
     language: Language,
 ) -> Caption {
-    // A recording has one lane per node, and no lanes if it is only a history of operations.
-    // `broken` is a violation that the history does not show.
+    // `lanes` lists the nodes, and is empty if only a history of operations was recorded. `broken`
+    // is a violation that the history does not show.
     let mut caption = match (&recording.broken, history_caption) {
         (Some(violation), history_caption) => {
             let time = TimeFormat::for_recording(recording, language).timestamp(violation.at);
             let summary =
                 translate!(language, "The violation occurs at {time}.", "性质在 {time} 被违反。");
-            let (reasons, facts) = history_caption.map_or_else(Default::default, |caption| {
-                (
-                    caption.reasons,
-                    [caption.headline].into_iter().chain(caption.facts).collect::<Vec<_>>(),
-                )
-            });
-            let facts = facts
-                .into_iter()
-                .chain((!recording.lanes.is_empty()).then(|| message_summary(recording, language)))
-                .collect();
+
+            let mut reasons = Vec::new();
+            let mut facts = Vec::new();
+            if let Some(caption) = history_caption {
+                reasons = caption.reasons;
+                facts = caption.facts;
+                facts.insert(0, caption.headline);
+            }
+            if !recording.lanes.is_empty() {
+                facts.push(message_summary(recording, language));
+            }
+
             Caption {
                 holds: Some(false),
                 headline: violation.text.get(language).to_owned(),
@@ -88,6 +90,7 @@ pub(crate) fn from_recording(
             }
         }
     };
+
     caption.facts.splice(0..0, recording.facts.iter().map(|fact| fact.get(language).to_owned()));
     caption
 }
@@ -103,19 +106,18 @@ pub(crate) fn from_verdict(
     let (name, sentence) = criterion_definition(criterion);
     let name = name.get(language);
     let (_, adjective) = criterion.name_and_adjective();
+
     // Most models have an adjective in English; the others are satisfied or violated.
     let has_adjective =
         !matches!(consistency, Consistency::Session([_, ..])) && !adjective.ends_with("memory");
-    let negation = if has_adjective {
+    let negation = if consistency == Consistency::Fencing {
+        translate!(language, "Not fenced", "防护失效")
+    } else if has_adjective {
         translate!(language, "Not {adjective}", "不满足{name}")
     } else {
         translate!(language, "{name} is violated", "不满足{name}")
     };
-    let negation = if consistency == Consistency::Fencing {
-        translate!(language, "Not fenced", "防护失效")
-    } else {
-        negation
-    };
+
     let rule = sentence.get(language);
     let summary = match verdict.holds {
         Holds::No => {
@@ -124,6 +126,7 @@ pub(crate) fn from_verdict(
         Holds::Yes | Holds::Unknown => rule.to_owned(),
     };
     let mut caption = Caption { summary, ..Caption::default() };
+
     let mut cause = None;
     // The misfit is the operation that no valid order can include.
     if let Some(mismatch) = &verdict.misfit {
@@ -135,6 +138,7 @@ pub(crate) fn from_verdict(
         cause.get_or_insert_with(|| findings::headline(labels, finding));
         caption.reasons.extend(findings::reasons(labels, finding));
     }
+
     caption.headline = match (verdict.holds, cause) {
         (Holds::Yes, _) if consistency == Consistency::Fencing => {
             translate!(language, "Fenced.", "防护有效。")
@@ -151,6 +155,7 @@ pub(crate) fn from_verdict(
         }
         (Holds::No, None) => translate!(language, "{negation}.", "{negation}。"),
     };
+
     caption.holds = (verdict.holds != Holds::Unknown).then_some(verdict.holds == Holds::Yes);
     if let (Holds::Yes, length @ 2..) = (verdict.holds, verdict.order.len()) {
         caption.summary = translate!(
@@ -193,20 +198,20 @@ fn facts(labels: &OperationLabels, consistency: Consistency, verdict: &Verdict) 
 
 fn message_summary(recording: &Recording, language: Language) -> String {
     let messages = recording.messages.len();
-    let lanes = recording.lanes.len();
+    let participants = recording.lanes.len();
 
     let messages_text = count_with_noun(messages, "message");
-    let nodes_text = count_with_noun(lanes, "node");
+    let nodes_text = count_with_noun(participants, "node");
     match recording.messages.iter().filter(|message| message.arrived.is_none()).count() {
         0 => translate!(
             language,
             "{nodes_text}, {messages_text}.",
-            "{lanes} 个节点，{messages} 条消息。"
+            "{participants} 个节点，{messages} 条消息。"
         ),
         undelivered => translate!(
             language,
             "{nodes_text}, {messages_text}, {undelivered} not delivered.",
-            "{lanes} 个节点，{messages} 条消息，其中 {undelivered} 条未送达。"
+            "{participants} 个节点，{messages} 条消息，其中 {undelivered} 条未送达。"
         ),
     }
 }

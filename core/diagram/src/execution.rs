@@ -19,30 +19,32 @@ pub struct ExecutionDiagram<'a> {
 }
 
 impl ExecutionDiagram<'_> {
-    /// Returns a recording with a lane for each process and a step for each event.
+    /// Returns a recording with a column for each process and a step for each event.
     pub fn recording(&self) -> Recording {
-        let lanes = self.execution.processes();
-        let lane = |event: usize| self.execution.events()[event].process;
+        let participants = self.execution.processes();
+        let participant = |event: usize| self.execution.events()[event].process;
         let mut steps = vec![0; self.order.len()];
         for (&event, step) in self.order.iter().zip(1..) {
             steps[event] = step;
         }
         let mark = |&event: &usize| Mark {
-            lane: lane(event),
+            lane: participant(event),
             at: steps[event],
             text: Text::untranslated((self.event_label)(event)),
             tone: if self.highlighted.contains(&event) { Severity::Good } else { Severity::Plain },
         };
         let message = |message: &clocks::Message| Message {
-            from: lane(message.send),
-            to: message.receive.map_or((lane(message.send) + 1) % lanes.len(), lane),
+            from: participant(message.send),
+            to: message
+                .receive
+                .map_or((participant(message.send) + 1) % participants.len(), participant),
             sent: steps[message.send],
             arrived: message.receive.map(|event| steps[event]),
             label: (self.message_label)(message),
         };
         Recording {
             scale: TimeScale::Steps,
-            lanes: lanes.to_vec(),
+            lanes: participants.to_vec(),
             marks: self.order.iter().map(mark).collect(),
             messages: self.execution.messages().iter().map(message).collect(),
             ..Recording::default()

@@ -41,8 +41,8 @@ pub fn draw_failure_probability(
     scale: TimeScale,
     options: &Options,
 ) -> Drawing {
-    let (language, time_format) =
-        (options.language, TimeFormat { scale, decimals: 0, language: options.language });
+    let language = options.language;
+    let time_format = TimeFormat { scale, decimals: 0, language };
     let mut curve: Vec<_> = curve.iter().filter(|estimate| estimate.samples > 0).cloned().collect();
     curve.order_by_key(|estimate| estimate.at);
     let turning_point = point_of_no_return(&curve);
@@ -50,6 +50,7 @@ pub fn draw_failure_probability(
     let (Some(first), Some(last)) = (curve.first(), curve.last()) else {
         return frame::into_drawing(Picture::empty(options, &caption.headline), &caption, options);
     };
+
     let mut canvas = frame::new_canvas(options);
     let full_range = (first.at, last.at);
     // The left margin holds the percentage labels.
@@ -62,12 +63,14 @@ pub fn draw_failure_probability(
         canvas.polyline(&[(axis.left, y), (axis.right, y)], Style::line(Colour::Line, 1.0));
         canvas.text((axis.left - 8.0 - font.width(label), y), font, Colour::MutedText, label);
     }
+
     let stride = curve.len().div_ceil(POINTS_MAX);
     let is_shown = |index: usize| {
         index.is_multiple_of(stride) || index + 1 == curve.len() || Some(index) == turning_point
     };
     let shown: Vec<_> = (0..curve.len()).filter(|&index| is_shown(index)).collect();
     let points: Vec<_> = shown.iter().map(|&index| point(&curve[index])).collect();
+
     let outline = [&points[..], &[(axis.right, BOTTOM), (points[0].0, BOTTOM)]].concat();
     canvas.polyline(&outline, Style::fill(Colour::Accent).opacity(0.12));
     if let Some(turning_point) = turning_point {
@@ -76,6 +79,7 @@ pub fn draw_failure_probability(
         });
     }
     canvas.polyline(&points, Style::line(Colour::Accent, 2.0));
+
     let radius = ((axis.right - axis.left) / shown.len() as f64 / 3.0).clamp(1.5, 4.0);
     let stop = |(id, &index): (usize, &usize)| {
         let estimate = &curve[index];
@@ -87,6 +91,7 @@ pub fn draw_failure_probability(
             note.unwrap_or_default(),
         ]);
         let stop = Stop { id, row: 0, at: estimate.at, sentence };
+
         let (colour, radius) = if Some(index) == turning_point {
             (Colour::Bad, 5.0)
         } else {
@@ -99,6 +104,7 @@ pub fn draw_failure_probability(
         stop
     };
     let stops = shown.iter().enumerate().map(stop).collect();
+
     axis.draw(&mut canvas, time_format, BOTTOM + 4.0);
     let legend = vec![translate!(
         language,
@@ -166,6 +172,7 @@ fn build_caption(
         };
         return Caption { headline, ..Caption::default() };
     };
+
     let estimate = &curve[turning_point];
     let time = time_format.timestamp(curve[turning_point].at);
     let headline = if is_certain(estimate) {
@@ -181,14 +188,17 @@ fn build_caption(
             "出错的概率在 {time} 之前升幅最大。"
         )
     };
+
     let before =
         turning_point.checked_sub(1).map(|before| odds_sentence(&curve[before], time_format));
     let summary =
         language.join_sentences(before.into_iter().chain([odds_sentence(estimate, time_format)]));
-    let question = translate!(language, "What happened in between?", "其间发生了什么？");
-    let reasons = Vec::from_iter(
-        (!estimate.causes.is_empty()).then(|| (question, causes(estimate, language))),
-    );
+
+    let mut reasons = Vec::new();
+    if !estimate.causes.is_empty() {
+        let question = translate!(language, "What happened in between?", "其间发生了什么？");
+        reasons.push((question, causes(estimate, language)));
+    }
     Caption { headline, summary, reasons, ..Caption::default() }
 }
 

@@ -59,6 +59,7 @@ pub(crate) fn into_drawing(picture: Picture, caption: &Caption, options: &Option
     let legend = options.language.join_sentences(picture.legend);
     let width = width(options);
     let title = escape_xml(&caption.headline);
+
     let (height, attributes, content) = if options.theme == Theme::Page {
         (picture.height, format!(r#" aria-label="{title}""#), picture.canvas.into_xml())
     } else {
@@ -84,12 +85,14 @@ pub(crate) fn into_drawing(picture: Picture, caption: &Caption, options: &Option
             &legend,
             options.language,
         ) + MARGIN;
+
         let mut background = Canvas::new(options.theme, width);
         background.rect(
             Area::new(0.0, 0.0, width, height.ceil()),
             0.0,
             Style::fill(Colour::PageBackground),
         );
+
         let reasons = caption
             .reasons
             .iter()
@@ -97,6 +100,7 @@ pub(crate) fn into_drawing(picture: Picture, caption: &Caption, options: &Option
         let description = escape_xml(
             &options.language.join_sentences([caption.summary.clone()].into_iter().chain(reasons)),
         );
+
         let background = background.into_xml();
         let caption_xml = canvas.into_xml();
         let picture_xml = picture.canvas.into_xml();
@@ -107,6 +111,7 @@ pub(crate) fn into_drawing(picture: Picture, caption: &Caption, options: &Option
         );
         (height, String::new(), content)
     };
+
     let width = svg_number(width);
     let height = svg_number(height.ceil());
     let language = if options.language == Language::En { "en" } else { "zh-Hans" };
@@ -147,6 +152,7 @@ fn draw_footer(
     let draw_rule = |canvas: &mut Canvas, y: f64| {
         canvas.polyline(&[(0.0, y), (width, y)], Style::line(Colour::Line, 1.0))
     };
+
     for (question, answer) in reasons {
         draw_rule(canvas, y);
         let below = draw_paragraph(canvas, (0.0, y + 9.0), question_font, Colour::Text, question);
@@ -157,6 +163,7 @@ fn draw_footer(
         };
         y = draw_paragraph(canvas, start, answer_font, Colour::Text, answer) + 9.0;
     }
+
     draw_rule(canvas, y);
     let facts = language.join_sentences(caption.facts.iter().take(ITEMS_MAX).cloned());
     y = draw_paragraph(canvas, (0.0, y + 9.0), Font::plain(12.0), Colour::Text, &facts);

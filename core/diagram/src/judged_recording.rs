@@ -60,6 +60,7 @@ impl JudgedRecording {
                 displayed_verdict: None,
             });
         };
+
         let question = recording.question.unwrap_or_else(|| ConsistencyCheck::default_for(history));
         let criterion = criterion.unwrap_or(Criterion::Plain(question.consistency));
         let consistency = criterion.consistency();
@@ -73,10 +74,13 @@ impl JudgedRecording {
                 _ => question.work,
             };
         let verdict = criterion.judge(history, &ConsistencyCheck { work, ..question })?;
+
         let index = HistoryIndex::new(history, consistency, &verdict);
-        let displayed_verdict = (consistency == Consistency::Linearizable)
-            .then(|| operations::without_reads_after_violation(history, &verdict));
-        let displayed_verdict = displayed_verdict.or_else(|| Some(verdict.clone()));
+        let displayed_verdict = Some(if consistency == Consistency::Linearizable {
+            operations::without_reads_after_violation(history, &verdict)
+        } else {
+            verdict.clone()
+        });
         Ok(Self {
             recording,
             verdict: Some(verdict),
@@ -99,24 +103,25 @@ impl JudgedRecording {
         // omitted.
         let has_violation = self.recording.broken.is_some();
         let has_diverged = has_violation && self.consistency == Some(Consistency::EVENTUAL);
-        let history_caption =
-            self.judged_history(language).zip(self.criterion).filter(|_| !has_diverged).map(
-                |(judged, criterion)| {
-                    let labels =
-                        OperationLabels { shows_keys: self.index.keys.len() > 1, ..judged.labels };
-                    caption::from_verdict(&labels, criterion, judged.verdict)
-                },
-            );
+        let history_caption = match (self.judged_history(language), self.criterion) {
+            (Some(judged), Some(criterion)) if !has_diverged => {
+                let labels =
+                    OperationLabels { shows_keys: self.index.keys.len() > 1, ..judged.labels };
+                Some(caption::from_verdict(&labels, criterion, judged.verdict))
+            }
+            _ => None,
+        };
         caption::from_recording(&self.recording, history_caption, language)
     }
 
     /// Returns the views that have something to show, the most informative first.
     pub fn views(&self) -> Vec<View> {
         let Recording { marks, messages, spans, broken: violation, .. } = &self.recording;
-        // The message view has a lane for each process, with its marks (labelled moments) and spans
-        // (labelled periods).
-        let has_lanes = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
-        let views = [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_lanes)];
+        // The message view has a column for each process, with its marks (labelled moments) and
+        // spans (labelled periods).
+        let has_participants = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
+        let views =
+            [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_participants)];
         let mut views: Vec<_> = views
             .into_iter()
             .filter_map(|(view, has_content)| has_content.then_some(view))

@@ -123,6 +123,7 @@ impl<'h> OperationLabels<'h> {
             Action::Cas(from, to) => format!("{from}→{to}"),
             Action::Acquire | Action::Release | Action::Transaction(_) => String::new(),
         };
+
         match answer {
             Some(Value::Flag(false)) => {
                 translate!(self.language, "{argument} refused", "{argument} 被拒")

@@ -1,5 +1,5 @@
-//! A space-time diagram (Lamport 1978): a lane (column) for each node, time running down, and
-//! messages as arrows.
+//! A space-time diagram (Lamport 1978): a column for each node, time running down, and messages as
+//! arrows.
 //!
 //! Marks (point events) and spans are always labelled. A message is labelled only if there is free
 //! space, but always has a description for keyboard navigation.
@@ -23,7 +23,7 @@ use switchyard_text::{translate, truncate_with_ellipsis};
 pub(crate) const PAGE_SIZE: usize = 80;
 const NAME_FONT: Font = Font::bold(12.5);
 const TIME_FONT: Font = Font::plain(10.5);
-/// The height above which a picture repeats the lane names at the bottom.
+/// The height above which a picture repeats the participants' names at the bottom.
 const SCREEN_HEIGHT: f64 = 600.0;
 
 struct Diagram<'r> {
@@ -49,7 +49,7 @@ pub(crate) fn draw(
     let mut canvas = frame::new_canvas(options);
     let language = options.language;
     let Some(scene) =
-        Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty())
+        Scene::new(recording, cited, focus, options).filter(|scene| !scene.participants.is_empty())
     else {
         return Picture::empty(
             options,
@@ -72,13 +72,13 @@ pub(crate) fn draw(
         + 4.0;
     let columns = Columns {
         left,
-        width: (canvas.width - left) / scene.lanes.len() as f64,
-        count: scene.lanes.len(),
+        width: (canvas.width - left) / scene.participants.len() as f64,
+        count: scene.participants.len(),
     };
     let names: Vec<_> = scene
-        .lanes
+        .participants
         .iter()
-        .map(|&lane| truncate_with_ellipsis(&recording.lanes[lane], 60))
+        .map(|&participant| truncate_with_ellipsis(&recording.lanes[participant], 60))
         .collect();
     let top = draw_names(&mut canvas, columns, &names, 0.0);
     let layout = layout::lay_out(&scene, columns, top + 4.0, time_format);
@@ -99,8 +99,8 @@ pub(crate) fn draw(
     Picture { canvas, height, focus_stops: stops, window, full_range, legend: diagram.legend() }
 }
 
-/// Draws the lane names, alternating between two lines if they are wider than their columns.
-/// Returns the y coordinate below them.
+/// Draws the participants' names, alternating between two lines if they are wider than their
+/// columns. Returns the y coordinate below them.
 fn draw_names(canvas: &mut Canvas, columns: Columns, names: &[String], y: f64) -> f64 {
     let fit = |font: Font| names.iter().all(|name| font.width(name) <= columns.width - 2.0);
     let font = if fit(NAME_FONT) { NAME_FONT } else { Font::bold(10.5) };
@@ -153,13 +153,17 @@ impl Diagram<'_> {
         let mut events = Vec::new();
         let mut stops = Vec::new();
         for &(at, event) in &self.layout.events {
-            if let Some((lane, sentence)) = self.describe(event) {
-                let row = lane.map_or(0, |lane| self.scene.column(lane));
+            if let Some((participant, sentence)) = self.describe(event) {
+                let row = participant.map_or(0, |participant| self.scene.column(participant));
                 stops.push(Stop { id: stops.len(), row, at, sentence });
                 events.push(event);
             }
         }
-        (0..self.scene.spans.len()).for_each(|span| self.draw_span(canvas, span));
+
+        for span in 0..self.scene.spans.len() {
+            self.draw_span(canvas, span);
+        }
+
         let (note_events, line_events): (Vec<_>, Vec<_>) = events
             .into_iter()
             .zip(&stops)
@@ -188,22 +192,26 @@ impl Diagram<'_> {
         stops
     }
 
-    /// Returns the lane and description of `event`, or `None` if it is not keyboard-focusable.
+    /// Returns the participant and description of `event`, or `None` if it is not
+    /// keyboard-focusable.
     fn describe(&self, event: Event) -> Option<(Option<usize>, String)> {
         let scene = &self.scene;
         let time_format = self.time_format;
         let language = self.time_format.language;
-        let name = |lane: usize| truncate_with_ellipsis(&self.recording.lanes[lane], 60);
+        let name =
+            |participant: usize| truncate_with_ellipsis(&self.recording.lanes[participant], 60);
         let short_text = |text: &Text| {
             truncate_with_ellipsis(text.get(language).trim_end_matches(['.', '。']), 300)
         };
+
         match event {
             Event::Arrive(index) if scene.messages[index].sent >= scene.window.0 => None,
             Event::Send(index) | Event::Arrive(index) => {
                 let message = scene.messages[index];
-                let lane = if event == Event::Send(index) { message.from } else { message.to };
+                let participant =
+                    if event == Event::Send(index) { message.from } else { message.to };
                 Some((
-                    Some(lane),
+                    Some(participant),
                     arrows::describe_message(
                         message,
                         [message.from, message.to].map(name),
@@ -248,8 +256,8 @@ impl Diagram<'_> {
         }
     }
 
-    /// Draws the bar of a span, shifted slightly to the right if it begins within other spans on
-    /// its lane.
+    /// Draws the bar of a span, shifted slightly to the right if it begins within other spans of
+    /// its participant.
     fn draw_span(&self, canvas: &mut Canvas, index: usize) {
         let span = self.scene.spans[index];
         let enclosing = self.scene.spans[..index]
@@ -309,28 +317,32 @@ impl Diagram<'_> {
                 "时间自上而下，不按比例。"
             ),
         };
-        let has_undelivered = scene.messages.iter().any(|message| message.arrived.is_none());
         let mut legend = vec![time];
-        legend.extend(
-            (!scene.messages.is_empty())
-                .then(|| translate!(language, "Arrow: a message.", "箭头：消息。")),
-        );
+
+        if !scene.messages.is_empty() {
+            legend.push(translate!(language, "Arrow: a message.", "箭头：消息。"));
+        }
         let is_cut_off = |message: &&Message| {
             message.sent < scene.window.0 || message.arrived > Some(scene.window.1)
         };
-        let cut_off = translate!(
-            language,
-            "Stub: its other end is outside the picture.",
-            "短线：另一端在图外。"
-        );
-        legend.extend(scene.messages.iter().any(is_cut_off).then_some(cut_off));
-        legend.extend(has_undelivered.then(|| {
-            translate!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")
-        }));
-        legend.extend(
-            (!scene.spans.is_empty())
-                .then(|| translate!(language, "Bar: a span of time.", "竖条：一段时间。")),
-        );
+        if scene.messages.iter().any(is_cut_off) {
+            legend.push(translate!(
+                language,
+                "Stub: its other end is outside the picture.",
+                "短线：另一端在图外。"
+            ));
+        }
+        if scene.messages.iter().any(|message| message.arrived.is_none()) {
+            legend.push(translate!(
+                language,
+                "Stub with a ring: not delivered.",
+                "带圆圈的短线：未送达。"
+            ));
+        }
+        if !scene.spans.is_empty() {
+            legend.push(translate!(language, "Bar: a span of time.", "竖条：一段时间。"));
+        }
+
         let severities = || {
             scene.marks.iter().map(|mark| mark.tone).chain(scene.spans.iter().map(|span| span.tone))
         };
@@ -338,6 +350,7 @@ impl Diagram<'_> {
             .into_iter()
             .filter(|severity| severities().any(|shown| shown == *severity));
         legend.extend(used.map(|severity| notes::legend_entry(severity, language)));
+
         legend.push(window::describe(self.time_format, scene.window, scene.full_range));
         if undelivered > 0 {
             legend.push(translate!(

@@ -54,11 +54,13 @@ impl<'h> JudgedHistory<'h> {
     /// Returns the key to show, or `None` if all keys are shown together.
     pub fn shown_key(&self, options: &Options) -> Option<&'h Value> {
         let keys = &self.index.keys;
+        if keys.len() != 1 && is_checked_across_keys(self.consistency) {
+            return None;
+        }
+
         let requested =
             options.key.as_ref().and_then(|name| keys.iter().find(|key| key_name(key) == *name));
-        requested
-            .or(keys.first())
-            .filter(|_| keys.len() == 1 || !is_checked_across_keys(self.consistency))
+        requested.or(keys.first())
     }
 
     /// Returns the times that should be visible: the calls of the operations that the caption
@@ -74,17 +76,16 @@ impl<'h> JudgedHistory<'h> {
         };
         let is_cycle =
             self.index.precedence_arrows.len() > 1 && self.consistency != Consistency::Fencing;
-        let last = mentioned()
-            .map(scene::end_time)
-            .max()
-            .filter(|_| is_cycle)
-            .unwrap_or(scene::end_time(self.labels.operation(culprit)));
+        let last = match mentioned().map(scene::end_time).max() {
+            Some(latest) if is_cycle => latest,
+            _ => scene::end_time(self.labels.operation(culprit)),
+        };
         mentioned().map(|operation| operation.called).chain([last]).collect()
     }
 
     /// Returns a mark (a labelled instant in the sequence diagram) for each operation that the
-    /// caption mentions, at its response time on the lane named after its client.
-    pub fn cited_marks(&self, lanes: &[String]) -> Vec<Mark> {
+    /// caption mentions, at its response time in the column of its client.
+    pub fn cited_marks(&self, participants: &[String]) -> Vec<Mark> {
         let labels = OperationLabels { shows_keys: self.index.keys.len() > 1, ..self.labels };
         let mark = |&operation: &usize| {
             let client = labels.row_heading(labels.operation(operation).client);
@@ -96,7 +97,7 @@ impl<'h> JudgedHistory<'h> {
             let at = scene::end_time(labels.operation(operation));
             let text = Text::untranslated(labels.label(operation));
             Some(Mark {
-                lane: lanes.iter().position(|lane| *lane == client)?,
+                lane: participants.iter().position(|participant| *participant == client)?,
                 at,
                 text,
                 tone: severity,
@@ -151,6 +152,7 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
             order::draw_band(canvas, &band, &judged.band_name(scene.key), area)
         });
     }
+
     let faults = faults::visible_faults(recording, judged, &scene);
     let fault_stops: Vec<_> = faults
         .iter()
@@ -162,40 +164,46 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
             fault.draw_line(canvas, &scene, layout.row_centres[fault.row])
         });
     }
+
     let stops = [draw_bars(&mut canvas, judged, &scene, &layout, &colours), fault_stops].concat();
     let arrows = arrows::arrows(judged, &scene);
-    arrows.iter().for_each(|(curve, _)| {
-        canvas.named_group("arrow", |canvas| arrows::draw_line(canvas, *curve))
-    });
-    if let Some(violation_time) =
-        violation_time.filter(|violation_time| *violation_time >= scene.window.0)
+    for (curve, _) in &arrows {
+        canvas.named_group("arrow", |canvas| arrows::draw_line(canvas, *curve));
+    }
+    if let Some(violation_time) = violation_time
+        && violation_time >= scene.window.0
     {
         canvas.named_group("line", |canvas| {
             draw_violation_line(canvas, judged, (violation_time, end), (layout.top, bottom))
         });
     }
     canvas.named_group("order", |canvas| draw_points(canvas, &scene, &layout));
-    arrows.iter().for_each(|(curve, label)| arrows::draw_label(&mut canvas, *curve, label));
+
+    for (curve, label) in &arrows {
+        arrows::draw_label(&mut canvas, *curve, label);
+    }
     draw_callouts(&mut canvas, judged, &scene, &layout);
-    faults.iter().for_each(|fault| {
-        fault.draw_label(&mut canvas, judged, &scene, layout.row_centres[fault.row])
-    });
+    for fault in &faults {
+        fault.draw_label(&mut canvas, judged, &scene, layout.row_centres[fault.row]);
+    }
     canvas.polyline(&[(left, bottom + 2.0), (right, bottom + 2.0)], Style::line(Colour::Line, 1.0));
     scene.axis.draw(&mut canvas, judged.labels.time_format, bottom + 2.0);
 
     let mut legend = legend::shapes(judged, &scene, &layout);
     let language = options.language;
-    legend.extend((!band.is_empty()).then(|| {
-        translate!(language, "Band: the value in that order.", "色带：按此顺序得到的值。")
-    }));
-    legend.extend(
-        (!arrows.is_empty())
-            .then(|| translate!(language, "Arrow: has to come before.", "箭头：必须先于。")),
-    );
-    legend.extend(
-        (!faults.is_empty())
-            .then(|| translate!(language, "Hatched line: a fault.", "竖纹线：故障。")),
-    );
+    if !band.is_empty() {
+        legend.push(translate!(
+            language,
+            "Band: the value in that order.",
+            "色带：按此顺序得到的值。"
+        ));
+    }
+    if !arrows.is_empty() {
+        legend.push(translate!(language, "Arrow: has to come before.", "箭头：必须先于。"));
+    }
+    if !faults.is_empty() {
+        legend.push(translate!(language, "Hatched line: a fault.", "竖纹线：故障。"));
+    }
     legend.extend(legend::omissions(judged, &scene));
     Picture {
         canvas,
@@ -227,6 +235,7 @@ fn draw_bars(
             )
         });
     }
+
     let stop = |(id, bar_index): (usize, usize)| {
         let bar = &scene.bars[bar_index];
         let stop = Stop {
@@ -235,6 +244,7 @@ fn draw_bars(
             at: judged.labels.operation(bar.operation).called,
             sentence: bars::describe(judged, bar),
         };
+
         let kind = bars::kind(judged, scene, bar);
         let draw = |canvas: &mut Canvas| {
             bars::draw(canvas, scene, bar, (kind, colours[bar_index]), &layout.labels[bar_index])
@@ -323,23 +333,20 @@ fn draw_callouts(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, lay
     for bar in layout.callouts.iter().map(|&bar| &scene.bars[bar]) {
         let label = bars::FONT
             .truncate(&bars::label(judged, bar.operation), (canvas.width * 0.7).min(320.0));
+
         let half_width = bars::FONT.width(&label) / 2.0;
         let y = bar.area.y - 11.0;
         let middle = bar.area.middle().0;
         let right_aligned = bar.area.right() - half_width - 4.0;
         let left_aligned = bar.area.x + half_width;
-        let (colour, candidates) = if judged.index.culprits.contains(&bar.operation) {
-            (
-                Colour::Bad,
-                if scene.violation_time.is_some() {
-                    [right_aligned, middle, left_aligned]
-                } else {
-                    [middle, right_aligned, left_aligned]
-                },
-            )
+        let is_culprit = judged.index.culprits.contains(&bar.operation);
+        let colour = if is_culprit { Colour::Bad } else { Colour::Text };
+        let candidates = if is_culprit && scene.violation_time.is_some() {
+            [right_aligned, middle, left_aligned]
         } else {
-            (Colour::Text, [middle, right_aligned, left_aligned])
+            [middle, right_aligned, left_aligned]
         };
+
         // Fall back to a shorter label if the full one would overlap another.
         let short = bars::FONT.truncate(&label, bar.area.width.max(half_width));
         if [label, short]

@@ -36,6 +36,7 @@ impl WindowBudget {
                 starts.get(end).copied().unwrap_or(full_range.1),
             )
         };
+
         if let Some((a, b)) = requested {
             let from = a.min(b).clamp(full_range.0, full_range.1);
             let to = a.max(b).clamp(full_range.0, full_range.1);
@@ -48,6 +49,7 @@ impl WindowBudget {
                 (starts[first + excess / 2], starts[end - 1 - excess.div_ceil(2)])
             };
         }
+
         let Some(&last) = focus.last() else {
             return if starts.len() <= self.show_all_max {
                 full_range
@@ -55,11 +57,13 @@ impl WindowBudget {
                 time_range(0, self.page_size)
             };
         };
+
         // Events after a violation do not explain it, so they must not fill most of the picture.
         let count_after = starts.len() - count_up_to(last);
         if starts.len() <= self.show_all_max && count_after <= TAIL_MAX.max(starts.len() * 2 / 5) {
             return full_range;
         }
+
         let end = (count_up_to(last) + self.page_size / 8).min(starts.len());
         let within_reach = focus
             .iter()

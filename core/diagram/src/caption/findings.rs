@@ -128,8 +128,10 @@ pub(super) fn reasons(labels: &OperationLabels, finding: &Finding) -> Vec<(Strin
         Finding::Circle { ref operations } => {
             let names =
                 operations.iter().take(STEPS_MAX).map(|&index| labels.label_with_client(index));
-            let names: Vec<_> =
-                names.chain((operations.len() > STEPS_MAX).then(|| "…".to_owned())).collect();
+            let mut names: Vec<_> = names.collect();
+            if operations.len() > STEPS_MAX {
+                names.push("…".to_owned());
+            }
             let names = names.join(&translate!(language, "; ", "、"));
             let answer = translate!(
                 language,
@@ -206,6 +208,7 @@ fn explain_edge(labels: &OperationLabels, edge: &Edge, cycle: &[Edge]) -> (Strin
     };
     let from = name(edge.from);
     let to = name(edge.to);
+
     let (first, second) = match (labels.client_name(edge.from), labels.client_name(edge.to)) {
         (first, second) if first == second => (from.clone(), to.clone()),
         clients => clients,
@@ -213,6 +216,7 @@ fn explain_edge(labels: &OperationLabels, edge: &Edge, cycle: &[Edge]) -> (Strin
     let order_question =
         translate!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
     let location_question = translate!(language, "Where?", "发生在哪里？");
+
     match edge.dependency {
         _ if edge.from == edge.to => (
             location_question,
@@ -304,8 +308,12 @@ fn explain_real_time_step(
 
 /// Returns the name and description of `finding`, if it is a cycle that includes real-time edges.
 fn describe_real_time_cycle(finding: &Finding, language: Language) -> Option<(String, String)> {
+    if finding.real_time_edges().is_empty() {
+        return None;
+    }
+
     // The anomaly's name in Elle, Jepsen's transaction checker.
-    let name = finding.elle_name().filter(|_| !finding.real_time_edges().is_empty())?;
+    let name = finding.elle_name()?;
     let sentence = translate!(
         language,
         "Dependencies and real time together put the transactions in a cycle.",
@@ -399,6 +407,7 @@ fn describe_anomaly(anomaly: Anomaly, language: Language) -> (String, String) {
             ("反依赖环（G2）", "每个事务都必须先于下一个，而最后一个又必须先于第一个。"),
         ],
     };
+
     let (name, sentence) = if language == Language::En { en } else { zh };
     (name.to_owned(), sentence.to_owned())
 }

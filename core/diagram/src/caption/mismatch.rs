@@ -29,6 +29,7 @@ pub(super) fn headline(labels: &OperationLabels, mismatch: &Mismatch) -> String 
     if labels.operation(index).action != Action::Read || mismatch.needs.is_none() {
         return fallback;
     }
+
     match likeliest_source(mismatch).map(|ruled_out_source| ruled_out_source.obstacle) {
         None => {
             translate!(
@@ -67,6 +68,7 @@ fn reads_after(labels: &OperationLabels, read: usize, other: usize) -> String {
     let newer = labels.operand(other);
     let name = labels.label_with_client(other);
     let is_same_client = labels.operation(read).client == labels.operation(other).client;
+
     match (&labels.operation(other).action, is_same_client) {
         (Action::Read, true) => {
             translate!(
@@ -147,6 +149,10 @@ pub(super) fn reasons(
     let language = labels.language;
     let key = &labels.operation(mismatch.operation).key;
     let Some(needed_value) = &mismatch.needs else {
+        if mismatch.states.is_empty() {
+            return Vec::new();
+        }
+
         // List at most four states, to keep the sentence short.
         let states: Vec<_> =
             mismatch.states.iter().take(4).map(|state| labels.state_label(key, state)).collect();
@@ -158,8 +164,9 @@ pub(super) fn reasons(
             "能排到这里的顺序结束于 {states}，都无法解释 {name}。"
         );
         let question = translate!(language, "What is the state by then?", "此时的状态是什么？");
-        return Vec::from_iter((!mismatch.states.is_empty()).then_some((question, answer)));
+        return vec![(question, answer)];
     };
+
     let value = labels.state_label(&Value::Nil, needed_value);
     let value = if labels.history.model == Model::Lock { format!("“{value}”") } else { value };
     let reason = |ruled_out_source: &RuledOutSource| {
@@ -183,6 +190,7 @@ pub(super) fn reasons(
         (question, counterargument(labels, consistency, mismatch.operation, ruled_out_source))
     };
     let mut reasons: Vec<_> = mismatch.alternatives.iter().map(reason).collect();
+
     if reasons.is_empty() {
         let answer = translate!(language, "No operation produces it.", "没有任何操作产生这个值。");
         reasons

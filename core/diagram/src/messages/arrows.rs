@@ -1,5 +1,5 @@
 //! The arrow, label and description of a message in a space-time diagram, in which each process has
-//! a vertical lane.
+//! a vertical timeline.
 
 use super::layout::{Event, Layout, STUB_HEIGHT};
 use super::scene::{Columns, Scene};
@@ -22,7 +22,7 @@ pub(super) struct Arrow {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Delivery {
     Arrives,
-    /// The message arrives on the lane that sent it.
+    /// The message arrives at the participant that sent it.
     ToSelf,
     /// The message arrives after the visible time range.
     AfterWindow,
@@ -42,7 +42,10 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
         } else {
             Colour::categorical(kind_index.unwrap_or(kinds.len()))
         };
-        kinds.extend((kind_index.is_none() && !kind.is_empty()).then_some(kind));
+        if kind_index.is_none() && !kind.is_empty() {
+            kinds.push(kind);
+        }
+
         let start = columns.x(scene.column(message.from));
         let target = columns.x(scene.column(message.to));
         // An arrow with only one visible end is drawn as a short stub. The stubs of a broadcast
@@ -113,18 +116,19 @@ impl Arrow {
         let dx = self.to.0 - self.from.0;
         let dy = self.to.1 - self.from.1;
         let half_width = FONT.width(&label) / 2.0 + 2.0;
+
         let clamp_x = |x: f64| x.max(columns.left + half_width);
         let next_to_sender =
-            |side: f64| (clamp_x(self.from.0 + side * (half_width + 3.0)), self.from.1 - 6.5);
-        let above_arrow = |fraction: f64| {
+            (clamp_x(self.from.0 + dx.signum() * (half_width + 3.0)), self.from.1 - 6.5);
+        let mut candidates = vec![next_to_sender];
+        if self.delivery == Delivery::Arrives {
             let lift = (dy * half_width / dx.abs().max(1.0)).min(8.0);
-            (clamp_x(self.from.0 + dx * fraction), self.from.1 + dy * fraction - 6.5 - lift)
-        };
-        let further = [0.35, 0.5, 0.65, 0.8]
-            .into_iter()
-            .filter(|_| self.delivery == Delivery::Arrives)
-            .map(above_arrow);
-        let candidates: Vec<_> = [next_to_sender(dx.signum())].into_iter().chain(further).collect();
+            for fraction in [0.35, 0.5, 0.65, 0.8] {
+                let x = clamp_x(self.from.0 + dx * fraction);
+                candidates.push((x, self.from.1 + dy * fraction - 6.5 - lift));
+            }
+        }
+
         // The halo is an outline that keeps the label legible over lines.
         canvas.haloed_label(&candidates, FONT, self.colour, &label)
     }

@@ -1,4 +1,4 @@
-//! The vertical layout of a space-time diagram. Each node's lane is a column, and the `Scene` is
+//! The vertical layout of a space-time diagram. Each participant has a column, and the `Scene` is
 //! the part of the run that is shown.
 //!
 //! The y axis preserves the order of times but not their scale. Each instant starts below
@@ -28,7 +28,7 @@ pub(super) enum Event {
     Arrive(usize),
     SpanStart(usize),
     SpanEnd(usize),
-    /// A labelled local event on one lane.
+    /// A labelled local event of one participant.
     Mark(usize),
     /// The violation of a checked property.
     Violation,
@@ -73,13 +73,17 @@ pub(super) fn lay_out(
     let mut max_y = top;
     let min_instant_height =
         if time_format.scale == TimeScale::Steps { STEP_HEIGHT_MIN } else { 0.0 };
+
     for &(time, event) in &layout.events {
         if layout.instants.last().is_none_or(|(last, _)| *last != time) {
             max_y = (max_y + 5.0)
                 .max(layout.instants.last().map_or(top, |(_, y)| y + min_instant_height));
             layout.instants.push((time, max_y));
-            free_y.iter_mut().for_each(|free_y| *free_y = free_y.max(max_y + 5.0));
+            for free_y in &mut free_y {
+                *free_y = free_y.max(max_y + 5.0);
+            }
         }
+
         let (y, end) = match event {
             Event::Send(index) => {
                 let message = scene.messages[index];
@@ -96,6 +100,7 @@ pub(super) fn lay_out(
                     free_y[column]
                         + if message.label.is_empty() { 0.0 } else { LABEL_HEIGHT - 5.0 },
                 );
+
                 last_sent[column] = Some(index);
                 let end = y + if scene.visible_arrival_time(message).is_none() {
                     STUB_HEIGHT
@@ -119,9 +124,13 @@ pub(super) fn lay_out(
                 (y, y)
             }
             Event::SpanStart(_) | Event::Mark(_) => {
-                let (lane, text, severity) = event_label(scene, event, time_format);
-                let note =
-                    notes::lay_out(columns, scene.column(lane), (&text, severity), &mut free_y);
+                let (participant, text, severity) = event_label(scene, event, time_format);
+                let note = notes::lay_out(
+                    columns,
+                    scene.column(participant),
+                    (&text, severity),
+                    &mut free_y,
+                );
                 let span = (note.area.y, note.area.bottom());
                 layout.notes.insert(event, note);
                 span
@@ -134,12 +143,13 @@ pub(super) fn lay_out(
         layout.event_y.insert(event, y);
         max_y = max_y.max(end);
     }
+
     layout.bottom = max_y + 18.0;
     layout
 }
 
-/// Returns the lane, text and severity of a mark or of a span's beginning. A span's duration comes
-/// first, because a long text is truncated.
+/// Returns the participant, text and severity of a mark or of a span's beginning. A span's duration
+/// comes first, because a long text is truncated.
 fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, String, Severity) {
     match event {
         Event::Mark(index) => {
@@ -155,7 +165,7 @@ fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, 
                 .unwrap_or_default();
             (span.lane, duration + span.text.get(time_format.language), span.tone)
         }
-        _ => unreachable!("only marks and beginnings have words"),
+        _ => unreachable!("only marks and the starts of spans have labels"),
     }
 }
 
@@ -175,6 +185,7 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
     let last_arrivals: BTreeMap<_, _> = instantaneous_messages
         .map(|(index, message)| ((message.sent, message.to), index))
         .collect_ordered();
+
     let mut events = Vec::new();
     for (index, message) in scene.messages.iter().enumerate() {
         let is_in_chain = chain_ends.get(&message.sent).is_some_and(|end| index <= *end);
@@ -186,25 +197,27 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
                 Event::Send(index),
             ));
         }
-        let phase = |at| if at == message.sent { Phase::Chain } else { Phase::Arrivals };
-        events.extend(
-            scene
-                .visible_arrival_time(message)
-                .map(|at| (at, phase(at), index, Event::Arrive(index))),
-        );
+        if let Some(at) = scene.visible_arrival_time(message) {
+            let phase = if at == message.sent { Phase::Chain } else { Phase::Arrivals };
+            events.push((at, phase, index, Event::Arrive(index)));
+        }
     }
-    // A mark or span follows the last message of the chain that reaches its lane, or else precedes
-    // the chain.
-    let after_arrivals = |at: i64, lane: usize, event: Event| match last_arrivals.get(&(at, lane)) {
-        Some(&message) => (at, Phase::Chain, message, event),
-        None => (at, Phase::Notes, 0, event),
-    };
+
+    // A mark or span follows the last message of the chain that reaches its participant, or else
+    // precedes the chain.
+    let after_arrivals =
+        |at: i64, participant: usize, event: Event| match last_arrivals.get(&(at, participant)) {
+            Some(&message) => (at, Phase::Chain, message, event),
+            None => (at, Phase::Notes, 0, event),
+        };
     for (index, span) in scene.spans.iter().enumerate() {
         let begins = span.from.max(from);
         let ends = span.to.max(span.from);
         events.push(after_arrivals(begins, span.lane, Event::SpanStart(index)));
         let phase = if ends > begins { Phase::Ends } else { Phase::Last };
-        events.extend((ends <= to).then_some((ends, phase, index, Event::SpanEnd(index))));
+        if ends <= to {
+            events.push((ends, phase, index, Event::SpanEnd(index)));
+        }
     }
     events.extend(scene.marks.iter().enumerate().map(
         |(index, mark)| match scene.causes.get(index) {
@@ -216,6 +229,7 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         },
     ));
     events.extend(scene.violation_time.map(|at| (at, Phase::Last, usize::MAX, Event::Violation)));
+
     events.order_by(Ord::cmp);
     events.into_iter().map(|(time, _, _, event)| (time, event)).collect()
 }

@@ -1,5 +1,5 @@
 //! The labels of marks (instant events) and spans in a sequence diagram, where each node has a
-//! vertical lane. Each label is in a box whose style shows its severity.
+//! vertical timeline. Each label is in a box whose style shows its severity.
 
 use super::scene::Columns;
 use crate::canvas::Canvas;
@@ -14,13 +14,13 @@ pub(super) struct Note {
     pub area: Area,
     font: Font,
     lines: Vec<String>,
-    /// The x coordinate of the lane, if the note is placed beside it.
+    /// The x coordinate of the timeline, if the note is placed beside it.
     anchor_x: Option<f64>,
 }
 
-/// Lays out a note centred on its lane, or as one line beside it if the lanes are too close.
-/// `free_y` holds the y coordinate below which each column is empty. The note goes below that in
-/// every column that it overlaps, and advances them.
+/// Lays out a note centred in its column, or as one line beside the timeline if the columns are too
+/// narrow. `free_y` holds the y coordinate below which each column is empty. The note goes below
+/// that in every column that it overlaps, and advances them.
 pub(super) fn lay_out(
     columns: Columns,
     column: usize,
@@ -29,7 +29,7 @@ pub(super) fn lay_out(
 ) -> Note {
     let font = Font { size: 11.0, bold: severity != Severity::Plain };
     let text = truncate_with_ellipsis(text, 200);
-    let lane_x = columns.x(column);
+    let timeline_x = columns.x(column);
     let width_of =
         |lines: &[String]| lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + 10.0;
     let mut lines = font.wrap_evenly(
@@ -37,19 +37,24 @@ pub(super) fn lay_out(
         (columns.width - 14.0).clamp(100.0, 260.0).min(2.0 * columns.width - 14.0).max(60.0),
         3,
     );
+
     let is_cut = columns.width < 100.0 && lines.last().is_some_and(|line| line.ends_with('…'));
-    let anchor_x = (is_cut || width_of(&lines) > 2.0 * columns.width - 2.0).then_some(lane_x);
-    let space_left = lane_x - columns.left - 8.0;
-    let space_right = columns.right() - lane_x - 8.0;
+    let anchor_x = (is_cut || width_of(&lines) > 2.0 * columns.width - 2.0).then_some(timeline_x);
+    let space_left = timeline_x - columns.left - 8.0;
+    let space_right = columns.right() - timeline_x - 8.0;
     if anchor_x.is_some() {
         lines = vec![font.truncate(&text, space_left.max(space_right).min(320.0) - 10.0)];
     }
+
     let width = width_of(&lines);
     let x = match anchor_x {
-        Some(_) if width <= space_right => lane_x + 6.0,
-        Some(_) => lane_x - 6.0 - width,
-        None => (lane_x - width / 2.0).min(columns.right() - width - 1.5).max(columns.left + 1.5),
+        Some(_) if width <= space_right => timeline_x + 6.0,
+        Some(_) => timeline_x - 6.0 - width,
+        None => {
+            (timeline_x - width / 2.0).min(columns.right() - width - 1.5).max(columns.left + 1.5)
+        }
     };
+
     let column_at = |x: f64| (((x - columns.left) / columns.width) as usize).min(columns.count - 1);
     let covered = &mut free_y[column_at(x).min(column)..=column_at(x + width).max(column)];
     let height = lines.len().max(1) as f64 * NOTE_LINE_HEIGHT + 5.0;
@@ -65,6 +70,7 @@ pub(super) fn draw(canvas: &mut Canvas, note: &Note, severity: Severity, radius:
         Severity::Fault => (Colour::Panel, Colour::for_severity(severity)),
         Severity::Bad => (Colour::BadTint, Colour::Bad),
     };
+
     if let Some(x) = note.anchor_x {
         canvas.circle(
             (x, note.area.middle().1),
@@ -76,6 +82,7 @@ pub(super) fn draw(canvas: &mut Canvas, note: &Note, severity: Severity, radius:
             }),
         );
     }
+
     canvas.rect(note.area, radius, with_severity_outline(Style::fill(fill), severity));
     for (line_index, line) in note.lines.iter().enumerate() {
         canvas.centred_text(

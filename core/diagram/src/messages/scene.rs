@@ -1,5 +1,5 @@
-//! The selection of what a space-time diagram shows: lanes (one for each participant), messages,
-//! marks (instantaneous events) and spans (events with a duration).
+//! The selection of what a space-time diagram shows: participants, messages, marks (instantaneous
+//! events) and spans (events with a duration).
 
 use crate::window::WindowBudget;
 use crate::{Mark, Message, Options, Recording, Severity, Span};
@@ -10,22 +10,22 @@ use std::ptr;
 /// the user chose.
 const BUDGET: WindowBudget =
     WindowBudget { show_all_max: 240, page_size: super::PAGE_SIZE, requested_max: 400 };
-const LANES_MAX: usize = 40;
-/// The number of lanes up to which idle lanes are shown too.
-const FEW_LANES: usize = 7;
-const LANE_WIDTH_MIN: f64 = 30.0;
+const PARTICIPANTS_MAX: usize = 40;
+/// The number of participants up to which idle participants are shown too.
+const FEW_PARTICIPANTS: usize = 7;
+const COLUMN_WIDTH_MIN: f64 = 30.0;
 /// The number of undelivered messages above which they are omitted, because they would hide the
 /// delivered ones. They are kept if no message is delivered.
 const UNDELIVERED_MAX: usize = 40;
 
-/// The part of a recorded run that is shown. `lanes` includes every lane that its messages, marks
-/// and spans refer to.
+/// The part of a recorded run that is shown. `participants` includes every participant that its
+/// messages, marks and spans refer to.
 pub(super) struct Scene<'r> {
     /// The visible time range.
     pub window: (i64, i64),
     pub full_range: (i64, i64),
-    /// Indices into the recording's lanes, in ascending order.
-    pub lanes: Vec<usize>,
+    /// Indices into the recording's participants, in ascending order.
+    pub participants: Vec<usize>,
     pub messages: Vec<&'r Message>,
     pub marks: Vec<&'r Mark>,
     /// The index in `messages` of the message that caused each of `marks`. Empty if the recording
@@ -41,15 +41,15 @@ pub(super) struct Scene<'r> {
 
 impl<'r> Scene<'r> {
     /// Selects the events to show. `cited` marks the operations that the caption mentions, and
-    /// `focus` has the times that the window should include. Returns `None` if no lane has any
-    /// events.
+    /// `focus` has the times that the window should include. Returns `None` if no participant has
+    /// any events.
     pub fn new(
         recording: &'r Recording,
         cited: &'r [Mark],
         mut focus: Vec<i64>,
         options: &Options,
     ) -> Option<Self> {
-        let exists = |lane: usize| lane < recording.lanes.len();
+        let exists = |participant: usize| participant < recording.lanes.len();
         let mut messages: Vec<_> = recording
             .messages
             .iter()
@@ -58,6 +58,7 @@ impl<'r> Scene<'r> {
         let mut marks: Vec<_> =
             cited.iter().chain(&recording.marks).filter(|mark| exists(mark.lane)).collect();
         let mut spans: Vec<_> = recording.spans.iter().filter(|span| exists(span.lane)).collect();
+
         let starts =
             messages.iter().map(|message| message.sent).chain(marks.iter().map(|mark| mark.at));
         let mut starts: Vec<_> = starts.chain(spans.iter().map(|span| span.from)).collect();
@@ -73,6 +74,7 @@ impl<'r> Scene<'r> {
             violation.into_iter().fold(*starts.first()?, i64::min),
             ends.fold(*starts.last()?, i64::max),
         );
+
         let first_bad = marks
             .iter()
             .find(|mark| focus.is_empty() && mark.tone == Severity::Bad)
@@ -96,34 +98,40 @@ impl<'r> Scene<'r> {
         messages.retain(|message| message.arrived.is_some() || undelivered_left_out == 0);
         let event_count = messages.len() + marks.len() + spans.len();
 
-        // If not all lanes fit, prefer those with violations or faults, and take idle ones last.
-        let max_lanes =
-            (((f64::from(options.width) - 80.0) / LANE_WIDTH_MIN) as usize).clamp(5, LANES_MAX);
-        let lanes_with_severity =
+        // If not all participants fit, prefer those with violations or faults, and take idle ones
+        // last.
+        let max_participants = (((f64::from(options.width) - 80.0) / COLUMN_WIDTH_MIN) as usize)
+            .clamp(5, PARTICIPANTS_MAX);
+        let participants_with_severity =
             |severity| marks.iter().filter(move |mark| mark.tone == severity).map(|mark| mark.lane);
-        let lanes_by_priority = lanes_with_severity(Severity::Bad)
-            .chain(lanes_with_severity(Severity::Fault))
+        let participants_by_priority = participants_with_severity(Severity::Bad)
+            .chain(participants_with_severity(Severity::Fault))
             .chain(messages.iter().flat_map(|message| [message.from, message.to]));
-        let lanes_by_priority = lanes_by_priority
+        let participants_by_priority = participants_by_priority
             .chain(marks.iter().map(|mark| mark.lane))
             .chain(spans.iter().map(|span| span.lane));
-        let idle = (0..recording.lanes.len()).filter(|_| recording.lanes.len() <= FEW_LANES);
-        let mut lanes = BTreeSet::new();
-        for lane in lanes_by_priority.chain(idle) {
-            if lanes.len() < max_lanes {
-                lanes.insert(lane);
+        let idle =
+            if recording.lanes.len() <= FEW_PARTICIPANTS { 0..recording.lanes.len() } else { 0..0 };
+        let mut participants = BTreeSet::new();
+        for participant in participants_by_priority.chain(idle) {
+            if participants.len() < max_participants {
+                participants.insert(participant);
             }
         }
-        messages.retain(|message| lanes.contains(&message.from) && lanes.contains(&message.to));
-        marks.retain(|mark| lanes.contains(&mark.lane));
-        spans.retain(|span| lanes.contains(&span.lane));
+
+        messages.retain(|message| {
+            participants.contains(&message.from) && participants.contains(&message.to)
+        });
+        marks.retain(|mark| participants.contains(&mark.lane));
+        spans.retain(|span| participants.contains(&span.lane));
         // A time window cannot split the events of one instant, so limit their number separately.
         messages.truncate(BUDGET.requested_max);
         marks.truncate(BUDGET.requested_max);
         spans.truncate(BUDGET.requested_max);
         let others_left_out = event_count - messages.len() - marks.len() - spans.len();
-        let lanes = lanes.into_iter().collect();
+        let participants = participants.into_iter().collect();
         let violation = violation.filter(|at| is_in_window(*at));
+
         let cause = |mark: &&Mark| {
             let (_, cause) = recording
                 .marks
@@ -138,10 +146,11 @@ impl<'r> Scene<'r> {
         } else {
             marks.iter().map(cause).collect()
         };
+
         Some(Self {
             window,
             full_range,
-            lanes,
+            participants,
             messages,
             marks,
             causes,
@@ -152,8 +161,8 @@ impl<'r> Scene<'r> {
         })
     }
 
-    pub fn column(&self, lane: usize) -> usize {
-        self.lanes.partition_point(|shown| *shown < lane)
+    pub fn column(&self, participant: usize) -> usize {
+        self.participants.partition_point(|shown| *shown < participant)
     }
 
     /// Returns the arrival time of `message`, unless it never arrives or does so after the visible
@@ -163,7 +172,7 @@ impl<'r> Scene<'r> {
     }
 }
 
-/// The horizontal layout of the lanes, as `count` columns of equal `width`.
+/// The horizontal layout of the participants, as `count` columns of equal `width`.
 #[derive(Clone, Copy)]
 pub(super) struct Columns {
     pub left: f64,

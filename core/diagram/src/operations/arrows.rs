@@ -64,6 +64,7 @@ fn curve(scene: &Scene, from: &Bar, to: &Bar) -> Curve {
         let end = target.middle().0;
         return [(start, y), (start, y + bend), (end, y + bend), (end, y)];
     }
+
     let is_obstacle = |bar: &Bar| {
         [from.row, to.row].contains(&bar.row)
             && source.right() < bar.area.right()
@@ -75,6 +76,7 @@ fn curve(scene: &Scene, from: &Bar, to: &Bar) -> Curve {
         let middle = f64::midpoint(start.0, end.0);
         return [start, (middle, start.1), (middle, end.1), end];
     }
+
     let (fraction, start, end) = if from.row < to.row {
         (0.3, source.bottom() + 1.0, target.y - 2.0)
     } else {

@@ -74,15 +74,18 @@ pub(super) fn label_lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (
     let labels = judged.labels;
     let operation = bar.operation;
     let max_width = label_area(scene, bar).width - 5.0;
+
     let full_label = label(judged, operation);
     let parts: Vec<_> = full_label.split(", ").map(str::to_owned).collect();
     let mut forms = vec![vec![full_label.clone()]];
-    forms.extend((parts.len() <= LINES_MAX).then(|| parts.clone()));
+    if parts.len() <= LINES_MAX {
+        forms.push(parts.clone());
+    }
     let may_stack = scene.bars.len() <= FEW_BARS
         && scene.rows.len() <= FEW_BARS / 4
         && parts.len() <= 2
         && label_area(scene, bar) == bar.area;
-    if let Some((verb, operand)) = parts[0].split_once(' ').filter(|_| may_stack) {
+    if may_stack && let Some((verb, operand)) = parts[0].split_once(' ') {
         forms.push(
             [verb, operand]
                 .into_iter()
@@ -92,13 +95,17 @@ pub(super) fn label_lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (
         );
     }
     let complete_form_count = forms.len();
+
     let operand = labels.operand(operation);
     let value = labels.value(operation);
     forms.extend(
         [labels.label(operation), operand.clone(), operand.replace(" = ", "=")]
             .map(|line| vec![line]),
     );
-    forms.extend((!labels.shows_keys).then(|| vec![value]));
+    if !labels.shows_keys {
+        forms.push(vec![value]);
+    }
+
     let fits = |form: &Vec<String>| {
         form.iter().all(|line| !line.is_empty() && FONT.width(line) <= max_width)
     };
@@ -153,6 +160,7 @@ pub(super) fn draw(
             (Style::fill(Colour::BadTint).with_outline(Colour::Bad, 3.0), Colour::Bad)
         }
     };
+
     canvas.rect(area, (area.width / 4.0).min(3.0), style);
     if kind == BarKind::Failed {
         canvas.polyline(
@@ -160,6 +168,7 @@ pub(super) fn draw(
             Style::line(Colour::StrongLine, 1.0),
         );
     }
+
     let (x, y) = label_area(scene, bar).middle();
     for (line_index, line) in lines.iter().enumerate() {
         let offset = line_index as f64 - (lines.len() - 1) as f64 / 2.0;
@@ -199,6 +208,7 @@ pub(super) fn describe(judged: &JudgedHistory, bar: &Bar) -> String {
             )
         }
     };
+
     let order_sentence = bar.order_position.map(|(number, _)| {
         translate!(language, "Number {number} in the order.", "排在第 {number} 位。")
     });

@@ -11,8 +11,8 @@ use switchyard_text::{translate, truncate_with_ellipsis};
 const FAULTS_MAX: usize = 20;
 const FONT: Font = Font::bold(11.5);
 
-/// A fault's time span, and the row of the client that has the same name as the span's lane (the
-/// node on which it was recorded).
+/// A fault's time span, and the row of the client that has the same name as the span's participant
+/// (the node on which it was recorded).
 pub(super) struct Fault<'r> {
     span: &'r Span,
     pub row: usize,
@@ -32,8 +32,8 @@ pub(super) fn visible_faults<'r>(
         severity == Severity::Fault && span.from < window_end && span.to > window_start
     };
     let fault = |span: &'r Span| {
-        let lane = recording.lanes.get(span.lane)?;
-        Some(Fault { span, row: rows.iter().position(|row| row == lane)? })
+        let participant = recording.lanes.get(span.lane)?;
+        Some(Fault { span, row: rows.iter().position(|row| row == participant)? })
     };
     recording.spans.iter().filter(is_shown).filter_map(fault).take(FAULTS_MAX).collect()
 }

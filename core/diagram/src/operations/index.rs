@@ -52,8 +52,11 @@ impl HistoryIndex {
                 }
             }
         }
-        verdict.findings.iter().for_each(|finding| index.add_finding(finding));
+        for finding in &verdict.findings {
+            index.add_finding(finding);
+        }
         index.witnesses.retain(|witness| !index.culprits.contains(witness));
+
         let first = index.culprits.first().map(|&culprit| &history.operations[culprit].key);
         let keys: BTreeSet<_> =
             history.operations.iter().map(|operation| &operation.key).collect_ordered();
@@ -62,6 +65,7 @@ impl HistoryIndex {
             .chain(keys.into_iter().filter(|key| Some(*key) != first))
             .cloned()
             .collect();
+
         if consistency == Consistency::Fencing {
             index.fencing_tokens = tokens(history);
             // A write has the colour of the grant whose token it carries.
@@ -103,10 +107,9 @@ impl HistoryIndex {
                         dependency: Some((edge.dependency, edge.key.clone())),
                     });
                 }
-                finding
-                    .real_time_edges()
-                    .into_iter()
-                    .for_each(|(from, to)| self.add_link(Link { from, to, dependency: None }));
+                for (from, to) in finding.real_time_edges() {
+                    self.add_link(Link { from, to, dependency: None });
+                }
             }
         }
     }

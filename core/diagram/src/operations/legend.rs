@@ -44,22 +44,31 @@ pub(super) fn omissions(judged: &JudgedHistory, scene: &Scene) -> Vec<String> {
     let language = judged.labels.language;
     let keys = judged.index.keys.len();
     let left_out = scene.left_out;
-    let key = scene.key.filter(|_| keys > 1).map(key_name);
-    let sentences = [
-        (!scene.axis.is_linear()).then(|| {
-            translate!(language, "The time axis is not to scale.", "时间轴只保持先后，不按比例。")
-        }),
-        key.map(|key| {
-            translate!(language, "Key {key}, one of {keys}.", "图中为键 {key}，共 {keys} 个键。")
-        }),
-        Some(window::describe(judged.labels.time_format, scene.window, scene.full_range)),
-        (left_out > 0).then(|| {
-            translate!(
-                language,
-                "Operations left out: {left_out}.",
-                "另有 {left_out} 个操作未画出。"
-            )
-        }),
-    ];
-    sentences.into_iter().flatten().collect()
+
+    let mut sentences = Vec::new();
+    if !scene.axis.is_linear() {
+        sentences.push(translate!(
+            language,
+            "The time axis is not to scale.",
+            "时间轴只保持先后，不按比例。"
+        ));
+    }
+    if keys > 1
+        && let Some(key) = scene.key.map(key_name)
+    {
+        sentences.push(translate!(
+            language,
+            "Key {key}, one of {keys}.",
+            "图中为键 {key}，共 {keys} 个键。"
+        ));
+    }
+    sentences.push(window::describe(judged.labels.time_format, scene.window, scene.full_range));
+    if left_out > 0 {
+        sentences.push(translate!(
+            language,
+            "Operations left out: {left_out}.",
+            "另有 {left_out} 个操作未画出。"
+        ));
+    }
+    sentences
 }

@@ -60,6 +60,7 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     placed
         .retain(|((_, at), _)| at.is_none_or(|at| (scene.window.0..=scene.window.1).contains(&at)));
     placed.order_by(Ord::cmp);
+
     let end = scene
         .violation_time
         .map_or(scene.axis.right, |violation_time| scene.axis.x(violation_time));
@@ -71,23 +72,32 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     // Each range is the leftmost and the rightmost x coordinate that a point may take.
     let mut ranges: Vec<_> = placed.iter().map(range).collect();
     if placed.iter().all(|((_, at), _)| at.is_some()) {
-        (1..ranges.len()).for_each(|i| ranges[i].0 = ranges[i].0.max(ranges[i - 1].0));
-        (1..ranges.len()).rev().for_each(|i| ranges[i - 1].1 = ranges[i - 1].1.min(ranges[i].1));
+        for i in 1..ranges.len() {
+            ranges[i].0 = ranges[i].0.max(ranges[i - 1].0);
+        }
+        for i in (1..ranges.len()).rev() {
+            ranges[i - 1].1 = ranges[i - 1].1.min(ranges[i].1);
+        }
+
         let bounds = ranges.clone();
         let gap = 20.0;
-        (1..ranges.len())
-            .for_each(|i| ranges[i].0 = (ranges[i - 1].0 + gap).min(bounds[i].1).max(bounds[i].0));
-        (1..ranges.len()).rev().for_each(|i| {
+        for i in 1..ranges.len() {
+            ranges[i].0 = (ranges[i - 1].0 + gap).min(bounds[i].1).max(bounds[i].0);
+        }
+        for i in (1..ranges.len()).rev() {
             ranges[i - 1].1 = (ranges[i].1 - gap).max(bounds[i - 1].0).min(bounds[i - 1].1);
-        });
+        }
     }
+
     let mut free_from = vec![f64::MIN; scene.rows.len()];
     let point = |(((number, _), bar), (low, high)): (((usize, _), usize), (f64, f64))| {
         let x = f64::midpoint(low, high);
         let half_width = number_width(number) / 2.0;
         let free_from = &mut free_from[scene.bars[bar].row];
         let number_fits = x - half_width >= *free_from && x + half_width <= scene.axis.right + 4.0;
-        *free_from = if number_fits { x + half_width + 1.0 } else { *free_from };
+        if number_fits {
+            *free_from = x + half_width + 1.0;
+        }
         Point { bar, number, x, number_fits }
     };
     placed.into_iter().zip(ranges).map(point).collect()
@@ -102,9 +112,11 @@ pub(super) fn value_band(
     colours: &mut [Colour],
 ) -> Vec<BandSegment> {
     let history = judged.labels.history;
-    let Some(key) = scene.key.filter(|_| history.model != Model::Transactions) else {
+    let Some(key) = scene.key else { return Vec::new() };
+    if history.model == Model::Transactions {
         return Vec::new();
-    };
+    }
+
     let order =
         judged.verdict.order.iter().filter(|point| history.operations[point.operation].key == *key);
     let order: Option<Vec<_>> = order.map(|point| Some((point.operation, point.at?))).collect();
@@ -112,11 +124,11 @@ pub(super) fn value_band(
     let has_violation_line =
         scene.violation_time.is_some_and(|violation_time| violation_time >= scene.window.0)
             && judged.verdict.caveat.is_none();
-    let Some(order) = order.filter(|order| {
-        has_violation_line || (scene.violation_time.is_none() && !order.is_empty())
-    }) else {
+    let Some(order) = order else { return Vec::new() };
+    if !has_violation_line && (scene.violation_time.is_some() || order.is_empty()) {
         return Vec::new();
-    };
+    }
+
     let segment = |from, colour, state: &Value| BandSegment {
         from,
         colour,
@@ -130,12 +142,11 @@ pub(super) fn value_band(
     let first_visible = order.partition_point(|(_, at)| *at < scene.window.0);
     for &(operation, _) in &order[..first_visible] {
         history.model.apply(&mut state, &history.operations[operation]);
-        colour = if changes_state(&history.operations[operation]) {
-            judged.index.colours[operation]
-        } else {
-            colour
-        };
+        if changes_state(&history.operations[operation]) {
+            colour = judged.index.colours[operation];
+        }
     }
+
     let mut band = vec![segment(scene.axis.left, colour, &state)];
     for (position, &(operation, at)) in order
         .iter()

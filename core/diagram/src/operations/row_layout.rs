@@ -45,6 +45,7 @@ impl RowLayout {
         let labels_fit =
             labels.iter().filter(|lines| !lines.is_empty()).count() * 2 >= labels.len();
         let has_labels = (numbers_fit && labels_fit) || labels.len() <= FEW_BARS;
+
         let mut callouts = Vec::new();
         for (bar_index, (bar, lines)) in scene.bars.iter().zip(&mut labels).enumerate() {
             // The caption mentions the culprits (the operations that violate the consistency model)
@@ -68,6 +69,7 @@ impl RowLayout {
         }
         callouts.order_by(Ord::cmp);
         let callouts = callouts.into_iter().map(|(.., bar_index)| bar_index).collect();
+
         let top = if scene.violation_time.is_some() { 22.0 } else { 0.0 };
         let mut layout = Self {
             points,

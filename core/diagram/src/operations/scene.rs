@@ -102,12 +102,17 @@ impl<'h> Scene<'h> {
             order_position: order_positions[operation],
             area: Area::default(),
         };
+
         // The misfit is the operation that the checker could not add to any valid order.
         let mismatch =
             judged.verdict.misfit.as_ref().map(|mismatch| mismatch.operation).filter(is_shown);
-        let violation_time = mismatch
-            .filter(|_| judged.consistency == Consistency::Linearizable)
-            .map(|operation| end_time(&operations[operation]));
+        let violation_time = match mismatch {
+            Some(operation) if judged.consistency == Consistency::Linearizable => {
+                Some(end_time(&operations[operation]))
+            }
+            _ => None,
+        };
+
         let bars = visible.iter().map(bar).collect();
         let left_out = in_window.len() - visible.len();
         let mut scene =
@@ -167,12 +172,14 @@ fn axis(judged: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64
         widths.order_by(f64::total_cmp);
         widths.get(widths.len() / 4).copied().unwrap_or(f64::MAX)
     };
+
     let intervals: Vec<_> = shown
         .iter()
         .map(|&index| [operations[index].called, end_time(&operations[index])])
         .collect();
     let to_scale = Axis::linear(window, edges);
     let even = Axis::evenly_spaced(&intervals, window, edges);
+
     let min_width =
         if judged.labels.shows_keys || judged.labels.history.model == Model::Transactions {
             90.0

@@ -58,7 +58,9 @@ fn escape_literal_braces(source: &str) -> String {
         if !is_escaped && matches!(ch, '{' | '}') {
             let opens =
                 ch == '{' && source[offset + 1..].starts_with(|next: char| next.is_ascii_digit());
-            pattern.extend((!opens && !in_repetition).then_some('\\'));
+            if !opens && !in_repetition {
+                pattern.push('\\');
+            }
             in_repetition = opens;
         }
         is_escaped = ch == '\\' && !is_escaped;

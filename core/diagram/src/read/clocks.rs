@@ -59,6 +59,7 @@ impl Log {
                 format!("the clock lacks its own host: expected a count for {}", sanitised(name)),
             ));
         };
+
         let mut host_index = |name: String| {
             let next = self.host_indices.len();
             *self.host_indices.entry(name).or_insert(next)
@@ -67,6 +68,7 @@ impl Log {
         let mut clock: Vec<_> =
             clock.into_iter().map(|(name, count)| (host_index(name), count)).collect();
         clock.order_by(Ord::cmp);
+
         if let Some(first) = self.by_count.insert((host, local_count), self.events.len()) {
             let name = sanitised(name);
             let line = self.events[first].position.line;
@@ -77,12 +79,13 @@ impl Log {
                 ),
             ));
         }
+
         let clock_sum = clock.iter().map(|(_, count)| u128::from(*count)).sum();
         self.events.push(Event { host, clock, clock_sum, text, position });
         Ok(())
     }
 
-    /// Converts the log for a sequence diagram, with a lane for each host and a mark for each
+    /// Converts the log for a sequence diagram, with a column for each host and a mark for each
     /// event.
     pub fn into_recording(self) -> Result<Recording, Error> {
         let mut recording = Recording { scale: TimeScale::Steps, ..Recording::default() };
@@ -91,13 +94,15 @@ impl Log {
             .iter()
             .map(|(name, host_index)| (*host_index, name))
             .collect_ordered();
-        let mut lanes = BTreeMap::new();
+        let mut participants = BTreeMap::new();
         for event in &self.events {
-            lanes.entry(event.host).or_insert_with(|| {
+            participants.entry(event.host).or_insert_with(|| {
                 recording.lanes.push(sanitised(names[&event.host]));
                 recording.lanes.len() - 1
             });
         }
+
+        // An event's clock has a greater sum than those of its causes, so they come before it.
         let mut order: Vec<_> = (0..self.events.len()).collect();
         order.order_by_key(|&index| self.events[index].clock_sum);
         let mut times = vec![0; order.len()];
@@ -119,26 +124,28 @@ impl Log {
                     ),
                 ));
             }
+
             let at = causes().map(|&cause| times[cause]).max().unwrap_or(0) + 1;
-            let lane = lanes[&event.host];
+            let participant = participants[&event.host];
             times[index] = at;
             recording.marks.push(Mark {
-                lane,
+                lane: participant,
                 at,
                 text: Text::untranslated(&*event.text),
                 tone: Severity::Plain,
             });
             recording.messages.extend(senders.iter().map(|&sender| {
-                let from = lanes[&self.events[sender].host];
+                let from = participants[&self.events[sender].host];
                 Message {
                     from,
-                    to: lane,
+                    to: participant,
                     sent: times[sender],
                     arrived: Some(at),
                     label: String::new(),
                 }
             }));
         }
+
         recording.marks.order_by_key(|mark| mark.at);
         recording.messages.order_by_key(|message| message.sent);
         recording.facts.push(text!(

@@ -44,6 +44,7 @@ fn record(span: &Value) -> Result<SpanRecord, Error> {
             format!("span {} has no startTime: expected microseconds since 1970", sanitised(&id)),
         ));
     };
+
     let references = items(&span["references"]);
     let parent = references
         .iter()
@@ -61,6 +62,7 @@ fn record(span: &Value) -> Result<SpanRecord, Error> {
             name: name.unwrap_or("log").to_owned(),
         })
     };
+
     Ok(SpanRecord {
         trace: str_or_empty(&span["traceID"]).to_owned(),
         id,

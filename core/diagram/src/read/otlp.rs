@@ -1,11 +1,11 @@
 //! A parser for OpenTelemetry traces in OTLP JSON, as a single object or one object per line.
 //!
-//! Each service becomes a lane (a column of the sequence diagram), and each span event a mark on
-//! it. A span whose parent is in another service implies a request message. If that parent is a
-//! client span that outlasts the child, the child's end implies the reply. Its children in one
-//! service are retries or hedges: only the first is sent at the client's start, and only one
-//! replies. A client span that failed has a reply only if [`may_have_reply`] finds a sign of one.
-//! Links are ignored, and so are all attributes except those in [`Attributes`].
+//! Each service becomes a column of the sequence diagram, and each span event a mark on it. A span
+//! whose parent is in another service implies a request message. If that parent is a client span
+//! that outlasts the child, the child's end implies the reply. Its children in one service are
+//! retries or hedges: only the first is sent at the client's start, and only one replies. A client
+//! span that failed has a reply only if [`may_have_reply`] finds a sign of one. Links are ignored,
+//! and so are all attributes except those in [`Attributes`].
 
 use super::{START_OF_FILE, error_at, json_error, sanitised};
 use crate::{Mark, Message, Recording, Severity, Span, Text, TimeScale, text};
@@ -222,13 +222,15 @@ pub(super) fn recording_from_spans(
         .first()
         .ok_or_else(|| error_at(START_OF_FILE, "there is no span here: expected a trace"))?;
     let origin = first_record.start.0;
+
     let mut recording = Recording { scale: TimeScale::Nanoseconds, ..Recording::default() };
-    let mut lanes = BTreeMap::new();
+    let mut participants = BTreeMap::new();
     for (service, record) in &records {
-        let lane = *lanes.entry(&services[*service]).or_insert_with(|| {
+        let participant = *participants.entry(&services[*service]).or_insert_with(|| {
             recording.lanes.push(services[*service].clone());
             recording.lanes.len() - 1
         });
+
         let severity = if record.has_failed() { Severity::Fault } else { Severity::Plain };
         let name = sanitised(&record.name);
         let mut text = if severity == Severity::Fault {
@@ -240,26 +242,29 @@ pub(super) fn recording_from_spans(
             text = Text { en: text.en + Span::UNFINISHED_SUFFIX, zh: text.zh + "（未结束）" };
         }
         recording.spans.push(Span {
-            lane,
+            lane: participant,
             from: record.start.0 - origin,
             to: end(record) - origin,
             text,
             tone: severity,
         });
+
         recording.marks.extend(record.events.iter().map(|event| {
             let severity =
                 if event.name == "exception" { Severity::Fault } else { Severity::Plain };
             Mark {
-                lane,
+                lane: participant,
                 at: event.time.0 - origin,
                 text: Text::untranslated(sanitised(&event.name)),
                 tone: severity,
             }
         }));
     }
+
     let records: Vec<_> = records.into_iter().map(|(_, record)| record).collect();
     recording.messages = messages(&records, &recording.spans);
     recording.marks.order_by_key(|mark| mark.at);
+
     let spans = records.len();
     let traces = records.iter().map(|record| &record.trace).collect_ordered::<BTreeSet<_>>().len();
     let spans_text = count_with_noun(spans, "span");

@@ -33,6 +33,7 @@ impl Recording {
         fn lines<T>(items: &[T], row: impl Fn(&T) -> Value) -> String {
             items.iter().map(|item| format!("\n{}", row(item))).collect::<Vec<_>>().join(",")
         }
+
         let severity_name = |severity: Severity| SEVERITIES[severity as usize].0;
         let lanes = json!(self.lanes);
         let facts = lines(&self.facts, |fact| json!([fact.en, fact.zh]));
@@ -57,6 +58,7 @@ impl Recording {
         let messages = lines(&self.messages, |message| {
             json!([message.from, message.to, message.sent, message.arrived, message.label])
         });
+
         let lists =
             format!("\"marks\":[{marks}],\n\"spans\":[{spans}],\n\"messages\":[{messages}]");
         format!(
@@ -104,6 +106,7 @@ fn add_row(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
         let (_, severity) = SEVERITIES.into_iter().find(|(name, _)| row[2] == *name)?;
         Some(Mark { lane: lane(0)?, at: time(&row[1])?, text: text_at(row, 3)?, tone: severity })
     };
+
     match list {
         "lanes" => recording.lanes.push(sanitised(row.as_str()?)),
         "facts" => recording.facts.push(text_at(row, 0)?),

@@ -75,6 +75,7 @@ pub(super) fn read(text: &str, selection: &LogSelection) -> Result<Recording, Er
             "no event matches: expected an expression that fits the lines below it",
         ));
     }
+
     let unused = unused_lines(&lines, &parsed);
     let mut executions = executions(&lines, parsed);
     let count = executions.len();
@@ -85,18 +86,20 @@ pub(super) fn read(text: &str, selection: &LogSelection) -> Result<Recording, Er
             format!("there is no execution {number}: expected 1 to {count}"),
         ));
     }
+
     let mut log = Log::default();
     for Event { host, clock, text, position, .. } in executions.swap_remove(selection.execution) {
         log.push(&host, clock, text, position)?;
     }
     let mut recording = log.into_recording()?;
-    let execution_note = text!(
-        "This is execution {number} of the log's {count}.",
-        "日志中有 {count} 次执行，这里是第 {number} 次。"
-    );
-    recording.facts.extend(
-        (count > 1).then_some(execution_note).into_iter().chain(skipped_lines_note(&unused)),
-    );
+
+    if count > 1 {
+        recording.facts.push(text!(
+            "This is execution {number} of the log's {count}.",
+            "日志中有 {count} 次执行，这里是第 {number} 次。"
+        ));
+    }
+    recording.facts.extend(skipped_lines_note(&unused));
     Ok(recording)
 }
 
@@ -114,10 +117,10 @@ fn unused_lines(lines: &[&str], parsed: &Parsed) -> Vec<usize> {
     let mut is_used: Vec<_> =
         lines.iter().map(|line| line.trim().is_empty() || is_banner(line)).collect();
     let event_lines = parsed.events.iter().flat_map(|event| event.lines.clone());
-    (0..parsed.header_lines)
-        .chain(parsed.delimiters.iter().copied())
-        .chain(event_lines)
-        .for_each(|line| is_used[line] = true);
+    for line in (0..parsed.header_lines).chain(parsed.delimiters.iter().copied()).chain(event_lines)
+    {
+        is_used[line] = true;
+    }
     (1..).zip(is_used).filter(|(_, is_used)| !is_used).map(|(number, _)| number).collect()
 }
 
@@ -129,6 +132,7 @@ fn executions(lines: &[&str], Parsed { events, mut delimiters, .. }: Parsed) -> 
     let section_of =
         |event: &Event| delimiters.partition_point(|&line| line + 1 < event.position.line);
     let host_counter = |event: &Event| (event.host.clone(), event.clock.get(&event.host).copied());
+
     let mut executions = Vec::<Vec<Event>>::new();
     let mut seen_counters = BTreeSet::new();
     let mut events = events.into_iter().peekable();
@@ -141,9 +145,9 @@ fn executions(lines: &[&str], Parsed { events, mut delimiters, .. }: Parsed) -> 
             seen_counters.clear();
         }
         seen_counters.extend(section.iter().map(host_counter));
-        match executions.last_mut().filter(|_| !is_new) {
-            Some(execution) => execution.extend(section),
-            None => executions.push(section),
+        match executions.last_mut() {
+            Some(execution) if !is_new => execution.extend(section),
+            _ => executions.push(section),
         }
     }
     executions
@@ -161,6 +165,7 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
             SourcePosition { line: number + 1, column: 1 },
             line.len() - json.len(),
         );
+
         // An event's text may contain JSON too, so a parse error counts only if the JSON looks like
         // a clock.
         let is_clock =
@@ -173,6 +178,7 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
             _ => continue,
         };
         hosts.extend(clock.keys().cloned());
+
         let is_below = *text_is_below.get_or_insert(first == Some(number));
         let text_line = if !rest.trim().is_empty() {
             number
@@ -206,6 +212,7 @@ fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
             format!("the expression lacks a group: expected (?<{group}>…)"),
         ));
     }
+
     let lines_from =
         |number: usize| lines[number..lines.len().min(number + lines_per_event)].join("\n");
     let mut parsed = Parsed {
@@ -213,23 +220,27 @@ fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
         ..Parsed::default()
     };
     let mut delimiter = None;
-    if let Some(second) = lines.get(1).filter(|_| parsed.header_lines == 1) {
+    if parsed.header_lines == 1
+        && let Some(second) = lines.get(1)
+    {
         // A file that was put together by hand may lack the second line.
         let is_blank = second.trim().is_empty();
         let excerpt = lines_from(1);
         if is_blank || !expression.charge_for_match(&excerpt, &mut budget)?.is_match(&excerpt) {
-            delimiter = (!is_blank)
-                .then(|| BudgetedRegex::new(second, SourcePosition { line: 2, column: 1 }))
-                .transpose()?;
+            if !is_blank {
+                delimiter =
+                    Some(BudgetedRegex::new(second, SourcePosition { line: 2, column: 1 })?);
+            }
             parsed.header_lines = 2;
         }
     }
+
     let mut number = parsed.header_lines;
     while let Some(line) = lines.get(number) {
         let excerpt = lines_from(number);
-        if delimiter.as_ref().map_or(Ok(false), |separator| {
-            separator.charge_for_match(line, &mut budget).map(|regex| regex.is_match(line))
-        })? {
+        if let Some(delimiter) = &delimiter
+            && delimiter.charge_for_match(line, &mut budget)?.is_match(line)
+        {
             parsed.delimiters.push(number);
         } else if let Some(event) =
             event_at(expression.charge_for_match(&excerpt, &mut budget)?, &excerpt, number)?
@@ -273,9 +284,16 @@ fn event_at(expression: &Regex, excerpt: &str, number: usize) -> Result<Option<E
 /// brackets and path that some loggers put around a host.
 fn split_host(line: &str) -> Option<(&str, &str)> {
     let (before, json) = line.split_at(line.find('{')?);
-    let word = before.split_whitespace().next_back().filter(|_| before.ends_with([' ', '\t']))?;
+    if !before.ends_with([' ', '\t']) {
+        return None;
+    }
+
+    let word = before.split_whitespace().next_back()?;
     let inner = word.strip_prefix('[').and_then(|word| word.strip_suffix(']')?.rsplit('/').next());
-    Some((inner.filter(|_| !json.contains(word)).unwrap_or(word), json))
+    match inner {
+        Some(inner) if !json.contains(word) => Some((inner, json)),
+        _ => Some((word, json)),
+    }
 }
 
 /// Parses a clock at the start of `json`, and returns it with the remaining text.

@@ -201,6 +201,7 @@ impl SvgBuilder {
     ) -> String {
         self.rect([0.0, 0.0, width, height], 0.0, Style::fill(background));
         self.elements.rotate_right(1);
+
         let w = svg_number(width);
         let h = svg_number(height);
         let colour_scheme = self.colour_scheme.unwrap_or_default().class_name();
@@ -217,7 +218,9 @@ impl SvgBuilder {
                 colour_scheme.css_rules(&self.fills, &self.strokes)
             );
         }
-        self.elements.iter().for_each(|element| element.write(&mut svg));
+        for element in &self.elements {
+            element.write(&mut svg);
+        }
         svg + "</svg>\n"
     }
 
@@ -268,6 +271,7 @@ impl SvgBuilder {
             self.fills.extend(style.fill);
             self.strokes.extend(style.stroke);
         }
+
         set("fill", style.fill.map_or("none", self.palette).to_owned());
         if style.fill.is_some() && style.fill_opacity < 1.0 {
             set("fill-opacity", svg_number(style.fill_opacity));
@@ -282,6 +286,7 @@ impl SvgBuilder {
         if style.opacity < 1.0 {
             set("opacity", svg_number(style.opacity));
         }
+
         self.elements.push(element);
     }
 }

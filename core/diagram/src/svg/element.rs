@@ -41,7 +41,9 @@ impl Element {
         }
         out.push_str(if self.children.is_empty() { ">" } else { ">\n" });
         out.push_str(&escape_xml(&self.text));
-        self.children.iter().for_each(|child| child.write(out));
+        for child in &self.children {
+            child.write(out);
+        }
         let _ = writeln!(out, "</{}>", self.name);
     }
 }

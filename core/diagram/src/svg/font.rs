@@ -55,7 +55,9 @@ impl Font {
             lines.push(line.trim_end().to_owned());
             rest = after.trim_start();
         }
-        lines.extend((!rest.is_empty()).then(|| self.truncate(rest, max_width)));
+        if !rest.is_empty() {
+            lines.push(self.truncate(rest, max_width));
+        }
         lines
     }
 

@@ -74,6 +74,7 @@ fn the_headline_gives_the_plainest_reason() {
         (WRITE_SKEW, "serializable", "Not serializable: write skew."),
         (WRITE_SKEW, "snapshot-isolation", "Snapshot isolated."),
     ];
+
     for (history, consistency, headline) in cases {
         assert_eq!(read_and_judge(history, consistency).caption(En).headline, headline);
     }

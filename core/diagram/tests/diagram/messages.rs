@@ -1,4 +1,4 @@
-//! Space-time diagrams, which have one lane per node, arrows for messages, and marks for local
+//! Space-time diagrams, which have one column per node, arrows for messages, and marks for local
 //! events. A `JudgedRecording` is their input, with its consistency verdict.
 
 use crate::samples::{STALE_READ_HISTORY, election_recording, judged_in_microseconds};
@@ -17,8 +17,12 @@ fn message(from: usize, to: usize, sent: i64, arrived: Option<i64>) -> Message {
 
 #[test]
 fn cause_is_drawn_above_its_effect_within_one_step() {
-    let mark =
-        |lane, label| Mark { lane, at: 1, text: Text::untranslated(label), tone: Severity::Plain };
+    let mark = |participant, label| Mark {
+        lane: participant,
+        at: 1,
+        text: Text::untranslated(label),
+        tone: Severity::Plain,
+    };
     let recording = Recording {
         scale: TimeScale::Steps,
         lanes: vec!["a".into(), "b".into()],
@@ -27,6 +31,7 @@ fn cause_is_drawn_above_its_effect_within_one_step() {
         ..Recording::default()
     };
     let drawing = draw_at_width(&JudgedRecording::new(recording, None).unwrap(), Messages, 390);
+
     let expected = [
         "At step 1, a: asks.",
         "At step 1, a sends Ping to b; it arrives at step 1.",
@@ -35,6 +40,7 @@ fn cause_is_drawn_above_its_effect_within_one_step() {
     ];
     // A stop is a part of the drawing that takes keyboard focus.
     assert_eq!(drawing.stops.iter().map(|stop| &stop.sentence).collect::<Vec<_>>(), expected);
+
     let document = parse(&drawing);
     let [sender_mark, receiver_mark] =
         [0, 2].map(|id| first_rect_bounds(find_focus_stop(&document, id)));
@@ -89,11 +95,15 @@ fn many_undelivered_messages_are_counted_and_omitted() {
 }
 
 #[test]
-fn violating_operation_is_marked_on_the_lane_of_its_client() {
-    let lanes = vec!["B".into(), "n1".into()];
+fn violating_operation_is_marked_in_the_column_of_its_client() {
+    let participants = vec!["B".into(), "n1".into()];
     let messages = vec![message(0, 1, 71_000, Some(75_000))];
     let judged = JudgedRecording::new(
-        Recording { lanes, messages, ..judged_in_microseconds(STALE_READ_HISTORY).recording },
+        Recording {
+            lanes: participants,
+            messages,
+            ..judged_in_microseconds(STALE_READ_HISTORY).recording
+        },
         None,
     )
     .unwrap();
@@ -104,11 +114,15 @@ fn violating_operation_is_marked_on_the_lane_of_its_client() {
 }
 
 #[test]
-fn thousands_of_lanes_at_one_instant_make_a_small_picture() {
-    let lanes = (0..3000).map(|lane| format!("node {lane}")).collect();
+fn thousands_of_participants_at_one_instant_make_a_small_picture() {
+    let participants = (0..3000).map(|participant| format!("node {participant}")).collect();
     let messages = (0..9000).map(|i| message(i % 2, i / 2, 5, Some(5))).collect();
     let drawing = draw_at_width(
-        &JudgedRecording::new(Recording { lanes, messages, ..Recording::default() }, None).unwrap(),
+        &JudgedRecording::new(
+            Recording { lanes: participants, messages, ..Recording::default() },
+            None,
+        )
+        .unwrap(),
         Messages,
         390,
     );

@@ -17,9 +17,11 @@ use switchyard_diagram::{JudgedRecording, Options, Recording, Severity, Span, te
 fn order_numbers_lie_on_their_bars_above_the_matching_value() {
     let drawing = draw_at_width(&judged_in_microseconds(STALE_READ_HISTORY), Operations, 700);
     let document = parse(&drawing);
+
     // The band shows the register's value over time.
     let band = find_part(&document, "band").unwrap();
     assert_eq!(text_contents(band), ["x", "x = 0", "x = 1", "x = 2", "x = 3"]);
+
     let numbers: Vec<_> = elements_by_tag(find_part(&document, "order").unwrap(), "text")
         .map(|text| numeric_attribute(text, "x"))
         .collect();
@@ -42,6 +44,7 @@ fn order_numbers_lie_on_their_bars_above_the_matching_value() {
             text_contents(bar)
         );
     }
+
     assert_eq!(drawing.stops[10].sentence, "B: read 2, from 71 ms to 83 ms. It fits nowhere.");
     let violation_line_x =
         svg_helpers::first_path_coordinates(find_part(&document, "line").unwrap())[0];
@@ -65,6 +68,7 @@ fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
             labelled > 3,
             !text_contents(find_part(&document, "order").unwrap()).is_empty(),
         ));
+
         assert!(
             text_contents(find_part(&document, "line").unwrap())
                 .contains(&"from here no order is left".to_owned())
@@ -78,6 +82,7 @@ fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
                 .all(|svg_helpers::Bounds { left, right, .. }| right - left >= 3.0)
         );
     }
+
     detail_levels.dedup();
     assert_eq!(detail_levels, [(true, true), (false, true), (false, false)]);
 }
@@ -155,11 +160,14 @@ fn findings_are_arrows_between_their_operations() {
 
 #[test]
 fn client_pause_is_drawn_in_its_row() {
-    // A lane is a participant of the recording: here the server `n1` or the client `A`.
-    let pause =
-        |lane| Span {
-            lane, from: 2, to: 8, text: text!("paused", "暂停"), tone: Severity::Fault
-        };
+    // The participants are the server `n1` and the client `A`.
+    let pause = |participant| Span {
+        lane: participant,
+        from: 2,
+        to: 8,
+        text: text!("paused", "暂停"),
+        tone: Severity::Fault,
+    };
     let history = read_and_judge("A,write,x,1,0,1\nB,write,x,2,3,6\nA,read,x,2,9,10", "").recording;
     let recording = Recording {
         lanes: vec!["n1".into(), "A".into()],

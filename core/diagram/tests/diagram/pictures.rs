@@ -1,5 +1,5 @@
 //! Properties of every diagram of a recorded run. A judged recording includes the verdict of a
-//! consistency check, and a lane is one participant's timeline.
+//! consistency check.
 
 use crate::samples::{self, Lcg, failure_estimates, read_and_judge};
 use crate::svg_helpers::{assert_valid_layout, elements_by_tag, parse, text_contents};
@@ -44,6 +44,7 @@ fn page_theme_uses_css_variables_and_standalone_themes_use_their_values() {
     let values = |token: &str| -> Vec<_> {
         tokens.split(&format!(" {token}: ")).skip(1).map(|rest| &rest[..7]).collect()
     };
+
     for (name, judged) in samples::all().into_iter().filter(|(name, _)| *name != "long") {
         let draw =
             |theme| judged.draw(&Options { view: judged.views()[0], theme, ..Options::default() });
@@ -53,12 +54,14 @@ fn page_theme_uses_css_variables_and_standalone_themes_use_their_values() {
         assert!(!page.svg.contains("style"), "{name}");
         assert!(!page.svg.contains("=\"#"), "{name}");
         assert!(!light.svg.contains("var("), "{name}");
+
         let used: std::collections::BTreeSet<_> =
             page.svg.split("var(").skip(1).filter_map(|rest| rest.split(')').next()).collect();
         for token in used {
             assert!(light.svg.contains(values(token)[0]), "{name}: {token}");
             assert!(dark.svg.contains(values(token)[1]), "{name}: {token}");
         }
+
         let document = parse(&light);
         let headline = judged.caption(Language::En).headline;
         assert_eq!(
@@ -93,6 +96,7 @@ fn markup_in_names_and_values_stays_text() {
     recording.broken =
         Some(ViolatedProperty { promise: "p", at: 1, text: Text::untranslated(markup) });
     let judged = JudgedRecording::new(recording, None).unwrap();
+
     for (view, theme) in
         judged.views().into_iter().flat_map(|view| [(view, Theme::Page), (view, Theme::Print)])
     {
@@ -148,6 +152,7 @@ fn random_histories_are_drawn_tidily_under_every_model() {
                 end.unwrap_or(format!("{},ok", idle_from[client]))
             );
         }
+
         let mut recording = read(&table).unwrap();
         if round % 7 == 0 {
             // Spread the times over the whole range of `i64`, preserving their order.
@@ -160,6 +165,7 @@ fn random_histories_are_drawn_tidily_under_every_model() {
             }
             recording.scale = TimeScale::Microseconds;
         }
+
         let consistency = Consistency::ALL[if round % 2 == 0 { 0 } else { rng.below(12) }].1;
         let Ok(judged) = JudgedRecording::new(recording, Some(consistency)) else { continue };
         verdicts[usize::from(judged.caption(Language::En).holds == Some(true))] += 1;
@@ -169,6 +175,7 @@ fn random_histories_are_drawn_tidily_under_every_model() {
             &format!("{consistency:?} {options:?}\n{table}"),
         );
     }
+
     assert!(verdicts.iter().all(|count| *count > 30), "{verdicts:?}");
 }
 
@@ -176,15 +183,15 @@ fn random_histories_are_drawn_tidily_under_every_model() {
 fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
     let mut rng = Lcg(2);
     for _ in 0..200 {
-        let lanes = rng.below(14);
+        let participants = rng.below(14);
         let scale = [TimeScale::Plain, TimeScale::Steps, TimeScale::Microseconds][rng.below(3)];
         let mut recording = Recording {
             scale,
-            lanes: (0..lanes).map(|i| "lane".repeat(i)).collect(),
+            lanes: (0..participants).map(|i| "lane".repeat(i)).collect(),
             ..Recording::default()
         };
         for _ in 0..rng.below(12) {
-            let [from, to] = [(); 2].map(|()| rng.below(lanes + 1));
+            let [from, to] = [(); 2].map(|()| rng.below(participants + 1));
             let [at, end] = [(); 2].map(|()| TIMES[rng.below(8)]);
             let label = ["word ", "字", "W"][rng.below(3)].repeat(rng.below(30));
             let text = Text::untranslated(&*label);
@@ -208,6 +215,7 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
                 }),
             }
         }
+
         let options = random_options(&mut rng, View::Messages);
         let name = format!("{recording:?}");
         assert_valid_layout(
@@ -235,6 +243,7 @@ fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
             "{failure_counts:?}"
         );
     }
+
     let drawing = draw_failure_probability(
         &failure_estimates(&[3, 40, 40]),
         TimeScale::Microseconds,
@@ -243,6 +252,7 @@ fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
     let expected = "From 20 ms, 40 of 40 futures go wrong. Just before: n1 crashes. This is the point of no return.";
     // Stops are the keyboard-focusable parts of the drawing.
     assert_eq!(drawing.stops[1].sentence, expected);
+
     assert!(
         draw_failure_probability(&[], TimeScale::Steps, &Options::default())
             .svg

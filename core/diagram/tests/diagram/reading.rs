@@ -7,8 +7,7 @@ use switchyard_diagram::{
 
 /// Formats each message as `from@sent>to@arrived`.
 fn messages(recording: &Recording) -> Vec<String> {
-    // A lane is the line of one host or service in the diagram.
-    let name = |lane: usize| &recording.lanes[lane];
+    let name = |participant: usize| &recording.lanes[participant];
     let arrows = recording.messages.iter();
     arrows
         .map(|message| {
@@ -28,7 +27,7 @@ fn only_direct_messages_follow_from_vector_clocks() {
     let recording = read(GOVECTOR).unwrap();
     let expected = ["client@2>proxy@3", "proxy@3>server@4", "server@5>proxy@6", "proxy@6>client@7"];
     assert_eq!(messages(&recording), expected);
-    // A mark is a single event on a lane.
+    // A mark is a single event.
     assert_eq!(recording.marks.last().unwrap().text.en, "INFO Received reply");
 }
 
@@ -55,6 +54,7 @@ fn every_layout_of_a_log_gives_the_same_events() {
             "\\d{{2}}:(?<event>\\w+)\\/(?<clock>.*\\}})@(?<host>.)\n^=== .* ===$\n=== 1 ===\n10:asks/{a}@a\nnoise\n11:hears/{b}@b\n=== 2 ===\n10:asks/{a}@a"
         ),
     ];
+
     for log in layouts {
         let recording = read(&log).unwrap_or_else(|error| panic!("{error}\n{log}"));
         assert_eq!(messages(&recording), ["a@1>b@2"], "{log}");
@@ -73,7 +73,7 @@ fn json_events_in_switchyard_logs_are_flattened() {
 }
 
 #[test]
-fn services_are_lanes_and_calls_between_them_messages() {
+fn services_are_participants_and_calls_between_them_messages() {
     let recording = read(OTLP).unwrap();
     let expected = [
         "shop@10000000>payment@12000000",
@@ -233,6 +233,7 @@ fn an_error_has_its_line_and_column() {
         ),
         (spans(""), "line 1, column 1: there is no span here"),
     ];
+
     for (text, expected) in cases {
         let error = read(&text).unwrap_err().to_string();
         assert!(error.starts_with(expected), "{error}, expected {expected}");

@@ -100,38 +100,45 @@ pub fn register_history(clients: usize, operations: usize, stale: Option<usize>)
 /// Returns a recording of elections among `nodes` nodes, one every three steps, with some lost
 /// messages.
 pub fn election_recording(nodes: usize, steps: i64) -> JudgedRecording {
-    // Each node has a lane in the diagram. A mark is an instant on a lane, and a span an interval.
-    let lanes = (1..=nodes).map(|node| format!("n{node}")).collect();
-    let mut recording = Recording { scale: TimeScale::Steps, lanes, ..Recording::default() };
+    // A mark is an instant, and a span an interval.
+    let participants = (1..=nodes).map(|node| format!("n{node}")).collect();
+    let mut recording =
+        Recording { scale: TimeScale::Steps, lanes: participants, ..Recording::default() };
+
     let mut rng = Lcg(3);
     for at in (1..steps).step_by(3) {
-        let lane = rng.below(nodes);
+        let participant = rng.below(nodes);
         let term = at / 3 + 1;
-        let voter = (lane + 1 + rng.below(nodes - 1)) % nodes;
+        let voter = (participant + 1 + rng.below(nodes - 1)) % nodes;
+
         let mut send = |from, to, sent, arrived, label: &str| {
             recording.messages.push(Message { from, to, sent, arrived, label: label.to_owned() });
         };
-        let others = || (0..nodes).filter(|to| *to != lane);
-        others().for_each(|to| send(lane, to, at, (to == voter).then_some(at + 1), "RequestVote"));
-        send(voter, lane, at + 1, Some(at + 2), "Vote");
-        others().for_each(|to| {
-            send(lane, to, at + 2, (rng.below(2) == 0).then_some(at + 2), "AppendEntries")
-        });
+        let others = || (0..nodes).filter(|to| *to != participant);
+        for to in others() {
+            send(participant, to, at, (to == voter).then_some(at + 1), "RequestVote");
+        }
+        send(voter, participant, at + 1, Some(at + 2), "Vote");
+        for to in others() {
+            send(participant, to, at + 2, (rng.below(2) == 0).then_some(at + 2), "AppendEntries");
+        }
+
         recording.marks.extend([
             Mark {
-                lane,
+                lane: participant,
                 at,
                 text: text!("stands in term {term}", "在任期 {term} 参选"),
                 tone: Severity::Plain,
             },
             Mark {
-                lane,
+                lane: participant,
                 at: at + 2,
                 text: text!("leads in term {term}", "成为任期 {term} 的领导者"),
                 tone: Severity::Good,
             },
         ]);
     }
+
     recording.spans.push(Span {
         lane: 0,
         from: 2,
@@ -148,7 +155,7 @@ pub fn election_recording(nodes: usize, steps: i64) -> JudgedRecording {
     let text = text!("Two nodes lead in one term.", "同一任期出现了两个领导者。");
     // The promise is the name of the violated property.
     recording.broken = Some(ViolatedProperty { promise: "election_safety", at: steps, text });
-    JudgedRecording::new(recording, None).expect("no history")
+    JudgedRecording::new(recording, None).expect("there is no history to reject")
 }
 
 /// Returns a failure probability for each of `hits`, the number of a run's 40 random continuations
