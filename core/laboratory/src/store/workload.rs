@@ -95,7 +95,7 @@ impl Sim<'_> {
     pub fn start_queued_script_step(&mut self, client: usize) {
         let is_free = self.clients[client].open_operation.is_none()
             && self.participants[client].paused_since.is_none();
-        if let Some(step) = self.clients[client].backlog.pop_front_if(|_| is_free) {
+        if is_free && let Some(step) = self.clients[client].backlog.pop_front() {
             self.begin_operation(client, self.store.script[step].clone());
         }
     }
