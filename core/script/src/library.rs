@@ -148,11 +148,15 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     let default = to_number(&default)?;
     let min = to_number(&min)?;
     let max = to_number(&max)?;
+    if !(min..=max).contains(&default) || !(max - min).is_finite() {
+        let message = message!(
+            "param({default}, {min}, {max}): expected finite numbers with min <= default <= max",
+            "param({default}, {min}, {max})：应为有限的数，且最小值 <= 默认值 <= 最大值"
+        );
+        return Err(to_rhai_error(script_error(0, message)));
+    }
 
     let declared = context::with_current(|context| {
-        if !(min..=max).contains(&default) || !(max - min).is_finite() {
-            return None;
-        }
         let top_level = context.top_level.as_mut()?;
         let name = top_level.current_constant.take()?;
         let value = top_level

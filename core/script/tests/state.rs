@@ -337,3 +337,15 @@ fn the_state_stays_within_its_bounds() {
         assert!(error.starts_with(expected), "{}: {error}", &body[..body.len().min(60)]);
     }
 }
+
+#[test]
+fn a_parameters_default_outside_its_range_is_reported_with_the_range() {
+    let source = "const patience = param(70, 0, 60);";
+    let reply = serve(Request { source, params: Cow::default(), call: None });
+
+    let Reply::Failed(error) = reply else { panic!("{reply:?}") };
+    assert_eq!(
+        error.message,
+        "param(70, 0, 60): expected finite numbers with min <= default <= max"
+    );
+}
