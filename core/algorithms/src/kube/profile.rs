@@ -200,7 +200,7 @@ impl Profile {
     pub(super) fn check(&self) -> Result<(), ValidationError> {
         let mut sum = 0;
         for (index, (_, weight)) in self.weights.iter().enumerate() {
-            sum += weight;
+            sum = weight.saturating_add(sum);
             if *weight < 0 || sum > WEIGHTS_MAX {
                 let message = message!(
                     "expected weights from 0 up, together at most {WEIGHTS_MAX}, not {weight}",

@@ -271,3 +271,14 @@ fn scheduler_handles_thousands_of_labels() {
     assert_eq!(scheduler.schedule(template).node, Some(NodeId(0)));
     assert_eq!(scheduler.funnel(0).unwrap().ties, 20);
 }
+
+#[test]
+fn weights_whose_sum_overflows_are_rejected() {
+    let mut profile = Profile::default();
+    profile.weights[1].1 = i64::MAX;
+
+    assert_eq!(
+        profile.check().unwrap_err().to_string(),
+        "weights[1]: expected weights from 0 up, together at most 1000000, not 9223372036854775807"
+    );
+}
