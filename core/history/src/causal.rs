@@ -88,7 +88,9 @@ impl<'t> Checker<'t> {
         let mut session_of = vec![0; traced.reads.len()];
         let mut writes = vec![BTreeMap::new(); traced.key_count];
         for (session_index, session) in traced.sessions.iter().enumerate() {
-            session.windows(2).for_each(|pair| causal_order.add_edge(pair[0], pair[1], pair[0]));
+            for pair in session.windows(2) {
+                causal_order.add_edge(pair[0], pair[1], pair[0]);
+            }
             for &operation in session {
                 session_of[operation] = session_index;
                 if let Some(key) = traced.written_keys[operation] {
@@ -153,6 +155,7 @@ impl<'t> Checker<'t> {
         let is_after = |later: usize, earlier: usize| {
             clocks[later][self.session_of[earlier]] as usize > earlier
         };
+
         let mut has_new_edge = false;
         for (read, &(key, source)) in
             reads.flat_map(|read| self.traced.reads[read].iter().map(move |access| (read, access)))
@@ -164,6 +167,7 @@ impl<'t> Checker<'t> {
                 else {
                     continue;
                 };
+
                 match source.filter(|&source| !is_after(competing, source)) {
                     None => return Err(Stop::Found(Finding::Missed { read, missed: competing })),
                     Some(source) if is_after(source, competing) => {}
@@ -182,15 +186,16 @@ impl<'t> Checker<'t> {
         let count = self.session_of.len();
         let width = self.traced.sessions.len().max(1);
         work.spend(count.saturating_mul(width + 8))?;
+
         let mut clocks = vec![vec![0; width]; count];
         for operation in graph.reverse_postorder() {
             let mut clock = std::mem::take(&mut clocks[operation]);
             clock[self.session_of[operation]] = operation as u32 + 1;
             for next in graph.successors(operation) {
                 work.spend(width / 4)?;
-                clocks[next].iter_mut().zip(&clock).for_each(|(successor_entry, entry)| {
-                    *successor_entry = (*successor_entry).max(*entry)
-                });
+                for (successor_entry, entry) in clocks[next].iter_mut().zip(&clock) {
+                    *successor_entry = (*successor_entry).max(*entry);
+                }
             }
             clocks[operation] = clock;
         }

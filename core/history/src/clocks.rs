@@ -104,13 +104,17 @@ impl Execution {
     ) -> Result<Self, Vec<usize>> {
         let stamps = vec![Stamp::zero(processes.len()); events.len()];
         let mut execution = Self { processes, events, messages, stamps, notes: Vec::new() };
+
         let mut graph = Graph::new(execution.events.len());
         for event in 0..execution.events.len() {
-            execution.causes(event).for_each(|cause| graph.add_edge(cause, event, cause));
+            for cause in execution.causes(event) {
+                graph.add_edge(cause, event, cause);
+            }
         }
         if let Ok(Some(cycle)) = graph.find_cycle(&mut WorkBudget(u64::MAX)) {
             return Err(cycle);
         }
+
         for event in graph.reverse_postorder() {
             let mut stamp = execution.merged_causes(event);
             stamp.lamport += 1;

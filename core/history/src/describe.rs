@@ -37,12 +37,8 @@ pub fn describe_as(
         shares_lines: adjacent_positions
             .any(|(current, next)| current.line == next.line && current != next),
     };
-    let capitalized: String = adjective
-        .chars()
-        .take(1)
-        .flat_map(char::to_uppercase)
-        .chain(adjective.chars().skip(1))
-        .collect();
+
+    let capitalized = switchyard_text::capitalised(adjective);
     // `misfit` is the operation that no valid order can include.
     let mut lines = vec![match (verdict.holds, &verdict.misfit) {
         (Holds::Yes, _) => format!("{capitalized}."),
@@ -63,12 +59,18 @@ pub fn describe_as(
     }];
     lines.push(describer.summary());
     lines.extend(verdict.caveat.map(|caveat| self::caveat(history, caveat).to_owned()));
+
     let mut paragraph = |new_lines: Vec<String>| {
-        lines.extend((!new_lines.is_empty()).then(String::new).into_iter().chain(new_lines))
+        if !new_lines.is_empty() {
+            lines.push(String::new());
+            lines.extend(new_lines);
+        }
     };
     paragraph(describer.order(verdict));
     paragraph(verdict.misfit.iter().flat_map(|mismatch| describer.mismatch(mismatch)).collect());
-    verdict.findings.iter().for_each(|finding| paragraph(describer.describe_finding(finding)));
+    for finding in &verdict.findings {
+        paragraph(describer.describe_finding(finding));
+    }
     lines
 }
 
@@ -132,6 +134,7 @@ impl Describer<'_> {
             ),
             _ => (0, "Up to there this order explains the answers:".to_owned()),
         };
+
         let mut states = BTreeMap::new();
         let mut rows = Vec::new();
         for (position, &LinearizationPoint { operation: index, .. }) in
@@ -150,6 +153,7 @@ impl Describer<'_> {
                 ));
             }
         }
+
         let width = rows.iter().map(|(_, name, _)| name.chars().count()).max().unwrap_or(0);
         let digits = length.to_string().len();
         let rows = rows.into_iter().map(|(position, name, state)| {
@@ -161,9 +165,11 @@ impl Describer<'_> {
     fn mismatch(&self, mismatch: &Mismatch) -> Vec<String> {
         let key = &self.history.operations[mismatch.operation].key;
         let states: Vec<_> = mismatch.states.iter().map(|state| self.state(key, state)).collect();
-        let ends = (!states.is_empty())
-            .then(|| format!("Orders that come this far end with {}.", states.join(", or ")));
-        let mut lines = Vec::from_iter(ends);
+        let mut lines = Vec::new();
+        if !states.is_empty() {
+            lines.push(format!("Orders that come this far end with {}.", states.join(", or ")));
+        }
+
         let Some(required) = &mismatch.needs else { return lines };
         let required = self.state(key, required);
         lines.push(if mismatch.alternatives.is_empty() {
@@ -171,6 +177,7 @@ impl Describer<'_> {
         } else {
             format!("It needs {required}. Where could that come from?")
         });
+
         for &RuledOutSource { source, obstacle } in &mismatch.alternatives {
             let reason = match obstacle {
                 Obstacle::Failed => "that one failed".to_owned(),
@@ -216,6 +223,7 @@ impl Describer<'_> {
         if operation.key != Value::Nil {
             text += &format!(" {}", key_name(&operation.key));
         }
+
         text += &match &operation.action {
             Action::Write(value) if operation.key != Value::Nil => format!(" = {value}"),
             Action::Write(value) | Action::Append(value) | Action::Add(value) => {
@@ -228,12 +236,14 @@ impl Describer<'_> {
                 String::new()
             }
         };
+
         let always_answers = matches!(operation.action, Action::Read | Action::Take);
         if let Some(answer) =
             operation.answer().filter(|answer| always_answers || **answer != Value::Nil)
         {
             text += &format!(" → {answer}");
         }
+
         let no_response_note = if operation.answered.is_none() { ", no answer" } else { "" };
         format!("{text} ({}{no_response_note})", self.location(index))
     }

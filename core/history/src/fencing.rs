@@ -44,6 +44,7 @@ pub fn check(history: &History) -> Result<Verdict, Error> {
             _ => {}
         }
     }
+
     let grant = grants
         .values()
         .find_map(|grants| find_duplicate(grants).or_else(|| find_decrease(history, grants)));

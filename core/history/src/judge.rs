@@ -170,6 +170,8 @@ pub fn judge(history: &History, question: &ConsistencyCheck) -> Result<Verdict, 
     if verdict.as_ref().is_ok_and(|verdict| verdict.caveat.is_none()) {
         return verdict;
     }
+
+    // A serial order satisfies every isolation level, but its absence refutes only serializability.
     let is_undecided = verdict.as_ref().is_ok_and(|verdict| verdict.holds == Holds::Unknown);
     if let Consistency::Isolation(level) = question.consistency
         && is_undecided
@@ -180,12 +182,13 @@ pub fn judge(history: &History, question: &ConsistencyCheck) -> Result<Verdict, 
     {
         return Ok(serial);
     }
+
     // A sequential order satisfies every weaker model, and needs neither values that are written
     // once nor the store's order.
-    order::sequential(history, work)
-        .ok()
-        .filter(|stronger| stronger.holds == Holds::Yes)
-        .map_or(verdict, Ok)
+    match order::sequential(history, work) {
+        Ok(stronger) if stronger.holds == Holds::Yes => Ok(stronger),
+        _ => verdict,
+    }
 }
 
 pub(crate) fn has_list_appends(history: &History) -> bool {
@@ -240,17 +243,16 @@ fn has_distinct_initial_versions(history: &History) -> bool {
 fn search_serializable(history: &History, work: WorkBudget) -> Result<Verdict, Error> {
     let mut independent = history.clone();
     independent.clients = vec![Value::Nil; independent.operations.len()];
-    independent
-        .operations
-        .iter_mut()
-        .enumerate()
-        .for_each(|(client, operation)| operation.client = client);
+    for (client, operation) in independent.operations.iter_mut().enumerate() {
+        operation.client = client;
+    }
+
     let mut verdict = order::sequential(&independent, WorkBudget(work.0 / 4))?;
     // The value that a mismatch (`misfit`) needs, and its alternative sources, are based on client
     // order, which does not apply here.
-    verdict.misfit.iter_mut().for_each(|mismatch| {
+    if let Some(mismatch) = &mut verdict.misfit {
         mismatch.needs = None;
         mismatch.alternatives = Vec::new();
-    });
+    }
     Ok(verdict)
 }

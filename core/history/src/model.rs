@@ -87,6 +87,7 @@ impl Model {
         // correct.
         let reports = |changed: bool| answer != Some(&Value::Flag(!changed));
         let succeeds = |possible: bool| answer.is_none() || possible != operation.returned_false();
+
         match (&operation.action, state) {
             (Action::Read, state) => answer.is_none_or(|answer| self.matches_answer(state, answer)),
             (Action::Write(value), state) => {
@@ -108,12 +109,13 @@ impl Model {
                 *sum = sum.wrapping_add(*delta);
                 true
             }
-            (Action::Add(member), Value::List(members)) if self == Self::Set => reports(
-                members
-                    .binary_search(member)
-                    .map_err(|index| members.insert(index, member.clone()))
-                    .is_err(),
-            ),
+            (Action::Add(member), Value::List(members)) if self == Self::Set => {
+                let position = members.binary_search(member);
+                if let Err(index) = position {
+                    members.insert(index, member.clone());
+                }
+                reports(position.is_err())
+            }
             (Action::Add(item), Value::List(items)) => {
                 items.push(item.clone());
                 true
@@ -123,7 +125,11 @@ impl Model {
             }
             (Action::Take, Value::List(items)) => returns(&items.pop().unwrap_or_default()),
             (Action::Remove(member), Value::List(members)) => {
-                reports(members.binary_search(member).map(|index| members.remove(index)).is_ok())
+                let position = members.binary_search(member);
+                if let Ok(index) = position {
+                    members.remove(index);
+                }
+                reports(position.is_ok())
             }
             (Action::Contains(member), Value::List(members)) => {
                 returns(&Value::Flag(members.contains(member)))

@@ -50,6 +50,7 @@ pub fn linearizable(history: &History, mut work: WorkBudget) -> Result<Verdict, 
         let key = &history.operations[index].key;
         keys.entry((key.sort_prefix(), key)).or_insert_with(|| Vec::with_capacity(16)).push(index);
     }
+
     let mut undecided: Vec<_> =
         keys.values().map(|indices| (&indices[..], None::<KeySearch>)).collect();
     let mut order = Vec::with_capacity(history.operations.len());
@@ -59,14 +60,8 @@ pub fn linearizable(history: &History, mut work: WorkBudget) -> Result<Verdict, 
         let mut earliest: Option<DeadEnd> = None;
         for (indices, search) in std::mem::take(&mut undecided) {
             let mut search = search.unwrap_or_else(|| {
-                KeySearch::new(
-                    history,
-                    called_no_later_than(
-                        history,
-                        indices,
-                        earliest.as_ref().and_then(response_time),
-                    ),
-                )
+                let deadline = earliest.as_ref().and_then(response_time);
+                KeySearch::new(history, called_no_later_than(history, indices, deadline))
             });
             match search.take_turn(&mut work, work_per_operation) {
                 Some(SearchOutcome::Found(found)) => {
@@ -78,6 +73,7 @@ pub fn linearizable(history: &History, mut work: WorkBudget) -> Result<Verdict, 
                 None => undecided.push((indices, Some(search))),
             }
         }
+
         if let Some(earliest) = earliest {
             // The verdict's `misfit` is the operation that no valid order can include.
             let mismatch = Some(mismatch::explain(history, &earliest, OrderConstraints::RealTime));
@@ -87,6 +83,7 @@ pub fn linearizable(history: &History, mut work: WorkBudget) -> Result<Verdict, 
                 ..Verdict::from_holds(Holds::No)
             });
         }
+
         if work.0 == 0 && !undecided.is_empty() {
             let blocker = undecided
                 .iter()
@@ -96,8 +93,10 @@ pub fn linearizable(history: &History, mut work: WorkBudget) -> Result<Verdict, 
             let mismatch = blocker.map(|blocker| mismatch::explain_unreached(history, blocker));
             return Ok(Verdict { holds, misfit: mismatch, ..Verdict::unknown(Caveat::OutOfWork) });
         }
+
         work_per_operation = work_per_operation.saturating_mul(2);
     }
+
     order.sort_by_cached_key(|point| point.at.unwrap_or_default());
     Ok(Verdict { order, ..Verdict::from_holds(Holds::Yes) })
 }

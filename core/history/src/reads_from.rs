@@ -33,6 +33,7 @@ impl TracedHistory {
         let mut thin_air = None;
         let mut happened: Vec<_> =
             history.operations.iter().map(|operation| operation.answer().is_some()).collect();
+
         for (read, operation) in history.operations.iter().enumerate() {
             let Some(answer) = operation.answer() else { continue };
             let plain_read = (operation.action == Action::Read).then_some((&operation.key, answer));
@@ -50,6 +51,7 @@ impl TracedHistory {
                 reads[read].push((keys.intern(key), source));
             }
         }
+
         let mut written_keys = vec![None; count];
         let mut sessions = vec![Vec::new(); history.clients.len()];
         let mut has_later_operation = vec![false; history.clients.len()];
@@ -67,7 +69,10 @@ impl TracedHistory {
             }
         }
         sessions.retain(|session| !session.is_empty());
-        sessions.iter_mut().for_each(|session| session.reverse());
+        for session in &mut sessions {
+            session.reverse();
+        }
+
         Ok(Self {
             sessions,
             written_keys,
@@ -89,6 +94,7 @@ fn writers(history: &History) -> Result<BTreeMap<(&Value, &Value), usize>, Error
     for (index, operation) in history.operations.iter().enumerate() {
         let source_position = &operation.place;
         let error = |message| Err(source_position.error(message));
+
         match &operation.action {
             _ if operation.outcome == Outcome::Failed => {}
             Action::Write(value) => {

@@ -47,6 +47,7 @@ pub fn check(
     mut work: WorkBudget,
 ) -> Result<Verdict, Error> {
     let traced = TracedHistory::new(history)?;
+
     let mut rank = vec![None; history.operations.len()];
     for (position, &write) in order.iter().enumerate() {
         if let Some(rank) = rank.get_mut(write) {
@@ -59,13 +60,14 @@ pub fn check(
         let source_position = history.operations[write].place;
         return Err(source_position.error("the store's order lacks a write: expected all of them"));
     }
+
     let mut positions = vec![(0, 0); rank.len()];
     for (session_index, session) in traced.sessions.iter().enumerate() {
-        session
-            .iter()
-            .enumerate()
-            .for_each(|(position, &operation)| positions[operation] = (session_index, position));
+        for (position, &operation) in session.iter().enumerate() {
+            positions[operation] = (session_index, position);
+        }
     }
+
     let checker = Checker { traced: &traced, guarantees, rank, positions };
     Ok(Verdict::from_findings(
         // A thin-air read returns a value that was never written.
@@ -103,9 +105,8 @@ impl Checker<'_> {
         write_guarantee: Guarantee,
         read_guarantee: Guarantee,
     ) -> impl Iterator<Item = usize> {
-        let written = self.traced.written_keys[operation]
-            .filter(|_| self.guarantees.contains(&write_guarantee))
-            .map(|_| operation);
+        let is_write = self.traced.written_keys[operation].is_some();
+        let written = (is_write && self.guarantees.contains(&write_guarantee)).then_some(operation);
         let reads = if self.guarantees.contains(&read_guarantee) {
             &self.traced.reads[operation][..]
         } else {
@@ -141,6 +142,7 @@ impl Checker<'_> {
                 latest: vec![None; self.traced.key_count],
                 followed: vec![0; self.traced.sessions.len()],
             };
+
             for &read in session {
                 let returned = &self.traced.reads[read];
                 work.spend(4 + (past.latest.len() + past.followed.len()) / 4)?;
@@ -151,12 +153,14 @@ impl Checker<'_> {
                     returned.iter().filter_map(|(_, write)| *write).collect(),
                     work,
                 )?;
+
                 let newer = |&(key, write): &(usize, _)| {
                     set.latest[key].filter(|&latest| Some(latest) != write)
                 };
                 if let Some(missed) = returned.iter().find_map(newer) {
                     return Ok(Some(Finding::Missed { read, missed }));
                 }
+
                 self.add(
                     &mut past,
                     self.implied_writes(read, ReadYourWrites, MonotonicReads).collect(),

@@ -96,6 +96,7 @@ fn measure(
     {
         writes[key].push(write);
     }
+
     let mut lags = Vec::new();
     for (read, operation) in operations.iter().enumerate() {
         for &(key, source) in &traced.reads[read] {
@@ -103,6 +104,7 @@ fn measure(
                 &writes[key][writes[key].partition_point(|&write| Some(write) <= source)..];
             let later_writes = &later_writes[..later_writes.partition_point(|&write| write < read)];
             work.spend(1 + 2 * later_writes.len())?;
+
             let is_newer = |write: usize| {
                 let new = &operations[write];
                 let old = source.map(|source| &operations[source]);
@@ -114,6 +116,7 @@ fn measure(
                 .iter()
                 .copied()
                 .filter(|&write| is_newer(write) && operations[write].precedes(operation));
+
             let first = missed.clone().min_by_key(|&write| operations[write].answered);
             let answered =
                 first.and_then(|write| operations[write].answered).unwrap_or(operation.called);

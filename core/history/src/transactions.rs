@@ -145,8 +145,11 @@ fn record_cycle_anomalies(
     let edges = &dependencies.edges;
     let graph = |kinds: &[Dependency]| {
         let mut graph = Graph::new(count);
-        let chosen = edges.iter().enumerate().filter(|(_, edge)| kinds.contains(&edge.dependency));
-        chosen.for_each(|(edge_index, edge)| graph.add_edge(edge.from, edge.to, edge_index));
+        for (edge_index, edge) in edges.iter().enumerate() {
+            if kinds.contains(&edge.dependency) {
+                graph.add_edge(edge.from, edge.to, edge_index);
+            }
+        }
         graph
     };
     let mut record = |anomaly, cycle: Option<Vec<usize>>| {
@@ -157,20 +160,24 @@ fn record_cycle_anomalies(
         dependencies.anomalies.extend(cycle);
         is_found
     };
+
     let flow_graph = graph(&[Ww, Wr]);
     record(Anomaly::G0, graph(&[Ww]).find_cycle(work)?);
     let is_circular = record(Anomaly::G1c, flow_graph.find_cycle(work)?);
+
     // Read committed allows every cycle with an anti-dependency, and the search for those is not
     // linear.
     if level == Isolation::ReadCommitted {
         return Ok(());
     }
+
     let full_graph = graph(&[Ww, Wr, Rw]);
     let components = full_graph.components();
     let in_cycle =
         |edge: &Edge| edge.dependency == Rw && components[edge.from] == components[edge.to];
     let candidates: Vec<_> =
         (0..edges.len()).filter(|&edge_index| in_cycle(&edges[edge_index])).collect();
+
     record(Anomaly::WriteSkew, write_skew(edges, &candidates));
     record(Anomaly::G2, close_cycle(&full_graph, edges, &candidates, work)?);
     if !record(Anomaly::GSingle, close_cycle(&flow_graph, edges, &candidates, work)?)

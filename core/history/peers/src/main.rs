@@ -28,17 +28,20 @@ fn main() -> Result<(), Box<dyn Error>> {
         .filter(|text| !text.is_empty())
         .map(|text| read(text))
         .collect::<Result<_, _>>()?;
+
     println!("median of {ROUNDS} rounds in ms; the ratio with its least and its most");
     let peer_input: Vec<_> = logs.iter().map(models::operations::<Register>).collect();
     let name = format!("{} etcd logs", logs.len());
     compare(&name, &logs, "porcupine-rs", &|index| {
         porcupine_rs::check_operations(&peer_input[index])
     });
+
     let peer_input: Vec<_> =
         peer_input.iter().map(|operations| models::actions(operations)).collect();
     compare(&name, &logs, "todc-utils", &|index| {
         todc_utils::WGLChecker::<Register>::is_linearizable(peer_input[index].clone())
     });
+
     for name in ["c01-ok", "c01-bad", "c10-ok", "c10-bad", "c50-ok", "c50-bad"] {
         let history = read(&fs::read_to_string(folder.join(format!("kv/{name}.txt")))?)?;
         let peer_input = models::operations::<KeyValue>(&history);
@@ -55,11 +58,13 @@ fn compare(name: &str, histories: &[History], peer: &str, peer_check: &dyn Fn(us
         assert_ne!(holds, Holds::Unknown, "{name}");
         holds == Holds::Yes
     };
+
     let timed = |check: &dyn Fn(usize) -> bool| {
         let start = Instant::now();
         let verdicts: Vec<_> = (0..histories.len()).map(check).collect();
         (verdicts, start.elapsed().as_secs_f64() * 1e3)
     };
+
     let mut our_times = Vec::new();
     let mut peer_times = Vec::new();
     let mut ratios = Vec::new();
@@ -73,6 +78,7 @@ fn compare(name: &str, histories: &[History], peer: &str, peer_check: &dyn Fn(us
         peer_times.push(their_ms);
         ratios.push(their_ms / our_ms);
     }
+
     for samples in [&mut our_times, &mut peer_times, &mut ratios] {
         samples.sort_by(f64::total_cmp);
     }
@@ -81,6 +87,7 @@ fn compare(name: &str, histories: &[History], peer: &str, peer_check: &dyn Fn(us
     let ratio = ratios[ROUNDS / 2];
     let min_ratio = ratios[0];
     let max_ratio = ratios[ROUNDS - 1];
+
     println!(
         "{name:14} {linearizable_count:3} hold  ours {our_median:8.3}  {peer:12} {peer_median:9.3}  {ratio:7.1}x ({min_ratio:.1} to {max_ratio:.1})"
     );

@@ -120,9 +120,9 @@ impl Model for KeyValue {
 
     fn partition_operations(history: &[Operation<Self>]) -> Vec<Vec<Operation<Self>>> {
         let mut keys: BTreeMap<&str, Vec<_>> = BTreeMap::new();
-        history
-            .iter()
-            .for_each(|operation| keys.entry(&operation.op.0).or_default().push(operation.clone()));
+        for operation in history {
+            keys.entry(&operation.op.0).or_default().push(operation.clone());
+        }
         keys.into_values().collect()
     }
 

@@ -39,12 +39,14 @@ pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
             }
         }
     }
+
     let write = |value: &JsonInput| match writes.get(&value.value()).map(Vec::as_slice) {
         Some(&[write]) => Ok(write),
         _ => Err(value.expected_error("a value that is written once")),
     };
     let order: Vec<_> =
         case.field("order")?.items()?.iter().map(write).collect::<Result<_, _>>()?;
+
     let satisfies = |guarantees: &[Guarantee]| {
         builder
             .locate_error(crate::session::check(
@@ -79,6 +81,7 @@ pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
             };
         }
     }
+
     let satisfies = |variant| {
         builder
             .locate_error(crate::causal::check(&builder.history, variant, WorkBudget::DEFAULT))
@@ -87,6 +90,8 @@ pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
     let causal = satisfies(CausalVariant::Weak)?;
     let convergent = satisfies(CausalVariant::Convergent)?;
     let memory = satisfies(CausalVariant::Memory)?;
+
+    // Sequential consistency implies both variants, so a violation of one saves the search.
     let sequential = if convergent == false || memory == false {
         Json::Bool(false)
     } else {
@@ -121,6 +126,7 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
         write.called = called;
         write.answered = Some(answered);
     }
+
     for step in case.field("reads")?.items()? {
         let [started, value] = step.tuple()?;
         builder.next_client();
@@ -129,10 +135,13 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
         read.answered = Some(read.called);
     }
     builder.history.operations.sort_by_key(|operation| operation.called);
+
     let lags =
         builder.locate_error(crate::staleness::lags(&builder.history, WorkBudget::DEFAULT))?;
     let mut lags =
         lags.ok_or_else(|| case.problem("the reads miss too many writes to count them"))?;
+
+    // The answer lists the reads in the order of the input.
     lags.sort_by_key(|lag| builder.history.operations[lag.read].place.line);
     let (versions, behind_ms): (Vec<_>, Vec<_>) =
         lags.iter().map(|lag| (lag.versions, lag.behind)).unzip();
@@ -154,6 +163,7 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
             })
         };
         let accesses = ops.items()?.iter().map(access).collect::<Result<_, _>>()?;
+
         builder.next_client();
         let added =
             builder.add(&transaction, Value::Nil, Action::Transaction(accesses), Value::Nil);
@@ -163,10 +173,12 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
             Some(_) => return Err(status.expected_error("committed or aborted")),
         }
     }
+
     let mut order = VersionOrder::new();
     for (key, values) in case.field("versions")?.fields()? {
         order.insert(key.into(), values.items()?.iter().map(JsonInput::value).collect());
     }
+
     let verdict = builder.locate_error(transactions::check(
         &builder.history,
         Some(&order),
@@ -176,6 +188,7 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
     if let Some(Finding::ThinAir { read }) = verdict.findings.first() {
         return Err(builder.steps[*read].problem("a value is read that no operation wrote"));
     }
+
     let has_anomaly = |wanted| {
         let is_found = verdict.findings.iter().any(
             |finding| matches!(finding, Finding::Anomaly { anomaly, .. } if *anomaly == wanted),

@@ -45,6 +45,7 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
         let [client, kind, verb_or_result, argument, second_argument] = event.tuple()?;
         let client = client.required_value("a client")?;
         let time = line as i64;
+
         let added = match kind.text()? {
             "call" => {
                 let verb = verbs::parse_verb(verb_or_result.text()?)
@@ -70,6 +71,7 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
         };
         added.map_err(|message| event.problem(message))?;
     }
+
     Ok(builder.finish(model))
 }
 

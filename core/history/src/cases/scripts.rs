@@ -18,6 +18,7 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
     let mut sessions = NameInterner::default();
     let mut results = Vec::new();
     let mut events = Vec::new();
+
     for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
         let [session, verb, path, options] = step.tuple()?;
         let session = sessions.intern(&session.required_value("a session")?);
@@ -26,6 +27,7 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
             results.push(json!("ok"));
             continue;
         }
+
         let command = command(&verb, &options)?;
         results.push(match tree.apply((session, path.short_text()?), command, &mut events) {
             Ok(Answer::Created(path)) => json!(path),
@@ -39,6 +41,7 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
             Err(refusal) => json!(format!("{refusal:?}")),
         });
     }
+
     let events = events.iter().map(|event| {
         json!([sessions.names[event.session], format!("{:?}", event.change), event.path])
     });
@@ -91,6 +94,7 @@ pub(super) fn etcd(case: &JsonInput) -> Result<Json, Problem> {
             "put" | "delete" | "get" => etcd::Command::Single(request(&step)?),
             _ => return Err(verb.expected_error("put, delete, grant, expire or txn")),
         };
+
         let succeeded = store.apply(command).is_ok_and(|answer| answer.succeeded);
         results.push(if verb.json == "txn" {
             json!([succeeded, store.revision()])
@@ -98,6 +102,7 @@ pub(super) fn etcd(case: &JsonInput) -> Result<Json, Problem> {
             json!(store.revision())
         });
     }
+
     let entry = |entry: &etcd::Entry| {
         let etcd::Entry { value, create_revision, mod_revision, version, .. } = entry;
         json!({"value": value, "createRevision": create_revision, "modRevision": mod_revision, "version": version})

@@ -23,6 +23,7 @@ pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
     } else {
         SupersedeRule::Plain
     });
+
     let mut clocks: BTreeMap<&str, Clock> = BTreeMap::new();
     for put in case.field("puts")?.items_at_most(PUTS_MAX)? {
         let [value, node, read] = put.tuple()?;
@@ -34,16 +35,14 @@ pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
                     .ok_or_else(|| read.expected_error("a value that was put before"))?,
             );
         }
-        if clocks
-            .insert(
-                value.short_text()?,
-                key.put(value.value(), node.short_text()?, &causal_context),
-            )
-            .is_some()
-        {
+
+        let name = value.short_text()?;
+        let clock = key.put(value.value(), node.short_text()?, &causal_context);
+        if clocks.insert(name, clock).is_some() {
             return Err(value.expected_error("a value that is put once"));
         }
     }
+
     let siblings: BTreeSet<_> = key.versions().iter().map(|version| &version.value).collect();
     let clocks: BTreeMap<_, _> =
         clocks.into_iter().map(|(value, clock)| (value, clock.0)).collect();
@@ -60,6 +59,7 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
     if nodes.iter().collect::<BTreeSet<_>>().len() < nodes.len() {
         return Err(nodes_input.expected_error("each node once"));
     }
+
     let size = |name| {
         let size = case.field(name)?;
         let within = usize::try_from(size.non_negative_integer()?)
@@ -78,6 +78,7 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
         };
         list.items()?.iter().map(node_index).collect()
     };
+
     let mut store = Quorum::new(nodes.len(), size("r")?, size("w")?);
     let mut acknowledged = Vec::new();
     let mut reads = Vec::new();
@@ -88,14 +89,8 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
         if is_write(&verb)? {
             let value =
                 if first.json.is_number() { first.value() } else { first.short_text()?.into() };
-            acknowledged.push(
-                store
-                    .write(
-                        &TimestampedValue { timestamp: second.integer()?, value },
-                        &reached_nodes(&third)?,
-                    )
-                    .is_ok(),
-            );
+            let version = TimestampedValue { timestamp: second.integer()?, value };
+            acknowledged.push(store.write(&version, &reached_nodes(&third)?).is_ok());
         } else {
             let repair = if second.flag_or_false()? { Repair::WriteBack } else { Repair::None };
             let read = store.read(&reached_nodes(&first)?, repair);
@@ -104,6 +99,7 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
             );
         }
     }
+
     let values =
         store.replicas().iter().map(|replica| replica.as_ref().map(|latest| &latest.value));
     let stores: BTreeMap<_, _> = nodes.iter().zip(values).collect();
@@ -118,6 +114,7 @@ pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
     // write.
     let mut resource =
         if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
+
     let mut tokens = BTreeMap::new();
     let mut results = Vec::new();
     let mut last_ms = 0;
@@ -128,10 +125,13 @@ pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
         if now_ms < std::mem::replace(&mut last_ms, now_ms) {
             return Err(time.expected_error("a time that is not before the last"));
         }
+
         results.push(match verb.text()? {
             "acquire" => {
                 let token = lock.acquire(now_ms, client.clone());
-                tokens.extend(token.map(|token| (client, token)));
+                if let Some(token) = token {
+                    tokens.insert(client, token);
+                }
                 json!(token)
             }
             "renew" => json!(lock.renew(now_ms, client)),

@@ -267,6 +267,7 @@ impl Reader {
                 )
             })
         };
+
         let (send, receive) = match &mention.kind {
             MentionKind::Arrow(send, receive) => (find(send)?, Some(find(receive)?)),
             MentionKind::Receive(event) => {

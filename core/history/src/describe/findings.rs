@@ -54,27 +54,30 @@ impl Describer<'_> {
     fn anomaly(&self, finding: &Finding, anomaly: Anomaly, edges: &[Edge]) -> Vec<String> {
         let real_time = finding.real_time_edges();
         // The heading uses the name that Jepsen's Elle checker gives to the anomaly.
-        let heading = finding
-            .elle_name()
-            .filter(|_| !real_time.is_empty())
-            .map(|name| format!("{name}: {}.", self.real_time_heading(edges)));
+        let heading = match finding.elle_name() {
+            Some(name) if !real_time.is_empty() => {
+                &format!("{name}: {}.", self.real_time_heading(edges))
+            }
+            _ => anomaly_heading(anomaly),
+        };
+
         let mut real_time_edges = real_time.iter().peekable();
         let mut lines = Vec::new();
         for edge in edges {
             // Describing an edge can take a pass over the history, so steps that are only counted
             // stay empty.
             lines.push(if lines.len() < STEPS_MAX { self.edge(edge) } else { String::new() });
-            lines.extend(real_time_edges.next_if(|(earlier, _)| *earlier == edge.to).map(
-                |(earlier, later)| {
-                    format!(
-                        "{} was answered before {} was called (real time)",
-                        self.operation_label(*earlier),
-                        self.location(*later)
-                    )
-                },
-            ));
+            if let Some((earlier, later)) =
+                real_time_edges.next_if(|(earlier, _)| *earlier == edge.to)
+            {
+                lines.push(format!(
+                    "{} was answered before {} was called (real time)",
+                    self.operation_label(*earlier),
+                    self.location(*later)
+                ));
+            }
         }
-        format_steps(heading.as_deref().unwrap_or(anomaly_heading(anomaly)), lines.into_iter())
+        format_steps(heading, lines.into_iter())
     }
 
     /// Describes a dependency between two transactions: write-write (ww), write-read (wr),

@@ -1,10 +1,9 @@
 //! The input to the search for a linearizable or sequentially consistent order of a history:
-//! completed operations arranged in lanes, and operations without a response kept separately.
+//! completed operations arranged in chains, and operations without a response kept separately.
 //!
-//! A lane is a chain of operations that every valid order respects, so only its first operation can
-//! come next. Without real-time constraints, each client has one lane. With them, an operation
-//! extends any lane that ended before its call, so there are only as many lanes as concurrent
-//! operations.
+//! Every valid order respects the order within a chain, so only its first operation can come next.
+//! Without real-time constraints, each client has one chain. With them, an operation extends any
+//! chain that ended before its call, so there are only as many chains as concurrent operations.
 
 use super::OrderConstraints;
 use super::automaton::{Automaton, Rule};
@@ -28,10 +27,10 @@ pub(super) struct SearchItem {
     pub(super) called: i64,
     /// The time after which any newly called operation must be ordered after this one.
     pub(super) deadline: i64,
-    /// The lane of a completed operation.
-    pub(super) lane: usize,
-    /// The item that follows a completed operation in its lane.
-    pub(super) next_in_lane: usize,
+    /// The chain of a completed operation.
+    pub(super) chain: usize,
+    /// The item that follows a completed operation in its chain.
+    pub(super) next_in_chain: usize,
     /// The client's last completed item before this one, unless real time already implies that
     /// order. Set only for operations without a response.
     pub(super) predecessor: usize,
@@ -44,8 +43,8 @@ pub(super) struct SearchItems {
     /// The completed operations in response order, followed by the others in call order.
     pub(super) all: Vec<SearchItem>,
     pub(super) answered_count: usize,
-    /// The first item of each lane.
-    pub(super) lane_heads: Vec<usize>,
+    /// The first item of each chain.
+    pub(super) chain_heads: Vec<usize>,
     /// The state of each object, starting with its initial state.
     pub(super) states: Vec<State>,
 }
@@ -66,6 +65,7 @@ impl SearchItems {
         };
         let mut by_answer: Vec<_> = indices.iter().enumerate().map(answer).collect();
         by_answer.sort_unstable();
+
         let mut objects = BTreeMap::new();
         let mut states = Vec::new();
         let mut by_call = vec![0; indices.len()];
@@ -80,6 +80,7 @@ impl SearchItems {
             if key_index == states.len() {
                 states.push(automaton.state_number(&history.initial_state(&operation.key)));
             }
+
             SearchItem {
                 operation: indices[call],
                 key_index,
@@ -91,16 +92,17 @@ impl SearchItems {
                 } else {
                     i64::MAX
                 },
-                lane: NO_ITEM,
-                next_in_lane: NO_ITEM,
+                chain: NO_ITEM,
+                next_in_chain: NO_ITEM,
                 predecessor: NO_ITEM,
                 earlier_duplicate: NO_ITEM,
             }
         };
         let all: Vec<_> = by_answer.iter().enumerate().map(item).collect();
+
         let answered_count =
             all.partition_point(|item| operations[item.operation].answered.is_some());
-        let mut items = Self { all, answered_count, lane_heads: Vec::new(), states };
+        let mut items = Self { all, answered_count, chain_heads: Vec::new(), states };
         items.link(history, &by_call);
         items
     }
@@ -108,7 +110,7 @@ impl SearchItems {
     fn link(&mut self, history: &History, by_call: &[usize]) {
         let mut last_of_client: BTreeMap<usize, usize> = BTreeMap::new();
         let mut last_duplicate: BTreeMap<(&Value, &Action), usize> = BTreeMap::new();
-        // Every item before `first_end` already has a successor in its lane.
+        // Every item before `first_end` already has a successor in its chain.
         let mut first_end = 0;
         for &item_index in by_call {
             let operation = &history.operations[self.all[item_index].operation];
@@ -118,12 +120,13 @@ impl SearchItems {
             } else {
                 last_of_client.get(&operation.client).copied()
             };
+
             // An item that does not precede this call precedes no earlier call either, so
-            // `client_predecessor` is still the end of its lane.
+            // `client_predecessor` is still the end of its chain.
             let client_predecessor =
                 last.filter(|&last| !self.all[last].precedes(&self.all[item_index]));
             if is_answered {
-                while self.all[first_end].next_in_lane != NO_ITEM {
+                while self.all[first_end].next_in_chain != NO_ITEM {
                     first_end += 1;
                 }
                 self.append(
@@ -142,14 +145,14 @@ impl SearchItems {
         }
     }
 
-    /// Appends an item to the lane that ends at `end`, or starts a new lane if `end` is `None`.
+    /// Appends an item to the chain that ends at `end`, or starts a new chain if `end` is `None`.
     fn append(&mut self, end: Option<usize>, item_index: usize) {
         if let Some(end) = end {
-            self.all[end].next_in_lane = item_index;
-            self.all[item_index].lane = self.all[end].lane;
+            self.all[end].next_in_chain = item_index;
+            self.all[item_index].chain = self.all[end].chain;
         } else {
-            self.all[item_index].lane = self.lane_heads.len();
-            self.lane_heads.push(item_index);
+            self.all[item_index].chain = self.chain_heads.len();
+            self.chain_heads.push(item_index);
         }
     }
 }

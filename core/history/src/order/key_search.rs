@@ -56,6 +56,7 @@ impl<'h> KeySearch<'h> {
         if let Some(outcome) = self.search.run(work, pause_at(*work)) {
             return Some(outcome);
         }
+
         if !std::mem::replace(&mut self.is_hard, true) {
             if history.model == Model::Transactions
                 && let Some(order) =
@@ -68,6 +69,7 @@ impl<'h> KeySearch<'h> {
                 .relaxed()
                 .map(Box::new);
         }
+
         if let Some(outcome) =
             self.relaxed.as_mut().and_then(|relaxed| relaxed.run(work, pause_at(*work)))
         {
@@ -78,6 +80,7 @@ impl<'h> KeySearch<'h> {
                     blockers.min_by_key(|&blocker| (history.operations[blocker].answered, blocker));
             }
         }
+
         self.blocking_operation
             .filter(|&blocker| self.search.has_reached(blocker))
             .map(|_| SearchOutcome::Stuck(self.search.dead_end()))
@@ -93,6 +96,7 @@ fn first_stale_read(history: &History, indices: &[usize]) -> Option<usize> {
     if indices.iter().any(|&index| matches!(operations[index].action, Action::Append(_))) {
         return None;
     }
+
     // For each value: the call times of its writes, each with the latest response time of those
     // writes so far.
     let start = history.initial_state(&operations[*indices.first()?].key);
@@ -106,9 +110,11 @@ fn first_stale_read(history: &History, indices: &[usize]) -> Option<usize> {
             calls.push((operation.called, latest.max(operation.answered.unwrap_or(i64::MAX))));
         }
     }
+
     let answered = indices.iter().copied().filter(|&index| operations[index].answered.is_some());
     let mut by_answer: Vec<_> = answered.clone().map(|index| &operations[index]).collect();
     by_answer.sort_by_key(|operation| operation.answered);
+
     // Track the two distinct values observed by the latest calls. At least one of them differs from
     // any required value.
     let mut by_answer = by_answer.into_iter().peekable();
@@ -121,6 +127,7 @@ fn first_stale_read(history: &History, indices: &[usize]) -> Option<usize> {
             observed.dedup_by(|(_, value), (_, other)| value == other);
             observed.truncate(2);
         }
+
         required_state(model, operation).is_some_and(|needed| {
             let since = observed
                 .iter()

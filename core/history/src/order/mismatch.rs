@@ -31,11 +31,15 @@ pub(super) fn explain(
     }
     let mut states = vec![reached.clone()];
     states.extend(dead_end.states.iter().filter(|state| **state != reached).cloned());
+
     let appends = |other: &Operation| {
         other.key == mismatched.key && matches!(other.action, Action::Append(_))
     };
-    let required = required_state(history.model, mismatched)
-        .filter(|_| !history.operations.iter().any(appends));
+    let required = if history.operations.iter().any(appends) {
+        None
+    } else {
+        required_state(history.model, mismatched)
+    };
     let explainer = Explainer { history, mismatch: dead_end.operation, constraints };
     let alternatives =
         required.as_ref().map_or_else(Vec::new, |required| explainer.alternatives(required));

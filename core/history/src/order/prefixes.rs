@@ -27,6 +27,10 @@ impl<'h> Prefixes<'h> {
     /// Builds the numbering. Returns `None` unless the operations at `indices` include appends, and
     /// their values are all strings or all lists.
     pub(super) fn new(history: &'h History, indices: &[usize]) -> Option<Self> {
+        if history.model != Model::KeyValue {
+            return None;
+        }
+
         let operations = || indices.iter().map(|&index| &history.operations[index]);
         let makes_list = |operation: &Operation| {
             if let Action::Append(item) = &operation.action {
@@ -35,13 +39,13 @@ impl<'h> Prefixes<'h> {
                 None
             }
         };
-        let holds_lists =
-            operations().find_map(makes_list).filter(|_| history.model == Model::KeyValue)?;
+        let holds_lists = operations().find_map(makes_list)?;
         let has_expected_type = |value: &Value| match value {
             Value::Text(_) => !holds_lists,
             Value::List(_) => holds_lists,
             other => *other == Value::Nil,
         };
+
         let mut read_values = Vec::with_capacity(indices.len() + 1);
         read_values.push(Cow::Borrowed(&[][..]));
         for operation in operations() {
@@ -60,6 +64,7 @@ impl<'h> Prefixes<'h> {
         }
         read_values.sort_unstable();
         read_values.dedup();
+
         let mut starts = Vec::with_capacity(read_values.len());
         let mut end = 0 as State;
         for bytes in &read_values {
@@ -106,11 +111,12 @@ impl<'h> Prefixes<'h> {
     /// Returns the string that `state` represents, or `None` for [`NEVER_READ_STATE`] and for
     /// lists.
     pub(super) fn value(&self, state: State) -> Option<Value> {
-        let (first, length) = self.locate(state).filter(|_| !self.holds_lists)?;
-        Some(
-            Model::KeyValue
-                .canonical_state(&str::from_utf8(&self.read_values[first][..length]).ok()?.into()),
-        )
+        if self.holds_lists {
+            return None;
+        }
+        let (first, length) = self.locate(state)?;
+        let text = str::from_utf8(&self.read_values[first][..length]).ok()?;
+        Some(Model::KeyValue.canonical_state(&text.into()))
     }
 
     fn locate(&self, state: State) -> Option<(usize, usize)> {

@@ -32,10 +32,9 @@ pub(super) fn find_serial_order(
     // Each move is an item (an operation to order), with the length of the path that it continues.
     let mut visited = VisitedSet::default();
     let mut moves = Vec::new();
-    // A lane is a chain of completed items that every valid order respects, so only its head can
-    // come next. `front` is the head with the earliest response.
+    // Only the head of a chain can come next. `front` is the head with the earliest response.
     while let Some(front) =
-        search.items.lane_heads.iter().copied().min().filter(|front| *front != NO_ITEM)
+        search.items.chain_heads.iter().copied().min().filter(|front| *front != NO_ITEM)
     {
         let mut cost = 0;
         if visited.insert_if_new(search.hash, &[], &mut cost) {
@@ -109,6 +108,7 @@ impl Search {
         );
         let (transactions, versions, registers, optional, path) = Default::default();
         let mut search = Self { items, transactions, versions, registers, optional, path, hash: 0 };
+
         let mut keys = BTreeMap::new();
         let mut version_indices = BTreeMap::new();
         for item in 0..search.items.all.len() {
@@ -127,6 +127,7 @@ impl Search {
                         .registers
                         .push(Register { versions: vec![initial], writers: BTreeSet::new() });
                 }
+
                 match access {
                     Access::Append(..) => return None,
                     Access::Write(_, value) => {
@@ -145,6 +146,7 @@ impl Search {
                     }
                 }
             }
+
             search.add(
                 item,
                 Transaction {
@@ -195,14 +197,14 @@ impl Search {
         let all = &self.items.all;
         let is_called =
             |item: &usize| all.get(*item).is_some_and(|entry| entry.called <= all[front].deadline);
-        let answered = self.items.lane_heads.iter().copied().filter(is_called);
+        let answered = self.items.chain_heads.iter().copied().filter(is_called);
         let mut moves = Vec::new();
-        *cost += self.items.lane_heads.len();
+        *cost += self.items.chain_heads.len();
         for item in answered.chain(self.optional.iter().copied().take_while(is_called)) {
             *cost += 2 * self.transactions[item].size();
             let follows_client = all
                 .get(all[item].predecessor)
-                .is_none_or(|entry| self.items.lane_heads[entry.lane] > all[item].predecessor);
+                .is_none_or(|entry| self.items.chain_heads[entry.chain] > all[item].predecessor);
             if !follows_client || !self.fits(item) {
                 continue;
             }
@@ -261,7 +263,7 @@ impl Search {
         self.path.push(item);
         match self.items.all[item] {
             entry if item < self.items.answered_count => {
-                self.items.lane_heads[entry.lane] = entry.next_in_lane
+                self.items.chain_heads[entry.chain] = entry.next_in_chain
             }
             _ => drop(self.optional.remove(&item)),
         }
@@ -279,7 +281,7 @@ impl Search {
     fn undo(&mut self) {
         let Some(item) = self.path.pop() else { return };
         match self.items.all[item] {
-            entry if item < self.items.answered_count => self.items.lane_heads[entry.lane] = item,
+            entry if item < self.items.answered_count => self.items.chain_heads[entry.chain] = item,
             _ => drop(self.optional.insert(item)),
         }
         self.apply(

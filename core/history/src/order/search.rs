@@ -42,8 +42,7 @@ pub(super) struct Search<'h> {
     /// The sequential specification, which applies an operation's `rule` (its effect) to a state.
     automaton: Automaton<'h>,
     constraints: OrderConstraints,
-    /// The operations to order. The completed ones form lanes: chains that every valid order
-    /// respects, so only a lane's head can come next. The lane heads and the keys' states reflect
+    /// The operations to order. The heads of their chains and the keys' states reflect
     /// the current position.
     items: SearchItems,
     /// A bitset of the placed items that have no response.
@@ -160,23 +159,23 @@ impl<'h> Search<'h> {
     /// item that is not yet placed.
     fn place_reads(&mut self, work: WorkBudget) -> usize {
         loop {
-            let front = self.items.lane_heads.iter().copied().min().unwrap_or(NO_ITEM);
+            let front = self.items.chain_heads.iter().copied().min().unwrap_or(NO_ITEM);
             if front == NO_ITEM || self.is_over_budget(work) {
                 return front;
             }
             // An operation that is called after this time must be ordered after the front.
             let deadline = self.items.all[front].deadline;
             let depth = self.path.len();
-            self.automaton.uncharged_work += 4 + self.items.lane_heads.len();
-            for lane in 0..self.items.lane_heads.len() {
-                while let Some(item) = self.items.all.get(self.items.lane_heads[lane])
+            self.automaton.uncharged_work += 4 + self.items.chain_heads.len();
+            for chain in 0..self.items.chain_heads.len() {
+                while let Some(item) = self.items.all.get(self.items.chain_heads[chain])
                     && item.is_read_only
                     && item.called <= deadline
                     && !self.is_over_budget(work)
                     && let Some(state) =
                         self.automaton.step(self.items.states[item.key_index], item.rule)
                 {
-                    self.push_item(self.items.lane_heads[lane], state);
+                    self.push_item(self.items.chain_heads[chain], state);
                 }
             }
             if self.path.len() == depth {
@@ -189,8 +188,9 @@ impl<'h> Search<'h> {
     fn add_moves(&mut self, front: usize, work: WorkBudget) {
         let first = self.moves.len();
         let front_item = self.items.all[front];
-        for lane in 0..self.items.lane_heads.len() {
-            let head = self.items.lane_heads[lane];
+
+        for chain in 0..self.items.chain_heads.len() {
+            let head = self.items.chain_heads[chain];
             let is_ready = self
                 .items
                 .all
@@ -200,6 +200,7 @@ impl<'h> Search<'h> {
                 self.add_move(head);
             }
         }
+
         for index in self.items.answered_count..self.items.all.len() {
             let item = &self.items.all[index];
             if item.called > front_item.deadline || self.is_over_budget(work) {
@@ -214,6 +215,7 @@ impl<'h> Search<'h> {
                 self.add_move(index);
             }
         }
+
         let needed =
             if let Rule::Transition(from, _) = front_item.rule { Some(from) } else { None };
         let answered = self.items.answered_count;
@@ -255,7 +257,7 @@ impl<'h> Search<'h> {
     fn is_placed(&self, item: usize) -> bool {
         match item.checked_sub(self.items.answered_count) {
             Some(bit) => self.used[bit / 64] >> (bit % 64) & 1 == 1,
-            None => self.items.lane_heads[self.items.all[item].lane] > item,
+            None => self.items.chain_heads[self.items.all[item].chain] > item,
         }
     }
 
@@ -264,7 +266,7 @@ impl<'h> Search<'h> {
         self.path.push((item, before));
         self.automaton.uncharged_work += 2;
         if item < self.items.answered_count {
-            self.items.lane_heads[self.items.all[item].lane] = self.items.all[item].next_in_lane;
+            self.items.chain_heads[self.items.all[item].chain] = self.items.all[item].next_in_chain;
             self.placed += 1;
         }
     }
@@ -275,7 +277,7 @@ impl<'h> Search<'h> {
         {
             self.toggle_item(item, before);
             if item < self.items.answered_count {
-                self.items.lane_heads[self.items.all[item].lane] = item;
+                self.items.chain_heads[self.items.all[item].chain] = item;
                 self.placed -= 1;
             }
         }

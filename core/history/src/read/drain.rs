@@ -12,12 +12,14 @@ pub(super) fn expand(history: &mut History) -> Result<(), Error> {
     if history.operations.iter().all(|operation| operation.name != "drain") {
         return Ok(());
     }
+
     let mut rest = std::mem::take(&mut history.operations).into_iter().peekable();
     let mut busy_until = None;
     while let Some(mut operation) = rest.next() {
         let is_alone = busy_until < Some(operation.called)
             && rest.peek().is_none_or(|next| operation.precedes(next));
         busy_until = busy_until.max(operation.answered);
+
         let items = match &mut operation.outcome {
             Outcome::Ok(answer) if operation.name == "drain" => std::mem::take(answer),
             Outcome::Unknown if operation.name == "drain" => {
@@ -30,6 +32,7 @@ pub(super) fn expand(history: &mut History) -> Result<(), Error> {
         if is_alone && !items.items().is_empty() {
             operation.answered = Some(operation.called);
         }
+
         for (number, item) in (1..).zip(items.items()) {
             let mut dequeue = Operation { outcome: Outcome::Ok(item.clone()), ..operation.clone() };
             if !is_alone {

@@ -186,6 +186,7 @@ impl<'t> Reader<'t> {
                 _ => text.push(ch),
             }
         }
+
         Err(self.position().error("this string is not closed: expected a closing \""))
     }
 

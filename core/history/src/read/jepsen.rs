@@ -73,6 +73,7 @@ pub(super) fn read_log(text: &str, skipped_lines: &mut Vec<usize>) -> Result<His
             skipped_lines.push(number);
             continue;
         };
+
         let position = SourcePosition { line: number, column: 1 };
         if !process.ends_with(char::is_alphanumeric) {
             return Err(
@@ -88,6 +89,7 @@ pub(super) fn read_log(text: &str, skipped_lines: &mut Vec<usize>) -> Result<His
             }
             _ => Value::Nil,
         };
+
         events.push(Event {
             process: parse_atom(process),
             kind,
@@ -98,6 +100,7 @@ pub(super) fn read_log(text: &str, skipped_lines: &mut Vec<usize>) -> Result<His
             position,
         });
     }
+
     pair_events(events, skipped_lines)
 }
 
@@ -172,10 +175,15 @@ fn pair_events(mut events: Vec<Event>, skipped_lines: &mut Vec<usize>) -> Result
     split_independent_keys(&mut events);
     let has_times = events.iter().all(|event| event.time.is_some())
         && events.is_sorted_by(|a, b| a.time < b.time);
+
     let mut builder = HistoryBuilder::default();
     for (number, event) in events.into_iter().enumerate() {
         let position = event.position;
-        let time = event.time.filter(|_| has_times).unwrap_or(number as i64);
+        let time = match event.time {
+            Some(time) if has_times => time,
+            _ => number as i64,
+        };
+
         // An operation that was never called and did not succeed carries no information.
         let (verb, _) = event.verb;
         let needs_call = matches!(event.kind, Kind::Fail | Kind::Info) && verb != Verb::Transaction;
@@ -185,6 +193,7 @@ fn pair_events(mut events: Vec<Event>, skipped_lines: &mut Vec<usize>) -> Result
         }
         add(&mut builder, event, time).map_err(|message| position.error(message))?;
     }
+
     Ok(History {
         decimals: if has_times { DECIMALS } else { 0 },
         ..builder.finish(Model::Register)

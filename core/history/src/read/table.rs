@@ -54,6 +54,7 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     let rows = without_units_and_totals(rows, &columns);
     let mut rows: Vec<_> =
         rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
+
     times::normalise(
         &mut rows
             .iter_mut()
@@ -68,6 +69,7 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
         .flat_map(|row| [fraction(&row.called), fraction(&row.answered)])
         .max()
         .unwrap_or(0);
+
     let has = |verb| rows.iter().any(|row| row.verb.0 == verb);
     let is_counter_row = |row: &Row| match row.verb {
         (Verb::Read, _) | (_, "add") => row.value.text.parse::<i64>().is_ok(),
@@ -79,11 +81,13 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
         has_appends: has(Verb::Append),
         is_collection: has_items,
     };
+
     let mut clients = NameInterner::default();
     let mut operations: Vec<_> =
         rows.iter().map(|row| row.operation(&style, &mut clients)).collect::<Result<_, _>>()?;
     operations.order_by_key(|operation| (operation.called, operation.answered.unwrap_or(i64::MAX)));
     check_clients(&operations, &clients.names)?;
+
     let decimals = style.decimals as u32;
     Ok(History {
         model: Model::Register,
@@ -110,6 +114,8 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
     let Some((first, rest)) = rows.split_first() else {
         return Ok((Columns { indices: [None; 7], width: 0 }, rows));
     };
+
+    // A table without a header has its columns in the default order.
     if first.len() >= cells::CELLS_MIN && verbs::parse_verb(&first[OPERATION].text).is_ok() {
         return Ok((
             Columns {
@@ -119,6 +125,7 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
             rows,
         ));
     }
+
     // A unit may follow the name: `called (ms)`, `start_ms`.
     let name =
         |cell: &Cell| cell.text.split(|ch: char| !ch.is_alphabetic()).next().map(str::to_lowercase);
@@ -129,6 +136,7 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
     };
     let indices =
         COLUMNS.map(|names| ["", "time", "id"].into_iter().find_map(|suffix| find(names, suffix)));
+
     let message = match [CLIENT, OPERATION, VALUE, CALLED, ANSWERED]
         .into_iter()
         .find(|&column| indices[column].is_none())
@@ -222,6 +230,7 @@ impl Row {
     fn operation(&self, style: &RowFormat, clients: &mut NameInterner) -> Result<Operation, Error> {
         let (verb, name) = self.verb;
         let value = self.value(style)?;
+
         let called = time(&self.called, style.decimals)?;
         let is_unanswered =
             ["", "-", "?", "inf", "never"].contains(&&*self.answered.text.to_lowercase());
@@ -233,6 +242,7 @@ impl Row {
                 .position
                 .error("this answer comes before its call: expected a later time"));
         }
+
         let (outcome, answered) = match (&*self.result.text.to_lowercase(), answered) {
             ("fail" | "failed", _) => (Outcome::Failed, answered.or(Some(called))),
             ("unknown" | "info" | "timeout", _) | ("" | "ok" | "true" | "false", None) => {
@@ -262,6 +272,7 @@ impl Row {
                 return Err(self.result.position.error(message));
             }
         };
+
         let action = verb.action(value).map_err(|message| self.value.position.error(message))?;
         let client = clients.intern(&scalar(&self.client.text));
         let key = scalar(&self.key.text);

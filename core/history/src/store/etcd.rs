@@ -217,12 +217,14 @@ impl Etcd {
     }
 
     fn run(&mut self, requests: Vec<Request>) -> Result<Answer, Refusal> {
+        // Leases are checked before any change, so that a refused transaction has no effect.
         if requests
             .iter()
             .any(|request| matches!(request, Request::Put(_, _, Some(lease)) if !self.leases.contains_key(lease)))
         {
             return Err(Refusal::LeaseNotFound);
         }
+
         let mut answer = Answer { succeeded: true, ..Answer::default() };
         let revision = self.revision + 1;
         for request in requests {

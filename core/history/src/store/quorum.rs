@@ -91,11 +91,12 @@ impl Quorum {
         if answers.clone().count() < self.r {
             return Err(NoQuorum);
         }
+
         let latest = answers.max().cloned().flatten();
         if repair == Repair::WriteBack {
-            reached
-                .range(..self.replicas.len())
-                .for_each(|&replica| self.replicas[replica].clone_from(&latest));
+            for &replica in reached.range(..self.replicas.len()) {
+                self.replicas[replica].clone_from(&latest);
+            }
         }
         Ok(latest)
     }

@@ -143,6 +143,7 @@ impl ZooKeeper {
         if !matches!(command, Command::Create(..)) && path != "/" {
             split(path)?;
         }
+
         match command {
             Command::Create(data, mode) => {
                 let node =
@@ -200,6 +201,7 @@ impl ZooKeeper {
         if path == "/" && !mode.sequential {
             return Err(Refusal::NodeExists);
         }
+
         // A sequential path may end in a slash, so it is validated with a digit appended.
         let probe = format!("{path}{}", if mode.sequential { "0" } else { "" });
         let (parent_path, _) = split(&probe)?;
@@ -207,6 +209,7 @@ impl ZooKeeper {
         if parent.owner.is_some() {
             return Err(Refusal::NoChildrenForEphemerals);
         }
+
         let path = if mode.sequential {
             format!("{path}{:010}", parent.child_sequence)
         } else {
@@ -215,11 +218,13 @@ impl ZooKeeper {
         if !parent.children.insert(split(&path)?.1.to_owned()) {
             return Err(Refusal::NodeExists);
         }
+
         parent.child_sequence += 1;
         if let Some(owner) = node.owner {
             self.ephemerals.entry(owner).or_default().insert(path.clone());
         }
         self.nodes.insert(path.clone(), node);
+
         self.fire(&path, &[Watch::Data], Change::NodeCreated, events);
         self.fire(parent_path, &[Watch::Children], Change::NodeChildrenChanged, events);
         Ok(path)
@@ -279,7 +284,9 @@ impl ZooKeeper {
 fn split(path: &str) -> Result<(&str, &str), Refusal> {
     let is_path = path.starts_with('/')
         && path.split('/').skip(1).all(|name| !matches!(name, "" | "." | ".."));
-    let (parent_path, name) =
-        path.rsplit_once('/').filter(|_| is_path).ok_or(Refusal::BadArguments)?;
+    if !is_path {
+        return Err(Refusal::BadArguments);
+    }
+    let (parent_path, name) = path.rsplit_once('/').ok_or(Refusal::BadArguments)?;
     Ok((if parent_path.is_empty() { "/" } else { parent_path }, name))
 }

@@ -49,11 +49,12 @@ impl Dependencies {
             for (version, next) in
                 key.successors.iter().filter_map(|(version, next)| Some(((*version)?, next)))
             {
-                next.iter().for_each(|next| {
-                    self.add(edge(key.writes[version].writer, Ww, key.writes[next].writer, name))
-                });
+                for next in next {
+                    self.add(edge(key.writes[version].writer, Ww, key.writes[next].writer, name));
+                }
             }
         }
+
         // For each version whose successor is unknown: the first transaction that read it and wrote
         // its key.
         let mut updaters = BTreeMap::new();
@@ -71,6 +72,7 @@ impl Dependencies {
                     written_values.push(value);
                 }
             }
+
             for access in operation.accesses() {
                 let name = access.key();
                 let key = &versions.keys[access.key()];
@@ -79,6 +81,7 @@ impl Dependencies {
                     *written += 1;
                     continue;
                 };
+
                 let is_initial =
                     value == history.initial_value(name) && !key.writes.contains_key(value);
                 let seen = if is_initial { &[] } else { key.values_read(value) };
@@ -94,6 +97,7 @@ impl Dependencies {
                 work.spend(
                     own_writes.len() + if read.is_valid_prefix { 0 } else { 8 * seen.len() },
                 )?;
+
                 self.check_read_contents(&read);
                 if self.is_committed_read(&read, versions) {
                     self.add_edges(&read, work)?;
@@ -215,9 +219,11 @@ impl Dependencies {
         first_reads: &mut BTreeMap<&'h Value, &'h Value>,
     ) {
         let Read { reader, name, key, seen, written_count, .. } = *read;
-        let Some(version) = seen.last().filter(|_| !key.is_list && written_count == 0) else {
+        if key.is_list || written_count > 0 {
             return;
-        };
+        }
+        let Some(version) = seen.last() else { return };
+
         let writer = key.writes[version].writer;
         if *first_reads.entry(name).or_insert(version) != version && writer != reader {
             // G-single is a cycle with exactly one read-write edge.

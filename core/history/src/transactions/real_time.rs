@@ -74,13 +74,17 @@ fn find_cycle(
 ) -> Result<Option<Finding>, BudgetExhausted> {
     let operations = &history.operations;
     let with_edges = |mut graph: Graph, kinds: &[Dependency]| {
-        let chosen = edges.iter().enumerate().filter(|(_, edge)| kinds.contains(&edge.dependency));
-        chosen.for_each(|(edge_index, edge)| graph.add_edge(edge.from, edge.to, edge_index));
+        for (edge_index, edge) in edges.iter().enumerate() {
+            if kinds.contains(&edge.dependency) {
+                graph.add_edge(edge.from, edge.to, edge_index);
+            }
+        }
         graph
     };
     // Information flows along write-write and write-read dependencies. `Rw` is an anti-dependency.
     let flow_graph = with_edges(real_time_graph(history, committed), &[Ww, Wr]);
     let full_graph = with_edges(flow_graph.clone(), &[Rw]);
+
     let components = full_graph.components();
     // Real time alone has no cycle.
     let mut candidates: Vec<_> = (0..edges.len())
@@ -89,6 +93,7 @@ fn find_cycle(
     if candidates.is_empty() {
         return Ok(None);
     }
+
     // The edge that leads furthest back in time is the likeliest fault, and has the shortest return
     // path.
     candidates.sort_by_cached_key(|&edge_index| {
@@ -97,6 +102,7 @@ fn find_cycle(
         to.answered.unwrap_or(i64::MAX).saturating_sub(from.called)
     });
     let any_cycle = close_cycle(&full_graph, edges, &candidates[..1], work)?;
+
     let flow_components = flow_graph.components();
     let circular = candidates.iter().find(|&&i| {
         edges[i].dependency != Rw && flow_components[edges[i].from] == flow_components[edges[i].to]
@@ -105,6 +111,7 @@ fn find_cycle(
         circular.copied().map_or_else(|| anti_dependencies(edges, candidates.clone()), |i| vec![i]);
     let simplest_cycle =
         close_cycle(&flow_graph, edges, &candidates, &mut WorkBudget(work.0 / 2)).ok().flatten();
+
     Ok(simplest_cycle.or(any_cycle).map(|edge_indices| {
         let edges = shorten_cycle(
             operations,
@@ -134,10 +141,13 @@ fn real_time_graph(history: &History, committed: &[bool]) -> Graph {
             graph.add_edge(count + index, index, REAL_TIME);
             // A response and a call at the same instant are ordered only if they belong to the same
             // client.
-            let before = latest[operation.client]
-                .filter(|&i| operations[i].answered == Some(operation.called));
-            before.into_iter().for_each(|before| graph.add_edge(before, index, REAL_TIME));
+            if let Some(before) = latest[operation.client]
+                && operations[before].answered == Some(operation.called)
+            {
+                graph.add_edge(before, index, REAL_TIME);
+            }
         }
+
         if operation.answer().is_some() {
             latest[operation.client] = Some(index);
             let next = operations.partition_point(|other| !operation.precedes(other));
@@ -155,9 +165,10 @@ fn shorten_cycle(operations: &[Operation], cycle: &[&Edge]) -> Vec<Edge> {
     // For each position, the latest call from there on. The cycle ends where it began.
     let call = |position: usize| operations[cycle[position % cycle.len()].from].called;
     let mut latest: Vec<_> = (0..=cycle.len()).map(call).collect();
-    (0..cycle.len())
-        .rev()
-        .for_each(|position| latest[position] = latest[position].max(latest[position + 1]));
+    for position in (0..cycle.len()).rev() {
+        latest[position] = latest[position].max(latest[position + 1]);
+    }
+
     let mut shortened = Vec::new();
     let mut position = 0;
     while let Some(&edge) = cycle.get(position) {

@@ -50,6 +50,7 @@ impl<'h> Versions<'h> {
         let mut versions = Self { keys: BTreeMap::new(), committed, is_order_partial: false };
         versions.record_writes(history)?;
         versions.record_reads(history);
+
         let prior_reads =
             if order.is_none() { reads_before_writes(history) } else { BTreeMap::new() };
         for (name, key) in &mut versions.keys {
@@ -109,12 +110,15 @@ impl<'h> Versions<'h> {
                     operation.name
                 ));
             };
+
+            // In reverse order, the first write of a key is the transaction's final one.
             let mut written = BTreeSet::new();
             for access in accesses.iter().rev() {
                 let key = self.keys.entry(access.key()).or_default();
                 let (Access::Write(name, value) | Access::Append(name, value)) = access else {
                     continue;
                 };
+
                 let is_append = matches!(access, Access::Append(..));
                 if std::mem::replace(&mut key.is_list, is_append) != is_append
                     && !key.writes.is_empty()
@@ -123,11 +127,9 @@ impl<'h> Versions<'h> {
                         "{name} is both written and appended to: expected one of the two"
                     ));
                 }
-                if key
-                    .writes
-                    .insert(value, Write { writer, is_final: written.insert(name), rank: None })
-                    .is_some()
-                {
+
+                let write = Write { writer, is_final: written.insert(name), rank: None };
+                if key.writes.insert(value, write).is_some() {
                     return error(format!(
                         "{name} gets {value} twice: expected a different value for each write"
                     ));

@@ -31,6 +31,7 @@ pub(super) fn check(calls: &[Call], work: WorkBudget) -> CheckResult {
             None => result.add_finding("malformed", || call.malformed_finding("an integer")),
         }
     }
+
     let (finals, earlier): (Vec<_>, Vec<_>) =
         reads.into_iter().partition(|(call, _)| call.invoke.is_final);
     result.fields.push(("final-reads", Edn::list(finals.iter().map(|(_, value)| number(*value)))));
@@ -45,6 +46,7 @@ pub(super) fn check(calls: &[Call], work: WorkBudget) -> CheckResult {
         let sentence = "no final read was answered, so no sum was checked".to_owned();
         result.findings.push(Finding::new("no-sum", sentence, []).undecided());
     }
+
     result
         .findings
         .extend(check_final_reads(calls).into_iter().chain(impossible_read(&adds, &earlier)));

@@ -38,7 +38,9 @@ pub(super) fn check(calls: &[Call], work: WorkBudget) -> CheckResult {
         let (holds, result) = check_register(register, budget, &mut check_result);
         let (first_call, _) = &register[0];
         let key = Edn::from(first_call.invoke.value[0].clone());
-        failures.extend((holds == Holds::No).then(|| key.clone()));
+        if holds == Holds::No {
+            failures.push(key.clone());
+        }
         results.push((key, result));
     }
     check_result.fields = vec![("results", Edn::Map(results)), ("failures", Edn::List(failures))];
@@ -56,9 +58,11 @@ fn check_register(
     if strict.holds == Holds::Yes {
         return (Holds::Yes, Edn::map([("valid?", true.into())]));
     }
+
     let lenient: Register =
         register.iter().filter(|(call, _)| call.outcome() != Kind::Fail).cloned().collect();
     let (history, verdict) = check_linearizability(&lenient, work);
+
     let (first_call, _) = &register[0];
     let key = format_json(&first_call.invoke.value[0]);
     for (rules, register, verdict) in
@@ -79,12 +83,14 @@ fn check_register(
                 .undecided()
             }
         };
+
         let is_certain = finding.holds == Holds::No;
         check_result.add_finding(&finding.name.clone(), || finding.with_rules(rules));
         if is_certain {
             break;
         }
     }
+
     let mut result = vec![("valid?", verdict_as_edn(verdict.holds))];
     if let Some(mismatch) = &verdict.misfit {
         let lines = describe(&history, Consistency::Linearizable, &verdict);

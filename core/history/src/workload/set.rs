@@ -132,6 +132,7 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
             elements.len() - 1
         });
     }
+
     let mut never_absent: BTreeSet<_> = (0..elements.len()).collect();
     // For each value: the latest read in this loop that contained it, and the number of copies in
     // that read.
@@ -142,6 +143,7 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
             result.add_finding("malformed", || read.malformed_finding("a list"));
             continue;
         };
+
         let added = elements.partition_point(|element| element.add.invoke_index < read.end_index);
         for value in values {
             let Some(&index) =
@@ -157,15 +159,16 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
             seen[index] = (read.invoke_index, copies);
             elements[index].on_present(read, copies, result);
         }
+
         let is_absent = |index: &usize| seen[*index].0 != read.invoke_index;
         for index in never_absent.range(..added).copied().filter(is_absent).collect::<Vec<_>>() {
             never_absent.remove(&index);
             elements[index].absent = Some(read);
         }
         if read.invoke.is_final {
-            (0..added)
-                .filter(is_absent)
-                .for_each(|index| elements[index].finally_absent = Some(read));
+            for index in (0..added).filter(is_absent) {
+                elements[index].finally_absent = Some(read);
+            }
         }
     }
     elements

@@ -9,7 +9,10 @@ use std::collections::BTreeMap;
 
 pub(super) fn check_counts(calls: &[Call]) -> CheckResult {
     let mut functions: BTreeMap<&str, Vec<Call>> = BTreeMap::new();
-    calls.iter().for_each(|call| functions.entry(call.invoke.f).or_default().push(*call));
+    for call in calls {
+        functions.entry(call.invoke.f).or_default().push(*call);
+    }
+
     let mut findings = Vec::new();
     let mut by_function = Vec::new();
     for (function, calls) in functions {
@@ -28,11 +31,13 @@ pub(super) fn check_counts(calls: &[Call]) -> CheckResult {
             Edn::map([("valid?", is_valid.into())].into_iter().chain(outcomes(&calls))),
         ));
     }
+
     if calls.is_empty() {
         let finding = Finding::new("no-operations", "no operation was invoked".to_owned(), []);
         // Maelstrom misses this case, so it counts only under the strict rules.
         findings.push(finding.undecided().with_rules(Rules::Strict));
     }
+
     let fields = outcomes(calls).into_iter().chain([("by-f", Edn::map(by_function))]).collect();
     CheckResult { findings, fields, ..CheckResult::default() }
 }

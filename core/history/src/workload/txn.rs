@@ -76,11 +76,13 @@ impl<'c> Run<'c> {
             }
             _ => requested == answered,
         };
+
         for call in calls {
             let Some(requested) = accesses(&call.invoke.value) else {
                 result.add_finding("malformed", || call.malformed_finding("a list of steps"));
                 continue;
             };
+
             let is_answer = |response: &Vec<Access>| {
                 response.len() == requested.len()
                     && requested.iter().zip(response).all(|(a, b)| is_response_to(a, b))
@@ -99,6 +101,7 @@ impl<'c> Run<'c> {
             operations
                 .push((call, call.to_operation(Value::Nil, Action::Transaction(steps), outcome)));
         }
+
         let calls = operations.iter().map(|(call, _)| *call).collect();
         Self {
             history: calls::build_history(Model::Transactions, operations),
@@ -122,6 +125,7 @@ impl<'c> Run<'c> {
             }
             _ => transactions::strictly_serializable_by_reads(history, search_budget),
         }?;
+
         let mut anomalies = Vec::new();
         let mut weakest = usize::MAX;
         let mut caveat = verdict.caveat;
@@ -139,6 +143,7 @@ impl<'c> Run<'c> {
             }
             result.add_finding(&finding.name.clone(), || finding);
         }
+
         if self.has_registers && self.level == STRICT_SERIALIZABLE && anomalies.is_empty() {
             let real_time_verdict = transactions::strictly_serializable(history, search_budget)?;
             for (finding, _) in real_time_verdict.findings.iter().map(|found| self.finding(found)) {
@@ -146,13 +151,12 @@ impl<'c> Run<'c> {
             }
             caveat = real_time_verdict.caveat;
         }
-        if let Some(finding) = self
-            .has_registers
-            .then(|| dirty_writes::find_dirty_write(history, &self.calls))
-            .flatten()
+        if self.has_registers
+            && let Some(finding) = dirty_writes::find_dirty_write(history, &self.calls)
         {
             result.add_finding("G0", || finding);
         }
+
         if caveat == Some(Caveat::OutOfWork) {
             let finding = Finding::new(
                 "out-of-work",
@@ -165,6 +169,7 @@ impl<'c> Run<'c> {
                 Rules::Maelstrom
             }));
         }
+
         let mut ruled_out = Options::CONSISTENCY_MODELS.into_iter().skip(weakest).map(Edn::keyword);
         result.fields = vec![
             ("anomaly-types", Edn::list(anomalies.iter().map(|(name, _)| Edn::keyword(name)))),
@@ -179,6 +184,7 @@ impl<'c> Run<'c> {
             ("not", Edn::list(ruled_out.next())),
             ("also-not", Edn::list(ruled_out)),
         ];
+
         let order_note = if caveat.is_some() {
             ", though the reads do not show the order of all writes"
         } else {
@@ -207,6 +213,7 @@ impl<'c> Run<'c> {
                 READ_UNCOMMITTED,
             );
         };
+
         let level = match (anomaly, anomaly.weakest_forbidding_level()) {
             _ if !found.real_time_edges().is_empty() => STRICT_SERIALIZABLE,
             (Anomaly::G0 | Anomaly::Duplicate, _) => READ_UNCOMMITTED,
@@ -214,6 +221,7 @@ impl<'c> Run<'c> {
             (_, Isolation::ReadCommitted) => READ_COMMITTED,
             (_, Isolation::Serializable) => SERIALIZABLE,
         };
+
         let (name, rules) = match found.elle_name().unwrap_or_default() {
             name if name != "G0" || !self.has_registers => {
                 (name, if level <= self.level { Rules::Maelstrom } else { Rules::Strict })
@@ -223,6 +231,7 @@ impl<'c> Run<'c> {
             }
             name => (name, Rules::Strict),
         };
+
         let mut entries: Vec<_> = edges
             .iter()
             .flat_map(|edge| [edge.from, edge.to])

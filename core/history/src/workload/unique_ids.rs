@@ -14,9 +14,11 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     for call in calls.iter().filter(|call| call.answer().is_some()) {
         ids.entry(canonical_value(&call.completion.value)).or_default().push(call);
     }
+
     let mut duplicated: Vec<_> = ids.values().filter(|calls| calls.len() > 1).collect();
     // Order by the history index at which the second call completed.
     duplicated.sort_by_key(|calls| calls[1].end_index);
+
     let id = |calls: &Vec<&Call>| Edn::from(calls[0].completion.value.clone());
     let counts =
         duplicated.iter().take(DUPLICATED_MAX).map(|calls| (id(calls), calls.len().into()));

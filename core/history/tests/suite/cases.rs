@@ -72,6 +72,7 @@ fn rules_hold_beyond_the_published_cases() {
             r#"{"results": [2, 3, 3, 4, 5, 5, 5], "keys": {"x": {"value": "2", "createRevision": 4, "modRevision": 5, "version": 2}}}"#,
         ),
     ];
+
     for (kind, case, answer) in cases {
         assert_eq!(
             solve(kind, &serde_json::from_str(case).unwrap()),

@@ -42,15 +42,20 @@ fn random_executions_agree_with_the_definitions() {
         let Sample { text, process_count, processes, before } = sample(&mut Rng(seed));
         let execution = Execution::read(&text).unwrap();
         let index = |event: usize| execution.find(&format!("e{event}")).unwrap();
+
         let mut longest_chains: Vec<u32> = Vec::new();
         for (b, after_b) in before.iter().enumerate() {
             let past = || (0..b).filter(|a| before[*a][b]);
             longest_chains.push(1 + past().map(|a| longest_chains[a]).max().unwrap_or(0));
             let mut vector = vec![0_u32; process_count];
-            past().chain([b]).for_each(|a| vector[processes[a]] += 1);
+            for a in past().chain([b]) {
+                vector[processes[a]] += 1;
+            }
+
             let stamp = &execution.stamps()[index(b)];
             assert_eq!(stamp.lamport, longest_chains[b], "seed {seed}, e{b}:\n{text}");
             assert_eq!(stamp.vector, vector, "seed {seed}, e{b}:\n{text}");
+
             for (a, after_a) in before.iter().enumerate() {
                 let expected = match (after_a[b], after_b[a]) {
                     (true, _) => Relation::Before,
@@ -95,6 +100,7 @@ fn errors_name_their_line() {
         (1..=51).map(|event| format!("P.{event}->q, P.{event}->r")).collect();
     let many_messages =
         format!("Q: q; R: r; P:{}\n{}", " local".repeat(51), many_messages.join("\n"));
+
     for (text, expected) in [
         ("", "line 1: expected a process with events"),
         ("P: a\n\nQ b", "line 3: expected a process such as"),

@@ -40,6 +40,7 @@ fn each_model_names_its_violation() {
     let written_once = STALE.rsplit_once('\n').unwrap().0;
     let skew = "{:process 0 :type :ok :value [[:r :x nil] [:w :y 1]]}\n{:process 1 :type :ok :value [[:r :y nil] [:w :x 1]]}";
     let undetermined = format!("{skew}\n{{:process 2 :type :ok :value [[:w :x 2]]}}");
+
     for (consistency, text, sentence) in [
         ("sequential", STALE, "Sequentially consistent."),
         ("causal", STALE, "Causally consistent."),
@@ -105,6 +106,7 @@ fn a_dependency_is_explained_by_what_was_observed() {
     let stale = &["[:append :x 1]", "[:r :x []]"];
     let lost_update = &["[:r :x nil] [:w :x 1]", "[:r :x nil] [:w :x 2]"];
     let future_read = &["[:r :x 2] [:w :x 1]", "[:w :x 2]"];
+
     for (transactions, sentence) in [
         (lost, "G0-realtime: an acknowledged append is missing from a list that has a later one."),
         (

@@ -94,6 +94,7 @@ fn random_action(rng: &mut Rng, model: Model) -> (Action, Value) {
     let text = Value::from(["a", "b", "", "ab", "ba", "aa"][rng.below(6)]);
     let ch = Value::from(["a", "b", "c"][rng.below(3)]);
     let or_nil = if rng.below(3) == 0 { Value::Nil } else { rng.int_value_below(2) };
+
     match (model, rng.below(5)) {
         (Model::Register, 0 | 1) => (Action::Read, or_nil),
         (Model::Register, 2) => (Action::Cas(rng.int_value_below(2), rng.int_value_below(3)), flag),
@@ -146,12 +147,15 @@ fn random_history(rng: &mut Rng, model: Model) -> History {
             _ => completed,
         }
     };
+
     let count = 3 + rng.below(5);
     let mut operations: Vec<_> = (0..count).map(|_| generate(rng)).collect();
     operations.sort_by_key(|operation| operation.called);
     if model == Model::KeyValue {
         let list_count = [0, 0, 1, count, count][rng.below(5)];
-        operations[..list_count].iter_mut().for_each(to_lists);
+        for operation in &mut operations[..list_count] {
+            to_lists(operation);
+        }
     }
     history(model, operations)
 }
@@ -165,7 +169,10 @@ fn to_lists(operation: &mut Operation) {
     };
     match (&mut operation.action, &mut operation.outcome) {
         (Action::Read, Outcome::Ok(value)) | (Action::Write(value), _) => list(value),
-        (Action::Cas(from, to), _) => [from, to].into_iter().for_each(list),
+        (Action::Cas(from, to), _) => {
+            list(from);
+            list(to);
+        }
         (Action::Append(item), _) => {
             list(item);
             *item = item.items()[0].clone();
@@ -256,7 +263,9 @@ fn many_lost_answers_do_not_hide_a_late_violation() {
         add(Action::Cas(from, to.clone()), None);
         add(Action::Write(to), None);
     }
-    (0..30).for_each(|read| add(Action::Read, Some(read % 6)));
+    for read in 0..30 {
+        add(Action::Read, Some(read % 6));
+    }
     add(Action::Cas(Value::Int(8), Value::Int(9)), None);
     add(Action::Read, Some(9));
     let verdict =
@@ -296,6 +305,7 @@ fn correct_store_history(clients: usize, keys: usize, count: usize) -> History {
         timed.push((effect, client, called, idle_at[client]));
     }
     timed.sort_unstable();
+
     let generate = |(number, (_, client, called, answered))| {
         let key = rng.below(keys);
         let text = format!("<{number}>");
@@ -316,6 +326,7 @@ fn correct_store_history(clients: usize, keys: usize, count: usize) -> History {
             ..ok_operation(client, Value::Int(key as i64), action, answer)
         }
     };
+
     let mut operations: Vec<_> = timed.into_iter().enumerate().map(generate).collect();
     operations.sort_by_key(|operation| operation.called);
     history(Model::KeyValue, operations)

@@ -86,6 +86,7 @@ fn times_are_read_as_programs_print_them() {
             "{text}"
         );
     }
+
     let mixed = read("A,read,x,1,5,10:00:00").unwrap_err().to_string();
     assert!(mixed.contains("expected a time in the form of those in line 1"), "{mixed}");
 }
@@ -131,6 +132,7 @@ fn a_run_in_which_only_the_nemesis_acted_satisfies_every_model() {
 fn an_error_names_line_and_column() {
     let deep = format!("{{:value {}", "[".repeat(100_000));
     let tags = format!("{{:value {}", "#_".repeat(100_000));
+
     for (text, error) in [
         ("", "line 1, column 1: there is no operation of a client here"),
         ("[]", "line 1, column 1: there is no operation of a client here"),
@@ -205,8 +207,12 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
 fn verdict_headline(text: &str) -> String {
     let history = read(text).expect("the text is a history");
     let check = ConsistencyCheck::default_for(&history);
-    describe(&history, check.consistency, &judge(&history, &check).expect("it can be judged"))
-        .remove(0)
+    describe(
+        &history,
+        check.consistency,
+        &judge(&history, &check).expect("the model supports every operation"),
+    )
+    .remove(0)
 }
 
 #[test]

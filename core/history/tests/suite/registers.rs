@@ -18,6 +18,7 @@ fn serial_store_history(rng: &mut Rng, count: usize, clients: usize, values: i64
     // For each client: its pending operation, and whether the store has executed it.
     let mut pending = vec![None; clients];
     let mut time = 0;
+
     while operations.len() < count || pending.iter().any(Option::is_some) {
         let client = rng.below(clients);
         time += 1;
@@ -25,7 +26,7 @@ fn serial_store_history(rng: &mut Rng, count: usize, clients: usize, values: i64
             None if operations.len() == count => None,
             None => {
                 operations.push(ok_operation(client, Value::Nil, Action::Read, Value::Nil));
-                operations.last_mut().expect("one was added").called = time;
+                operations.last_mut().expect("an operation was just pushed").called = time;
                 Some((operations.len() - 1, false))
             }
             Some((index, false)) => {
@@ -44,7 +45,7 @@ fn serial_store_history(rng: &mut Rng, count: usize, clients: usize, values: i64
                 Some((index, true))
             }
             Some((index, true)) => {
-                operations[index].answered = Some(time).filter(|_| rng.below(50) > 0);
+                operations[index].answered = (rng.below(50) > 0).then_some(time);
                 if operations[index].answered.is_none() {
                     operations[index].outcome = Outcome::Unknown;
                 }
@@ -52,6 +53,7 @@ fn serial_store_history(rng: &mut Rng, count: usize, clients: usize, values: i64
             }
         };
     }
+
     history(Model::Transactions, operations)
 }
 

@@ -15,9 +15,16 @@ const TRANSACTION_COUNT: usize = 4;
 /// Returns the history and each list's order of writers. A read returns a prefix of that order, and
 /// a final transaction reads both lists in full.
 fn random_history(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
-    let mut versions =
-        [(); 2].map(|()| (0..TRANSACTION_COUNT).filter(|_| rng.below(3) == 0).collect::<Vec<_>>());
+    let mut versions = [Vec::new(), Vec::new()];
+    for writers in &mut versions {
+        for transaction in 0..TRANSACTION_COUNT {
+            if rng.below(3) == 0 {
+                writers.push(transaction);
+            }
+        }
+    }
     rng.shuffle(&mut versions[0]);
+
     let generate = |transaction: usize| {
         let mut accesses = Vec::new();
         for (key, writers) in versions.iter().enumerate() {
@@ -29,13 +36,13 @@ fn random_history(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
                 rng.below(write_position.unwrap_or(writers.len()) + 1)
             };
             let list = writers[..length].iter().map(|writer| Value::Int(*writer as i64)).collect();
-            accesses.extend(
-                (transaction == TRANSACTION_COUNT || rng.below(3) > 0)
-                    .then(|| Access::Read(name.clone(), Value::List(list))),
-            );
-            accesses.extend(
-                write_position.map(|_| Access::Append(name, Value::Int(transaction as i64))),
-            );
+
+            if transaction == TRANSACTION_COUNT || rng.below(3) > 0 {
+                accesses.push(Access::Read(name.clone(), Value::List(list)));
+            }
+            if write_position.is_some() {
+                accesses.push(Access::Append(name, Value::Int(transaction as i64)));
+            }
         }
         ok_operation(transaction, Value::Nil, Action::Transaction(accesses), Value::Nil)
     };
@@ -56,6 +63,7 @@ fn is_valid_execution(
             .map(|transaction| Value::Int(*transaction as i64))
             .collect::<Vec<_>>()
     };
+
     let commits = |position: usize| {
         let accesses = history.operations[order[position]].accesses();
         let fits = |access: &Access, start: usize| match access {
@@ -73,6 +81,7 @@ fn is_valid_execution(
             }
         }
     };
+
     versions
         .iter()
         .all(|writers| order.iter().filter(|transaction| writers.contains(transaction)).eq(writers))
@@ -98,16 +107,20 @@ fn cycles_agree_with_running_the_transactions() {
                 "{level:?} {history:?}"
             );
             counts.record(holds);
+
             for finding in verdict.findings {
                 let Finding::Anomaly { anomaly, edges } = finding else { panic!("{finding:?}") };
                 let mut before = vec![vec![false; TRANSACTION_COUNT + 1]; TRANSACTION_COUNT + 1];
-                edges.iter().for_each(|edge| before[edge.from][edge.to] = true);
+                for edge in &edges {
+                    before[edge.from][edge.to] = true;
+                }
                 transitive_closure(&mut before);
                 assert!(edges.iter().all(|edge| before[edge.to][edge.from]), "no cycle: {edges:?}");
                 kinds.insert(anomaly);
             }
         }
     }
+
     assert!(counts.iter().all(|counts| counts.has_at_least_of_each(50)), "{counts:?} {kinds:?}");
     assert!(kinds.len() == 7, "{counts:?} {kinds:?}");
 }
@@ -133,6 +146,7 @@ fn list_reads_reveal_anomalies_without_cycles() {
             &[LostUpdate, G2],
         ),
     ];
+
     for (events, expected) in cases {
         let event = |event: &&str| {
             format!("{{:process 0 :f :txn :type :{}}}\n", event.replacen(' ', " :value ", 1))
@@ -161,6 +175,7 @@ fn cycles_with_real_time_agree_with_the_linearizability_search() {
             operation.called = called;
             operation.answered = Some(called + rng.below(4) as i64);
         }
+
         let verdict = transactions::strictly_serializable(&history, WorkBudget::DEFAULT).unwrap();
         assert_eq!(
             verdict.holds,
@@ -168,6 +183,7 @@ fn cycles_with_real_time_agree_with_the_linearizability_search() {
             "{history:?}"
         );
         counts.record(verdict.holds == Holds::Yes);
+
         let mut steps = verdict.findings.iter().flat_map(Finding::real_time_edges);
         assert!(steps.all(|(earlier, later)| {
             history.operations[earlier].precedes(&history.operations[later])
@@ -180,6 +196,7 @@ fn cycles_with_real_time_agree_with_the_linearizability_search() {
                 .filter(|name| name.ends_with("-realtime")),
         );
     }
+
     assert!(counts.has_at_least_of_each(50), "{counts:?} {names:?}");
     assert!(names.len() >= 3, "{counts:?} {names:?}");
 }
@@ -201,7 +218,7 @@ fn verdict_under(history: &History, name: &str) -> Verdict {
             ..ConsistencyCheck::default_for(history)
         },
     )
-    .expect("it can be judged")
+    .expect("the model supports every operation")
 }
 
 #[test]

@@ -41,7 +41,7 @@ fn reads(operation: &Operation) -> Vec<(&Value, Option<usize>)> {
             (key, source(value))
         }
     });
-    let plain_read = operation.answer().filter(|_| operation.action == Action::Read);
+    let plain_read = if operation.action == Action::Read { operation.answer() } else { None };
     plain_read
         .map(|answer| (&operation.key, source(answer)))
         .into_iter()
@@ -75,10 +75,12 @@ fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
     let mut before: Vec<Vec<_>> =
         indices.clone().map(|a| indices.clone().map(|b| causes(a, b)).collect()).collect();
     transitive_closure(&mut before);
+
     let respects_causality = |order: &&Vec<usize>| {
         indices.clone().all(|a| order[a..].iter().all(|&b| !before[b][order[a]]))
     };
     let orders: Vec<_> = orders.iter().filter(respects_causality).collect();
+
     let explains = |order: &[usize], read, seen_from: usize| {
         let earlier = order.iter().copied().take_while(|&other| other != read);
         returns_latest(
@@ -93,6 +95,7 @@ fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
             .filter(|&read| read == last || by_client(read, last))
             .all(|read| explains(order, read, last))
     };
+
     [
         indices.clone().all(|read| orders.iter().any(|order| explains(order, read, read))),
         orders.iter().any(|order| indices.clone().all(|read| explains(order, read, read))),
@@ -137,12 +140,16 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
         let written = earlier
             .clone()
             .filter(|&other| is_write(&operations[other]) && guarantees.contains(&write_guarantee));
-        let observed =
-            earlier.flat_map(|other| reads(&operations[other])).filter_map(|(_, source)| source);
-        written.chain(observed.filter(|_| guarantees.contains(&read_guarantee))).collect::<Vec<_>>()
+        let mut required: Vec<_> = written.collect();
+        if guarantees.contains(&read_guarantee) {
+            let observed = earlier.flat_map(|other| reads(&operations[other]));
+            required.extend(observed.filter_map(|(_, source)| source));
+        }
+        required
     };
     let implied_writes =
         |write| required_writes(write, Guarantee::MonotonicWrites, Guarantee::WritesFollowReads);
+
     let has_valid_write_set = |read| {
         (0..1 << order.len()).any(|bits| {
             let set: Vec<_> = (0..order.len())
@@ -159,6 +166,7 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
                     .all(|write| set.contains(&write))
         })
     };
+
     (0..order.len()).all(|index| {
         implied_writes(order[index]).iter().all(|earlier| order[..index].contains(earlier))
     }) && (0..operations.len())
@@ -184,11 +192,13 @@ fn session_checker_agrees_with_trying_every_write_set() {
                     Action::Transaction([access(read), access(other)][..1 + rng.below(2)].to_vec());
             }
         }
+
         let mut order: Vec<_> =
             (0..7).filter(|&write| is_write(&history.operations[write])).collect();
         if rng.below(3) == 0 {
             rng.shuffle(&mut order);
         }
+
         for (guarantees, counts) in
             Guarantee::ALL.chunks(1).chain([&Guarantee::ALL[..]]).zip(&mut counts)
         {
@@ -203,6 +213,7 @@ fn session_checker_agrees_with_trying_every_write_set() {
             counts.record(holds);
         }
     }
+
     assert!(counts.iter().all(|counts| counts.has_at_least_of_each(100)), "{counts:?}");
 }
 
@@ -267,6 +278,7 @@ fn fencing_agrees_with_looking_at_every_pair() {
         };
         let mut history = history(Model::Lock, (0..7).map(generate).collect());
         assign_times(&mut rng, &mut history);
+
         let is_violation = |a: usize, b: usize| {
             let first = &history.operations[a];
             let second = &history.operations[b];
@@ -278,5 +290,6 @@ fn fencing_agrees_with_looking_at_every_pair() {
         assert_eq!(fencing::check(&history).unwrap().holds == Holds::Yes, holds, "{history:?}");
         counts.record(holds);
     }
+
     assert!(counts.has_at_least_of_each(100), "{counts:?}");
 }

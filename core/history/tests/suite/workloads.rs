@@ -34,6 +34,7 @@ fn history_from_script(script: &'static str) -> Vec<Entry> {
         };
         let process = process.parse().unwrap();
         let (call, outcome) = rest.split_once("=> ").unwrap_or((rest, ""));
+
         if let Some((operation_name, value)) = call.split_once(' ') {
             let node = format!("n{}", process % 10);
             let mut call = Entry::invoke(
@@ -46,6 +47,7 @@ fn history_from_script(script: &'static str) -> Vec<Entry> {
             call.is_final = is_final;
             history.push(call);
         }
+
         let call = history.iter().rfind(|entry| entry.process == Process::Client(process)).unwrap();
         let (kind, value, error) = match outcome.split_once(' ').unwrap_or((outcome, "")) {
             ("", _) => continue,

@@ -69,7 +69,10 @@ fn row(text: &str, line: usize, separator: char) -> Result<Vec<Cell>, Error> {
     if is_quoted {
         return Err(cell.position.error("this quoted cell is not closed: expected a closing \""));
     }
+
     cells.push(cell);
-    cells.iter_mut().for_each(|cell| cell.text.truncate(cell.text.trim_end().len()));
+    for cell in &mut cells {
+        cell.text.truncate(cell.text.trim_end().len());
+    }
     Ok(cells)
 }

@@ -33,6 +33,7 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     }
     remove_thousands_separators(cells);
     check_thousands(cells)?;
+
     let mut first = None;
     let mut instants = Vec::new();
     for (index, cell) in cells.iter_mut().enumerate() {
@@ -50,6 +51,7 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
             (None, Some(number)) => number,
             (None, None) => continue,
         };
+
         let (expected_form, line) = *first.get_or_insert((form, cell.position.line));
         if expected_form != form {
             let found = Value::from(&*cell.text);
@@ -59,6 +61,7 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
         }
         cell.text = text;
     }
+
     // Clock times that are all after 18:00 or before 06:00 are assumed to cross midnight if the
     // first of them is in the evening.
     let hours = |range: std::ops::Range<i64>| {
@@ -67,11 +70,13 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     if instants.first().is_some_and(|(_, seconds)| *seconds >= SECONDS_PER_DAY / 2)
         && hours(0..6) + hours(18..24) == instants.len()
     {
-        instants
-            .iter_mut()
-            .filter(|(_, seconds)| *seconds < SECONDS_PER_DAY / 2)
-            .for_each(|(_, seconds)| *seconds += SECONDS_PER_DAY);
+        for (_, seconds) in &mut instants {
+            if *seconds < SECONDS_PER_DAY / 2 {
+                *seconds += SECONDS_PER_DAY;
+            }
+        }
     }
+
     let start = instants.iter().map(|(_, seconds)| *seconds).min().unwrap_or(0);
     for (index, seconds) in instants {
         cells[index].text = format!("{}.{}", seconds - start, cells[index].text);
@@ -102,8 +107,9 @@ fn remove_thousands_separators(cells: &mut [&mut Cell]) {
             is_grouped_by(&cell.text, separator) && cell.text.matches(['.', ',']).count() > 1
         };
         if !".,".contains(separator) || cells.iter().any(proves) {
-            let grouped = cells.iter_mut().filter(|cell| is_grouped_by(&cell.text, separator));
-            grouped.for_each(|cell| cell.text.retain(|ch| ch != separator));
+            for cell in cells.iter_mut().filter(|cell| is_grouped_by(&cell.text, separator)) {
+                cell.text.retain(|ch| ch != separator);
+            }
         }
     }
 }
@@ -120,12 +126,15 @@ fn check_thousands(cells: &[&mut Cell]) -> Result<(), Error> {
         times().any(|cell| is_small(cell) && cell.text.parse::<u16>().is_ok_and(|time| time > 0));
     let has_both_marks =
         ['.', ','].iter().all(|separator| times().any(|cell| cell.text.contains(*separator)));
-    match times().find(is_grouped).filter(|_| has_both_marks || (could_be_grouped && has_small)) {
-        Some(cell) => Err(cell.position.error(format!(
-            "{} may be thousands or a fraction: expected no separator, or a fourth decimal",
-            Value::from(&*cell.text)
-        ))),
-        None => Ok(()),
+
+    match times().find(is_grouped) {
+        Some(cell) if has_both_marks || (could_be_grouped && has_small) => {
+            Err(cell.position.error(format!(
+                "{} may be thousands or a fraction: expected no separator, or a fourth decimal",
+                Value::from(&*cell.text)
+            )))
+        }
+        _ => Ok(()),
     }
 }
 

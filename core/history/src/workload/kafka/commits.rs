@@ -32,21 +32,21 @@ pub(super) fn check(steps: &Steps, errors: &mut Errors) {
     steps.sort_by_key(|(call, step)| {
         if matches!(step, Step::Assign(_)) { call.end_index } else { call.invoke_index }
     });
+
     let mut keys: BTreeMap<&str, Commits> = BTreeMap::new();
     for &(call, ref step) in steps {
         match step {
             Step::Poll(polled) => {
                 for (key, records) in polled {
-                    let highest = records.iter().map(|(offset, _)| *offset).max();
-                    highest
-                        .into_iter()
-                        .for_each(|offset| keys.entry(key).or_default().add(call, offset));
+                    if let Some(highest) = records.iter().map(|(offset, _)| *offset).max() {
+                        keys.entry(key).or_default().add(call, highest);
+                    }
                 }
             }
             Step::Assign(listed) => {
-                listed.iter().for_each(|&(key, offset)| {
-                    keys.entry(key).or_default().check(call, key, offset, errors)
-                });
+                for &(key, offset) in listed {
+                    keys.entry(key).or_default().check(call, key, offset, errors);
+                }
             }
             Step::Send { .. } | Step::Crash => {}
         }
@@ -69,6 +69,7 @@ impl<'c> Commits<'c> {
                 format_key(key)
             )
         };
+
         let end = listed.and_then(|offset| self.ends.get(&offset).copied());
         // Many nodes list 0 for a key without a commit, which is where a client would start anyway.
         if end.is_none() && listed.is_some_and(|offset| offset != 0) {
@@ -76,6 +77,7 @@ impl<'c> Commits<'c> {
                 format!("{}, which no client committed", describe_listing())
             });
         }
+
         let supersedes = |(offset, commit): &&(i64, &Call)| {
             commit.end_index < assign.invoke_index
                 && Some(*offset) > listed

@@ -70,6 +70,7 @@ impl<'c> Logs<'c> {
         for &(send, ref step) in steps {
             let Step::Send { key, message, offset } = *step else { continue };
             let Some(log) = self.0.get(key) else { continue };
+
             let describe_message =
                 || format!("message {} of key {}", format_json(message), format_key(key));
             match (log.polled.get(&canonical_value(message)), offset) {
@@ -102,6 +103,7 @@ impl<'c> Logs<'c> {
             }
             sent.insert((key, canonical_value(message)));
         }
+
         for (key, log) in &self.0 {
             for (_, (message, poll)) in
                 log.polled.iter().filter(|(value, _)| !sent.contains(&(key, (*value).clone())))
@@ -150,6 +152,7 @@ impl<'c> Log<'c> {
     ) {
         let first_seen = self.first_seen_from.entry(offset).or_insert(u64::MAX);
         *first_seen = call.completion.time.min(*first_seen);
+
         let (other, first) = *self.records.entry(offset).or_insert((message, call));
         if other != message {
             errors.add("inconsistent-offsets", &[first, call], || {
@@ -163,6 +166,7 @@ impl<'c> Log<'c> {
                 )
             });
         }
+
         let (other, first) =
             *self.offsets.entry(canonical_value(message)).or_insert((offset, call));
         if other != offset {

@@ -29,6 +29,7 @@ pub(super) fn find_dirty_write(history: &History, calls: &[&Call]) -> Option<Fin
             }
         }
     }
+
     committed().find_map(|(reader, operation)| {
         let reads = operation.accesses().iter().filter_map(|access| {
             let Access::Read(key, value) = access else { return None };
@@ -39,6 +40,7 @@ pub(super) fn find_dirty_write(history: &History, calls: &[&Call]) -> Option<Fin
                 .then_some((key, writer))
         });
         let reads: Vec<_> = reads.take(READS_MAX).collect();
+
         let mut pairs =
             reads.iter().flat_map(|read| reads.iter().map(move |other| (*read, *other)));
         let ((x, first), (y, second)) = pairs.find(|&((x, first), (y, second))| {

@@ -91,6 +91,7 @@ fn report_is_printable_and_parsable_for_arbitrary_values() {
         ]
     };
     let values: Vec<_> = atoms.iter().flat_map(shapes).collect();
+
     for shift in [0, 1, 6] {
         let mut history = Vec::new();
         for f in ["add", "read", "write", "cas", "send", "poll", "assign", "txn"] {
@@ -101,6 +102,7 @@ fn report_is_printable_and_parsable_for_arbitrary_values() {
                 history.extend([call.clone(), call.completed(0, Kind::Ok, response.clone())]);
             }
         }
+
         for (name, workload) in Workload::ALL {
             let report = check(workload, &history, &Options::default());
             // `strict` is the verdict under stricter rules than Maelstrom's.
@@ -109,6 +111,7 @@ fn report_is_printable_and_parsable_for_arbitrary_values() {
                 report.findings.iter().all(|finding| !finding.sentence.contains(char::is_control)),
                 "{name}"
             );
+
             let extra_parts = [];
             let text = results_edn(&report.results(extra_parts));
             assert!(Value::read(&text).is_ok(), "{name}");

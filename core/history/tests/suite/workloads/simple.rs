@@ -158,6 +158,7 @@ fn a_counter_ends_at_a_sum_of_its_adds() {
             ),
         ],
     );
+
     assert_eq!(
         first_finding_sentence(
             PnCounter,
@@ -192,6 +193,7 @@ fn a_register_is_linearizable_with_its_errors() {
             ),
         ],
     );
+
     assert_eq!(
         first_finding_sentence(
             LinKv,
