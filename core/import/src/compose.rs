@@ -103,6 +103,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     let mut project = Project::for_root_file(name, files)?;
     let mut root = project.read_root_file(name, text, files)?;
     merge::strip_merge_tags(&mut root);
+
     let mut services = match field(&root, "services") {
         None if root.get("services").is_some() || files.has_missing_file => Vec::new(),
         _ => read_required(&root, "services", |node| read_services(node, files))?,
@@ -121,6 +122,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
             "这个文件中没有服务{missing}"
         )));
     }
+
     profiles::apply_profiles(
         &mut services,
         project.variables.get("COMPOSE_PROFILES").unwrap_or_default(),
@@ -128,11 +130,17 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     );
     project.variables.note_unset(&mut files.notes);
     note_unused_keys(&root, &SILENT_KEYS, phrase!("the file", "该文件"), &mut files.notes)?;
+
     let mut services: Vec<_> = services.into_iter().map(|service| service.spec).collect();
     let nodes = defaults::generate_nodes(&services, defaults::HOST_CAPACITY);
-    defaults::generated_nodes_note(&nodes).into_iter().for_each(|note| files.notes.add(note));
+    if let Some(note) = defaults::generated_nodes_note(&nodes) {
+        files.notes.add(note);
+    }
     let count = nodes.iter().map(|node| node.count).sum();
-    services.iter_mut().for_each(|service| deploy::cap_replicas_per_node(service, count));
+    for service in &mut services {
+        deploy::cap_replicas_per_node(service, count);
+    }
+
     let title = read_optional(&root, "name", read_string)?.unwrap_or_else(|| name.to_owned());
     let count = switchyard_text::count_with_noun(services.len(), "service");
     let summary = format!(
@@ -171,6 +179,7 @@ fn read_services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadErr
         read_service(pair, &names, files).map_err(|error| error.with_parent_key(&pair.key))
     };
     let mut services = pairs.iter().map(read).collect::<Result<Vec<_>, _>>()?;
+
     // A service must terminate if another waits for it to complete, so it becomes a job.
     let awaited = |service: &Service| {
         let completions = service
@@ -190,6 +199,7 @@ fn read_services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadErr
             }
         }
     }
+
     add_health_checks(&mut services, &pairs, files)?;
     Ok(services)
 }
@@ -221,6 +231,7 @@ fn add_health_checks(
                 services[index].spec.depends_on.insert(name, Condition::Started);
                 continue;
             }
+
             if field(&pairs[other].node, "healthcheck").is_some() {
                 let error_node = field(&pair.node, "depends_on")
                     .and_then(|node| node.get(&name))
@@ -238,6 +249,7 @@ fn add_health_checks(
             assumed.insert(other);
         }
     }
+
     for index in assumed {
         let spec = &mut services[index].spec;
         files.notes.add(message!(
@@ -269,6 +281,7 @@ fn read_service(
     if field(node, "provider").is_some() {
         spec.start = Duration::ZERO;
     }
+
     read_optional(node, "restart", |policy| restart::read_restart(policy, &mut spec.restart))?;
     let dependencies = depends::read_dependencies(pair, names, files)?;
     spec.depends_on = dependencies.conditions;
@@ -277,6 +290,7 @@ fn read_service(
         read_optional(node, "healthcheck", |check| health::read_health_check(check, notes))?
             .flatten();
     spec.labels = read_optional(node, "labels", read_label_map)?.unwrap_or_default();
+
     spec.limits.cpu = read_optional(node, "cpus", deploy::parse_cpus)?;
     spec.limits.memory = read_optional(node, "mem_limit", parse_memory)?;
     spec.requests.memory = read_optional(node, "mem_reservation", parse_memory)?;
@@ -289,6 +303,7 @@ fn read_service(
         );
     }
     deploy::clamp_requests(&mut spec);
+
     note_unused_keys(node, &USED_KEYS, phrase!("a service", "服务"), notes)?;
     let profiles =
         read_optional(node, "profiles", |list| read_each(list, read_string))?.unwrap_or_default();
@@ -307,6 +322,7 @@ fn read_image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadE
         ));
         return Ok(Image { name: format!("{name} (provided)"), size: 0.0 });
     }
+
     // The image name may have no letters or digits left if its variables are unset.
     if let Some(image) = read_optional(node, "image", read_string)?
         .filter(|image| image.contains(char::is_alphanumeric))
@@ -316,6 +332,7 @@ fn read_image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadE
     if field(node, "build").is_some() {
         return Ok(named(format!("{name} (built)")));
     }
+
     match &node.value {
         // The rest of the service's definition may be in a missing file.
         Value::Map(_)

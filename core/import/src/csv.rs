@@ -33,6 +33,7 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedCo
         table::parse_table(text, map, Purpose::Scenario)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);
+
     if kind == TableKind::Log {
         let cpu = nodes[0].cpu;
         notes.push(message!(
@@ -43,11 +44,11 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedCo
     }
     if kind == TableKind::Periodic {
         notes.extend(periodic::overload_note(&tasks, &nodes));
-        notes.extend(
-            (std::mem::take(&mut additions) != AddedScenarioKeys::default())
-                .then(|| table::BURSTS_DROPPED_NOTE.into()),
-        );
+        if std::mem::take(&mut additions) != AddedScenarioKeys::default() {
+            notes.push(table::BURSTS_DROPPED_NOTE.into());
+        }
     }
+
     let policies = policies(&tasks, &mut notes);
     let (until, workload) = match kind {
         TableKind::Periodic => {
@@ -56,6 +57,7 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedCo
         TableKind::Tasks | TableKind::Log => (None, sources(tasks, !additions.is_empty())?),
     };
     notes.extend(trailing_note);
+
     let scenario = Scenario {
         version: VERSION,
         title: name.to_owned(),
@@ -98,7 +100,7 @@ fn policies(tasks: &[TaskSpec], notes: &mut Vec<Message>) -> Policies {
         ));
     }
     Policies {
-        predict: Policy::new("estimate").expect("the table has estimate"),
+        predict: Policy::new("estimate").expect("`estimate` is a predictor"),
         ..Policies::default()
     }
 }
@@ -128,6 +130,7 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
         }
         arrivals.push((task.arrival, class_index as u8));
     }
+
     let class_indices: Vec<u8> = arrivals.iter().map(|(_, class)| *class).collect();
     arrivals.sort_unstable();
     let has_ties = arrivals.windows(2).any(|pair| {
@@ -143,6 +146,7 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
         }
         return Ok(vec![Source::from_tasks(classes.swap_remove(0), tasks)]);
     }
+
     let mut sources: Vec<_> =
         classes.into_iter().map(|class| Source::from_tasks(class, Vec::new())).collect();
     for (task, class_index) in tasks.into_iter().zip(class_indices) {

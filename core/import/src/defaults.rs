@@ -54,6 +54,8 @@ pub(super) fn generate_nodes(services: &[ServiceSpec], min_capacity: Capacity) -
         .zip([min_capacity.cpu, min_capacity.memory, min_capacity.disk])
         .collect_ordered();
     let sizes = sizes(services, &machines, &min_capacity);
+
+    // Consecutive unnamed machines with equal labels share one entry.
     let mut nodes: Vec<NodeSpec> = Vec::new();
     for machine in machines {
         match nodes.last_mut() {
@@ -152,6 +154,7 @@ pub(super) fn generated_nodes_note(nodes: &[NodeSpec]) -> Option<Message> {
     for name in nodes.iter().flat_map(|node| node.extended.keys()) {
         labels.entry(name).or_default();
     }
+
     let shorten = |mut items: Vec<String>, separator: &str| {
         if items.len() > SHOWN_MAX {
             items.truncate(SHOWN_MAX);
@@ -170,6 +173,7 @@ pub(super) fn generated_nodes_note(nodes: &[NodeSpec]) -> Option<Message> {
             values => format!("{}={values}", truncate_for_message(key)),
         }
     };
+
     let list = shorten(labels.iter().map(format_label).collect(), ", ");
     (!list.is_empty()).then(|| {
         message!(

@@ -76,6 +76,7 @@ pub(super) fn read_file(
             "这个图中没有顶点"
         )));
     }
+
     let mut import_notes = ImportNotes::default();
     let (arrows, note) = match arrows {
         Some(arrows) => (arrows, None),
@@ -84,6 +85,7 @@ pub(super) fn read_file(
     if arrows == EdgeMeaning::DependsOn {
         reverse_edges(&mut graph);
     }
+
     let names = label::unique_names(&graph);
     // Remove self-loops. Bazel emits one if a source file has the same name as its target.
     let loops: Vec<_> = (0..names.len())
@@ -97,6 +99,7 @@ pub(super) fn read_file(
             "已略去 {count} 个指向自身的箭头，第一个在“{first}”"
         ));
     }
+
     // The workload gets one source of tasks for each value of `class`.
     let mut sources: Vec<Source> = Vec::new();
     for (vertex, name) in graph.vertices.iter().zip(&names) {
@@ -113,6 +116,7 @@ pub(super) fn read_file(
         }
         sources[index].tasks.push(task);
     }
+
     let tasks = || sources.iter().flat_map(|source| &source.tasks);
     let max_of = |amount: fn(&TaskSpec) -> Option<f64>, min: f64| {
         tasks().filter_map(amount).fold(min, f64::max)
@@ -123,6 +127,7 @@ pub(super) fn read_file(
         memory: max_of(|task| task.memory, 0.0),
         ..NodeSpec::default()
     };
+
     let edges: usize = tasks().map(|task| task.after.len()).sum();
     let scenario = Scenario {
         version: VERSION,
@@ -137,7 +142,7 @@ pub(super) fn read_file(
         workload: sources,
         policies: Policies {
             binding: Binding::Late,
-            queue: Policy::new("fcfs").expect("the table has fcfs"),
+            queue: Policy::new("fcfs").expect("`fcfs` is a queue policy"),
             ..Policies::default()
         },
         ..Scenario::default()
@@ -178,6 +183,7 @@ fn task(
             .transpose()
             .map_err(|error: ReadError| error.with_parent_key(key))
     };
+
     for key in vertex.attributes.keys() {
         let used = WORK_ATTRIBUTES.contains(&key.as_str())
             || ["cpu", "memory", "output", "class"].contains(&key.as_str());
@@ -189,6 +195,7 @@ fn task(
             ));
         }
     }
+
     let task = TaskSpec {
         name: Some(name.to_owned()),
         work,

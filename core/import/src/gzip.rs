@@ -19,18 +19,21 @@ impl<R: BufRead> GzipReader<R> {
 
 impl<R: BufRead> Read for GzipReader<R> {
     fn read(&mut self, out: &mut [u8]) -> io::Result<usize> {
-        while let Some(member) = self.0.as_mut().filter(|_| !out.is_empty()) {
+        if out.is_empty() {
+            return Ok(0);
+        }
+
+        while let Some(member) = &mut self.0 {
             if let length @ 1.. =
                 member.read(out).map_err(|error| reword_error(error, member.header().is_some()))?
             {
                 return Ok(length);
             }
             let has_next_member = member.get_mut().fill_buf()?.starts_with(&MAGIC[..1]);
-            self.0 = self
-                .0
-                .take()
-                .filter(|_| has_next_member)
-                .map(|member| GzDecoder::new(member.into_inner()));
+            self.0 = match self.0.take() {
+                Some(member) if has_next_member => Some(GzDecoder::new(member.into_inner())),
+                _ => None,
+            };
         }
         Ok(0)
     }

@@ -135,6 +135,7 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
     }
     documents.iter_mut().try_for_each(parameters::substitute)?;
     let objects = object::find_objects(&documents)?;
+
     let mut rules = WorkloadRules::default();
     let mut nodes = Vec::new();
     let mut rest = Vec::new();
@@ -150,6 +151,7 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
             rest.push(object);
         }
     }
+
     // A file without nodes describes only part of a cluster.
     cx.admission.is_partial = nodes.is_empty();
     let mut services = read_workloads(&rest, &mut cx)?;
@@ -157,6 +159,7 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
         return Err(no_workload_error(&rest));
     }
     rules.apply(&mut services, &mut cx);
+
     let mut specs = Vec::new();
     let mut names = BTreeSet::new();
     for NamespacedService { mut converted, key } in services {
@@ -185,6 +188,7 @@ fn read_workloads(
     }
     namespaces.extend(cluster.orphans.keys().map(|owner| owner.namespace.clone()));
     cx.namespaces = label_namespaces(namespaces, objects);
+
     if cluster.finished_count > 0 {
         cx.ignored.add(message!(
             "pods and jobs that have finished hold no room: {}",
@@ -192,6 +196,7 @@ fn read_workloads(
             cluster.finished_count
         ));
     }
+
     let mut services = Vec::new();
     let mut unused_kinds = BTreeSet::new();
     let mut bare_pods = Vec::new();
@@ -199,10 +204,9 @@ fn read_workloads(
         let mut read_object = || {
             cx.namespace = object.namespace()?;
             let Some(workloads) = workload::convert_workload(object, cx)? else {
-                unused_kinds.extend(
-                    (object.kind != "Namespace" || cx.nodes.is_empty())
-                        .then(|| truncate_for_message(&object.kind)),
-                );
+                if object.kind != "Namespace" || cx.nodes.is_empty() {
+                    unused_kinds.insert(truncate_for_message(&object.kind));
+                }
                 return Ok(());
             };
             if object.kind == "Pod" {
@@ -219,6 +223,7 @@ fn read_workloads(
         read_object().map_err(|error| object.locate_error(error))?;
     }
     note_unused_and_bare(unused_kinds, &bare_pods, &mut cx.ignored);
+
     for (owner, pods) in cluster.orphans {
         cx.namespace.clone_from(&owner.namespace);
         for converted in live_cluster::orphan_services(&owner, pods, cx)? {
@@ -304,7 +309,7 @@ fn unique_name(name: &str, key: &ObjectKey, taken: &mut BTreeSet<String>) -> Str
     let mut names = std::iter::once(name.to_owned())
         .chain((key.namespace != "default").then(|| format!("{name} ({})", key.namespace)))
         .chain((2..).map(|number| format!("{name} ({number})")));
-    names.find(|name| taken.insert(name.clone())).expect("numbers do not end")
+    names.find(|name| taken.insert(name.clone())).expect("only finitely many names are taken")
 }
 
 fn build_scenario(
@@ -327,12 +332,16 @@ fn build_scenario(
         } else {
             format!("; the file has no nodes, so there are {count}")
         });
-        defaults::generated_nodes_note(&nodes).into_iter().for_each(|note| ignored.add(note));
+
+        if let Some(note) = defaults::generated_nodes_note(&nodes) {
+            ignored.add(note);
+        }
         for node in &mut nodes {
             defaults::add_kubelet_labels(&mut node.labels);
             node.containers = Some(DEFAULT_POD_CAPACITY);
         }
     }
+
     let count = switchyard_text::count_with_noun(services.len(), "workload");
     let summary = format!(
         "{count} of a Kubernetes manifest. What it does not say is assumed: {assumptions}."

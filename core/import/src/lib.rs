@@ -326,6 +326,7 @@ pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
             "这个文件是{hint}"
         )));
     }
+
     // Remove the DOS end-of-file character.
     let bytes = bytes.strip_suffix(b"\x1a").unwrap_or(bytes);
     let Some(text) = encoding::decode(bytes) else {
@@ -334,6 +335,7 @@ pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
             "应为 UTF-8 文本：请存为这种编码。这是其他编码，或者二进制数据"
         )));
     };
+
     let is_control =
         |byte: u8| byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c') || byte == 0x7f;
     match text.bytes().position(is_control) {

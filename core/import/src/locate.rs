@@ -20,6 +20,7 @@ pub(super) fn locate_problem(
     if let Some(path) = task_path(scenario, &problem.path) {
         return unlocated(Problem { path, ..problem });
     }
+
     let Some((name, rest)) = split_named_path(scenario, &problem.path) else {
         return unlocated(problem);
     };
@@ -39,6 +40,7 @@ pub(super) fn locate_problem(
             }),
         _ => None,
     };
+
     let Some((SourcePosition { line, column }, path)) = found else { return unlocated(problem) };
     ScenarioError {
         line,

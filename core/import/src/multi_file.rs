@@ -43,22 +43,26 @@ pub fn open_several(
         let explained = |error| import_text(format, name, &text, loader).err().unwrap_or(error);
         let documents = yaml::parse_documents(&text)
             .map_err(|error| prefix_error(name, &explained(error.into())))?;
-        // A YAML node's `mark` is its position in the text.
-        for document in documents.iter().filter(|_| format == Format::Kubernetes) {
-            let Some(key) = key(document) else { continue };
-            let object = truncate_for_message(&format!("{} {}", key.kind, key.name));
-            if let Some((file, line)) =
-                definitions.insert(key, (input_files.len(), document.mark.line))
-                && let Some(earlier) = input_files.get_mut(file)
-            {
-                earlier.remove_document(line);
-                notes.push(message!(
-                    "{object} is defined in {} and in {name}: the later counts",
-                    "{object} 同时出现在 {} 和 {name} 中：以后者为准",
-                    earlier.name
-                ));
+
+        if format == Format::Kubernetes {
+            // A YAML node's `mark` is its position in the text.
+            for document in &documents {
+                let Some(key) = key(document) else { continue };
+                let object = truncate_for_message(&format!("{} {}", key.kind, key.name));
+                if let Some((file, line)) =
+                    definitions.insert(key, (input_files.len(), document.mark.line))
+                    && let Some(earlier) = input_files.get_mut(file)
+                {
+                    earlier.remove_document(line);
+                    notes.push(message!(
+                        "{object} is defined in {} and in {name}: the later counts",
+                        "{object} 同时出现在 {} 和 {name} 中：以后者为准",
+                        earlier.name
+                    ));
+                }
             }
         }
+
         let lines = text.lines().map(|line| format!("{line}\n")).collect();
         input_files.push(InputFile {
             name,
@@ -66,6 +70,7 @@ pub fn open_several(
             document_start_lines: documents.iter().map(|document| document.mark.line).collect(),
         });
     }
+
     let joined: String = input_files
         .iter()
         .flat_map(|input_file| input_file.lines.iter().map(String::as_str).chain([DOCUMENT_END]))

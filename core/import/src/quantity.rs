@@ -76,6 +76,7 @@ fn parse(text: &str) -> Result<f64, Message> {
             truncate_for_message(text)
         )
     };
+
     let end = text.find(|c: char| !c.is_ascii_digit() && !"+-.".contains(c)).unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
     let parsed: f64 = number.parse().map_err(|_| {
@@ -84,9 +85,11 @@ fn parse(text: &str) -> Result<f64, Message> {
             "应为 0.5 这样的数，加上 m 或 Gi 这样的后缀"
         ))
     })?;
+
     if let Some((_, factor)) = SUFFIXES.iter().find(|(candidate, _)| *candidate == suffix) {
         return Ok(parsed * factor);
     }
+
     let exponent = suffix.strip_prefix(['e', 'E']).and_then(|digits| digits.parse::<i32>().ok());
     match exponent {
         // Parse the whole text as a float, which avoids a rounding error from multiplying.
@@ -142,7 +145,7 @@ mod tests {
     use super::*;
 
     fn read(text: &str) -> Result<f64, String> {
-        let node = switchyard_base::yaml::parse(text).expect("it is YAML");
+        let node = switchyard_base::yaml::parse(text).expect("the text is valid YAML");
         read_quantity(&node).map_err(|error| error.to_string())
     }
 
@@ -190,8 +193,9 @@ mod tests {
 
     #[test]
     fn bytes_are_read_as_compose_writes_them() {
-        let read =
-            |text: &str| parse_memory(&switchyard_base::yaml::parse(text).expect("it is YAML"));
+        let read = |text: &str| {
+            parse_memory(&switchyard_base::yaml::parse(text).expect("the text is valid YAML"))
+        };
         for (text, mebibytes) in [
             ("512m", 512.0),
             ("1gb", 1_024.0),

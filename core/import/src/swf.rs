@@ -58,6 +58,7 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
             "这个文件中没有作业：每行应有 18 个数"
         )));
     }
+
     let mut ignored = Vec::new();
     let mut jobs = runnable_jobs(jobs, &mut ignored);
     if jobs.is_empty() {
@@ -70,16 +71,19 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
             "这个文件中没有可以运行的作业：{reason}"
         )));
     }
+
     // The format counts from the start of the log, but converters often leave Unix times.
     let first = jobs.iter().filter_map(|job| job.submit_time).min().unwrap_or_default();
     if UNIX_TIME_RANGE.contains(&first.as_secs_f64()) {
-        jobs.iter_mut()
-            .for_each(|job| job.submit_time = job.submit_time.map(|submit| submit - first));
+        for job in &mut jobs {
+            job.submit_time = job.submit_time.map(|submit| submit - first);
+        }
         ignored.push(message!(
             "submit times are Unix times: they count from the first one",
             "提交时间是 Unix 时间戳：从最早的一个算起"
         ));
     }
+
     Ok(Imported::new(scenario(name, header, jobs, &mut ignored), ignored))
 }
 
@@ -95,6 +99,7 @@ fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<Message>) -> Vec<Job> {
             ));
         }
     };
+
     if jobs.iter().any(Job::is_partial_execution) {
         let summarised: BTreeSet<i64> = jobs
             .iter()
@@ -121,6 +126,7 @@ fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<Message>) -> Vec<Job> {
             ),
         );
     }
+
     let unstarted = remove_where(&mut jobs, Job::never_started);
     note(
         unstarted,
@@ -135,6 +141,7 @@ fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<Message>) -> Vec<Job> {
         unknown,
         phrase!("left out: unknown submit time or run time", "被略去：提交时间或运行时间未知"),
     );
+
     let without_processors = jobs.iter().filter(|job| job.processors.is_none()).count();
     note(
         without_processors,
@@ -189,8 +196,12 @@ fn scenario(
         // Nodes may have several processors each.
         (None, nodes) => nodes.unwrap_or(1).max(max_processors),
     };
-    let larger = jobs.iter_mut().filter(|job| job.processors > Some(processors));
-    let larger = larger.map(|job| job.processors = Some(processors)).count();
+
+    let mut larger = 0_usize;
+    for job in jobs.iter_mut().filter(|job| job.processors > Some(processors)) {
+        job.processors = Some(processors);
+        larger += 1;
+    }
     if larger > 0 {
         ignored.push(message!(
             "the header says {processors} processors, and {larger} jobs hold up to \
@@ -199,6 +210,7 @@ fn scenario(
              个：按占用全部 {processors} 个计算"
         ));
     }
+
     // Give each processor the most memory that any was seen to use, so that memory never runs out
     // before processors do.
     let megabytes = |kilobytes: f64| kilobytes / 1024.0;
@@ -216,6 +228,7 @@ fn scenario(
             "内存未计入：作业使用的内存超出了可计数的范围"
         ));
     }
+
     let title = [header_value(&header, "Computer"), header_value(&header, "Installation")];
     let title = title.into_iter().flatten().collect::<Vec<_>>().join(", ");
     let title = if title.is_empty() { name.to_owned() } else { title };
@@ -240,8 +253,9 @@ fn scenario(
         policies: Policies {
             // Jobs wait in the central queue.
             binding: Binding::Late,
-            queue: Policy::new("fcfs").expect("the table has fcfs"),
-            predict: Policy::new(run_time_predictor).expect("the table has both"),
+            queue: Policy::new("fcfs").expect("`fcfs` is a queue policy"),
+            predict: Policy::new(run_time_predictor)
+                .expect("`estimate` and `exact` are predictors"),
             ..Policies::default()
         },
         notes: header,
@@ -270,9 +284,9 @@ fn header_number(header: &[String], key: &str) -> Option<u32> {
     let first = groups.next()?;
     let mut number = first[..digits(first)].to_owned();
     if number.len() == first.len() {
-        groups
-            .take_while(|group| digits(group) == 3)
-            .for_each(|group| number.push_str(&group[..3]));
+        for group in groups.take_while(|group| digits(group) == 3) {
+            number.push_str(&group[..3]);
+        }
     }
     number.parse().ok().filter(|number| *number > 0)
 }
@@ -290,8 +304,11 @@ fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
         let (next_time, next_class) = pair[1];
         time == next_time && class != next_class
     });
+
     let mut counts = BTreeMap::<_, usize>::new();
-    submits.iter().for_each(|(_, class)| *counts.entry(*class).or_default() += 1);
+    for (_, class) in &submits {
+        *counts.entry(*class).or_default() += 1;
+    }
     if has_ties && let Some(&first) = counts.keys().next() {
         let task = |job: &Job| {
             let class = classes.class_index(job);
@@ -302,6 +319,7 @@ fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
         };
         return vec![Source::from_tasks(classes.name(first), jobs.iter().map(task).collect())];
     }
+
     let source = |(class, count)| {
         (class, Source::from_tasks(classes.name(class), Vec::with_capacity(count)))
     };
@@ -322,10 +340,10 @@ fn task(job: &Job, with_memory: bool) -> TaskSpec {
         work: job.run_time.unwrap_or(Duration::ZERO),
         estimate: job.requested_time,
         cpu: Some(processors.into()),
-        memory: job
-            .kilobytes_per_processor
-            .filter(|_| with_memory)
-            .map(|kilobytes| kilobytes / 1024.0 * f64::from(processors)),
+        memory: match job.kilobytes_per_processor {
+            Some(kilobytes) if with_memory => Some(kilobytes / 1024.0 * f64::from(processors)),
+            _ => None,
+        },
         tenant: job.user.map(|user| format!("user {user}")),
         ..TaskSpec::default()
     }

@@ -89,7 +89,9 @@ pub struct Table {
 /// missing, the message suggests one.
 pub fn read(text: &str) -> Result<Table, ScenarioError> {
     let MappedTable { mut table, additions, .. } = read_with_columns(text, &ColumnMap::default())?;
-    table.notes.extend((!additions.is_empty()).then(|| BURSTS_DROPPED_NOTE.to_string()));
+    if !additions.is_empty() {
+        table.notes.push(BURSTS_DROPPED_NOTE.to_string());
+    }
     Ok(table)
 }
 
@@ -204,10 +206,9 @@ pub(super) fn parse_table(
     }
 
     let (rows_above_header, _) = sheet.rows();
-    rows_above_header
-        .iter()
-        .filter(|row| !is_separator_directive(row))
-        .for_each(|row| notes.note_skipped(row));
+    for row in rows_above_header.iter().filter(|row| !is_separator_directive(row)) {
+        notes.note_skipped(row);
+    }
     notes.note_header(&sheet, &conventions);
     if !sheet.columns.has("arrival") {
         notes.add(phrase!(
@@ -215,6 +216,7 @@ pub(super) fn parse_table(
             "没有说明到达时间的列：所有任务都在 0 s 到达"
         ));
     }
+
     let (mut tasks, additions) = tasks(&sheet, &conventions, &mut notes)?;
     if tasks.is_empty() {
         let reason = phrase!(
@@ -230,17 +232,23 @@ pub(super) fn parse_table(
         })
         .into());
     }
+
     if conventions.epoch != Epoch::RunStart {
         let first = tasks.iter().map(|task| task.arrival.0).min().unwrap_or_default();
-        tasks.iter_mut().for_each(|task| task.arrival.0 -= first);
+        for task in &mut tasks {
+            task.arrival.0 -= first;
+        }
     }
     if tasks.iter().any(|task| task.memory > Some(AMOUNT_MAX)) {
-        tasks.iter_mut().for_each(|task| task.memory = None);
+        for task in &mut tasks {
+            task.memory = None;
+        }
         notes.add(phrase!(
             "memory is left out: the jobs used more than can be counted",
             "内存未计入：作业使用的内存超出了可计数的范围"
         ));
     }
+
     let has_periods = tasks.iter().any(|task| task.period.is_some());
     let kind = if conventions.is_log {
         TableKind::Log
@@ -256,6 +264,7 @@ pub(super) fn parse_table(
             "每行只运行一次，周期仅用于排定先后：如果任务按周期重复，请把到达时间的列名改为“相位”"
         ));
     }
+
     let trailing_note = notes.trailing_note.take();
     let time_units = notes.units.units();
     let notes = notes.into_notes(&tasks, &sheet, conventions.epoch);
@@ -292,6 +301,7 @@ fn tasks(
             notes.note_skipped(&record);
             continue;
         }
+
         let bursts = row.bursts()?;
         let task = row.to_task(bursts.as_ref().map(|parsed| parsed.bursts.work))?;
         notes.note_row(&row, bursts.as_ref(), &sheet.header);
@@ -306,8 +316,9 @@ fn tasks(
                 "任务超过 {LISTED_TASKS_MAX} 个"
             )));
         }
-        if let (Some(id), Some(name)) =
-            (row.cell_text("id").filter(|_| sheet.columns.has("after")), &task.name)
+
+        if let (Some(id), Some(name)) = (row.cell_text("id"), &task.name)
+            && sheet.columns.has("after")
         {
             ids.insert(id.to_owned(), name.clone());
         }
@@ -316,6 +327,7 @@ fn tasks(
         }
         tasks.push(task);
     }
+
     slurm::rank_priorities(&mut tasks, &priorities);
     resolve_predecessors(&mut tasks, &ids);
     Ok((tasks, additions))
@@ -382,6 +394,7 @@ fn resolve_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) 
     if tasks.iter().all(|task| task.after.is_empty()) {
         return;
     }
+
     let names: std::collections::BTreeSet<String> =
         tasks.iter().filter_map(|task| task.name.clone()).collect_ordered();
     let resolve = |name: &str| {
@@ -391,6 +404,7 @@ fn resolve_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) 
             ids.get(name).map_or_else(|| name.to_owned(), Clone::clone)
         }
     };
+
     for task in tasks {
         let lists = std::mem::take(&mut task.after);
         for part in lists

@@ -122,6 +122,7 @@ impl UnsupportedFormat {
                 "如需重放其中的请求，请改用 CSV 表格：表头为“{header}”，下面是{rows}"
             )
         };
+
         match self {
             Self::Jaeger | Self::Otlp => {
                 message!(

@@ -36,11 +36,13 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
         )));
     }
     let root = documents.remove(0);
+
     // Warnings for the user about what the import ignores or assumes.
     let mut ignored = ImportNotes::default();
     let workflow =
         read_required(&root, "workflow", |workflow| Workflow::read(workflow, &mut ignored))?;
     let title = read_optional(&root, "name", read_string)?.unwrap_or_else(|| name.to_owned());
+
     let mut notes = Vec::new();
     for key in ["description", "schemaVersion", "createdAt"] {
         notes.extend(
@@ -52,6 +54,7 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
     notes.extend(
         workflow.makespan.map(|seconds| format!("makespan as it was recorded: {seconds} s")),
     );
+
     let used = [
         "name",
         "description",
@@ -64,6 +67,7 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
         "provenance",
     ];
     note_unused_keys(&root, &used, phrase!("the file", "该文件"), &mut ignored)?;
+
     let tasks = workflow.tasks.len();
     // `after` lists a task's predecessors.
     let edges = workflow.tasks.iter().map(|task| task.after.len()).sum::<usize>();
@@ -80,7 +84,7 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
         workload: vec![Source::from_tasks("tasks".to_owned(), workflow.tasks)],
         policies: Policies {
             binding: Binding::Late,
-            queue: Policy::new("fcfs").expect("the table has fcfs"),
+            queue: Policy::new("fcfs").expect("`fcfs` is a queue policy"),
             ..Policies::default()
         },
         notes,
@@ -144,6 +148,7 @@ impl Workflow {
                 message!("more than {LISTED_TASKS_MAX} tasks", "任务超过 {LISTED_TASKS_MAX} 个"),
             ));
         }
+
         let sizes = match specification {
             Some(part) => read_optional(part, "files", sizes)?.unwrap_or_default(),
             None => BTreeMap::new(),
@@ -158,6 +163,7 @@ impl Workflow {
             None => read_optional(execution, "makespan", number)?,
             some => some,
         };
+
         let max_cores = described
             .iter()
             .map(|task| runs.get(&task.id).copied().unwrap_or(task.run).cores.unwrap_or(1.0));
@@ -193,6 +199,7 @@ impl Workflow {
                 ));
             }
         }
+
         // A unique name can refer to a task too. IDs take precedence.
         let mut names: BTreeMap<&str, Option<usize>> = BTreeMap::new();
         for (index, task) in described.iter().enumerate() {
@@ -200,6 +207,7 @@ impl Workflow {
                 names.entry(name).and_modify(|only| *only = None).or_insert(Some(index));
             }
         }
+
         let mut predecessors: Vec<BTreeSet<usize>> = vec![BTreeSet::new(); described.len()];
         let find = |task: &TaskDescription, other: &str| {
             let message = || {
@@ -221,6 +229,7 @@ impl Workflow {
                 predecessors[find(task, child)?].insert(index);
             }
         }
+
         let task = |(task, predecessors): (&TaskDescription, &BTreeSet<usize>)| {
             let TaskExecution { seconds, cores } = runs.get(&task.id).copied().unwrap_or(task.run);
             if seconds.is_none() {
@@ -266,6 +275,7 @@ fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
             .clone()
             .ok_or_else(|| ReadError::at(node.mark, phrase!("\"id\" is missing", "缺少“id”")))?,
     };
+
     // Before version 1.5, each task lists its files with their sizes.
     let output = |file: &Node| {
         let writes = read_optional(file, "link", read_string)?.is_some_and(|link| link == "output");
@@ -277,6 +287,7 @@ fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
     };
     let output =
         read_optional(node, "files", |files| read_each(files, output))?.unwrap_or_default();
+
     Ok(TaskDescription {
         id,
         name,

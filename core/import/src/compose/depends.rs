@@ -109,6 +109,7 @@ impl Reader<'_, '_> {
                 );
                 self.files.notes.add(message);
             }
+
             if !required {
                 if !self.names.contains(pair.key.as_ref()) {
                     self.files.notes.add(message!(

@@ -66,19 +66,23 @@ pub(super) fn read_deploy(
             ));
         }
     }
+
     if let Some(resources) = field(node, "resources") {
         for (key, amounts) in [("limits", &mut spec.limits), ("reservations", &mut spec.requests)] {
             read_optional(resources, key, |part| read_amounts(part, amounts, ignored))
                 .map_err(|error| error.with_parent_key("resources"))?;
         }
-        let devices = field(resources, "reservations").and_then(|part| field(part, "devices"));
-        devices.map_or(Ok(()), |devices| self::devices(devices, spec)).map_err(|error| {
-            error
-                .with_parent_key("devices")
-                .with_parent_key("reservations")
-                .with_parent_key("resources")
-        })?;
+        if let Some(list) = field(resources, "reservations").and_then(|part| field(part, "devices"))
+        {
+            devices(list, spec).map_err(|error| {
+                error
+                    .with_parent_key("devices")
+                    .with_parent_key("reservations")
+                    .with_parent_key("resources")
+            })?;
+        }
     }
+
     read_optional(node, "restart_policy", |part| {
         restart::read_restart_policy(part, &mut spec.restart, ignored)
     })?;
@@ -89,6 +93,7 @@ pub(super) fn read_deploy(
     if let Some(labels) = read_optional(node, "labels", read_label_map)? {
         spec.labels.extend(labels);
     }
+
     let used = ["resources", "restart_policy", "update_config", "placement", "labels"];
     note_unused_keys(
         node,
@@ -216,6 +221,7 @@ fn placement(
             )),
         }
     }
+
     let spread = |node: &Node| read_optional(node, "spread", read_string);
     for label in read_optional(node, "preferences", |list| read_each(list, spread))?
         .unwrap_or_default()
@@ -225,12 +231,14 @@ fn placement(
         let unsatisfied = Unsatisfied::ScheduleAnyway;
         spec.spread.push(Spread { topology: label_of(&label), unsatisfied, ..Spread::default() });
     }
+
     if let Some(max) =
         read_optional(node, "max_replicas_per_node", replica_count)?.filter(|max| *max > 0)
     {
         let min_domains = Some(spec.replicas.div_ceil(max).max(1));
         spec.spread.push(Spread { max_skew: max, min_domains, ..Spread::default() });
     }
+
     note_unused_keys(
         node,
         &["constraints", "preferences", "max_replicas_per_node"],

@@ -25,6 +25,7 @@ pub(super) fn parse_env_file(text: &str) -> (Vec<EnvVariable<'_>>, Option<usize>
         if line.trim_end().is_empty() || line.starts_with('#') {
             continue;
         }
+
         let line = line.strip_prefix("export ").unwrap_or(line);
         // `NAME: value` is also accepted. A name without a value is skipped.
         let (name, value) = match line.split_once(['=', ':']) {
@@ -36,6 +37,7 @@ pub(super) fn parse_env_file(text: &str) -> (Vec<EnvVariable<'_>>, Option<usize>
             first_invalid = first_invalid.or(Some(begin));
             continue;
         }
+
         let Some(value) = value else { continue };
         // `start` is the byte offset in `text` just after the opening quote, if there is one.
         let start = value.as_ptr() as usize - text.as_ptr() as usize + 1;
@@ -53,6 +55,7 @@ pub(super) fn parse_env_file(text: &str) -> (Vec<EnvVariable<'_>>, Option<usize>
             }),
         }
     }
+
     (lines, first_invalid.map(|begin| text[..begin].matches('\n').count() + 1))
 }
 

@@ -31,6 +31,7 @@ pub(super) fn resolve(
     let Some(services @ Node { value: Value::Map(pairs), .. }) = field(root, "services") else {
         return Ok(());
     };
+
     let mut values_left = VALUES_MAX;
     let mut resolved: Vec<(usize, Node)> = Vec::new();
     for (index, pair) in pairs.iter().enumerate() {
@@ -58,6 +59,7 @@ pub(super) fn resolve(
         })?;
         resolved.push((index, node));
     }
+
     let Value::Map(pairs) = &mut root.value else { return Ok(()) };
     let services =
         pairs.iter_mut().find(|pair| pair.key == "services").map(|pair| &mut pair.node.value);
@@ -82,6 +84,7 @@ fn resolve_service<'a>(
     if let Value::Map(pairs) = &mut overrides.value {
         pairs.retain(|pair| pair.key != "extends");
     }
+
     chain.push(Link { file: path.to_owned(), name: pair.key.to_string() });
     if chain.len() > DEPTH_MAX {
         return Err(ReadError::at(
@@ -92,6 +95,7 @@ fn resolve_service<'a>(
             ),
         ));
     }
+
     let name = match extends.value {
         Value::Map(_) => read_required(extends, "service", read_string)?,
         _ => read_string(extends)?,
@@ -115,6 +119,7 @@ fn resolve_service<'a>(
             message!("services extend each other: {}", "服务互相继承：{}", names.join(" → ")),
         ));
     }
+
     let mut base = match file {
         None => {
             resolve_service(services, find(services, &name, extends)?, path, chain, project, files)?
@@ -152,6 +157,7 @@ fn resolve_service<'a>(
             }
         },
     };
+
     merge(&mut base, &overrides);
     Ok(base)
 }

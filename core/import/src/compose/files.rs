@@ -46,9 +46,10 @@ impl<'b> Files<'b> {
         position: SourcePosition,
     ) -> Result<Option<String>, ReadError> {
         let is_relative = !path.starts_with(['/', '\\', '~']) && !path.contains(':');
-        let Some(bytes) = is_relative.then(|| (self.loader)(path)).flatten() else {
+        if !is_relative {
             return Ok(None);
-        };
+        }
+        let Some(bytes) = (self.loader)(path) else { return Ok(None) };
         let decoded = decode_file(&bytes).map_err(|error| {
             ReadError::at(
                 position,
@@ -89,6 +90,7 @@ impl<'b> Files<'b> {
             )));
         }
         self.names.push(path.to_owned());
+
         let with_file_index = |position: SourcePosition| SourcePosition {
             line: position.line + file * LINES_PER_FILE,
             ..position
@@ -106,8 +108,11 @@ impl<'b> Files<'b> {
             let error = ReadError::at(with_file_index(SourcePosition { line, column }), message);
             if path.is_empty() { error } else { error.with_parent_key(&path) }
         })?;
+
         if file > 0 {
-            documents.iter_mut().for_each(|document| renumber(document, &with_file_index));
+            for document in &mut documents {
+                renumber(document, &with_file_index);
+            }
         }
         Ok(documents)
     }
@@ -140,7 +145,11 @@ pub(super) fn is_same_file(left: SourcePosition, right: SourcePosition) -> bool 
 fn renumber(node: &mut Node, with_file_index: &dyn Fn(SourcePosition) -> SourcePosition) {
     node.mark = with_file_index(node.mark);
     match &mut node.value {
-        Value::List(items) => items.iter_mut().for_each(|item| renumber(item, with_file_index)),
+        Value::List(items) => {
+            for item in items {
+                renumber(item, with_file_index);
+            }
+        }
         Value::Map(pairs) => {
             for pair in pairs {
                 pair.key_mark = with_file_index(pair.key_mark);

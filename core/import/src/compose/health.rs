@@ -33,6 +33,7 @@ pub(super) fn read_health_check(
     {
         return Ok(None);
     }
+
     let defaults = default_health_check();
     // Docker treats 0 as unset.
     let time = |key: &str, default: Duration| {
@@ -48,9 +49,10 @@ pub(super) fn read_health_check(
         timeout: time("timeout", defaults.timeout)?,
         retries: retries.unwrap_or(defaults.retries),
         start_period,
-        start_interval: Some(start_interval).filter(|_| !start_period.is_zero()),
+        start_interval: (!start_period.is_zero()).then_some(start_interval),
         ..defaults
     };
+
     let used =
         ["test", "disable", "interval", "timeout", "start_period", "start_interval", "retries"];
     note_unused_keys(node, &used, phrase!("a healthcheck", "健康检查"), ignored)?;

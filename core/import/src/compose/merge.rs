@@ -20,7 +20,9 @@ pub(super) fn merge<'a>(base: &mut Node<'a>, overlay: &Node<'a>) {
         // A null value leaves the base unchanged.
         (_, Value::Null) => {}
         (Value::Map(base), Value::Map(overlay)) => {
-            overlay.iter().for_each(|pair| merge_pair(base, pair))
+            for pair in overlay {
+                merge_pair(base, pair);
+            }
         }
         (Value::List(base), Value::List(overlay)) => base.extend(overlay.iter().cloned()),
         _ => *base = overlay.clone(),
@@ -67,15 +69,20 @@ pub(super) fn strip_merge_tags(node: &mut Node) {
             _ => inner.clone(),
         };
     }
+
     let is_reset = |node: &Node| tag(node).is_some_and(|pair| pair.key == "!reset");
     match &mut node.value {
         Value::List(items) => {
             items.retain(|item| !is_reset(item));
-            items.iter_mut().for_each(strip_merge_tags);
+            for item in items {
+                strip_merge_tags(item);
+            }
         }
         Value::Map(pairs) => {
             pairs.retain(|pair| !is_reset(&pair.node));
-            pairs.iter_mut().for_each(|pair| strip_merge_tags(&mut pair.node));
+            for pair in pairs {
+                strip_merge_tags(&mut pair.node);
+            }
         }
         _ => {}
     }

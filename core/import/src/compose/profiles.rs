@@ -28,8 +28,8 @@ pub(super) fn apply_profiles(
         service.profiles.is_empty() || service.profiles.iter().any(is_active)
     };
     let first = services.first().and_then(|service| service.profiles.first()).cloned();
-    if let Some(first) =
-        first.as_deref().filter(|_| !services.iter().any(|service| starts(service, &active)))
+    if let Some(first) = first.as_deref()
+        && !services.iter().any(|service| starts(service, &active))
     {
         import_notes.add(message!(
             "every service belongs to a profile: those of {first:?} are started",
@@ -37,6 +37,7 @@ pub(super) fn apply_profiles(
         ));
         active.insert(first);
     }
+
     let mut started: Vec<bool> = services.iter().map(|service| starts(service, &active)).collect();
     // Start the required dependencies too, transitively.
     let mut pending: Vec<usize> = (0..services.len()).filter(|index| started[*index]).collect();
@@ -56,6 +57,7 @@ pub(super) fn apply_profiles(
             }
         }
     }
+
     let inactive: BTreeSet<String> = services
         .iter()
         .zip(&started)

@@ -57,7 +57,11 @@ impl Project {
         let has_default_name = ["compose", "docker-compose"].iter().any(|stem| {
             name.strip_prefix(stem).is_some_and(|extension| [".yaml", ".yml"].contains(&extension))
         });
-        for override_name in OVERRIDES.iter().filter(|_| has_default_name) {
+        if !has_default_name {
+            return Ok(root);
+        }
+
+        for override_name in &OVERRIDES {
             if let Some(text) = files.load_yaml(override_name, root.mark)? {
                 merge(&mut root, &into_owned_node(self.read(override_name, &text, files)?));
                 files.notes.add(message!(
@@ -101,21 +105,22 @@ impl Project {
             let pair = Pair { key: Cow::Borrowed("services"), key_mark: root.mark, node: services };
             root.value = Value::Map(vec![pair]);
         }
+
         if let Some(name) = field(root, "name")
             .and_then(|name| read_string(name).ok())
             .filter(|name| !name.contains('$'))
         {
             self.variables.set_if_absent("COMPOSE_PROJECT_NAME", name);
         }
+
         let raw_labels: Vec<_> = labels(root)
             .into_iter()
             .map(|labels| std::mem::replace(&mut labels.value, Value::Null))
             .collect();
         self.variables.substitute(root)?;
-        labels(root)
-            .into_iter()
-            .zip(raw_labels)
-            .for_each(|(labels, raw_labels)| labels.value = raw_labels);
+        for (labels, raw_labels) in labels(root).into_iter().zip(raw_labels) {
+            labels.value = raw_labels;
+        }
         Ok(())
     }
 
@@ -198,6 +203,7 @@ impl Project {
             chain: self.chain.clone(),
             extended_files: BTreeMap::new(),
         };
+
         if let Some(index) = project.chain.iter().position(|file| file == first) {
             let names: Vec<_> = project.chain[index..]
                 .iter()
@@ -219,6 +225,7 @@ impl Project {
                 ),
             ));
         }
+
         if entry.env_files.is_empty() {
             // The default `.env` is optional, so its absence needs no note.
             project.load_env_file(&join_path(&project.folder, ".env"), entry.mark, files)?;
@@ -236,6 +243,7 @@ impl Project {
                 }
             }
         }
+
         let mut merged: Option<Node> = None;
         for path in &paths {
             let Some(text) = files.load_yaml(path, entry.mark)? else {
@@ -253,6 +261,7 @@ impl Project {
                 None => merged = Some(included),
             }
         }
+
         self.variables.merge_failed_lookups(project.variables);
         Ok(merged)
     }
@@ -294,6 +303,7 @@ impl Entry {
             Some(part) => read_paths(part).map_err(|error| error.with_parent_key(key)),
             None => Ok(Vec::new()),
         };
+
         let mark = node.mark;
         match node.value {
             Value::Map(_) => {

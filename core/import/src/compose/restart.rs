@@ -47,6 +47,7 @@ pub(super) fn read_restart(node: &Node, restart: &mut Restart) -> Result<(), Rea
         }
         None => (name.as_str(), 0),
     };
+
     restart.retries = Some(retries).filter(|retries| *retries > 0);
     restart.policy = Some(match name.trim() {
         "no" | "" => RestartPolicy::Never,
@@ -86,6 +87,7 @@ pub(super) fn read_restart_policy(
         read_optional(node, "condition", |value| read_choice(value, &choices))?
             .unwrap_or(RestartPolicy::Always),
     );
+
     if let Some(delay) =
         read_optional(node, "delay", parse_duration)?.filter(|delay| !delay.is_zero())
     {
@@ -95,6 +97,7 @@ pub(super) fn read_restart_policy(
     }
     restart.retries = read_optional(node, "max_attempts", |value| parse_integer(value, u32::MAX))?
         .filter(|retries| *retries > 0);
+
     note_unused_keys(
         node,
         &["condition", "delay", "max_attempts"],

@@ -38,6 +38,7 @@ pub(super) fn parse_duration(node: &Node) -> Result<Duration, ReadError> {
         Value::Unsigned(0) => "0",
         _ => return Err(invalid()),
     };
+
     let mut rest = text;
     let mut total_seconds = 0.0;
     if rest == "0" {
@@ -46,6 +47,7 @@ pub(super) fn parse_duration(node: &Node) -> Result<Duration, ReadError> {
     if rest.is_empty() {
         return Err(invalid());
     }
+
     while !rest.is_empty() {
         let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or_else(invalid)?;
         let number: f64 = rest[..digits].parse().map_err(|_| invalid())?;
@@ -66,6 +68,7 @@ pub(super) fn parse_duration(node: &Node) -> Result<Duration, ReadError> {
         rest = &rest[unit.len()..];
         total_seconds += number * seconds;
     }
+
     Duration::from_secs_f64(total_seconds)
         .filter(|time| time.0 <= LONGEST_MICROS)
         .ok_or_else(invalid)
@@ -78,8 +81,9 @@ mod tests {
 
     #[test]
     fn duration_sums_its_components() {
-        let read =
-            |text: &str| parse_duration(&parse(text).expect("it is YAML")).map(|time| time.0).ok();
+        let read = |text: &str| {
+            parse_duration(&parse(text).expect("the text is valid YAML")).map(|time| time.0).ok()
+        };
         assert_eq!(read("1m30s"), Some(90_000_000));
         assert_eq!(read("1h5m30s20ms"), Some(3_930_020_000));
         assert_eq!(read("1.5s"), Some(1_500_000));
@@ -93,7 +97,7 @@ mod tests {
 
     #[test]
     fn integers_and_booleans_may_be_strings() {
-        let node = |text: &'static str| parse(text).expect("it is YAML");
+        let node = |text: &'static str| parse(text).expect("the text is valid YAML");
         assert_eq!(
             ["5", "\"5\"", "' 5 '", "5.0"].map(|text| parse_integer(&node(text), 9).ok()),
             [Some(5); 4]

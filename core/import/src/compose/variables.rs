@@ -145,19 +145,24 @@ impl Variables {
                 rest = after;
                 continue;
             }
+
             if let Some(inner) = after.strip_prefix('{') {
                 // Without a closing brace, the rest of the text is not expanded.
                 let Some(end) = closing_brace(inner) else { return out + &rest[start..] };
                 let name = leading_name(inner);
-                let value = (!name.is_empty() && depth_left > 0)
-                    .then(|| self.expand_braced(name, &inner[name.len()..end], depth_left));
-                match value.flatten() {
+                let value = if !name.is_empty() && depth_left > 0 {
+                    self.expand_braced(name, &inner[name.len()..end], depth_left)
+                } else {
+                    None
+                };
+                match value {
                     Some(value) => out.push_str(&value),
                     None => out.push_str(&rest[start..start + end + "${}".len()]),
                 }
                 rest = &inner[end + 1..];
                 continue;
             }
+
             let name = leading_name(after);
             if name.is_empty() {
                 out.push('$')

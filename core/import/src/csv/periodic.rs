@@ -29,6 +29,7 @@ pub(super) fn end_time(tasks: &[TaskSpec], notes: &mut Vec<Message>) -> Time {
     let rate: f64 = periods().map(|period| 1.0 / period as f64).sum();
     let limit = ((JOBS_MAX / rate) as u64).saturating_add(phase).min(LONGEST_MICROS);
     let until = Time(full_length.min(limit));
+
     let hyperperiod = Duration(hyperperiod);
     notes.push(if full_length <= limit {
         message!(
@@ -43,6 +44,7 @@ pub(super) fn end_time(tasks: &[TaskSpec], notes: &mut Vec<Message>) -> Time {
             "这是周期任务，但超周期太长，无法完整运行：运行到 {until} 结束"
         )
     });
+
     if tasks.iter().any(|task| task.period.is_some() && task.deadline.is_none()) {
         notes.push(message!(
             "a periodic task without a deadline is due at the end of its period",
@@ -95,16 +97,20 @@ pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioE
             "周期任务超过 {limit} 个"
         )));
     }
+
     let can_have_class_per_task = tasks.len() < CLASSES_MAX;
     let mut sources = vec![Source::default()];
     for task in &mut tasks {
         // Later jobs are unnamed, so their class identifies their task.
-        let class =
-            task.class.take().or_else(|| task.name.clone().filter(|_| can_have_class_per_task));
+        let class = match task.class.take() {
+            None if can_have_class_per_task => task.name.clone(),
+            class => class,
+        };
         let class = task.class.insert(class.unwrap_or_else(|| "tasks".to_owned())).clone();
         task.deadline = task.deadline.or(task.period);
         sources.extend(task.period.map(|every| later_jobs(task, class, every)));
     }
+
     let first_class = tasks.first_mut().and_then(|task| task.class.take()).unwrap_or_default();
     sources[0] = Source::from_tasks(first_class, tasks);
     Ok(sources)

@@ -31,11 +31,16 @@ pub fn add_kubelet_labels(labels: &mut Labels) {
             labels.insert(to.to_owned(), value);
         }
     };
-    LEGACY_LABELS.iter().for_each(|(older, newer)| copy(labels, older, newer));
+
+    for (older, newer) in &LEGACY_LABELS {
+        copy(labels, older, newer);
+    }
     for (key, [default, _]) in KUBELET_LABELS {
         labels.entry(key.to_owned()).or_insert_with(|| default.to_owned());
     }
-    LEGACY_LABELS.iter().for_each(|(older, newer)| copy(labels, newer, older));
+    for (older, newer) in &LEGACY_LABELS {
+        copy(labels, newer, older);
+    }
 }
 
 /// Returns the current name of a label key that may be deprecated.

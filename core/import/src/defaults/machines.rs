@@ -72,6 +72,7 @@ impl Machine {
                 changed.name = Some(values.iter().find(|name| !taken.contains(*name))?.clone());
                 continue;
             }
+
             let number = || values.first().and_then(|value| value.parse::<i64>().ok());
             let value = match expression.operator {
                 Operator::In => values.get(index % values.len().max(1)).cloned(),
@@ -89,6 +90,7 @@ impl Machine {
                 return None;
             }
         }
+
         changed.refresh_labels(index);
         term.iter().all(|expression| expression.holds(&changed.effective_labels)).then_some(changed)
     }
@@ -103,6 +105,7 @@ pub fn generate_machines(services: &[ServiceSpec]) -> Vec<Machine> {
         if terms.is_empty() || earlier_requirements.contains(&terms) {
             continue;
         }
+
         // `placed_on` names the nodes on which a service's containers start out running.
         let mut is_eligible =
             |machine: &Machine| service.placed_on.is_empty() || is_bound_to(service, machine);
@@ -112,18 +115,22 @@ pub fn generate_machines(services: &[ServiceSpec]) -> Vec<Machine> {
             .any(|machine| machine.matches_terms(&terms))
         {
             let new_count = min_machine_count(service).max(NODE_COUNT);
-            terms.iter().any(|term| {
-                add_labels_or_nodes(
+            // The terms are alternatives, so one satisfied term is enough.
+            for term in &terms {
+                if add_labels_or_nodes(
                     &mut machines,
                     term,
                     &earlier_requirements,
                     new_count,
                     &mut is_eligible,
-                )
-            });
+                ) {
+                    break;
+                }
+            }
         }
         earlier_requirements.push(terms);
     }
+
     let required_keys: BTreeSet<_> = earlier_requirements
         .iter()
         .flatten()
@@ -138,6 +145,7 @@ pub fn generate_machines(services: &[ServiceSpec]) -> Vec<Machine> {
             .iter()
             .filter(|(key, _)| *key != HOSTNAME && required_keys.contains(key.as_str()));
         machine.labels.extend(required_labels.map(|(key, value)| (key.clone(), value.clone())));
+
         for (key, count) in &domains {
             let prefix = key.rsplit('/').next().unwrap_or(key);
             let value = || format!("{prefix}-{}", index % usize::from(*count) + 1);
@@ -202,7 +210,11 @@ fn add_labels_or_nodes(
             has_match = true;
         }
     }
-    for _ in 0..if has_match { 0 } else { new_count } {
+    if has_match {
+        return true;
+    }
+
+    for _ in 0..new_count {
         let index = machines.len();
         let Some(machine) = Machine::new(index, None).with_term(index, term, &names) else { break };
         names.insert(machine.effective_labels[HOSTNAME].clone());

@@ -43,6 +43,7 @@ pub(super) fn detect(graph: &Graph) -> Result<(EdgeMeaning, Option<Message>), Re
             .with_parent_key(ARROWS_ATTRIBUTE)),
         };
     }
+
     if let Some(tool) = dependency_tool(graph) {
         let note = message!(
             "an arrow means \"depends on\" here, as {tool} draws it: what it leads to runs first",
@@ -50,6 +51,7 @@ pub(super) fn detect(graph: &Graph) -> Result<(EdgeMeaning, Option<Message>), Re
         );
         return Ok((EdgeMeaning::DependsOn, Some(note)));
     }
+
     let has_arrows = graph.vertices.iter().any(|vertex| !vertex.predecessors.is_empty());
     let note = phrase!(
         "an arrow leads to what runs later; where it means \"depends on\", write \
@@ -90,6 +92,7 @@ fn dependency_tool(graph: &Graph) -> Option<Message> {
             && graph.vertices.first().is_some_and(is_workspace_member)
             && graph.attributes.is_empty()
     };
+
     if is_in_execution_order(graph) {
         None
     } else if majority_of_names(|name| name.starts_with("[root]"))

@@ -40,6 +40,7 @@ impl<'a> Lexer<'a> {
         let position = self.position();
         let rest = &self.text[self.offset..];
         let Some(first) = rest.chars().next() else { return Ok(None) };
+
         let token = match first {
             '-' if rest.starts_with("->") => self.take(2, Token::Arrow),
             '-' if rest.starts_with("--") => self.take(2, Token::UndirectedEdge),
@@ -159,6 +160,7 @@ impl<'a> Lexer<'a> {
             .find(|c: char| !c.is_ascii_digit() && c != '.')
             .map_or(rest.len(), |end| end + sign);
         let text = &rest[..end];
+
         match text.parse::<f64>() {
             Ok(_) if rest[end..].starts_with(is_letter) => {
                 let word = rest

@@ -182,6 +182,7 @@ impl<'a> Parser<'a> {
         if !self.eat(&Token::Punctuation('{'))? {
             return self.expected(Message::verbatim("{"));
         }
+
         let mut blocks = vec![Block::default()];
         while let Some(block) = blocks.last_mut() {
             if self.eat(&Token::Punctuation(';'))? || self.eat(&Token::Punctuation(','))? {
@@ -201,6 +202,7 @@ impl<'a> Parser<'a> {
             }
             self.statement(&mut blocks)?;
         }
+
         match self.take()? {
             None => Ok(()),
             // A second graph would be a separate scenario.
@@ -218,17 +220,19 @@ impl<'a> Parser<'a> {
         if self.open_subgraph(blocks)? {
             return Ok(());
         }
+
         for (keyword, sets_defaults) in [("node", true), ("edge", false), ("graph", false)] {
             if self.eat_keyword(keyword)? {
                 let attributes = self.attributes()?;
                 if keyword == "graph" && blocks.len() == 1 {
                     self.graph.attributes.extend(attributes);
-                } else if let Some(block) = blocks.last_mut().filter(|_| sets_defaults) {
+                } else if sets_defaults && let Some(block) = blocks.last_mut() {
                     block.defaults.extend(attributes);
                 }
                 return Ok(());
             }
         }
+
         let Some((name, _)) = self.name()? else {
             return self.expected(phrase!("a vertex, an arrow or }", "顶点、箭头或 }"));
         };
@@ -243,6 +247,7 @@ impl<'a> Parser<'a> {
                 None => self.expected(phrase!("a value", "值")),
             };
         }
+
         self.add_endpoint(name, blocks)?;
         self.after_endpoint(blocks)
     }
@@ -277,6 +282,7 @@ impl<'a> Parser<'a> {
                 return self.expected(phrase!("a port", "端口"));
             }
         }
+
         let Some(block) = blocks.last_mut() else { return Ok(()) };
         let vertex = match self.vertex_indices.get(&name) {
             Some(index) => *index,
@@ -297,6 +303,7 @@ impl<'a> Parser<'a> {
                 index
             }
         };
+
         block.members.insert(vertex);
         block.chain.endpoints.push([vertex].into());
         Ok(())
@@ -316,6 +323,7 @@ impl<'a> Parser<'a> {
         if self.peek()? == Some(&Token::UndirectedEdge) {
             return self.expected(phrase!("an arrow ->", "箭头 ->"));
         }
+
         let attributes = self.attributes()?;
         let Some(block) = blocks.last_mut() else { return Ok(()) };
         let ends = std::mem::take(&mut block.chain).endpoints;
@@ -325,6 +333,7 @@ impl<'a> Parser<'a> {
         {
             self.graph.vertices[*vertex].attributes.extend(attributes);
         }
+
         for pair in ends.windows(2) {
             for to in &pair[1] {
                 self.edge_count += pair[0].len();

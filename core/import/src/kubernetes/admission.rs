@@ -135,7 +135,9 @@ impl Admission {
             self.apply_limits(spec, stage, &mut pod),
         ];
         pod.denial = denials.into_iter().flatten().next();
-        if let Some(name) = spec.node_name.as_ref().filter(|_| stage == PodStage::New) {
+        if stage == PodStage::New
+            && let Some(name) = &spec.node_name
+        {
             bind_to_node(&mut pod.template, name);
         }
         pod
@@ -155,19 +157,26 @@ impl Admission {
             _ => find_class(&self.priorities, name)
                 .map(|class| (class.priority, class.never_preempts)),
         };
+
         let (priority, never_preempts) = class.unwrap_or_default();
         let is_readmitted = stage == PodStage::New && spec.was_admitted && class.is_some();
-        pod.template.priority = spec.priority.filter(|_| !is_readmitted).unwrap_or(priority);
-        pod.template.never_preempts =
-            spec.never_preempts.filter(|_| !is_readmitted).unwrap_or(never_preempts);
+        if is_readmitted {
+            pod.template.priority = priority;
+            pod.template.never_preempts = never_preempts;
+        } else {
+            pod.template.priority = spec.priority.unwrap_or(priority);
+            pod.template.never_preempts = spec.never_preempts.unwrap_or(never_preempts);
+        }
+
         if class.is_some() || name.is_empty() {
             return None;
         }
         if self.is_complete_list(&self.priorities) {
             return Some(Denial::NoSuchClass { kind: PRIORITY_CLASS, name: name.to_owned() });
         }
-        pod.unknown_classes
-            .extend(spec.priority.is_none().then(|| (PRIORITY_CLASS, name.to_owned())));
+        if spec.priority.is_none() {
+            pod.unknown_classes.push((PRIORITY_CLASS, name.to_owned()));
+        }
         None
     }
 
@@ -186,8 +195,9 @@ impl Admission {
                     overhead: spec.template.overhead.clone(),
                     ..PodTemplate::default()
                 };
-                self.seen_runtimes
-                    .extend(seen.is_none().then(|| Class { name: name.clone(), template }));
+                if seen.is_none() {
+                    self.seen_runtimes.push(Class { name: name.clone(), template });
+                }
             }
             Some(class) => {
                 pod.template.overhead.clone_from(&class.overhead);
@@ -225,8 +235,11 @@ impl Admission {
         // A pod from a live cluster was already admitted, perhaps before the limit range existed,
         // so it gets no defaults.
         if stage == PodStage::New || !spec.was_admitted {
-            limits().for_each(|limit| limit.apply_defaults(&mut amounts));
+            for limit in limits() {
+                limit.apply_defaults(&mut amounts);
+            }
         }
+
         let total = amounts.apply_to_template(&mut pod.template);
         let denial = limits().find_map(|limit| limit.denial(&amounts, &total));
         pod.quota_charge = QuotaCharge::new(spec, &pod.template, &amounts, total);

@@ -72,6 +72,7 @@ impl PodResources {
             .and_then(|pending| text_at(pending, &["reason"]))
             == Some("Infeasible")
             || text_at(pod, &["status", "resize"]) == Some("Infeasible");
+
         for status in ["containerStatuses", "initContainerStatuses"]
             .iter()
             .flat_map(|key| list_at(pod, &["status", key]))
@@ -83,6 +84,7 @@ impl PodResources {
             else {
                 continue;
             };
+
             if is_infeasible {
                 container.amounts.requests.clear();
             }
@@ -137,19 +139,19 @@ impl PodResources {
             (if *role == Role::Init { &mut pod.init_containers } else { &mut pod.containers })
                 .push(amounts);
         }
+
         // Resources of the pod as a whole are at least those of its containers, so they count like
         // an init container's.
         pod.init_containers.extend(self.pod_level.clone());
-        pod.containers
-            .iter()
-            .for_each(|container| merge_resources(&mut total, container, i64::saturating_add));
-        pod.init_containers
-            .iter()
-            .for_each(|container| merge_resources(&mut total, container, i64::max));
-        pod.containers
-            .iter_mut()
-            .chain(&mut pod.init_containers)
-            .for_each(|container| container.limits.clear());
+
+        for container in &mut pod.containers {
+            merge_resources(&mut total, container, i64::saturating_add);
+            container.limits.clear();
+        }
+        for container in &mut pod.init_containers {
+            merge_resources(&mut total, container, i64::max);
+            container.limits.clear();
+        }
         total
     }
 

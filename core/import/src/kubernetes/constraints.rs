@@ -96,9 +96,9 @@ fn add_host_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
         service.labels.insert(port.clone(), String::new());
         let labels =
             vec![Expression { key: port.clone(), operator: Operator::Exists, values: Vec::new() }];
-        service.affinity.anti.required.extend(
-            (*requested == HOST_PORT_CAPACITY).then(|| PodTerm { labels, ..PodTerm::default() }),
-        );
+        if *requested == HOST_PORT_CAPACITY {
+            service.affinity.anti.required.push(PodTerm { labels, ..PodTerm::default() });
+        }
     }
 }
 
@@ -108,7 +108,9 @@ fn node_term(term: &NodeTerm, cx: &Context) -> Match {
     let mut fields = selector_expressions(&term.fields);
     for field in fields.iter_mut().filter(|field| field.key == "metadata.name") {
         HOSTNAME.clone_into(&mut field.key);
-        field.values.iter_mut().for_each(|name| *name = cx.hostname(name));
+        for name in &mut field.values {
+            *name = cx.hostname(name);
+        }
     }
     [selector_expressions(&term.labels), fields].concat()
 }
@@ -159,6 +161,7 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
     let names = |namespaces: Vec<(&String, _)>| {
         label_in(NAMESPACE_LABEL, namespaces.into_iter().map(|(name, _)| name.clone()).collect())
     };
+
     let needs_labels = term
         .namespace_selector
         .iter()
@@ -174,6 +177,7 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
         ));
         return Match::new();
     }
+
     match selected.len() {
         0 => match_nothing(),
         _ if others.is_empty() => Match::new(),
@@ -197,6 +201,7 @@ fn tolerations(spec: &PodSpec, pod: &PodTemplate, cx: &Context) -> Vec<Toleratio
             && toleration.effect == Some(Effect::NoExecute);
         is_for_lost_node && spec.unreachable_seconds.is_some()
     };
+
     let mut converted = Vec::new();
     for original in pod.tolerations.iter().filter(|toleration| !is_delay(toleration)) {
         let build = |operator, key: &str, value: &str| Toleration {
@@ -221,7 +226,9 @@ fn tolerations(spec: &PodSpec, pod: &PodTemplate, cx: &Context) -> Vec<Toleratio
                     .filter(|taint| original.tolerates(taint))
                 {
                     let equal = build(TolerationOperator::Equal, &taint.key, &taint.value);
-                    converted.extend((!converted.contains(&equal)).then_some(equal));
+                    if !converted.contains(&equal) {
+                        converted.push(equal);
+                    }
                 }
             }
         }

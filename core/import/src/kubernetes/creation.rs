@@ -50,6 +50,7 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
     {
         return None;
     }
+
     let mut unplaced = ServiceSpec {
         replicas: service.replicas - placed,
         placed_on: Vec::new(),
@@ -60,6 +61,7 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
         // The pending pods come after the bound ones, if there are any.
         existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending),
     );
+
     if *is_scheduling_blocked {
         cx.ignored.add(message!(
             "pods of {} wait for a scheduling gate or a volume: no node matches them",
@@ -76,6 +78,7 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
     } else {
         return None;
     }
+
     if placed == 0 {
         *service = unplaced;
         return None;
@@ -102,6 +105,7 @@ fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Contex
     };
     let existing_pods: usize = existing_pods.iter().map(|(_, count)| count).sum();
     let missing = wanted.saturating_sub(existing_pods) as i64;
+
     let tightest = quota::tightest_quota(quotas, charge).filter(|(_, allowed)| *allowed < missing);
     let (allowed, cause) = match (&*denial, tightest) {
         (Some(denial), _) if missing > 0 => (0, Some(denial_text(denial))),
@@ -111,6 +115,7 @@ fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Contex
     if !is_job {
         quota::charge_pods(quotas, charge, allowed);
     }
+
     let Some(cause) = cause else { return };
     let name = &service.name;
     let created = u16::try_from(existing_pods + allowed as usize).unwrap_or(u16::MAX);
@@ -122,6 +127,7 @@ fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Contex
         service.parallelism = Some(created);
         return;
     }
+
     cx.ignored.add(match created {
         0 => message!(
             "no pod of {name} is created: {cause}",

@@ -69,6 +69,7 @@ fn job(
             ),
         ));
     }
+
     let parallelism = read_optional(spec, "parallelism", read_replica_count)?;
     let completions =
         read_optional(spec, "completions", read_replica_count)?.or(parallelism).unwrap_or(1);
@@ -83,11 +84,13 @@ fn job(
             converted.service.name
         ));
     }
+
     apply_suspend(std::slice::from_mut(&mut converted), spec, cx)?;
     converted.service.backoff_limit = Some(
         read_optional(spec, "backoffLimit", |value| read_u32(value, u32::MAX))?
             .unwrap_or(DEFAULT_BACKOFF_LIMIT),
     );
+
     let used = [
         "backoffLimit",
         "completionMode",
@@ -111,8 +114,11 @@ fn apply_suspend(
     spec: &Node,
     cx: &mut Context,
 ) -> Result<bool, ReadError> {
-    let is_suspended = read_optional(spec, "suspend", read_bool)?.unwrap_or(false);
-    for ConvertedService { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
+    if !read_optional(spec, "suspend", read_bool)?.unwrap_or(false) {
+        return Ok(false);
+    }
+
+    for ConvertedService { service, .. } in parts {
         service.replicas = 0;
         cx.ignored.add(message!(
             "{} is suspended, so it has no pods: write suspend: false to see it run",
@@ -120,7 +126,7 @@ fn apply_suspend(
             service.name
         ));
     }
-    Ok(is_suspended)
+    Ok(true)
 }
 
 /// Turns the service into a job of `pods` pods that run to completion.
@@ -249,6 +255,7 @@ fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, R
                     phrase!("a Job", "Job"),
                     &mut cx.ignored,
                 )?;
+
                 let service = &mut converted.service;
                 let max = SCENARIO_CONTAINERS_MAX as u16;
                 service.replicas = service.replicas.saturating_mul(copies).min(max);
@@ -261,6 +268,7 @@ fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, R
                 error.with_parent_index(index).with_parent_key("replicatedJobs")
             })?);
         }
+
         apply_suspend(&mut converted, spec, cx)?;
         note_unused_keys(
             spec,

@@ -43,6 +43,7 @@ impl LimitRangeItem {
             defaults.limits.extend(read_quantities(node, "default")?);
             defaults.requests.extend(defaults.limits.clone());
             defaults.requests.extend(read_quantities(node, "defaultRequest")?);
+
             let ratios = read_optional(node, "maxLimitRequestRatio", |map| {
                 map_entries(map)?.iter().map(ratio).collect()
             })?;
@@ -59,14 +60,15 @@ impl LimitRangeItem {
                 ratios: ratios.unwrap_or_default(),
             })
         };
+
         read_required(object.node, "spec", |spec| read_list(spec, "limits", read_item))
     }
 
     pub fn apply_defaults(&self, amounts: &mut PodResources) {
         if self.kind == "Container" {
-            amounts.containers.iter_mut().for_each(|container| {
-                merge_resources(&mut container.amounts, &self.defaults, |explicit, _| explicit)
-            });
+            for container in &mut amounts.containers {
+                merge_resources(&mut container.amounts, &self.defaults, |explicit, _| explicit);
+            }
         }
     }
 
@@ -93,30 +95,32 @@ impl LimitRangeItem {
             bound,
             detail,
         };
-        let is_below =
-            |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|request| request < min);
-        let is_above =
-            |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
-        let is_unlimited = |(name, _): &(&String, &i64)| !limits.contains_key(*name);
-        let exceeds_ratio =
-            |(name, ratio): &&(String, f64)| match (requests.get(name), limits.get(name)) {
+
+        for (name, min) in &self.min {
+            if requests.get(name).is_none_or(|request| request < min) {
+                return Some(denial(LimitBound::Min, format_with_resource(name, *min)));
+            }
+        }
+
+        for (name, max) in &self.max {
+            let limit = limits.get(name);
+            if limit.is_none() || limit.max(requests.get(name)) > Some(max) {
+                return Some(denial(LimitBound::Max, format_with_resource(name, *max)));
+            }
+        }
+
+        for (name, ratio) in &self.ratios {
+            let exceeds_ratio = match (requests.get(name), limits.get(name)) {
                 (Some(request @ 1..), Some(limit @ 1..)) => {
                     *limit as f64 / *request as f64 > *ratio
                 }
                 _ => true,
             };
-        if let Some((name, min)) = self.min.iter().find(is_below) {
-            return Some(denial(LimitBound::Min, format_with_resource(name, *min)));
+            if exceeds_ratio {
+                return Some(denial(LimitBound::Ratio, name.clone()));
+            }
         }
-        if let Some((name, max)) =
-            self.max.iter().find(|bound| is_above(bound) || is_unlimited(bound))
-        {
-            return Some(denial(LimitBound::Max, format_with_resource(name, *max)));
-        }
-        self.ratios
-            .iter()
-            .find(exceeds_ratio)
-            .map(|(name, _)| denial(LimitBound::Ratio, name.clone()))
+        None
     }
 }
 

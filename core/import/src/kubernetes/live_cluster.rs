@@ -92,6 +92,7 @@ pub fn group_by_owner<'o, 'n, 'a>(
         }
     }
     let owner_keys: BTreeSet<&ObjectKey> = owners.iter().flatten().collect_ordered();
+
     // Follow owner references as far as the file has them. No real chain is as long as the limit.
     let root = |first: usize| {
         (0..OWNER_DEPTH_MAX).fold(first, |index, _| {
@@ -102,6 +103,7 @@ pub fn group_by_owner<'o, 'n, 'a>(
                 .unwrap_or(index)
         })
     };
+
     let mut cluster = Cluster::default();
     let mut root_indices = BTreeMap::new();
     for (index, object) in objects.iter().enumerate() {
@@ -116,6 +118,7 @@ pub fn group_by_owner<'o, 'n, 'a>(
             cluster.roots.push((object, Vec::new()));
         }
     }
+
     // Attach the pods in a second pass, because a pod may precede its owner in the file.
     for (index, object) in objects.iter().enumerate().filter(|(_, object)| object.kind == "Pod") {
         if has_finished(object)? {
@@ -127,6 +130,7 @@ pub fn group_by_owner<'o, 'n, 'a>(
             .transpose()
             .map_err(|error| object.locate_error(error))?;
         let pod = Pod { object, node: node.flatten().filter(|name| !name.is_empty()) };
+
         match &owners[index] {
             None if field(object.node, "status").is_none() => {}
             None if pod.node.is_none() && value_at(object.node, &["status", "phase"]).is_none() => {
@@ -277,9 +281,11 @@ fn adopt_pod_demands(
     converted.existing_pods.clear();
     converted.is_scheduling_blocked =
         pending.first().is_some_and(|pod| is_scheduling_blocked(pod.object.node));
+
     for group in [&bound, &pending].into_iter().filter(|group| !group.is_empty()) {
         let spec = group[0].spec(cx).or_else(|_| pods[0].spec(cx))?;
         let pod = cx.admission.admit(&spec, PodStage::Existing);
+
         let other = group.iter().find(|other| other.revision() != group[0].revision());
         // Warn if another revision would charge different requests to a quota.
         if let Some(other) = other.and_then(|other| other.spec(cx).ok())
@@ -297,6 +303,7 @@ fn adopt_pod_demands(
                 "{name} 的各个 Pod 申请的资源不同：以 {sample_pod} 为准"
             ));
         }
+
         // If the pod has everything that the template specifies, new pods will be like it.
         if spec.covers(&converted.spec) {
             let admitted = cx.admission.admit(&spec, PodStage::New);
@@ -308,6 +315,7 @@ fn adopt_pod_demands(
         }
         converted.existing_pods.push((pod, group.len()));
     }
+
     let (representative, _) = &converted.existing_pods[0];
     set_requests_and_priority(&mut converted.service, representative);
     Ok(())
@@ -327,6 +335,7 @@ fn assign_nodes(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context
             ));
         }
     }
+
     if service.kind == ServiceKind::Daemon {
         let mut seen = BTreeSet::new();
         placed.retain(|name| seen.insert(name.clone()));
@@ -340,6 +349,7 @@ fn assign_nodes(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context
         ));
         placed.truncate(service.replicas.into());
     }
+
     // `placed_on` names the nodes on which a service's containers start out running.
     service.placed_on = placed;
 }
@@ -367,6 +377,7 @@ pub fn orphan_services(
             pods.push(pod);
             continue;
         }
+
         has_pending = pod.node.is_none();
         let converted = pod.service(&owner.name, cx)?;
         match groups
@@ -377,6 +388,7 @@ pub fn orphan_services(
             None => groups.push((converted, vec![pod])),
         }
     }
+
     let mut services = Vec::new();
     for (mut converted, pods) in groups {
         let service = &mut converted.service;
@@ -385,6 +397,7 @@ pub fn orphan_services(
         for label in &PER_POD_LABELS[..2] {
             service.labels.remove(*label);
         }
+
         match owner.kind.as_str() {
             "StatefulSet" => {
                 service.update =
@@ -415,6 +428,7 @@ pub fn orphan_services(
             }
             _ => workload::add_default_spread(&mut converted),
         }
+
         adopt_pod_demands(&mut converted, &pods, cx)?;
         assign_nodes(&mut converted, &pods, cx);
         services.push(converted);
@@ -424,7 +438,9 @@ pub fn orphan_services(
 
 /// Removes the hostname requirements, which pin each pod of a DaemonSet to its own node.
 fn drop_node_names(required: &mut Vec<Match>) {
-    required.iter_mut().for_each(|term| term.retain(|expression| expression.key != HOSTNAME));
+    for term in required.iter_mut() {
+        term.retain(|expression| expression.key != HOSTNAME);
+    }
     if required.iter().any(Vec::is_empty) {
         required.clear();
     }

@@ -25,6 +25,7 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     let mut node =
         Node { name: object.name()?, labels: metadata_labels(object.node)?, ..Node::default() };
     node.labels.entry(HOSTNAME_LABEL.to_owned()).or_insert_with(|| node.name.clone());
+
     let allocatable = read_optional(object.node, "status", |status| {
         read_quantities(
             status,
@@ -37,11 +38,13 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
             .remove("pods")
             .map_or(DEFAULT_POD_CAPACITY, |pods| u32::try_from(pods).unwrap_or(u32::MAX)),
     );
+
     read_optional(object.node, "spec", |spec| {
         node.taints = read_list(spec, "taints", read_taint)?;
         read_optional(spec, "unschedulable", read_bool)
             .map(|flag| node.unschedulable = flag == Some(true))
     })?;
+
     // Kubernetes adds these taints within seconds of a cordon or a changed condition, so add them
     // if they are missing.
     let is_down = !status_condition(object.node, "Ready").is_none_or(is_condition_true);
@@ -71,12 +74,14 @@ pub(super) fn convert_node(object: &Object, cx: &mut Context) -> Result<NodeSpec
     let images = read_optional(object.node, "status", |status| {
         read_list(status, "images", |image| read_list(image, "names", read_string))
     })?;
+
     let name = node.name.clone();
     let mut labels = node.labels.clone();
     if value_at(object.node, &["metadata", "labels", HOSTNAME_LABEL]).is_none() {
         // The simulator adds this label to every node automatically.
         labels.remove(HOSTNAME_LABEL);
     }
+
     if ["allocatable", "capacity"]
         .iter()
         .all(|key| value_at(object.node, &["status", key]).is_none())
@@ -86,6 +91,7 @@ pub(super) fn convert_node(object: &Object, cx: &mut Context) -> Result<NodeSpec
             "节点 {name} 没有写明资源：假定有 4 个处理器和 16 GiB 内存"
         ));
     }
+
     let spec = NodeSpec {
         name: Some(name.clone()),
         labels,

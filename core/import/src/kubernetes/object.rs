@@ -144,6 +144,7 @@ fn add<'n, 'a>(
             phrase!("Lists are nested too deeply", "多层嵌套的列表"),
         ));
     }
+
     let mut add_items = |list: &'n Node<'a>, kind: Option<&str>, path: &mut Vec<String>| {
         for (index, item) in list_items(list)?
             .iter()
@@ -166,10 +167,12 @@ fn add<'n, 'a>(
             ));
         }
     }
+
     let declared = read_optional(node, "kind", read_string)?;
     let Some(kind) = declared.or_else(|| kind.map(str::to_owned)) else {
         return add_named(node, path, depth, found);
     };
+
     let list = match kind.as_str() {
         "Template" => Some("objects"),
         _ if kind.ends_with("List") => Some("items"),
@@ -182,6 +185,7 @@ fn add<'n, 'a>(
         path.pop();
         return Ok(());
     }
+
     let version = read_optional(node, "apiVersion", read_string)?.unwrap_or_default();
     let group = version.split_once('/').map_or("", |(group, _)| group).to_owned();
     found.push(Object { node, kind, group, path: path.clone() });

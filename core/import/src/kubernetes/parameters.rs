@@ -9,9 +9,11 @@ use switchyard_base::yaml::{Node, ReadError, Value};
 /// Replaces `${NAME}` and `${{NAME}}` in `document`, if it is a Template.
 pub fn substitute(document: &mut Node) -> Result<(), ReadError> {
     let is_template = matches!(document.get("kind").map(|kind| &kind.value), Some(Value::Text(kind)) if kind == "Template");
-    let Some(parameters) = field(document, "parameters").filter(|_| is_template) else {
+    if !is_template {
         return Ok(());
-    };
+    }
+    let Some(parameters) = field(document, "parameters") else { return Ok(()) };
+
     let parameter = |node: &Node| {
         let value = read_optional(node, "value", read_string)?;
         // A parameter without a value, such as one generated at random, uses its lower-case name as
@@ -29,9 +31,15 @@ pub fn substitute(document: &mut Node) -> Result<(), ReadError> {
 
 fn substitute_values(node: &mut Node, values: &BTreeMap<String, String>) {
     match &mut node.value {
-        Value::List(items) => items.iter_mut().for_each(|item| substitute_values(item, values)),
+        Value::List(items) => {
+            for item in items {
+                substitute_values(item, values);
+            }
+        }
         Value::Map(pairs) => {
-            pairs.iter_mut().for_each(|pair| substitute_values(&mut pair.node, values))
+            for pair in pairs {
+                substitute_values(&mut pair.node, values);
+            }
         }
         Value::Text(text) if text.contains("${") => {
             let mut filled = text.to_string();

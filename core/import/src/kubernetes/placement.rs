@@ -67,7 +67,8 @@ fn selector_without(
     let exact = read_optional(node, "matchLabels", read_label_map)?.unwrap_or_default();
     let exact = exact.into_iter().map(|(key, value)| Requirement::equals(key, value));
     let others = read_list(node, "matchExpressions", |expression| {
-        Ok(Some(requirement(expression)?).filter(|_| !is_dropped(expression)))
+        let parsed = requirement(expression)?;
+        Ok((!is_dropped(expression)).then_some(parsed))
     })?;
     Ok(exact.chain(others.into_iter().flatten()).collect())
 }

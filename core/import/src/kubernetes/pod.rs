@@ -161,9 +161,12 @@ pub fn convert_pod_spec(
     let mut next_pod = cx
         .admission
         .admit(&spec, if spec.was_admitted { PodStage::Existing } else { PodStage::New });
-    if let Some(node) = spec.node_name.as_ref().filter(|_| spec.was_admitted) {
+    if spec.was_admitted
+        && let Some(node) = &spec.node_name
+    {
         require_node(&mut next_pod.template, node);
     }
+
     let mut service = read_required(node, "spec", |node| service(name, node, &spec, cx))?;
     set_requests_and_priority(&mut service, &next_pod);
     constraints::apply(&mut service, &spec, &next_pod.template, cx);
@@ -227,6 +230,7 @@ fn service(
     }
     check_limits(node, spec)?;
     note_ignored(&name, node, spec, cx)?;
+
     let policies = [
         ("Always", RestartPolicy::Always),
         ("OnFailure", RestartPolicy::OnFailure),
@@ -266,6 +270,7 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
             .enumerate()
             .map(move |(index, container)| (key, index, container))
     };
+
     for ((key, index, container), parsed) in
         numbered("containers").chain(numbered("initContainers")).zip(&spec.amounts.containers)
     {
@@ -322,12 +327,14 @@ fn note_ignored(
             "所有 Pod 都按默认调度器的规则放置"
         ));
     }
+
     note_unused_keys(node, POD_KEYS, phrase!("a pod", "Pod"), ignored)?;
     for (key, description, used) in LIST_KEYS {
-        list_at(node, &[key])
-            .iter()
-            .try_for_each(|item| note_unused_keys(item, used, description, ignored))?;
+        for item in list_at(node, &[key]) {
+            note_unused_keys(item, used, description, ignored)?;
+        }
     }
+
     let Some(affinity) = field(node, "affinity") else { return Ok(()) };
     note_unused_keys(
         affinity,

@@ -54,20 +54,16 @@ impl QuotaCharge {
             Some(("requests", name)) => amounts.requests.contains_key(name),
             other => other.is_some_and(|(_, name)| amounts.limits.contains_key(name)),
         };
-        let unstated = |key| {
-            Some((
-                key,
-                amounts
-                    .containers
-                    .iter()
-                    .find(|container| !specifies(&container.amounts, key))?
-                    .name
-                    .clone(),
-            ))
-        };
-        charge.unstated.extend(
-            REQUIRED.into_iter().filter(|_| amounts.pod_level.is_none()).filter_map(unstated),
-        );
+        if amounts.pod_level.is_none() {
+            for key in REQUIRED {
+                if let Some(container) =
+                    amounts.containers.iter().find(|container| !specifies(&container.amounts, key))
+                {
+                    charge.unstated.push((key, container.name.clone()));
+                }
+            }
+        }
+
         let is_best_effort = ["cpu", "memory"]
             .iter()
             .all(|name| total.requests.get(*name).is_none_or(|request| *request == 0));
@@ -92,6 +88,7 @@ impl QuotaCharge {
                 .flatten()
                 .map(|scope| (scope.to_owned(), spec.priority_class.clone())),
         );
+
         let mut overhead = Container {
             requests: pod.overhead.clone(),
             limits: pod.overhead.clone(),
@@ -99,6 +96,7 @@ impl QuotaCharge {
         };
         overhead.limits.retain(|name, _| total.limits.contains_key(name));
         merge_resources(&mut total, &overhead, i64::saturating_add);
+
         let requests =
             total.requests.into_iter().map(|(name, amount)| (format!("requests.{name}"), amount));
         let limits =
@@ -175,11 +173,12 @@ pub fn charge_existing<'a>(
 ) {
     let reported: Vec<i64> =
         quotas.iter_mut().map(|quota| std::mem::take(&mut quota.used)).collect();
-    existing.for_each(|(pod, pods)| charge_pods(quotas, pod, pods));
-    quotas
-        .iter_mut()
-        .zip(reported)
-        .for_each(|(quota, reported)| quota.used = quota.used.max(reported));
+    for (pod, pods) in existing {
+        charge_pods(quotas, pod, pods);
+    }
+    for (quota, reported) in quotas.iter_mut().zip(reported) {
+        quota.used = quota.used.max(reported);
+    }
 }
 
 /// Returns whether the quota has an empty `scopeSelector`. Share links from Switchyard's second

@@ -77,10 +77,9 @@ impl WorkloadRules {
                 }
             }
             ("LimitRange" | "RuntimeClass", _) => {
-                cx.admission
-                    .try_add(object)
-                    .map(drop)
-                    .or_else(|error| cx.note_unreadable(object.locate_error(error)))?;
+                if let Err(error) = cx.admission.try_add(object) {
+                    cx.note_unreadable(object.locate_error(error))?;
+                }
             }
             ("HorizontalPodAutoscaler", _) => {
                 self.scalers.push(scaler(object, ["minReplicas", "maxReplicas"], 1)?)
@@ -118,6 +117,7 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &WorkloadRules, cx:
                 "不模拟自动伸缩器 {scaler_name}：文件中没有它的扩缩对象 {name}"
             ));
         }
+
         for NamespacedService { converted, .. } in
             services.iter_mut().filter(|entry| is_target(&entry.key))
         {
@@ -129,6 +129,7 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &WorkloadRules, cx:
                 // `placed_on` names the nodes on which a service's containers start out running.
                 service.placed_on.truncate(service.replicas.into());
             }
+
             let note = message!(
                 "the autoscaler {} is not simulated, as a manifest has no load: the replicas of \
                  {} stay at {}. To simulate it, import the file and give the scenario a \
@@ -180,6 +181,7 @@ fn apply_budgets(
             if !matches || key.namespace != *namespace {
                 continue;
             }
+
             has_match = true;
             match service.budget {
                 None => service.budget = Some(*budget),
@@ -190,6 +192,7 @@ fn apply_budgets(
                 )),
             }
         }
+
         if !has_match {
             cx.ignored.add(message!(
                 "the budget {name} selects no pods in the file",
@@ -214,12 +217,16 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
             ),
         ));
     }
+
     // If neither field is set, the disruption controller expects no pods, and so allows no
     // evictions.
-    let max_unavailable =
-        max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
+    let max_unavailable = match max_unavailable {
+        None if min_available.is_none() => Some(Portion::Count(0)),
+        given => given,
+    };
     let labels =
         read_optional(spec, "selector", read_label_selector)?.as_ref().map(selector_expressions);
+
     let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
     note_unused_keys(
         spec,

@@ -64,6 +64,7 @@ impl PodSpec {
                 PodTemplate { namespace, labels, overhead, ..read_scheduling_constraints(spec)? };
             let runtime_class =
                 name("runtimeClassName").or_else(|error| on_error(error).map(|()| None))?;
+
             Ok(Self {
                 amounts,
                 ports: host_ports(spec),
@@ -127,7 +128,9 @@ pub fn node_name_term(name: &str) -> NodeTerm {
 /// Restricts `pod` to the node `name`.
 pub(super) fn require_node(pod: &mut PodTemplate, name: &str) {
     let terms = pod.node_affinity.required.get_or_insert_with(|| vec![NodeTerm::default()]);
-    terms.iter_mut().for_each(|term| term.fields = node_name_term(name).fields);
+    for term in terms {
+        term.fields = node_name_term(name).fields;
+    }
 }
 
 /// Binds `pod` directly to the node `name`, bypassing the scheduler. Only the kubelet's checks

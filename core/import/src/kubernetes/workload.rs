@@ -77,6 +77,7 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedServi
             ));
             return Ok(None);
         }
+
         let mut converted = convert_pod_template(name, spec, cx)?;
         converted.service.replicas =
             read_optional(spec, "replicas", read_replica_count)?.unwrap_or(1);
@@ -86,6 +87,7 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedServi
             }
         }
         add_default_spread(&mut converted);
+
         let used = [
             "progressDeadlineSeconds",
             "replicas",
@@ -116,6 +118,7 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
     if read_optional(node, "type", |value| read_choice(value, &kinds))?.unwrap_or(false) {
         return Ok(UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Percent(100) });
     }
+
     let default = UpdateStrategy::default();
     let mut update = |part: &Node| {
         Ok(UpdateStrategy {
@@ -129,6 +132,7 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
     for key in ["rollingUpdate", "rollingParams", "canary"] {
         found = found.or(read_optional(node, key, &mut update)?);
     }
+
     let update = found.unwrap_or(default);
     if update.surge.is_zero() && update.unavailable.is_zero() {
         let source_position = node.mark;
@@ -160,6 +164,7 @@ fn in_place_strategy(
                 "{workload_kind} 的 Pod 在镜像改变时替换，而不是在删除时"
             ));
         }
+
         read_optional(node, "rollingUpdate", |part| {
             note_unused_keys(
                 part,
@@ -193,6 +198,7 @@ fn stateful_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, R
         // A lost node may come back, so a replacement could duplicate the pod's identity.
         service.eviction_delay = EvictionDelay::Never;
         add_default_spread(&mut converted);
+
         if field(spec, "volumeClaimTemplates").is_some() {
             cx.ignored.add(phrase!(
                 "volumes are assumed to be available on every node",
@@ -245,10 +251,12 @@ fn knative(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadEr
             };
             replicas = read_string(scale)?.parse().unwrap_or(replicas).max(replicas);
         }
+
         cx.ignored.add(message!(
             "{name} keeps its initial number of pods, whatever its load",
             "无论请求多少，{name} 的 Pod 数都保持不变"
         ));
+
         let mut converted = convert_pod_template(name, spec, cx)?;
         converted.service.replicas = replicas.min(SCENARIO_CONTAINERS_MAX as u16);
         add_default_spread(&mut converted);

@@ -89,6 +89,7 @@ impl Job {
                     ),
                 ));
             };
+
             let number = number(word).ok_or_else(|| {
                 error_at(
                     name,
@@ -107,9 +108,11 @@ impl Job {
                 );
                 return Err(error_at(name, message));
             }
+
             numbers[count] = number;
             count += 1;
         }
+
         if count < 18 {
             let column = text.trim_end().chars().count() as u32 + 1;
             let message = localise!(
@@ -119,6 +122,7 @@ impl Job {
             );
             return Err(ScenarioError { line, column, path: String::new(), message });
         }
+
         let value = |index: usize| (numbers[index] >= 0.0).then_some(numbers[index]);
         let above_zero = |index: usize| value(index).filter(|number| *number > 0.0);
         let integer = |index: usize| value(index).map(|number| number as i64);

@@ -67,6 +67,7 @@ pub(super) fn find_columns(header: &StringRecord) -> Vec<BurstColumn> {
         };
         columns.push(BurstColumn { index, unit, device, word });
     }
+
     let alternates = |pair: &[BurstColumn]| {
         pair[0].index + 1 == pair[1].index && pair[0].is_cpu() != pair[1].is_cpu()
     };
@@ -76,6 +77,7 @@ pub(super) fn find_columns(header: &StringRecord) -> Vec<BurstColumn> {
     if columns.len() < 3 || !columns.windows(2).all(alternates) || has_processors {
         return Vec::new();
     }
+
     // A label that a CPU column also has, such as `(estimated)`, is not a device.
     for device in columns.iter_mut().filter_map(|column| column.device.as_mut()) {
         if !is_device(device) || cpu_labels.contains(device) {

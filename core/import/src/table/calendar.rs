@@ -27,6 +27,7 @@ pub(super) fn parse_clock(cell: &str, leading_unit: f64) -> Option<f64> {
     if !cell.contains(':') {
         return None;
     }
+
     let digits = cell.trim_end_matches(|ch: char| ch.is_ascii_alphabetic() || ch.is_whitespace());
     let am_pm = cell[digits.len()..].trim().to_ascii_lowercase();
     let (days, rest) = digits.split_once('-').unwrap_or(("", digits));
@@ -34,6 +35,7 @@ pub(super) fn parse_clock(cell: &str, leading_unit: f64) -> Option<f64> {
     let sixtieths = |part: &str| {
         part.replace(',', ".").parse().ok().filter(|value: &f64| (0.0..=60.0).contains(value))
     };
+
     let (head, last) = rest.rsplit_once(':')?;
     let seconds = match head.split_once(':') {
         Some((hours, minutes)) => {
@@ -46,6 +48,7 @@ pub(super) fn parse_clock(cell: &str, leading_unit: f64) -> Option<f64> {
         None if last.len() > 2 => integer(head)? * 60.0 + sixtieths(last)?,
         None => integer(head)? * leading_unit + sixtieths(last)? * (leading_unit / 60.0),
     };
+
     let since_12 = if seconds >= 12.0 * SECONDS_PER_HOUR {
         seconds - 12.0 * SECONDS_PER_HOUR
     } else {
@@ -83,6 +86,7 @@ impl Date {
         if cell.len() < 6 || !cell.contains(['-', '/', ' ']) && cell.matches('.').count() < 2 {
             return None;
         }
+
         let (day, seconds) = match cell.find(':') {
             Some(colon) => {
                 let (day, _) = cell[..colon].rsplit_once(['T', ' '])?;
@@ -90,6 +94,7 @@ impl Date {
             }
             None => (cell, 0.0),
         };
+
         let mut words = day.split(['-', '/', '.', ',', ' ']).filter(|word| !word.is_empty());
         let parts = [words.next()?, words.next()?, words.next()?];
         let number = |index: usize| parts[index].parse::<u16>().ok().map(i64::from);
@@ -108,6 +113,7 @@ impl Date {
             _ if day.contains('.') => (number(2)?, [number(1)?, number(0)?], false),
             _ => (number(2)?, [number(0)?, number(1)?], true),
         };
+
         let year = if parts[0].len() < 4 && parts[2].len() == 2 { 2_000 + year } else { year };
         let date = Self { year, numbers, is_ambiguous, seconds };
         let exists = date

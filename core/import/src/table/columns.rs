@@ -90,6 +90,7 @@ pub(super) fn column_by_name(word: &str) -> Option<(usize, usize)> {
             .find_map(|(column, (_, names))| Some((column, rank(names)?)));
         direct.or_else(|| foreign().map(|(rank, column)| (column, rank)))
     };
+
     let affixed = |Affixes { prefixes, suffixes, columns }: &Affixes| {
         let mut stems = vec![word];
         // Chinese headings can have several prefixes, in the listed order: `作业所需CPU执行时间`.
@@ -108,6 +109,7 @@ pub(super) fn column_by_name(word: &str) -> Option<(usize, usize)> {
             .filter_map(find)
             .find(|(column, _)| columns.contains(&KNOWN_COLUMNS[*column].0))
     };
+
     find(word).or_else(|| {
         AFFIXES.iter().find_map(affixed).map(|(column, rank)| (column, rank + AFFIX_PENALTY))
     })
@@ -171,6 +173,7 @@ impl Columns {
         // The positions of columns headed by a letter from the literature on real-time scheduling.
         let mut symbols = [None; COLUMN_SYMBOLS.len()];
         let mut columns_with_unit_d = Vec::new();
+
         if !columns.is_mapped("length") {
             columns.bursts = bursts::find_columns(row);
         }
@@ -178,6 +181,7 @@ impl Columns {
             columns.use_first_burst_as_length();
             ranks[index_of("length").unwrap_or_default()] = 0;
         }
+
         let is_digit = |ch: char| ch.is_ascii_digit();
         for (index, cell) in row.iter().enumerate() {
             if cell.trim().is_empty() || columns.reads_column(index) {
@@ -189,25 +193,34 @@ impl Columns {
                 } else {
                     cell.starts_with(is_digit)
                 };
+
             let heading = Heading::parse(cell);
-            columns_with_unit_d.extend((heading.unit == "d").then_some(index));
+            if heading.unit == "d" {
+                columns_with_unit_d.push(index);
+            }
             let stem =
                 heading.normalised_name.strip_suffix('i').unwrap_or(&heading.normalised_name);
             if let Some(symbol) =
                 COLUMN_SYMBOLS.iter().position(|(_, spellings)| spellings.contains(&stem))
             {
                 symbols[symbol] = Some((index, time_unit(&heading.unit).unwrap_or(1.0)));
-                columns.with_unit.extend(time_unit(&heading.unit).map(|_| index));
+                if time_unit(&heading.unit).is_some() {
+                    columns.with_unit.push(index);
+                }
             }
+
             let matched = heading
                 .known_column()
                 .filter(|(column, rank, _)| *rank < ranks[*column] && !columns.is_mapped[*column]);
             if let Some((column, rank, unit)) = matched {
                 ranks[column] = rank;
-                columns.with_unit.extend(unit.map(|_| index));
+                if unit.is_some() {
+                    columns.with_unit.push(index);
+                }
                 columns.positions[column] = Some((index, unit.unwrap_or(1.0)));
             }
         }
+
         // In `Deadline (D)` the letter is a symbol, unless lengths are in days too.
         if let Some((index, _)) =
             columns.position_of("deadline").filter(|(index, _)| columns_with_unit_d.contains(index))
@@ -217,6 +230,7 @@ impl Columns {
         {
             columns.set_position("deadline", Some((index, 1.0)));
         }
+
         // `symbols[0]` is the length and `symbols[1]` the period. Single letters count only in a
         // periodic task set.
         if !columns.has("length")
@@ -227,6 +241,7 @@ impl Columns {
                 columns.set_unless_mapped(column, columns.position_of(column).or(position));
             }
         }
+
         columns.apply_fallbacks();
         columns
     }

@@ -65,24 +65,28 @@ impl TableConventions {
             .first()
             .filter(|row| sheet.columns.apply_units_row(row))
             .and_then(|row| Some(row.position()?.line()));
+
         let ids: Vec<_> = first_rows
             .iter()
             .filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned()))
             .collect();
         let mut slurm = SlurmTable::detect(&sheet.header, &mut sheet.columns, &ids);
         let is_log = slurm.is_some() || log_formats::recognise(&sheet.header, &mut sheet.columns);
+
         let needs_instants = slurm.is_some() || !sheet.columns.has("length");
         let has_only_starts =
             is_log && sheet.columns.position_of("start") == sheet.columns.position_of("arrival");
         // If the table also has a length, the start and end are results of a solved exercise.
-        for column in ["start", "end"].into_iter().filter(|_| !needs_instants && !has_only_starts) {
-            sheet.columns.set_position(column, None);
+        if !needs_instants && !has_only_starts {
+            sheet.columns.set_position("start", None);
+            sheet.columns.set_position("end", None);
         }
         // If the table has processors, the node count is needed only for per-node memory such as
         // `4Gn`.
         if sheet.columns.has("cpu") && (slurm.is_none() || !sheet.columns.has("memory")) {
             sheet.columns.set_position("nodes", None);
         }
+
         let mut seen = Observations::default();
         let is_comma_separated = sheet.separator == Separator::Comma;
         for (index, row) in sheet.data_rows().filter_map(Result::ok).enumerate() {
@@ -100,10 +104,12 @@ impl TableConventions {
                 slurm.record_job(id);
             }
         }
+
         let number_format =
             NumberFormat { date_order: seen.date_order(), ..seen.number_format(sheet.separator) };
         // Decide whether one of the CPU burst columns is the total of the others.
         sheet.columns.resolve_total(&sheet.header, &first_rows, number_format);
+
         let arrival = sheet.columns.position_of("arrival").map(|(index, _)| index);
         let heading = arrival.map(|index| sheet.header[index].to_lowercase()).unwrap_or_default();
         let mentions_date =
@@ -115,6 +121,7 @@ impl TableConventions {
             || may_be_serial && seen.has_long_fraction && !seen.has_fractional_seconds;
         let epoch = seen.epoch(&sheet.columns, has_dates);
         seen.resolve_columns(&mut sheet.columns, epoch);
+
         Self {
             number_format,
             epoch,
@@ -181,16 +188,13 @@ impl Observations {
     fn learn(&mut self, row: &StringRecord, columns: &Columns) {
         let cell = |column: &str| cell(row, columns, column);
         let format = self.number_format.get_or_insert(NumberFormat::UNDETECTED);
-        INSTANT_COLUMNS
-            .into_iter()
-            .chain(AMOUNT_COLUMNS)
-            .filter_map(cell)
-            .for_each(|cell| format.infer_from_cell(cell));
-        columns
-            .bursts
-            .iter()
-            .filter_map(|burst| row.get(burst.index))
-            .for_each(|cell| format.infer_from_cell(cell));
+        for text in INSTANT_COLUMNS.into_iter().chain(AMOUNT_COLUMNS).filter_map(cell) {
+            format.infer_from_cell(text);
+        }
+        for text in columns.bursts.iter().filter_map(|burst| row.get(burst.index)) {
+            format.infer_from_cell(text);
+        }
+
         for text in INSTANT_COLUMNS.into_iter().filter_map(cell) {
             if let Some(clock) = calendar::parse_clock(text, SECONDS_PER_HOUR) {
                 self.first_clock.get_or_insert(clock);
@@ -200,13 +204,16 @@ impl Observations {
         for date in
             INSTANT_COLUMNS.into_iter().chain(["deadline"]).filter_map(cell).filter_map(Date::parse)
         {
-            self.date_order =
-                self.date_order.or(Some(date.order()).filter(|order| *order != DateOrder::Unclear));
+            if date.order() != DateOrder::Unclear {
+                self.date_order.get_or_insert(date.order());
+            }
             self.day = self.day.or(date.ambiguous_numbers());
             self.has_other_days |= self.day.is_some() && date.ambiguous_numbers() != self.day;
         }
+
         self.has_node_names |=
             cell("nodes").is_some_and(|nodes| NumberFormat::ENGLISH.parse_count(nodes).is_err());
+
         let Some(arrival) = cell("arrival") else { return };
         let min_of = |current: Option<f64>, new: Option<f64>| {
             current.into_iter().chain(new).reduce(f64::min)
@@ -224,6 +231,7 @@ impl Observations {
             self.has_fractional_seconds |= (seconds - (seconds + 0.5).floor()).abs() > 0.05;
         }
         self.has_dates |= Date::parse(arrival).is_some();
+
         if let Some(deadline) = cell("deadline") {
             let is_unix = NumberFormat::ENGLISH
                 .parse_number(deadline)

@@ -27,6 +27,7 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
         header.iter().map(|cell| Heading::parse(cell).normalised_name).collect();
     let find = |name: &str| words.iter().position(|word| word == name);
     let has_all = |names: &[&str]| names.iter().all(|name| find(name).is_some());
+
     // In a course exercise, `realtime` may be a flag, so require further Nextflow columns.
     let nextflow_markers: [&[&str]; 6] = [
         &["hash"],
@@ -36,7 +37,9 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
         &["status", "exit"],
         &["submit", "duration"],
     ];
-    if let Some(realtime) = find("realtime").filter(|_| nextflow_markers.into_iter().any(has_all)) {
+    if let Some(realtime) = find("realtime")
+        && nextflow_markers.into_iter().any(has_all)
+    {
         columns.set_unless_mapped("length", Some((realtime, 1.0)));
         if let Some(limit) = find("time") {
             if columns.position_of("arrival").is_some_and(|(index, _)| index == limit) {
@@ -47,15 +50,15 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
         for (column, unit) in
             [("length", 1e-3), ("estimate", 1e-3), ("memory", MB_PER_BYTE), ("disk", MB_PER_BYTE)]
         {
-            let without_unit =
-                columns.position_of(column).filter(|(index, _)| !columns.has_unit(*index));
-            columns.set_position(
-                column,
-                without_unit.map(|(index, _)| (index, unit)).or(columns.position_of(column)),
-            );
+            if let Some((index, _)) = columns.position_of(column)
+                && !columns.has_unit(index)
+            {
+                columns.set_position(column, Some((index, unit)));
+            }
         }
         return true;
     }
+
     let is_jmeter = has_all(&["timestamp", "elapsed"])
         && JMETER_TYPICAL_COLUMNS.into_iter().any(|name| find(name).is_some())
         || header.iter().take(3).eq(["timeStamp", "elapsed", "label"]);
@@ -73,6 +76,7 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
         }
         return true;
     }
+
     has_all(&["jobruntime", "exitval"])
         || has_all(&["submissiontime", "requestednumberofresources"])
         || has_all(&["submissiontime", "requestednumberofprocessors"])

@@ -114,7 +114,9 @@ impl Notes {
             .map(|index| &header[index])
             .collect();
         if headings.len() <= UNUSED_MAX {
-            headings.into_iter().for_each(|heading| self.add(unused_column_note(heading)));
+            for heading in headings {
+                self.add(unused_column_note(heading));
+            }
         } else {
             let first: Vec<_> =
                 headings.iter().copied().take(UNUSED_MAX).map(truncate_for_message).collect();
@@ -125,6 +127,7 @@ impl Notes {
                 first.join(", ")
             ));
         }
+
         let heading = |column: &str| {
             columns.position_of(column).map(|(index, _)| truncate_for_message(&header[index]))
         };
@@ -160,6 +163,7 @@ impl Notes {
                 "只有列“{present}”不会产生 I/O 时间：需要同时有 io_every 和 io_length 两列"
             ));
         }
+
         if let Some(slurm) = &conventions.slurm {
             if slurm.has_cpu_time {
                 self.add(phrase!(
@@ -175,6 +179,7 @@ impl Notes {
                 ));
             }
         }
+
         if conventions.is_log
             && columns.has("start")
             && columns.position_of("start") == columns.position_of("arrival")
@@ -184,7 +189,9 @@ impl Notes {
                 "没有提交时间列：以开始时间作为到达时间"
             ));
         }
-        if let Some(arrival) = heading("arrival").filter(|_| conventions.may_have_serial_dates) {
+        if conventions.may_have_serial_dates
+            && let Some(arrival) = heading("arrival")
+        {
             self.add(message!(
                 "the arrivals in {arrival:?} are read as seconds: write (date) behind that name \
                  if they are a spreadsheet's dates",
@@ -202,11 +209,12 @@ impl Notes {
                 && !row.record.get(index).unwrap_or("").is_empty()
         };
         self.has_unnamed_column |= header.iter().enumerate().any(is_unnamed);
+
         if self.ambiguous_clock.is_none() && row.clock_starts_with_hours() {
             let unitless_cell = |column| {
-                row.cell_text(column).filter(|_| {
-                    row.columns.position_of(column).is_some_and(|(_, unit)| unit == 1.0)
-                })
+                let cell = row.cell_text(column)?;
+                let (_, unit) = row.columns.position_of(column)?;
+                (unit == 1.0).then_some(cell)
             };
             let mut cells = ["arrival", "length", "deadline", "estimate", "period"]
                 .into_iter()
@@ -214,6 +222,7 @@ impl Notes {
             self.ambiguous_clock =
                 cells.find(|cell| calendar::is_two_part_clock(cell)).map(truncate_for_message);
         }
+
         // The epoch is the origin from which the table's arrival times count.
         if row.conventions.epoch != Epoch::RunStart && row.conventions.slurm.is_none() {
             let is_bare = row
@@ -221,6 +230,7 @@ impl Notes {
                 .is_some_and(|cell| row.conventions.number_format.parse_number(cell).is_ok());
             self.has_bare_lengths |= is_bare;
         }
+
         self.rows += 1;
         if self.rows <= UNIT_SAMPLE
             && row.conventions.epoch == Epoch::RunStart
@@ -230,7 +240,9 @@ impl Notes {
         }
         if let Some(bursts) = bursts {
             self.units.record_bursts(bursts);
-            bursts.bursts.io.iter().for_each(|burst| self.note_device(&burst.device));
+            for burst in &bursts.bursts.io {
+                self.note_device(&burst.device);
+            }
         }
     }
 
@@ -266,8 +278,10 @@ impl Notes {
                 "{total} 个作业中有 {count} 个{description}"
             ));
         }
+
         self.note_times(sheet, epoch);
         self.messages.extend(self.units.to_notes(sheet));
+
         // Textbooks use both relative and absolute deadlines. Warn only if every task could meet
         // its deadline as an absolute time.
         let is_after_end = |task: &TaskSpec| {
@@ -286,6 +300,7 @@ impl Notes {
                 "截止时间从任务到达时算起：如果是从 0 时刻算起，请把列名改为“绝对截止时间”"
             ));
         }
+
         if self.has_unnamed_column {
             self.add(phrase!("a column without a name is not used", "未使用：没有名称的列"));
         }
@@ -307,6 +322,7 @@ impl Notes {
                 "“{clock}”按“时:分”读取：如果是“分:秒”，请在列名后面写上 (mm:ss)"
             ));
         }
+
         match epoch {
             Epoch::RunStart => {}
             Epoch::Calendar | Epoch::SpreadsheetDays => self.add(phrase!(
@@ -326,11 +342,13 @@ impl Notes {
                 "到达时间是一天中的时刻，且跨过午夜：从最早的一个算起"
             )),
         }
+
         // A length without a unit is often in minutes if arrivals are clock times, or shares their
         // unit if that is milliseconds or days.
         let is_in_doubt = !matches!(epoch, Epoch::Calendar | Epoch::Unix("s"));
-        if let Some((index, 1.0)) =
-            sheet.columns.position_of("length").filter(|_| self.has_bare_lengths && is_in_doubt)
+        if self.has_bare_lengths
+            && is_in_doubt
+            && let Some((index, 1.0)) = sheet.columns.position_of("length")
             && !sheet.columns.has_unit(index)
         {
             let heading = truncate_for_message(&sheet.header[index]);

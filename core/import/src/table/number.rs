@@ -272,7 +272,9 @@ mod tests {
 
     fn infer_format(cells: &[&str]) -> NumberFormat {
         let mut format = NumberFormat::UNDETECTED;
-        cells.iter().for_each(|cell| format.infer_from_cell(cell));
+        for cell in cells {
+            format.infer_from_cell(cell);
+        }
         format.finalise()
     }
 

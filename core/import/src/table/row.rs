@@ -478,6 +478,7 @@ impl<'r> Row<'r> {
                 ..self.error("", message)
             });
         }
+
         let arrival = match self.instant("arrival")? {
             None if self.columns.has("arrival") && !self.columns.has("phase") => {
                 return Err(self.missing_error("arrival"));
@@ -485,6 +486,7 @@ impl<'r> Row<'r> {
             arrival => arrival.unwrap_or_default(),
         };
         let weight = self.integer("weight")?.map(u32::try_from).transpose();
+
         Ok(TaskSpec {
             name: self.single_line("name").or_else(|| self.single_line("id")),
             class: self.single_line("class"),

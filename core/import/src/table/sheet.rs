@@ -180,6 +180,7 @@ pub fn split_records(
     } else {
         Cow::Borrowed(text)
     };
+
     let rows = |separator: Separator, text: &str| -> Vec<_> {
         let normalised = separator.normalise(text);
         let mut line = 1;
@@ -199,6 +200,7 @@ pub fn split_records(
             .filter_map(numbered)
             .collect()
     };
+
     let ranked = [Separator::Pipe, Separator::Comma, Separator::Semicolon, Separator::Tab]
         .map(|separator| (rank(&rows(separator, leading_lines(&text))), separator));
     let (best, separator) = ranked.into_iter().max_by_key(|(rank, _)| *rank)?;
@@ -240,6 +242,7 @@ pub(crate) fn resembles_table(text: &str) -> bool {
     if lines.clone().any(is_yaml) || 3 * lines_with_digits < lines.count() {
         return false;
     }
+
     let numbers = |row: &StringRecord| row.iter().filter(|cell| is_number(cell)).count();
     let map = ColumnMap::default();
     if find_header(head, &map, |columns, commented| {
@@ -249,6 +252,7 @@ pub(crate) fn resembles_table(text: &str) -> bool {
     {
         return true;
     }
+
     let Some((separator, rows)) = cells(head) else { return false };
     let first = &rows[0];
     let rest = &rows[1..];
@@ -334,7 +338,11 @@ pub(super) fn is_comment(row: &StringRecord) -> bool {
 /// Transposes a small table that has one task per column, as in textbooks
 /// (`Arrival Time | 0 | 1 | 2`).
 fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
-    Separator::ALL.into_iter().filter(|_| text.len() < HEAD_BYTES_MAX).find_map(|separator| {
+    if text.len() >= HEAD_BYTES_MAX {
+        return None;
+    }
+
+    Separator::ALL.into_iter().find_map(|separator| {
         let mut normalised = separator.normalise(text);
         if separator == Separator::SingleSpace {
             normalised = Cow::Owned(space_separated::attach_units_in_wide_rows(&normalised, 0));
@@ -345,11 +353,11 @@ fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
             rows.iter().filter(|row| row.len() > 1 && !is_blank_or_divider(row)).collect();
         let columns =
             Columns::from_header(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
-        let width = rows
-            .iter()
-            .map(|row| row.len())
-            .max()
-            .filter(|_| columns.has("length") && rows.len() > 1)?;
+        if !columns.has("length") || rows.len() < 2 {
+            return None;
+        }
+
+        let width = rows.iter().map(|row| row.len()).max()?;
         let column = |index: usize| {
             rows.iter().map(|row| row.get(index).unwrap_or("")).collect::<Vec<_>>().join("\t")
         };
@@ -391,7 +399,9 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
 /// Builds the error for a text in which no row has a length heading.
 fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
     use Separator::{Comma, FixedWidth, MultipleSpaces, Pipe, Semicolon, SingleSpace, Tab};
-    if let Some((header, _)) = likely_header(head).filter(|_| !map.is_empty()) {
+    if !map.is_empty()
+        && let Some((header, _)) = likely_header(head)
+    {
         let unknown = map
             .entries()
             .filter_map(|(_, heading)| heading)
@@ -408,6 +418,7 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
             None => missing_column("length", &header, ""),
         };
     }
+
     let Some((separator, rows)) = cells(head) else {
         return ScenarioError::without_position(phrase!(
             "there is no table here: expected a row that names its columns, such as \
@@ -429,6 +440,7 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
             &did_you_mean("length", first).or_else(sacct_hint).unwrap_or_default(),
         );
     }
+
     let delimiter = match separator {
         Comma => ",",
         Semicolon => ";",

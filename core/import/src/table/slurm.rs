@@ -72,6 +72,7 @@ impl SlurmTable {
             names.iter().find_map(|name| words.iter().position(|word| word == name))
         };
         let has = |names: &[&str]| find(names).is_some();
+
         let duration_heading =
             columns.position_of("length").map_or("elapsed", |(index, _)| &words[index]);
         let is_cpu_time = ["cputime", "cputimeraw"].contains(&duration_heading);
@@ -84,6 +85,7 @@ impl SlurmTable {
         {
             return None;
         }
+
         let mut has_cpu_time = false;
         match find(&["elapsed", "elapsedraw"]) {
             Some(index) if is_cpu_time => columns.set_unless_mapped("length", Some((index, 1.0))),
@@ -96,11 +98,17 @@ impl SlurmTable {
             columns.set_unless_mapped("cpu", Some((index, 1.0)));
         }
         // `TimelimitRaw` is in minutes.
-        if let Some(index) = find(&["timelimitraw"]).filter(|_| !columns.has("estimate")) {
+        if !columns.has("estimate")
+            && let Some(index) = find(&["timelimitraw"])
+        {
             columns.set_unless_mapped("estimate", Some((index, 60.0)));
         }
-        let resources = find(&["alloctres", "reqtres"])
-            .filter(|_| !columns.has("cpu") || !columns.has("memory"));
+
+        let resources = if columns.has("cpu") && columns.has("memory") {
+            None
+        } else {
+            find(&["alloctres", "reqtres"])
+        };
         Some(Self { state: find(&["state"]), resources, has_cpu_time, jobs: BTreeSet::new() })
     }
 
@@ -213,6 +221,7 @@ pub(super) fn fixed_width_to_tabs(text: &str) -> Option<String> {
     if header.split_whitespace().count() != gaps.len() + 1 {
         return None;
     }
+
     let mut output = String::with_capacity(text.len());
     for line in text.lines() {
         // Slurm measures column widths in bytes.

@@ -48,7 +48,10 @@ impl UnitNotes {
     /// [`Self::record_bursts`].
     pub fn record_times(&mut self, row: &Row, has_bursts: bool) {
         for (units, column) in self.columns.iter_mut().zip(TIMES) {
-            let cell = row.cell_text(column).filter(|_| column != "length" || !has_bursts);
+            if has_bursts && column == "length" {
+                continue;
+            }
+            let cell = row.cell_text(column);
             let Some((cell, (index, column_unit))) = cell.zip(row.columns.position_of(column))
             else {
                 continue;
@@ -72,7 +75,9 @@ impl UnitNotes {
     pub fn record_bursts(&mut self, RowBursts { units, .. }: &RowBursts) {
         self.has_bursts = true;
         let length = &mut self.columns[LENGTH];
-        units.written.iter().for_each(|unit| insert(&mut length.written, *unit));
+        for unit in &units.written {
+            insert(&mut length.written, *unit);
+        }
         if units.has_bare_number {
             match units.inherited_unit {
                 Some(unit) => insert(&mut self.inherited, unit),
@@ -105,6 +110,7 @@ impl UnitNotes {
                 "“{time}”等时间超出了模拟时钟的精度，已四舍五入：如需保留，请把所有时间按比例放大"
             ));
         }
+
         for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {
             notes.push(message!(
                 "bursts without a unit are read in {unit}, like the first CPU burst of their job",
@@ -120,6 +126,7 @@ impl UnitNotes {
             );
             notes.push(note.into());
         }
+
         let heading = |column: &str| {
             sheet
                 .columns

@@ -25,7 +25,10 @@ pub fn attach_units(text: &str) -> String {
 pub fn split_unit(time: &str) -> Option<(&str, f64)> {
     let end = time.trim_end_matches(|c: char| !c.is_numeric()).len();
     let (number, word) = time.split_at(end);
-    Some((number, time_unit(&word.trim().to_lowercase()).filter(|_| !number.is_empty())?))
+    if number.is_empty() {
+        return None;
+    }
+    Some((number, time_unit(&word.trim().to_lowercase())?))
 }
 
 /// Returns the symbol of the time unit whose size is `seconds`.

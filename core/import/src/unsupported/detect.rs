@@ -97,8 +97,13 @@ fn detect_log(head: &str, lines: &[&str]) -> Option<UnsupportedFormat> {
     if head.contains("{\"") || head.contains(":invoke") {
         return None;
     }
+
     let kinds: Vec<_> = lines.iter().filter_map(|line| log_line_kind(line)).collect();
-    let kind = kinds.last().filter(|_| 2 * kinds.len() > lines.len())?;
+    if 2 * kinds.len() <= lines.len() {
+        return None;
+    }
+    let kind = kinds.last()?;
+
     // YAML may quote a log below a key, and a table may quote one in a column.
     let is_key = |line: &&str| {
         line.split_once(':').is_some_and(|(key, _)| key.chars().all(char::is_alphabetic))

@@ -9,10 +9,9 @@ const ORDERS: &str = "Tilaus;Saapui;Kesto (ms);Huom\nA;0;2;x\nB;1;4,5;y\n";
 
 fn column_map(pairs: &str) -> ColumnMap {
     let mut map = ColumnMap::default();
-    pairs
-        .split(',')
-        .filter_map(|pair| pair.split_once('='))
-        .for_each(|(column, heading)| map.set(column, heading).unwrap());
+    for (column, heading) in pairs.split(',').filter_map(|pair| pair.split_once('=')) {
+        map.set(column, heading).unwrap();
+    }
     map
 }
 

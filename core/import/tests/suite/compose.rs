@@ -48,7 +48,7 @@ fn import_compose(text: &str) -> ImportedProject {
 #[track_caller]
 fn assert_rejected(files: &[File], expected: &str) {
     match try_import_files(files) {
-        Ok(imported) => panic!("this was taken: {imported:?}"),
+        Ok(imported) => panic!("invalid input was accepted: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{}", files[0].1),
     }
 }

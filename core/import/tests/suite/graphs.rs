@@ -61,6 +61,7 @@ fn edge_direction_follows_the_tool_that_wrote_the_graph() {
         "digraph compile { \n\":jar\" -> \":classes\" [color=2];\n\":jar\" [shape=\"hexagon\"];\n}",
         ":jar<:classes; :classes",
     );
+
     let runs_before_graphs = [
         "digraph snakemake_dag {\n 0[label = \"app\"];\n 1[label = \"lib\"];\n 1 -> 0\n}",
         "digraph ninja {\nrankdir=\"LR\"\n\"0x1\" [label=\"app\"]\n\"0x2\" [label=\"lib\"]\n\"0x2\" -> \"0x1\" [label=\" link\"]\n}",

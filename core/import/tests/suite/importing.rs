@@ -7,7 +7,7 @@ use switchyard_scenario::{Binding, Io, Scenario};
 #[track_caller]
 fn assert_error(name: &str, bytes: &[u8], expected: &str) {
     match open(name, bytes) {
-        Ok(imported) => panic!("this was taken: {imported:?}"),
+        Ok(imported) => panic!("invalid input was accepted: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected),
     }
 }
@@ -36,6 +36,7 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
     // Late binding keeps jobs in a central queue until they can start.
     assert_eq!(scenario.policies.binding, Binding::Late);
     assert_eq!(scenario.policies.queue.key(), "fcfs");
+
     let [interactive, batch] = &scenario.workload[..] else { panic!("{:?}", scenario.workload) };
     assert_eq!(interactive.class.as_str(), "interactive");
     assert_eq!(batch.class.as_str(), "batch");
@@ -47,6 +48,7 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
     assert_eq!(second.arrival, Time(10_000_000));
     assert_eq!(second.cpu, Some(4.0));
     assert_eq!(second.tenant.as_deref(), Some("user 4"));
+
     assert_eq!(
         imported.ignored,
         [
@@ -119,6 +121,7 @@ fn an_invalid_log_is_rejected_with_its_position() {
         b"; Version: 2.2\n",
         "there are no jobs in this file: expected lines of 18 numbers",
     );
+
     // A file truncated at any point must not panic: it is rejected or read without the incomplete
     // job.
     for end in 0..LOG.len() {
@@ -225,6 +228,7 @@ fn non_text_input_is_rejected_quickly() {
         "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
     );
     assert_error("x.yaml", &vec![b'x'; 10_000_001], "the file has 11 MB: expected at most 10 MB");
+
     // Printable garbage must fail in bounded time, whatever the file extension. A linear
     // congruential generator picks from the 95 printable ASCII characters, in lines of about 40.
     let mut state = 1_u64;

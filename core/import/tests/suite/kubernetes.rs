@@ -55,7 +55,7 @@ fn assert_placement_and_note(text: &str, expected: &str, note: &str) {
 #[track_caller]
 fn assert_rejected(name: &str, text: &str, expected: &str) {
     match open(name, text.as_bytes()) {
-        Ok(imported) => panic!("this was taken: {imported:?}"),
+        Ok(imported) => panic!("invalid input was accepted: {imported:?}"),
         Err(error) => assert!(error.to_string().contains(expected), "{error}\n{text:.600}"),
     }
 }
@@ -84,6 +84,7 @@ fn generated_machines_have_the_required_labels() {
         ))
     };
     let expression = |text: &str| affinity(&format!("{{matchExpressions: [{text}]}}"));
+
     for text in [
         with_spec("nodeSelector: {kubernetes.io/os: linux}, "),
         with_spec("nodeSelector: {beta.kubernetes.io/arch: amd64}, "),
@@ -106,6 +107,7 @@ fn generated_machines_have_the_required_labels() {
     ] {
         assert_placement(&text, "web: w1 w2\n");
     }
+
     assert_placement_and_note(
         &with_spec("nodeSelector: {pool: a}, "),
         "web: w1 w2\n",
@@ -169,6 +171,7 @@ fn unrendered_sources_are_identified_in_the_error() {
     ] {
         assert_rejected("templates/a.yaml", text, helm);
     }
+
     assert_rejected(
         "a.yaml",
         "apiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ app_name }}\n",
@@ -184,6 +187,7 @@ fn unrendered_sources_are_identified_in_the_error() {
         "replicaCount: 2\nimage: {repository: nginx}\n",
         "these are the values of a Helm chart",
     );
+
     for text in [
         "resources: [a.yaml]\nnamePrefix: dev-\n",
         "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources: [a.yaml]\n",
@@ -194,6 +198,7 @@ fn unrendered_sources_are_identified_in_the_error() {
             "this is a kustomization, which names the files of its manifests",
         );
     }
+
     assert_rejected(
         "a.yaml",
         "# to do\n---\n# later\n",
@@ -243,6 +248,7 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
     let manifest = |version: &str, kind: &str, spec: &str| {
         format!("apiVersion: {version}\nkind: {kind}\nmetadata: {{name: a}}\nspec:\n{spec}\n")
     };
+
     assert_placement(
         &manifest(
             "argoproj.io/v1alpha1",
@@ -257,8 +263,10 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
         &manifest("apps.kruise.io/v1alpha1", "CloneSet", &format!("  replicas: 2\n  {template}")),
         "a: w1 w2\n",
     );
+
     let scaled = "  template:\n    metadata: {annotations: {autoscaling.knative.dev/min-scale: '2'}}\n    spec: {containerConcurrency: 5, containers: [{image: x}]}";
     assert_placement(&manifest("serving.knative.dev/v1", "Service", scaled), "a: w1 w2\n");
+
     let tasks = format!(
         "  minAvailable: 3\n  schedulerName: volcano\n  tasks:\n  - {{name: ps, replicas: 1, {template}}}\n  - {{name: worker, replicas: 2, {template}}}"
     );
@@ -267,6 +275,7 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
         "a-ps: done\na-worker: done done\n",
         "the Volcano job a start one by one",
     );
+
     let roles = format!(
         "  pytorchReplicaSpecs:\n    Master: {{replicas: 1, {template}}}\n    Worker: {{replicas: 2, {template}}}"
     );
@@ -274,8 +283,10 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
         &manifest("kubeflow.org/v1", "PyTorchJob", &roles),
         "a-master: done\na-worker: done done\n",
     );
+
     let jobs = "  replicatedJobs:\n  - {name: work, replicas: 2, template: {spec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}}}";
     assert_placement(&manifest("jobset.x-k8s.io/v1alpha2", "JobSet", jobs), "a-work: done done\n");
+
     let schedule = "  schedule: '*/5 * * * *'\n  jobTemplate: {spec: {template: {spec: {restartPolicy: OnFailure, containers: [{image: x}]}}}}";
     assert_placement_and_note(
         &manifest("batch/v1", "CronJob", schedule),
@@ -286,6 +297,7 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
         &manifest("batch/v1", "CronJob", &format!("{schedule}\n  suspend: true")),
         "a: \n",
     );
+
     assert_placement_and_note(
         &(manifest("example.org/v1", "Shop", "  size: 3") + "---\n" + &deployment("web", 1, "")),
         "web: w1\n",
@@ -301,6 +313,7 @@ fn a_suspended_job_has_no_pods_and_gets_a_note() {
         )
     };
     let pod = "template: {spec: {restartPolicy: Never, containers: [{image: x}]}}";
+
     assert_placement_and_note(
         &manifest("Job", &format!("suspend: true, {pod}")),
         "a: \n",
@@ -318,6 +331,7 @@ fn a_suspended_job_has_no_pods_and_gets_a_note() {
     );
     let roles = format!("runPolicy: {{suspend: true}}, tfReplicaSpecs: {{Worker: {{{pod}}}}}");
     assert_placement_and_note(&manifest("TFJob", &roles), "a-worker: \n", "a-worker is suspended");
+
     // A JobSet supplies the restart policy that a plain Job must specify.
     let without_policy = pod.replace("restartPolicy: Never, ", "");
     let jobs = format!("replicatedJobs: [{{name: b, template: {{spec: {{{without_policy}}}}}}}]");
@@ -444,11 +458,13 @@ fn defaults_are_those_of_kubernetes() {
         + "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: agent}\nspec: {template: {spec: {containers: [{image: x}]}}}\n---\n"
         + "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: db}\nspec: {template: {spec: {containers: [{image: x}]}}}\n";
     let scenario = import_manifest(&text).scenario;
+
     let delay = |name| find_service(&scenario, name).eviction_delay;
     let after = |seconds| EvictionDelay::After(Duration::from_secs(seconds));
     assert_eq!(["web", "fast", "stays"].map(delay), [after(300), after(30), EvictionDelay::Never]);
     assert_eq!(["bare", "agent", "db"].map(delay), [EvictionDelay::Never; 3]);
     assert_eq!(find_service(&scenario, "agent").kind, ServiceKind::Daemon);
+
     let web = find_service(&scenario, "web");
     let spread: Vec<_> = web
         .spread
@@ -460,6 +476,7 @@ fn defaults_are_those_of_kubernetes() {
         spread,
         [(3, "kubernetes.io/hostname", soft), (5, "topology.kubernetes.io/zone", soft)]
     );
+
     let first_restart_delay = web.restart.first;
     assert_eq!(first_restart_delay, Some(Duration::ZERO));
     assert_eq!(web.restart.backoff, Duration::from_secs(10));
@@ -482,6 +499,7 @@ fn selectors_respect_namespaces() {
         )
     };
     let single_node = node("only", "");
+
     assert_placement(
         &(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity("")) + &single_node),
         "a: only\nb: only\n",
@@ -574,6 +592,7 @@ fn owners_and_what_they_own_are_one_service() {
         pod_item("tool", "", "", "a", "Running"),
     ];
     let Imported { scenario, ignored: notes } = import_manifest(&list(&items));
+
     // `placed_on` names the nodes on which a service's containers start out running.
     let placed: Vec<_> = scenario
         .services
@@ -609,6 +628,7 @@ fn pods_without_their_controllers_are_grouped_by_owner() {
         pod_item("old", "", "Job old", "n1", "Failed"),
     ];
     let scenario = import_manifest(&list(&items)).scenario;
+
     let placed: Vec<_> = scenario
         .services
         .iter()
@@ -626,6 +646,7 @@ fn pods_without_their_controllers_are_grouped_by_owner() {
         placed,
         expected.map(|(name, kind, replicas, nodes)| (name, kind, replicas, nodes.to_owned()))
     );
+
     let names: Vec<_> = scenario.nodes.iter().map(|node| node.name.as_deref().unwrap()).collect();
     assert_eq!(names, ["n1", "n2"]);
 }

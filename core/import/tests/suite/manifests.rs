@@ -25,7 +25,7 @@ fn read(name: &str, text: &str) -> Imported {
 #[track_caller]
 fn assert_error(name: &str, text: &str, expected: &str) {
     match open(name, text.as_bytes()) {
-        Ok(imported) => panic!("this was taken: {imported:?}"),
+        Ok(imported) => panic!("invalid input was accepted: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{text}"),
     }
 }
@@ -90,6 +90,7 @@ networks: {back: {}}
 fn a_compose_file_becomes_services() {
     let Imported { scenario, ignored: import_notes } = read("compose.yaml", COMPOSE);
     assert_eq!(scenario.title, "shop");
+
     let web = find_service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "nginx:1.25");
     assert_eq!(web.replicas, 3);
@@ -114,6 +115,7 @@ fn a_compose_file_becomes_services() {
     assert_eq!(constraints[0].operator, Operator::In);
     assert_eq!(constraints[1].key.as_str(), "kubernetes.io/hostname");
     assert_eq!(constraints[1].operator, Operator::NotIn);
+
     let api = find_service(&scenario, "api");
     let health = api.health.as_ref().unwrap();
     let times =
@@ -124,6 +126,7 @@ fn a_compose_file_becomes_services() {
     assert_eq!(api.restart.policy, Some(RestartPolicy::Always));
     assert_eq!(api.limits.cpu, Some(1.5));
     assert_eq!(api.limits.memory, Some(1_024.0));
+
     let db = find_service(&scenario, "db");
     assert_eq!(db.restart.policy, Some(RestartPolicy::OnFailure));
     assert_eq!(db.restart.retries, Some(4));
@@ -131,6 +134,7 @@ fn a_compose_file_becomes_services() {
     assert_eq!(find_service(&scenario, "migrate").kind, ServiceKind::Job);
     assert_eq!(find_service(&scenario, "debug").replicas, 0);
     assert_eq!(find_service(&scenario, "migrate").restart.policy, Some(RestartPolicy::Never));
+
     for note in [
         "ports of a service",
         "networks of a service",
@@ -141,6 +145,7 @@ fn a_compose_file_becomes_services() {
     }
     assert!(!import_notes.iter().any(|line| line.contains("x-defaults")), "{import_notes:?}");
     assert!(scenario.notes.len() >= import_notes.len());
+
     let view = run_to_end(&scenario.with(&[("nodes.0.labels", "{zone: a}")]).unwrap());
     assert_eq!(
         view.services.iter().map(|service| (service.ready, service.completed)).collect::<Vec<_>>(),
@@ -163,6 +168,7 @@ fn a_service_may_extend_another() {
   cache: {image: redis}
 ";
     let Imported { scenario, ignored: import_notes } = read("compose.yaml", text);
+
     let web = find_service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "y");
     assert_eq!(web.restart.policy, Some(RestartPolicy::Always));
@@ -174,6 +180,7 @@ fn a_service_may_extend_another() {
         [("a", "1"), ("b", "3")].map(|(key, value)| (key.to_owned(), value.to_owned())).into()
     );
     assert_eq!(web.health.as_ref().unwrap().retries, 7);
+
     assert!(find_service(&scenario, "cache").health.is_some(), "its image's");
     assert_eq!(find_service(&scenario, "base").restart.policy, Some(RestartPolicy::Never));
     assert_eq!(find_service(&scenario, "far").image.name, "thing (common.yml)");
@@ -332,6 +339,7 @@ fn a_manifest_becomes_services_and_nodes() {
     assert_eq!(b.cpu, 1.5);
     assert_eq!(b.taints[0].key.as_str(), "node.kubernetes.io/unschedulable");
     assert!((b.memory - 953.674).abs() < 0.001, "{}", b.memory);
+
     let web = find_service(&scenario, "web");
     assert_eq!(web.replicas, 4);
     assert_eq!(web.priority, 1_000);
@@ -345,6 +353,7 @@ fn a_manifest_becomes_services_and_nodes() {
     assert_eq!(web.affinity.node.required[0][0].values, ["x", "y"]);
     assert_eq!(web.affinity.anti.preferred[0].weight, 7);
     assert_eq!(web.spread[0].unsatisfied, Unsatisfied::ScheduleAnyway);
+
     let readiness = web.readiness.as_ref().unwrap();
     let liveness = web.liveness.as_ref().unwrap();
     let seconds = Duration::from_secs;
@@ -355,18 +364,22 @@ fn a_manifest_becomes_services_and_nodes() {
     assert_eq!(liveness.timeout, seconds(2));
     assert_eq!(liveness.retries, 7);
     assert_eq!(web.requests.extended, [("nvidia.com/gpu".to_owned(), 1)].into());
+
     let db = find_service(&scenario, "db");
     assert!(db.ordered);
     assert_eq!(db.replicas, 3);
     assert_eq!(db.budget.unwrap().min_ready(3), 3);
+
     let pi = find_service(&scenario, "pi");
     assert_eq!(pi.kind, ServiceKind::Job);
     assert_eq!(pi.replicas, 5);
     assert_eq!(pi.parallelism, Some(2));
     assert_eq!(pi.backoff_limit, Some(4));
+
     let lone = find_service(&scenario, "lone");
     assert_eq!(lone.affinity.node.required[0][0].values, ["a"]);
     assert_eq!(lone.restart.policy, Some(RestartPolicy::OnFailure));
+
     for note in ["the kind Service", "init containers of web", "2 containers of a pod of web"] {
         assert!(import_notes.iter().any(|line| line.contains(note)), "{note}: {import_notes:?}");
     }
@@ -579,8 +592,10 @@ fn deeply_nested_and_exponential_files_fail_quickly() {
         error.contains("nested more than 64 deep") || error.contains("more than 512 entries"),
         "{error}"
     );
+
     let nested = format!("kind: Pod\nx: {}{}\n", "[".repeat(5_000), "]".repeat(5_000));
     assert!(open("k.yaml", nested.as_bytes()).is_err());
+
     let mut billion_laughs =
         "services:\n  web: {image: x}\nx-0: &a0 [x, x, x, x, x, x, x, x, x, x]\n".to_owned();
     for level in 1..40 {
@@ -591,6 +606,7 @@ fn deeply_nested_and_exponential_files_fail_quickly() {
     }
     let error = open("compose.yaml", billion_laughs.as_bytes()).unwrap_err().to_string();
     assert!(error.contains("more than 6000000 values"), "{error}");
+
     let mut merges = "services:\n  web: {image: x}\nx-0: &a0 {k: v}\n".to_owned();
     for level in 1..200 {
         merges += &format!(
@@ -602,8 +618,10 @@ fn deeply_nested_and_exponential_files_fail_quickly() {
         open("compose.yaml", merges.as_bytes()).is_ok(),
         "what says the same again adds nothing"
     );
+
     let self_referential = "services: &s\n  web: {image: x, labels: *s}\n";
     assert!(open("compose.yaml", self_referential.as_bytes()).is_err());
+
     let dot = format!("digraph {{ {} a {} }}", "{".repeat(5_000), "}".repeat(5_000));
     assert!(
         open("g.dot", dot.as_bytes()).unwrap_err().to_string().contains("nested more than 64 deep")
@@ -715,6 +733,7 @@ fn a_graph_becomes_tasks() {
             )
         })
         .collect();
+
     let expected = [
         "tasks get \"it\" 3s []",
         "tasks compile_a 2s [get \"it\"]",

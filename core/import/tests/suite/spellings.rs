@@ -31,6 +31,7 @@ fn the_encoding_and_the_line_ends_of_a_file_make_no_difference() {
     let utf16 = |text: &str, unit: fn(u16) -> [u8; 2]| {
         text.encode_utf16().flat_map(unit).collect::<Vec<u8>>()
     };
+
     for (name, text) in FILES {
         let expected = scenario(name, text.as_bytes());
         let with_bom = format!("\u{feff}{text}");
@@ -48,6 +49,7 @@ fn the_encoding_and_the_line_ends_of_a_file_make_no_difference() {
             format!("{text}\u{1a}").into_bytes(),
             format!("```\n{text}```\n").into_bytes(),
         ];
+
         for bytes in variants {
             assert_eq!(
                 scenario(name, &bytes),
@@ -80,12 +82,14 @@ fn yaml_is_read_as_people_write_it() {
             "- {\n        name: x,\n        work: 2s, cpu: 2\n      }",
         ),
     ];
+
     for text in spellings {
         assert_eq!(
             Scenario::parse(&text).map_err(|error| format!("{error}\n{text}")),
             Ok(expected.clone())
         );
     }
+
     let bracket = "version: 1\nnodes: [\n  {name: A}\n]\n";
     assert_eq!(Scenario::parse(bracket).unwrap().nodes.len(), 1);
     let error = Scenario::parse("version: 1\nnodes:\n    - name: A\n\t  cpu: 4\n").unwrap_err();

@@ -48,6 +48,7 @@ fn one_table_in_every_spelling() {
         "Process | P1 | P2\nArrival Time | 0 | 1\nBurst Time | 5 | 2.5\nPriority | 2 | 1\n",
         "# name,arrival,length,priority\nP1,0,5,2\nP2,1,2.5,1\n",
     ];
+
     for text in spellings {
         let (tasks, notes) = tasks_and_notes(text);
         assert_eq!(tasks, ["P1 0s 5s 2", "P2 1s 2.5s 1"], "{text}");
@@ -79,6 +80,7 @@ All times in ms,,,,\n";
             "line 8 is not a task: \"All times in ms\"",
         ]
     );
+
     let (tasks, notes) = tasks_and_notes("Process,Burst Time\nP1,24\nP2,3\nTotal,27\n");
     assert_eq!(tasks, ["P1 0s 24s", "P2 0s 3s"]);
     assert_eq!(
@@ -90,7 +92,7 @@ All times in ms,,,,\n";
 #[track_caller]
 fn assert_error(text: &str, expected: &str) {
     match table::read(text) {
-        Ok(table) => panic!("this was taken: {table:?}"),
+        Ok(table) => panic!("invalid input was accepted: {table:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{text}"),
     }
 }

@@ -138,6 +138,7 @@ fn resources_are_read_as_slurm_means_them() {
         )),
         [None]
     );
+
     assert_tasks(
         "JobID|CPUTime|Elapsed|ReqCPUS|AllocCPUS\n1|00:00:40|00:00:10|3|4\n",
         "1 0s 10s x4",
@@ -148,11 +149,13 @@ fn resources_are_read_as_slurm_means_them() {
         "1 0s 10s x4",
         &["divided by its processors"],
     );
+
     let text = "JobID|ElapsedRaw|TimelimitRaw|Priority\n1|5|2|17\n2|5|2|4294901759\n";
     let tasks = assert_tasks(text, "1 0s 5s, 2 0s 5s", &["largest priority"]);
     assert_eq!(tasks[0].priority, Some(1));
     assert_eq!(tasks[1].priority, Some(0));
     assert_eq!(tasks[0].estimate, Some(Duration::from_secs(120)));
+
     assert_tasks(
         "job,runtime,Number of Processors\na,5,3\nb,5,500m\n",
         "a 0s 5s x3, b 0s 5s x0.5",
@@ -216,6 +219,7 @@ fn arrivals_count_from_the_first_in_every_calendar() {
         let text = format!("job,Time of Arrival,duration\na,{first},5\nb,{second},5\n");
         assert_tasks(&text, "a 0s 5s, b 60s 5s", &["they count from the first one"]);
     }
+
     assert_tasks(
         "JobID,Submit,Elapsed\n1,46000.5,0:00:05\n2,46000.50069,0:00:05\n",
         "1 0s 5s, 2 60s 5s",

@@ -80,6 +80,7 @@ impl Row<'_> {
             is_cpu: column.is_cpu(),
         });
         let units = self.burst_units(&texts.collect::<Vec<_>>());
+
         let mut bursts = Bursts::default();
         for (column, cell) in cells {
             let in_column = |error| ScenarioError { column: column.index as u32 + 1, ..error };
@@ -91,6 +92,7 @@ impl Row<'_> {
             let length = length.map_err(|cause| {
                 in_column(self.number_error("length", cell, cause, EXPECTED_TIME))
             })?;
+
             match &column.device {
                 Some(device) => bursts.push_io(length, device),
                 None => bursts.push_cpu(length),

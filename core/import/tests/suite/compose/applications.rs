@@ -326,6 +326,7 @@ services:
     depends_on: {topics: {condition: service_completed_successfully}}
 ",
     );
+
     assert_eq!(imported.service("topics").depends_on["kafka3"], Condition::Healthy);
     let brokers = [("kafka1", 1), ("kafka2", 1), ("kafka3", 1)];
     imported.expect_final_containers(
@@ -380,6 +381,7 @@ fn machine_learning_with_gpus() {
     restart: unless-stopped
 ",
     );
+
     imported.expect_import_notice("made up with what the file asks for: gpu");
     let rest = [("data", 1), ("store", 1), ("mlflow", 1), ("serve", 1)];
     imported.expect_final_containers(&[&[("jupyter", 1), ("train", 1)], &rest[..]].concat());

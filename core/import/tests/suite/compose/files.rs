@@ -54,6 +54,7 @@ services: {web: {image: 'web:$TAG'}}",
         ("tools/b.env", "B=2"),
         ("other/base.yaml", "services: {base: {image: 'base:$A$B'}}"),
     ]);
+
     let image = |name: &str| opened.service(name).image.name.clone();
     assert_eq!(image("web"), "web:main");
     assert_eq!(image("db"), "db:main-large", "what the project itself sets goes first");
@@ -158,6 +159,7 @@ fn a_service_may_extend_one_of_another_file() {
             "services: {base: {image: 'base:1', restart: always, labels: {b: 2}}}",
         ),
     ]);
+
     let web = opened.service("web");
     assert_eq!(web.image.name.as_str(), "web:2");
     assert_eq!(web.restart.policy, Some(RestartPolicy::Always));
@@ -165,6 +167,7 @@ fn a_service_may_extend_one_of_another_file() {
     assert_eq!(web.depends_on, [("db".to_owned(), Condition::Healthy)].into());
     assert_eq!(opened.service("worker").image.name, "base:1");
     opened.expect_import_notice("web depends on queue, which is not defined");
+
     assert_rejected(
         &[
             ("compose.yaml", "services: {web: {extends: {file: a.yml, service: wbe}}}"),
@@ -202,6 +205,7 @@ fn reset_and_override_tags_control_merging() {
 ",
         ),
     ]);
+
     assert_eq!(opened.service_names(), ["web", "db"]);
     assert_eq!(opened.dependencies("web"), ["db"]);
     let web = opened.service("web");
@@ -209,6 +213,7 @@ fn reset_and_override_tags_control_merging() {
     assert_eq!(web.labels.len(), 1);
     assert_eq!(web.restart.policy, Some(RestartPolicy::Never));
     opened.expect_no_note("ports");
+
     // In a single file, the tags have nothing to override.
     let single_file = import_compose(
         "services: {web: {image: !override nginx, ports: !reset [], depends_on: !reset [db]}}",

@@ -78,6 +78,7 @@ fn restart_policies_match_docker() {
   k: {image: x, restart: always, deploy: {restart_policy: {condition: none}}}
 ",
     );
+
     use RestartPolicy::{Always, Never, OnFailure};
     let expected = [
         (Never, None),
@@ -98,6 +99,7 @@ fn restart_policies_match_docker() {
         found.iter().map(|restart| (restart.policy.unwrap(), restart.retries)).collect::<Vec<_>>(),
         expected
     );
+
     let waits = [1, 2, 3, 10, 11, 50].map(|failures| found[4].delay(failures).0 / 1_000);
     assert_eq!(waits, [100, 200, 400, 51_200, 60_000, 60_000], "in milliseconds");
     let backoff_reset_after = found[4].reset;
