@@ -99,6 +99,7 @@ impl Snapshot {
         if stuck.is_none() && pod.hold_reason.is_none() {
             place_all(&mut scheduler, pod.template);
         }
+
         let cluster = scheduler.cluster();
         let rejection_groups = RejectionGroup::for_template(&scheduler, pod.template);
         let added = |id: NodeId| cluster.pods_on(id).len() - self.cluster().pods_on(id).len();
@@ -107,15 +108,18 @@ impl Snapshot {
             .map(|(id, node)| NamedCount { name: node.name.clone(), count: added(id) });
         let mut nodes: Vec<NamedCount> = nodes.filter(|node| node.count > 0).collect();
         order::sort_by_key(&mut nodes, |node| (!(node.count as u64), 0));
+
         let capacity: usize = nodes.iter().map(|node| node.count).sum();
         let (count, summary, limit) =
             self.apply_quotas(cluster, pod, &rejection_groups, (capacity, nodes.len()));
         // Mention the pod's constraints that this analysis does not check.
-        let summary = summary.with_unchecked(
-            &pod.unchecked_items(count + self.replicas(pod).count())
-                .filter(|_| count > 0)
-                .collect::<Vec<_>>(),
-        );
+        let unchecked: Vec<_> = if count > 0 {
+            pod.unchecked_items(count + self.replicas(pod).count()).collect()
+        } else {
+            Vec::new()
+        };
+        let summary = summary.with_unchecked(&unchecked);
+
         // Omit the synthetic resources that stand for ports and volumes.
         let requests = cluster
             .requests(pod.template)
@@ -163,6 +167,7 @@ impl Snapshot {
         {
             return (capacity, Phrase::FitAtLeast.with(&[&capacity]), None);
         }
+
         let name = |id: PodId| {
             &*self
                 .pods
@@ -205,7 +210,7 @@ fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
         .take(INDEPENDENT_MAX)
         .collect();
     for node in slots {
-        scheduler.bind(template, node, 0).expect("the node has room for it");
+        scheduler.bind(template, node, 0).expect("the scheduler found room on this node");
     }
 }
 
@@ -221,12 +226,14 @@ fn stranded_resources(
             .map(|(name, _)| name)
             .filter(|name| is_physical(name) && ![CPU, MEMORY].contains(name)),
     );
+
     let full: Vec<&NodeRejections> = verdicts
         .iter()
         .filter(|verdict| {
             verdict.fails_only(|filter| filter == FilterGate::Pods || filter.resource().is_some())
         })
         .collect();
+
     let find_stranded = |resource: &str, lacking: &str| {
         let is_stranded = |verdict: &&&NodeRejections| {
             verdict
@@ -249,6 +256,7 @@ fn stranded_resources(
             summary,
         })
     };
+
     let lacking_resources: std::collections::BTreeSet<&str> = full
         .iter()
         .filter_map(|verdict| {

@@ -95,7 +95,9 @@ impl Detail {
     fn key(self) -> String {
         let mut key = String::from("+");
         for ch in self.name().chars() {
-            key.extend((ch.is_ascii_uppercase() && key.len() > 1).then_some('_'));
+            if ch.is_ascii_uppercase() && key.len() > 1 {
+                key.push('_');
+            }
             key.push(ch.to_ascii_lowercase());
         }
         key

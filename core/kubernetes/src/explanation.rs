@@ -162,13 +162,14 @@ impl Snapshot {
             }
             _ => Vec::new(),
         };
+
         let obstacles = Obstacles {
             cluster: self.cluster(),
             pod,
             pod_name: &|id| &self.pods[id.0 as usize].name,
         };
         let overall_cause = || filter::unschedulable_sentence(self.cluster(), &groups);
-        explanation.node = node.filter(|_| hold.is_none());
+        explanation.node = if hold.is_none() { node } else { None };
         explanation.schedulable = explanation.node.is_some();
         explanation.cause = match (hold, &explanation.node) {
             (Some(hold), _) => hold,
@@ -199,24 +200,26 @@ impl Snapshot {
     /// Returns the reason why `pod` cannot get any node now, and the refusing quota if a quota is
     /// the reason.
     fn hold_reason(&self, pod: &Pod) -> (Option<Sentence>, Option<&Quota>) {
-        let Some(workload) =
-            pod.workload.map(|index| &self.workloads[index]).filter(|_| self.is_uncreated(pod))
-        else {
-            return (pod.hold_reason.clone().or_else(|| self.awaits_victims(pod)), None);
+        let workload = match pod.workload {
+            Some(index) if self.is_uncreated(pod) => &self.workloads[index],
+            _ => return (pod.hold_reason.clone().or_else(|| self.awaits_victims(pod)), None),
         };
+
         // A refusal by admission is represented as a scheduling gate.
-        let scheduling_gate_hold =
-            workload.next_pod.hold_reason.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
-        let quota = quota::refusing_quota(&self.quotas, &pod.quota_charge)
-            .filter(|_| scheduling_gate_hold.is_none());
-        let is_ahead = |other: &&Pod| {
+        let quota = match &workload.next_pod.hold_reason {
+            Some(hold) if hold.phrase == Phrase::Gated => None,
+            _ => quota::refusing_quota(&self.quotas, &pod.quota_charge),
+        };
+
+        let is_awaited = |other: &&Pod| {
             workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready
         };
-        let ahead = self.replicas(pod).filter(is_ahead).min_by_key(|other| other.ordinal);
-        let awaits_predecessor = ahead.map(|other| {
+        let predecessor = self.replicas(pod).filter(is_awaited).min_by_key(|other| other.ordinal);
+        let awaits_predecessor = predecessor.map(|other| {
             not_created_sentence()
                 .with_detail(Detail::AwaitsOrdinal, &[&unqualified_name(&other.name)])
         });
+
         (
             quota
                 .map(|quota| quota::refusal(quota, pod))
@@ -288,6 +291,7 @@ impl Snapshot {
         let mut requests = self.cluster().requests(pod.template);
         let request_detail =
             |request: String| (!request.is_empty()).then(|| Phrase::AsksFor.with(&[&request]));
+
         let (title, detail) = match gate {
             FilterGate::Cordon => (Phrase::RowCordon.with(&[]), None),
             FilterGate::Taints => (Phrase::RowTaints.with(&[]), None),
@@ -346,12 +350,14 @@ impl Snapshot {
 
     fn zones(&self, pod: &Pod, verdicts: &[NodeRejections], gates: &[FilterGate]) -> Vec<Zone> {
         let by_zone = self.count_nodes_by(node::zone).len() <= ZONES_MAX;
-        let zone = |id: NodeId| node::zone(self.node(id)).filter(|_| by_zone).unwrap_or_default();
+        let zone =
+            |id: NodeId| if by_zone { node::zone(self.node(id)).unwrap_or_default() } else { "" };
         let passed = |verdict: &NodeRejections| {
             verdict.first_failure().map_or(gates.len(), |(failed_gate, _)| {
                 gates.partition_point(|gate| *gate < failed_gate)
             })
         };
+
         let mut groups: BTreeMap<(&str, usize), Vec<&NodeRejections>> = BTreeMap::new();
         for (index, verdict) in verdicts.iter().enumerate() {
             let rank = if verdicts.len() <= SINGLE_BARS_MAX {
@@ -361,8 +367,12 @@ impl Snapshot {
             };
             groups.entry((zone(verdict.node), rank)).or_default().push(verdict);
         }
+
         let mut siblings = vec![0; verdicts.len()];
-        self.sibling_nodes(pod).for_each(|id| siblings[id.0 as usize] += 1);
+        for id in self.sibling_nodes(pod) {
+            siblings[id.0 as usize] += 1;
+        }
+
         let mut zones: Vec<Zone> = Vec::new();
         for ((name, _), members) in groups {
             let nodes =

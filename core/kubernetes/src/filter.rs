@@ -151,16 +151,14 @@ pub(super) fn free_amount(reason: &Reason) -> i64 {
 pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup]) -> Sentence {
     let failures: Vec<_> =
         groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
-    let Some(gate) = failures
-        .iter()
-        .map(|(_, (gate, _))| *gate)
-        .max()
-        .filter(|_| failures.len() == groups.len())
-    else {
-        return Phrase::FitsNow.with(&[&node_count(
-            groups.iter().filter(|group| group.verdict.rejections.is_empty()),
-        )]);
+    let gate = match failures.iter().map(|(_, (gate, _))| *gate).max() {
+        Some(gate) if failures.len() == groups.len() => gate,
+        _ => {
+            let feasible = groups.iter().filter(|group| group.verdict.rejections.is_empty());
+            return Phrase::FitsNow.with(&[&node_count(feasible)]);
+        }
     };
+
     let furthest: Vec<(&RejectionGroup, &Reason)> = failures
         .iter()
         .filter(|(_, (failed_gate, _))| *failed_gate == gate)
@@ -176,6 +174,7 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
         .rev()
         .max_by_key(|(_, reason)| rank(reason))
         .expect("a node stops at the gate");
+
     match reason {
         _ if gate == FilterGate::Cordon => Phrase::AllCordoned.with(&[]),
         Reason::Untolerated { .. } | Reason::Unschedulable => {
@@ -204,6 +203,7 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
                     &format_amount(resource, largest),
                 ]);
             }
+
             let phrase = if allowed.count() == furthest.len() {
                 Phrase::NoRoom
             } else {

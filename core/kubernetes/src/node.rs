@@ -107,11 +107,11 @@ pub(super) fn healthy_copy(model: &Node) -> Node {
         Node { name: format!("{}+twin", model.name), unschedulable: false, ..model.clone() };
     copy.taints.retain(|taint| !is_condition_taint(taint));
     // Local volume drivers store the node's name under their own label keys.
-    let name_labels = copy
-        .labels
-        .iter_mut()
-        .filter(|(key, value)| *key == HOSTNAME_LABEL || **value == model.name);
-    name_labels.for_each(|(_, value)| value.clone_from(&copy.name));
+    for (key, value) in &mut copy.labels {
+        if key == HOSTNAME_LABEL || *value == model.name {
+            value.clone_from(&copy.name);
+        }
+    }
     copy
 }
 
@@ -119,7 +119,7 @@ pub(super) fn healthy_copy(model: &Node) -> Node {
 pub(super) fn edit(scheduler: &mut Scheduler, id: NodeId, change: fn(&mut Node)) {
     let mut node = get(scheduler.cluster(), id).clone();
     change(&mut node);
-    scheduler.update_node(id, node).expect("its name and its amounts are the same");
+    scheduler.update_node(id, node).expect("the node keeps its name and its resources");
 }
 
 /// Cordons `node`. Like the node controller, this also adds a taint, which spread constraints may

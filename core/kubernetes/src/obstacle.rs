@@ -27,6 +27,7 @@ impl Obstacles<'_> {
     /// ports or pod affinity are the cause, the specific obstacles on one example node follow.
     pub fn explain_cause(&self, groups: &[RejectionGroup]) -> Sentence {
         let mut sentence = filter::unschedulable_sentence(self.cluster, groups);
+
         // A gate is a scheduler filter. Find the node that got farthest through the gates before
         // one rejected it.
         let farthest = groups
@@ -39,23 +40,22 @@ impl Obstacles<'_> {
         else {
             return sentence;
         };
+
         let passing = || groups.iter().filter(|group| group.passes(gate));
         // If a volume confines the pod to some nodes, name the claim that ties it to them.
-        if let Some(mount) =
-            self.blocking_mount(reason).filter(|_| sentence.phrase == Phrase::VolumeConfines)
+        if sentence.phrase == Phrase::VolumeConfines
+            && let Some(mount) = self.blocking_mount(reason)
         {
             sentence = sentence
                 .with_detail(Detail::ClaimTies, &[&mount.claim, &filter::node_count(passing())]);
             sentence = self.describe(sentence, last.node, reason);
         }
+
         let is_confined_to_some_nodes = matches!(gate, FilterGate::Labels | FilterGate::Volume);
-        let example = passing()
-            .next()
-            .filter(|_| is_confined_to_some_nodes)
-            .map_or(last, |group| &group.verdict);
         match sentence.phrase {
             Phrase::FitsNow | Phrase::AllCordoned => sentence,
             _ if is_confined_to_some_nodes => {
+                let example = passing().next().map_or(last, |group| &group.verdict);
                 self.describe_all(sentence, example, &|failed_gate| failed_gate <= gate)
             }
             _ if matches!(gate, FilterGate::Taints | FilterGate::Ports | FilterGate::Affinity) => {
@@ -169,6 +169,7 @@ impl Obstacles<'_> {
                 return self.describe_conflicting_pods(sentence, id, key);
             }
         };
+
         if obstacle.is_empty() {
             sentence.with_detail(detail, &[&node.name])
         } else {

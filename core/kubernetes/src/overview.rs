@@ -94,10 +94,9 @@ impl Snapshot {
 
     pub(super) fn count_nodes_by(&self, group_name: fn(&Node) -> Option<&str>) -> Vec<NamedCount> {
         let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
-        self.cluster()
-            .nodes()
-            .filter_map(|(_, node)| group_name(node))
-            .for_each(|name| *counts.entry(name).or_default() += 1);
+        for name in self.cluster().nodes().filter_map(|(_, node)| group_name(node)) {
+            *counts.entry(name).or_default() += 1;
+        }
         counts
             .into_iter()
             .map(|(name, count)| NamedCount { name: name.to_owned(), count: count as usize })

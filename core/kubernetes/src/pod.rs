@@ -136,7 +136,7 @@ impl Pod {
     /// Returns the fields and objects that were not checked for this pod when `sharer_count` pods
     /// share its claims.
     pub fn unchecked_items(&self, sharer_count: usize) -> impl Iterator<Item = &str> {
-        let if_shared = self.facts.unchecked_if_shared.iter().filter(move |_| sharer_count > 1);
+        let if_shared = if sharer_count > 1 { &self.facts.unchecked_if_shared[..] } else { &[] };
         self.facts.unchecked.iter().chain(if_shared).map(String::as_str)
     }
 }

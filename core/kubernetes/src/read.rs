@@ -180,7 +180,7 @@ pub(super) fn with_items<T>(
     let texts = decode_files(files)?;
     let pruned: Vec<_> = texts
         .iter()
-        .map(|text| (text.len() >= PRUNE_BYTES_MIN).then(|| prune::yaml(text)).flatten())
+        .map(|text| if text.len() >= PRUNE_BYTES_MIN { prune::yaml(text) } else { None })
         .collect();
     let mut trees = Vec::new();
     for ((file, text), pruned) in files.iter().zip(&texts).zip(&pruned) {

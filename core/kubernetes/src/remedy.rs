@@ -59,7 +59,10 @@ pub(super) fn find_remedies(
     if can_move {
         remedies.extend([search.drop_selector(), search.allow_skew(), search.relax_affinity()]);
     }
-    remedies.extend([search.preempt(), can_move.then(|| search.add_node()).flatten()]);
+    remedies.push(search.preempt());
+    if can_move {
+        remedies.push(search.add_node());
+    }
     remedies.into_iter().flatten().collect()
 }
 
@@ -162,6 +165,7 @@ impl<'a> RemedySearch<'a> {
         let free_permille_of_request = |verdict| {
             lacking(verdict).map(|(_, requested, free)| free * 1_000 / requested).min().unwrap_or(0)
         };
+
         let short_of_resources = self
             .verdicts
             .iter()
@@ -171,6 +175,7 @@ impl<'a> RemedySearch<'a> {
         let best = short_of_resources
             .max_by_key(|verdict| free_permille_of_request(verdict))
             .filter(|verdict| free_permille_of_request(verdict) >= REQUEST_PERMILLE_MIN)?;
+
         // A manifest states requests without the overhead.
         let overhead = |name: &str| self.template.overhead.get(name).copied().unwrap_or(0);
         let requests = self
@@ -183,13 +188,15 @@ impl<'a> RemedySearch<'a> {
             .collect_ordered();
         let (mut new, mut old) = (Vec::new(), Vec::new());
         for (name, requested, free) in lacking(best) {
-            requests.insert(
-                name.clone(),
-                Some(free - overhead(name)).filter(|available| *available > 0)?,
-            );
-            new.push(format_with_resource(name, free - overhead(name)));
+            let available = free - overhead(name);
+            if available <= 0 {
+                return None;
+            }
+            requests.insert(name.clone(), available);
+            new.push(format_with_resource(name, available));
             old.push(format_with_resource(name, requested - overhead(name)));
         }
+
         let edit = |pod: &mut PodTemplate| {
             pod.containers = vec![Container { requests: requests.clone(), ..Container::default() }];
             pod.init_containers.clear();
@@ -298,10 +305,11 @@ impl<'a> RemedySearch<'a> {
         });
         let (skew, key, max_count, min_count) = skews.min()?;
         let edit = |pod: &mut PodTemplate| {
-            let constraints =
-                pod.spread.iter_mut().filter(|constraint| constraint.topology_key == *key);
-            constraints
-                .for_each(|constraint| constraint.max_skew = constraint.max_skew.max(skew as u32));
+            for constraint in &mut pod.spread {
+                if constraint.topology_key == *key {
+                    constraint.max_skew = constraint.max_skew.max(skew as u32);
+                }
+            }
         };
         let key = topology_noun(key);
         self.confirm(
@@ -362,6 +370,7 @@ impl<'a> RemedySearch<'a> {
         };
         let preemption = attempt(snapshot.scheduler.clone(), current_priority)
             .or_else(|| attempt(self.with_raised_siblings()?, PRIORITY_MAX))?;
+
         let victims: Vec<&Pod> =
             preemption.victims.iter().map(|id| &snapshot.pods[id.0 as usize]).collect();
         let highest_victim_priority = victims
@@ -373,6 +382,7 @@ impl<'a> RemedySearch<'a> {
             if preemption.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
         let effect = effect.with(&[&victims.len()]);
         let node = Some(snapshot.node(preemption.node).name.clone());
+
         if highest_victim_priority >= current_priority {
             let edit = |pod: &mut PodTemplate| {
                 pod.priority = highest_victim_priority + 1;
@@ -385,6 +395,7 @@ impl<'a> RemedySearch<'a> {
             )?;
             return Some(Remedy { node, ..remedy });
         }
+
         let change = match Phrase::Preempt.with(&[&names, &highest_victim_priority]) {
             change if self.template.never_preempts => {
                 change.with_detail(Detail::MayNotPreempt, &[])

@@ -64,11 +64,14 @@ impl Snapshot {
         };
         let mut scheduler =
             self.scheduler.with_profile(profile).expect("the weight is in its range");
+
+        // Nodes without movable pods are tried first, and then the least used ones.
         let mut nodes: Vec<NodeId> = self.cluster().nodes().map(|(id, _)| id).collect();
         order::sort_by_key(&mut nodes, |id| {
             let used = self.dominant_share(*id, |resource| self.cluster().requested(*id, resource));
             (self.movable_pods(*id).next().map_or(0, |_| used + 1), 0)
         });
+
         let mut freed = Vec::new();
         let mut kept = Vec::new();
         let mut has_received = vec![false; nodes.len()];
@@ -113,6 +116,7 @@ impl Snapshot {
                 }
             }
         }
+
         let moves: usize = freed.iter().map(|freed| freed.moves.len()).sum();
         // A phrase is a sentence template, which `with` fills in.
         let phrase = match (freed.len(), moves) {
@@ -128,6 +132,7 @@ impl Snapshot {
             &moves,
             &format_duration(now),
         ]);
+
         let emptied = freed.iter().filter_map(|freed| self.cluster().node_named(&freed.node));
         let moved = emptied
             .flat_map(|id| self.movable_pods(id))
@@ -214,11 +219,12 @@ impl Snapshot {
             };
             (!self.dominant_share(id, requested), 0)
         });
+
         node::edit(scheduler, id, node::cordon);
         let mut placed = Vec::new();
         let mut ids = Vec::new();
         for pod in &pods_to_move {
-            scheduler.unbind(pod.bound_id.expect("it is on the node"));
+            scheduler.unbind(pod.bound_id.expect("a movable pod is bound"));
             let replacement = pod.replacement_pod().template;
             // A pod that tolerates every taint is not kept from the node by its cordon.
             let Some(to) = scheduler.schedule(replacement).node.filter(|to| *to != id) else {
@@ -226,14 +232,20 @@ impl Snapshot {
                     scheduler.unbind(moved);
                 }
                 for pod in &pods_to_move[..=placed.len()] {
-                    scheduler.bind(pod.template, id, 0).expect("it was there");
+                    scheduler.bind(pod.template, id, 0).expect("the pod was bound to this node");
                 }
-                scheduler.update_node(id, self.node(id).clone()).expect("it was so");
+                scheduler
+                    .update_node(id, self.node(id).clone())
+                    .expect("the scheduler accepted this node before");
                 return Err((Some(pod), Phrase::FitsNowhereElse.with(&[])));
             };
-            ids.push(scheduler.bind(replacement, to, 0).expect("the node has room for it"));
+            ids.push(
+                scheduler.bind(replacement, to, 0).expect("the scheduler found room on this node"),
+            );
             placed.push((*pod, to));
         }
+
+        // Unlike the cordon, this also keeps out pods that tolerate every taint.
         node::edit(scheduler, id, |node| node.pods_max = Some(0));
         Ok(placed)
     }

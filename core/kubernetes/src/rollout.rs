@@ -96,6 +96,7 @@ impl<'a> Rollout<'a> {
                 None => (self.all_at_once()?, change.with_detail(Detail::DeleteAll, &[])),
             },
         };
+
         let mut effect = match effect.phrase {
             _ if self.bound_before == 0
                 || update == UpdateStrategy::None && state.new.len() == 1 =>
@@ -127,6 +128,7 @@ impl<'a> Rollout<'a> {
         if configured.new.len() == replicas {
             return Some((configured, change));
         }
+
         let unrestricted = self.rolling(surge, replicas);
         if unrestricted.new.len() == replicas {
             // Each bound is about a quarter above the previous one, which limits the trials.
@@ -140,6 +142,7 @@ impl<'a> Rollout<'a> {
                 .unwrap_or((unrestricted, replicas));
             return Some((state, change.with_detail(Detail::WithUnavailable, &[&bound])));
         }
+
         let (state, change) = if configured.running() > self.bound_before {
             (configured, change)
         } else {
@@ -186,7 +189,9 @@ impl<'a> Rollout<'a> {
         while let Some(index) = (0..state.old.len()).max_by_key(|index| state.old[*index].0.ordinal)
         {
             let pod = state.stop(index);
-            state.start(pod).then_some(())?;
+            if !state.start(pod) {
+                return None;
+            }
         }
         Some(state)
     }
@@ -231,14 +236,20 @@ impl<'a> State<'a> {
         (self.rollout.change)(&mut pod);
         pod.labels.entry(REVISION_LABEL.to_owned()).and_modify(|revision| revision.push('+'));
         let is_raised = pod.priority > priority;
-        let is_refused = quota::refusing_quota(&self.quotas, &original.quota_charge).is_some();
-        let Some(template) = self.scheduler.add_template(pod).ok().filter(|_| !is_refused) else {
+
+        let Ok(template) = self.scheduler.add_template(pod) else { return false };
+        if quota::refusing_quota(&self.quotas, &original.quota_charge).is_some() {
+            return false;
+        }
+
+        let mut node = self.scheduler.schedule(template).node;
+        if node.is_none() && is_raised {
+            node = self.preempt(template);
+        }
+        let Some(node) = node else {
             return false;
         };
-        let free = self.scheduler.schedule(template).node;
-        let Some(node) = free.or_else(|| is_raised.then(|| self.preempt(template))?) else {
-            return false;
-        };
+
         quota::charge_pods(&mut self.quotas, &original.quota_charge, 1);
         self.new.push(node);
         self.scheduler.bind(template, node, self.rollout.snapshot.now).is_ok()

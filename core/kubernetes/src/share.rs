@@ -169,6 +169,7 @@ impl Aliases {
             by_name: preserved.map(|word| (word.to_owned(), word.to_owned())).collect_ordered(),
             counts: BTreeMap::new(),
         };
+
         let label = |item: &FileObject, key: &str| {
             read_string(value_at(item.object.node, &["metadata", "labels", key])?).ok()
         };
@@ -187,6 +188,7 @@ impl Aliases {
             }
         }
         aliases.keep_derived_names(items);
+
         for item in items {
             let labels = ZONE_LABELS
                 .map(|key| (key, "zone"))
@@ -221,6 +223,7 @@ impl Aliases {
                 stems.push((format!("{claim}-{name}"), alias));
             }
         }
+
         for object in objects_of_kind("PersistentVolumeClaim").chain(objects_of_kind("Pod")) {
             let name = object.name().unwrap_or_default();
             let set = object
@@ -243,6 +246,7 @@ impl Aliases {
                     self.by_name.entry(name.clone()).or_insert(format!("{alias}-{ordinal}"));
                 }
             }
+
             let ephemeral = list_at(object.node, &["spec", "volumes"])
                 .iter()
                 .filter(|volume| volume.get("ephemeral").is_some());
@@ -345,7 +349,7 @@ impl Writer {
     }
 
     fn string(&mut self, text: &str) {
-        self.out += &serde_json::to_string(text).expect("every text is JSON");
+        self.out += &serde_json::to_string(text).expect("a string can always be serialised");
     }
 
     fn write_separator(&mut self) {

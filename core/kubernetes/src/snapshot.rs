@@ -128,9 +128,9 @@ impl Snapshot {
         let mut view = Cow::Borrowed(self);
         let mut bound = self.bound_pods().count();
         for (index, other) in self.pods.iter().enumerate().skip(bound) {
-            if let Some(node) = other
-                .nominated_node
-                .filter(|_| other.name != pod.name && priority(other) >= priority(pod))
+            if let Some(node) = other.nominated_node
+                && other.name != pod.name
+                && priority(other) >= priority(pod)
                 && let Ok(id) = view.to_mut().scheduler.bind(other.template, node, self.now)
             {
                 let pods = &mut view.to_mut().pods;

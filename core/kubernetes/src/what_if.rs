@@ -123,6 +123,7 @@ impl Snapshot {
                 run.scale(workload, &existing, replicas);
             }
         }
+
         let (mut result, caveats) = run.finish();
         result.summary =
             stalled_upgrade_sentence.into_iter().chain(summary(&result, &caveats)).collect();
@@ -147,6 +148,7 @@ fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
         (Phrase::PodsPending, failed(SetbackKind::Pending)),
         (Phrase::PodsLost, failed(SetbackKind::Lost)),
     ];
+
     let mut sentences: Vec<Sentence> = counts
         .iter()
         .filter(|(_, count)| *count > 0)

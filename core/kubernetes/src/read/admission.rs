@@ -54,15 +54,19 @@ impl Admission {
         let mut pod = PodDraft { spec, stage, template, facts, quota_charge };
         // The scheduler's default topology spread constraints.
         pod.add_default_spread();
-        unknown_classes.iter().for_each(|(kind, name)| pod.note_unchecked(kind, name));
+        for (kind, name) in &unknown_classes {
+            pod.note_unchecked(kind, name);
+        }
+
         // A denial applies only to a pod that has not been submitted to the API server yet.
-        let denial = denial.filter(|_| stage == PodStage::New || spec.is_unsubmitted());
+        let denial = if stage == PodStage::New || spec.is_unsubmitted() { denial } else { None };
         // The reason, if any, why the pod is held back before it reaches the scheduler.
         let mut hold_reason =
             denial.map(denial_sentence).or(pod.external_hold_reason(scheduler.cluster()));
         for claim in &spec.claims {
             hold_reason = hold_reason.or(self.storage.mount(scheduler.cluster(), &mut pod, claim));
         }
+
         let PodDraft { mut template, facts, quota_charge, .. } = pod;
         template.overhead.extend(spec.pod.ports.clone());
         let containers = template.containers.iter().chain(&template.init_containers);
@@ -71,6 +75,7 @@ impl Admission {
                 .flat_map(|container| container.requests.keys())
                 .chain(template.overhead.keys()),
         )?;
+
         Ok(Pod {
             name: format!("{}/{}", template.namespace, spec.name),
             workload: None,
@@ -131,7 +136,7 @@ impl Admission {
             if node != *node::get(scheduler.cluster(), id) {
                 scheduler
                     .update_node(id, node)
-                    .expect("its name is the same, and the amounts are small");
+                    .expect("the node keeps its name, and the added amounts are small");
             }
         }
     }

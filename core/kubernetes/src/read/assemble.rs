@@ -65,6 +65,7 @@ pub fn snapshot(items: &[FileObject]) -> Result<Snapshot, ClusterError> {
         1..=NODES_MAX => {}
         _ => return Err(Phrase::TooManyNodes.with(&[&NODES_MAX]).into()),
     }
+
     // Queries schedule few pods per template, so an index would be built more often than used. No
     // past decisions need to be remembered.
     let profile = Profile { search: Search::Scan, remembered: 0, ..Profile::default() };
@@ -79,24 +80,22 @@ pub fn snapshot(items: &[FileObject]) -> Result<Snapshot, ClusterError> {
         now: 0,
         notes: Vec::new(),
     };
-    let parents = BTreeMap::new();
-    let builder_indices = BTreeMap::new();
-    let owners = BTreeMap::new();
-    let builders = Vec::new();
-    let unbound = Vec::new();
     let mut assembly = Assembly {
         snapshot,
-        parents,
-        builder_indices,
-        builders,
-        owners,
-        unbound,
+        parents: BTreeMap::new(),
+        builder_indices: BTreeMap::new(),
+        builders: Vec::new(),
+        owners: BTreeMap::new(),
+        unbound: Vec::new(),
         orphan_count: 0,
         scoped_quotas: 0,
         admitted: [None, None],
     };
+
     for pass in [Assembly::add_config_object, Assembly::add_pod, Assembly::add_podless_workload] {
-        items.iter().try_for_each(|item| item.read(|object| pass(&mut assembly, object)))?;
+        for item in items {
+            item.read(|object| pass(&mut assembly, object))?;
+        }
     }
     assembly.finish().map_err(|error| super::file_error(items[0].file, &error.into()))
 }
@@ -111,10 +110,12 @@ impl Assembly {
         snapshot.now = snapshot.now.max(
             heartbeat.max(timestamp_at(node, &["metadata", "creationTimestamp"])).unwrap_or(0),
         );
+
         let namespace = object.namespace()?;
         if snapshot.cluster().namespace(&namespace).is_none() {
             set_namespace(&mut snapshot.scheduler, namespace, Labels::new());
         }
+
         match object.kind.as_str() {
             "Node" => {
                 let cluster_node = node_and_budget::parse_node(object)?;
@@ -155,6 +156,7 @@ impl Assembly {
         let mut pod = self.read_existing_pod(&spec, node)?;
         let node_name = spec.pod.node_name.clone();
         let is_unsubmitted = spec.is_unsubmitted();
+
         // The pod serves as the model for the pod that would replace it after an eviction.
         let model =
             ModelPod { spec, is_edited: number_at(node, &["metadata", "generation"]) > Some(1) };
@@ -168,10 +170,11 @@ impl Assembly {
         };
         // The cause that keeps a pod from being ready may also affect its replacement, so list it
         // among the constraints that the analysis leaves unchecked.
-        replacement.unchecked.extend(
-            (pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", replacement.name)),
-        );
+        if pod.phase == Phase::Unready {
+            replacement.unchecked.push(format!("Ready=False ({})", replacement.name));
+        }
         pod.replacement = Some(Arc::new(self.admit(replacement, PodStage::New)?));
+
         match node_name.map(|name| self.snapshot.cluster().node_named(&name)) {
             Some(Some(node_id)) => {
                 let start =
@@ -215,7 +218,7 @@ impl Assembly {
         let cluster = self.snapshot.cluster();
         let ordinal = spec.name.rsplit_once('-').and_then(|(_, number)| number.parse().ok());
         Ok(Pod {
-            ordinal: ordinal.filter(|_| pod.controller == Controller::Stateful),
+            ordinal: if pod.controller == Controller::Stateful { ordinal } else { None },
             phase: phase(node),
             created: timestamp_at(node, &["metadata", "creationTimestamp"]),
             nominated_node: text_at(node, &["status", "nominatedNodeName"])
@@ -284,19 +287,24 @@ impl Assembly {
         let mut rejected = Vec::new();
         let mut unsubmitted = Vec::new();
         for (pod, state) in self.unbound {
-            rejected.extend((state == PendingStage::Rejected).then_some(snapshot.pods.len()));
-            unsubmitted.extend((state == PendingStage::Unsubmitted).then_some(snapshot.pods.len()));
+            match state {
+                PendingStage::Rejected => rejected.push(snapshot.pods.len()),
+                PendingStage::Unsubmitted => unsubmitted.push(snapshot.pods.len()),
+                PendingStage::Waiting => {}
+            }
             snapshot.pods.push(pod);
         }
         for builder in &self.builders {
             let workload = builder.build(&mut snapshot)?;
             snapshot.workloads.push(workload);
         }
+
         snapshot.admission.add_all_ports_and_volumes(&mut snapshot.scheduler);
         status::select_budgets(&mut snapshot);
         status::count_budget_pods(&mut snapshot);
         status::charge_quotas(&mut snapshot, &unsubmitted);
         status::hold_unschedulable(&mut snapshot, &rejected);
+
         let mut absent = 0_usize;
         for (index, WorkloadBuilder { owner, pod_count, .. }) in self.builders.iter().enumerate() {
             let missing_replicas = snapshot.workloads[index].replicas.saturating_sub(*pod_count);
@@ -311,6 +319,7 @@ impl Assembly {
                 absent = absent.saturating_add(missing_replicas as usize);
             }
         }
+
         let storage = &snapshot.admission.storage;
         // Caveats for the user. Each `Phrase` is a message template that takes the count.
         let notes = [

@@ -43,6 +43,7 @@ pub fn parse_budget(object: &Object) -> Result<Budget, ReadError> {
                 format!("PodDisruptionBudget {name}: disruptionsAllowed={allowed}{message}"),
             )
         });
+
     read_required(object.node, "spec", |spec| {
         let min_available = read_optional(spec, "minAvailable", int_or_percent)?
             .map_or(BudgetRule::Neither, BudgetRule::MinAvailable);

@@ -69,6 +69,7 @@ impl Owner {
         let failure = failure.filter(|condition| {
             is_condition_true(condition) && text_at(condition, &["reason"]) != Some("FailedDelete")
         });
+
         Ok(Self {
             template: Spec::from_object(object)?,
             replicas: read_optional(node, "spec", |spec| {

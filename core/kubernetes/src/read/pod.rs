@@ -68,6 +68,7 @@ impl Spec {
             // template.
             pod.template.node_affinity = NodeAffinity::default();
         }
+
         read_required(node, "spec", |spec| {
             let has_devices = !list_at(spec, &["resourceClaims"]).is_empty();
             Ok(Self {

@@ -77,6 +77,7 @@ impl PodDraft<'_> {
             return gated
                 .or_else(|| Some(Phrase::OtherScheduler.with(&[spec.pod.scheduler.as_ref()?])));
         }
+
         let security = cluster
             .namespace(&spec.pod.template.namespace)
             .and_then(|labels| labels.get(POD_SECURITY_LABEL));
@@ -86,7 +87,9 @@ impl PodDraft<'_> {
             ("schedulerName", spec.pod.scheduler.as_ref()),
         ];
         for (field, value) in fields.into_iter().chain([(POD_SECURITY_LABEL, security)]) {
-            value.into_iter().for_each(|value| self.note_unchecked(field, value));
+            if let Some(value) = value {
+                self.note_unchecked(field, value);
+            }
         }
         None
     }

@@ -18,6 +18,7 @@ pub fn yaml(text: &str) -> Option<String> {
     text.lines()
         .find(|line| !line.trim().is_empty() && !line.starts_with(['#', '-']))?
         .strip_prefix("apiVersion:")?;
+
     let mut output = String::with_capacity(text.len());
     // The keys that enclose the current line: each key's column, and its shape (`None` if dropped).
     let mut ancestors: Vec<(usize, Option<Shape>)> = Vec::new();
@@ -28,6 +29,7 @@ pub fn yaml(text: &str) -> Option<String> {
             output.push('\n');
             continue;
         }
+
         // List items may have the same indentation as their key.
         let is_item = content.starts_with("- ") || content == "-";
         while ancestors.pop_if(|(column, _)| *column >= indent + usize::from(is_item)).is_some() {}
@@ -38,6 +40,7 @@ pub fn yaml(text: &str) -> Option<String> {
                 continue;
             }
         };
+
         let entry = if is_item { content[1..].trim_ascii_start() } else { content };
         let column = indent + content.len() - entry.len();
         let shape = match plain_key(entry) {
@@ -53,6 +56,7 @@ pub fn yaml(text: &str) -> Option<String> {
             None => output.push('\n'),
         }
     }
+
     output.shrink_to_fit();
     Some(output)
 }

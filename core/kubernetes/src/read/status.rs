@@ -4,7 +4,6 @@
 //! If the cluster reports an obstacle that the rest of the input does not explain, the cluster is
 //! trusted: its message becomes the `hold_reason` of the affected pods.
 
-use crate::budget::Budget;
 use crate::detail::Detail;
 use crate::pod::{Controller, Phase, Pod, not_created_sentence};
 use crate::quota;
@@ -18,10 +17,10 @@ use switchyard_algorithms::kube::TemplateId;
 pub fn select_budgets(snapshot: &mut Snapshot) {
     let Snapshot { scheduler, pods, workloads, budgets, .. } = snapshot;
     let mut by_namespace: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    budgets
-        .iter()
-        .enumerate()
-        .for_each(|(index, budget)| by_namespace.entry(&budget.namespace).or_default().push(index));
+    for (index, budget) in budgets.iter().enumerate() {
+        by_namespace.entry(&budget.namespace).or_default().push(index);
+    }
+
     let mut by_template = BTreeMap::new();
     let mut select = |pod: &mut Pod| {
         let labels = &scheduler.cluster().pod_template(pod.template).labels;
@@ -34,14 +33,18 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
             .or_insert_with(|| in_namespace.filter(selects).collect());
         pod.budgets.clone_from(selecting);
     };
+
     for pod in pods {
         select(pod);
-        pod.replacement.iter_mut().for_each(|next| select(Arc::make_mut(next)));
+        if let Some(replacement) = &mut pod.replacement {
+            select(Arc::make_mut(replacement));
+        }
     }
-    workloads
-        .iter_mut()
-        .flat_map(|workload| workload.later_pods.iter_mut().chain([&mut workload.next_pod]))
-        .for_each(select);
+    for workload in workloads {
+        for pod in workload.later_pods.iter_mut().chain([&mut workload.next_pod]) {
+            select(pod);
+        }
+    }
 }
 
 pub fn count_budget_pods(snapshot: &mut Snapshot) {
@@ -52,18 +55,20 @@ pub fn count_budget_pods(snapshot: &mut Snapshot) {
     {
         let budget = &mut budgets[index];
         budget.healthy_pods += i64::from(pod.phase == Phase::Ready);
-        if let Some(workload) = pod
-            .workload
-            .filter(|workload| counted.insert((index, *workload)))
-            .map(|workload| &workloads[workload])
+        if let Some(workload) = pod.workload
+            && counted.insert((index, workload))
         {
+            let workload = &workloads[workload];
             budget.expected_pods = budget.expected_pods.saturating_add(workload.replicas as usize);
             if ["/job/", "/daemonset/"].iter().any(|kind| workload.name.contains(kind)) {
                 budget.unscalable_workload = Some(workload.name.clone());
             }
         }
     }
-    budgets.iter_mut().for_each(Budget::apply_status);
+
+    for budget in budgets {
+        budget.apply_status();
+    }
 }
 
 /// Charges the pods to their quotas. `unsubmitted` holds the ascending indices of the pods that
@@ -103,6 +108,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
         if pod.hold_reason.is_some() || explained.contains(&template) {
             continue;
         }
+
         let is_first = cached_count.is_none_or(|(last, _)| last != template);
         if is_first {
             let fits = snapshot.scheduler.schedule(template).node.is_some();
@@ -120,13 +126,16 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
             explained.insert(template);
             continue;
         };
+
         let pod = &mut snapshot.pods[*index];
         let message = pod.message.as_deref().unwrap_or("PodScheduled=False");
         let hold = Phrase::FitsNow.with(&[&nodes]).with_detail(Detail::ClusterSays, &[&message]);
         pod.hold_reason = Some(hold.clone());
         // The pods of a StatefulSet or a DaemonSet differ in their volumes or their nodes.
-        match pod.workload.filter(|_| pod.controller == Controller::Replicated) {
-            Some(workload) if is_first => hold_workload(snapshot, workload, &hold),
+        match pod.workload {
+            Some(workload) if is_first && pod.controller == Controller::Replicated => {
+                hold_workload(snapshot, workload, &hold)
+            }
             _ => hold_replacement(pod, &hold),
         }
     }
@@ -152,7 +161,9 @@ pub fn add_uncreated_pod(snapshot: &mut Snapshot, workload: usize, failure: Opti
         Some(hold_reason)
     });
     let is_refused = hold_reason.is_some();
-    snapshot.pods.extend(is_refused.then_some(Pod { hold_reason, message, ..pod }));
+    if is_refused {
+        snapshot.pods.push(Pod { hold_reason, message, ..pod });
+    }
     is_refused
 }
 
@@ -161,11 +172,9 @@ fn hold_workload(snapshot: &mut Snapshot, index: usize, hold: &Sentence) {
     for pod in workload.later_pods.iter_mut().chain([&mut workload.next_pod]) {
         pod.hold_reason.get_or_insert_with(|| hold.clone());
     }
-    snapshot
-        .pods
-        .iter_mut()
-        .filter(|pod| pod.workload == Some(index))
-        .for_each(|pod| hold_replacement(pod, hold));
+    for pod in snapshot.pods.iter_mut().filter(|pod| pod.workload == Some(index)) {
+        hold_replacement(pod, hold);
+    }
 }
 
 fn hold_replacement(pod: &mut Pod, hold: &Sentence) {

@@ -82,10 +82,13 @@ impl Storage {
         let name = &mounted.name;
         let key = format!("{}/{}", pod.template.namespace, mounted.name);
         let unbound = || Phrase::ClaimUnbound.with(&[name]);
-        let existing = self
-            .claims
-            .get(&key)
-            .filter(|_| !mounted.is_ephemeral || pod.stage == PodStage::Existing);
+
+        // A new pod gets a new ephemeral claim, even if one of that name exists.
+        let existing = if mounted.is_ephemeral && pod.stage != PodStage::Existing {
+            None
+        } else {
+            self.claims.get(&key)
+        };
         let Some(claim) = existing.or(mounted.template.as_ref()).cloned() else {
             // If there are no storage objects at all, the cluster's dump was made without those
             // kinds. The user is then told that the claim was not checked.
@@ -98,6 +101,7 @@ impl Storage {
             }
             return Some(unbound().with_detail(Detail::ClaimMissing, &[name]));
         };
+
         if existing.is_none() {
             // A claim that is created with the pod counts against the resource quota.
             pod.charge_claim(self.class_of(&claim), claim.size);
@@ -111,6 +115,7 @@ impl Storage {
                 .unchecked_if_shared
                 .push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
         }
+
         match self.volumes.get(&claim.volume) {
             _ if claim.is_deleted => Some(unbound().with_detail(Detail::ClaimDeleted, &[name])),
             _ if claim.volume.is_empty() => self.bind(cluster, pod, mounted, &claim),
@@ -165,6 +170,7 @@ impl Storage {
             pod.note_unchecked("StorageClass", &class_name);
             return None;
         }
+
         let source = self.volume_source(
             &format!("{}/{name}", pod.template.namespace),
             claim,
@@ -189,12 +195,14 @@ impl Storage {
                 _ => Some(unbound),
             };
         }
+
         // Each node counts the free volumes that it reaches, which is exact for local ones.
         if source.iter().all(|(_, count)| *count == 1)
             && source.iter().any(|(terms, _)| !node::format_terms(terms).contains(HOSTNAME_LABEL))
         {
             pod.facts.unchecked_if_shared.push(format!("PersistentVolume ({class_name})"));
         }
+
         if let Some(selected) = &claim.selected_node {
             self.restrict_to_source(
                 cluster,
@@ -260,10 +268,13 @@ impl Storage {
                 resource: None,
             });
         }
+
         let resource = format!("{VOLUME_PREFIX}{}", existing_index.unwrap_or(self.sources.len()));
         *pod.template.overhead.entry(resource.clone()).or_default() += 1;
         pod.facts.mounts.push(Mount { claim: claim.to_owned(), binding, resource: Some(resource) });
-        self.sources.extend(existing_index.is_none().then_some(source));
+        if existing_index.is_none() {
+            self.sources.push(source);
+        }
     }
 
     /// Models ReadWriteOncePod as a cluster-wide anti-affinity between the pods that mount `claim`.
@@ -284,10 +295,13 @@ impl Storage {
         node.allocatable.retain(|name, _| !name.starts_with(VOLUME_PREFIX));
         for (index, source) in self.sources.iter().enumerate() {
             let count = volume_count(source, node);
-            node.allocatable
-                .extend((count > 0).then(|| (format!("{VOLUME_PREFIX}{index}"), count)));
+            if count > 0 {
+                node.allocatable.insert(format!("{VOLUME_PREFIX}{index}"), count);
+            }
         }
-        node.labels.extend(self.has_exclusive.then(|| (VOLUME_PREFIX.to_owned(), String::new())));
+        if self.has_exclusive {
+            node.labels.insert(VOLUME_PREFIX.to_owned(), String::new());
+        }
     }
 }
 

@@ -47,9 +47,9 @@ impl WorkloadBuilder {
             self.ordinals.extend(pod.ordinal);
         }
         if self.newest.as_ref().is_none_or(|(created, _)| pod.created > *created) {
-            self.startup_seconds = Some(pod.startup_seconds)
-                .filter(|_| pod.phase == Phase::Ready)
-                .or(self.startup_seconds);
+            if pod.phase == Phase::Ready {
+                self.startup_seconds = Some(pod.startup_seconds);
+            }
             self.newest = Some((pod.created, model));
         }
         replacement
@@ -81,6 +81,7 @@ impl WorkloadBuilder {
                 break;
             }
         }
+
         // Kubernetes' default for both `maxSurge` and `maxUnavailable`.
         let quarter = IntOrPercent::Percent(25);
         let update_strategy = match key.kind.as_str() {
@@ -91,6 +92,7 @@ impl WorkloadBuilder {
             "DaemonSet" => UpdateStrategy::ByNode,
             _ => UpdateStrategy::None,
         };
+
         let replicas =
             owner.replicas.unwrap_or(self.pod_count.max(u32::from(owner.template.is_some())));
         let is_ordered = is_stateful && !owner.is_parallel;

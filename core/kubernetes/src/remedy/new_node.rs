@@ -45,6 +45,7 @@ impl<'a> RemedySearch<'a> {
             .filter(is_new_kind)
             .map(|verdict| (verdict.node, self.needed_on(verdict.node)))
             .collect();
+
         let is_too_small = |(id, needed): &(NodeId, Quantities)| {
             needed
                 .iter()
@@ -60,6 +61,7 @@ impl<'a> RemedySearch<'a> {
             .iter()
             .take(TRIALS_MAX)
             .find(|(id, needed)| self.fits_on_copy(*id, needed).is_some())?;
+
         let (model_id, needed_resources) = model;
         let model_node = snapshot.node(*model_id);
         let sizes: Vec<String> = needed_resources

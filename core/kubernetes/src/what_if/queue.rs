@@ -101,7 +101,9 @@ impl Queue {
             .copied()
             .filter(|template| may_fit(*template, cluster.pod_template(*template)))
             .collect();
-        woken.into_iter().for_each(|template| self.unpark(cluster, template));
+        for template in woken {
+            self.unpark(cluster, template);
+        }
     }
 
     fn unpark(&mut self, cluster: &Cluster, template: TemplateId) {

@@ -100,6 +100,7 @@ impl<'a> Run<'a> {
             Sampling::All
         };
         let profile = Profile { sampling, ..snapshot.scheduler.profile().clone() };
+
         let mut run = Self {
             snapshot,
             scheduler: snapshot
@@ -123,6 +124,7 @@ impl<'a> Run<'a> {
             setbacks: Vec::new(),
             availability: Availability::from_snapshot(snapshot),
         };
+
         for pod in &snapshot.pods {
             let pod_index = run.track(pod.clone());
             if pod.is_unscheduled() && pod.hold_reason.is_none() {
@@ -256,11 +258,12 @@ impl<'a> Run<'a> {
     /// Deletes a bound pod, and lets its controller replace it.
     fn replace(&mut self, pod_index: usize, note: Option<Sentence>) {
         let TrackedPod { ref pod, is_unreachable, .. } = self.pods[pod_index];
-        let bound = pod
-            .bound_id
-            .filter(|_| pod.phase != Phase::Terminating)
-            .and_then(|id| self.scheduler.cluster().pod(id));
+        if pod.phase == Phase::Terminating {
+            return;
+        }
+        let bound = pod.bound_id.and_then(|id| self.scheduler.cluster().pod(id));
         let Some(node) = bound.map(|bound| bound.node) else { return };
+
         let mut next = pod.replacement_pod();
         self.delete(pod_index);
         let controller = next.controller;
@@ -282,6 +285,7 @@ impl<'a> Run<'a> {
             Controller::Daemon => next.template = self.pinned(next.template, node),
             Controller::Stateful | Controller::Replicated => {}
         }
+
         let note = note.or_else(|| next.has_local_data.then(|| Phrase::LosesLocalData.with(&[])));
         let next = self.track(next);
         self.pods[next].from = Some((node, if is_unreachable { 0 } else { self.now }));
@@ -362,8 +366,9 @@ impl<'a> Run<'a> {
         let id = self
             .scheduler
             .bind(pod.template, node, self.snapshot.now + start_time as i64)
-            .expect("the node has room for it");
+            .expect("the scheduler found room on this node");
         pod.bound_id = Some(id);
+
         let claim_sharer_count = match pod.workload {
             scaled if scaled.is_some() && scaled == self.availability.scaled_workload => usize::MAX,
             workload => workload.map_or(1, |workload_index| {
@@ -371,11 +376,14 @@ impl<'a> Run<'a> {
             }),
         };
         self.caveats.unchecked.extend(pod.unchecked_items(claim_sharer_count).map(str::to_owned));
-        let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;
-        self.caveats.returned_pods.extend(has_returned.then(|| pod.name.clone()));
+        if self.draining.contains(&node) && pod.controller != Controller::Daemon {
+            self.caveats.returned_pods.push(pod.name.clone());
+        }
+
         self.pod_indices.resize(self.pod_indices.len().max(id.0 as usize + 1), 0);
         self.pod_indices[id.0 as usize] = pod_index;
         self.queue.on_pod_change(self.scheduler.cluster(), pod.template);
+
         let name = |id| self.snapshot.node(id).name.clone();
         let ready = start_time + u64::from(pod.startup_seconds);
         self.events.push(Reverse((ready, Event::Ready(pod_index))));

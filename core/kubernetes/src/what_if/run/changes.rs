@@ -22,11 +22,16 @@ const EVICTION_INTERVAL: u64 = 10;
 impl Run<'_> {
     /// Drains `nodes`. Returns `false` if the drain never completes.
     pub fn drain(&mut self, nodes: &[NodeId]) -> bool {
-        nodes.iter().for_each(|id| node::edit(&mut self.scheduler, *id, node::cordon));
+        for id in nodes {
+            node::edit(&mut self.scheduler, *id, node::cordon);
+        }
         self.draining = nodes.to_vec();
         self.queue.on_taints_change(self.scheduler.cluster());
+
         let leaving: Vec<usize> = nodes.iter().flat_map(|id| self.movable_pods(*id)).collect();
-        leaving.iter().for_each(|index| self.evictions.request(*index));
+        for index in &leaving {
+            self.evictions.request(*index);
+        }
         self.advance(&|run| leaving.iter().all(|index| run.pods[*index].pod.bound_id.is_none()))
     }
 
@@ -42,7 +47,9 @@ impl Run<'_> {
     /// Restores a node after its restart. A node that was cordoned before its upgrade stays
     /// cordoned.
     pub(super) fn on_restarted(&mut self, id: NodeId) {
-        self.scheduler.update_node(id, self.snapshot.node(id).clone()).expect("it was so");
+        self.scheduler
+            .update_node(id, self.snapshot.node(id).clone())
+            .expect("the scheduler accepted this node before");
         self.draining.clear();
         self.queue.on_taints_change(self.scheduler.cluster());
         self.queue.on_capacity_freed(self.scheduler.cluster(), id);
@@ -58,11 +65,13 @@ impl Run<'_> {
                 // A pod that tolerates the taint would not start there either.
                 node.pods_max = Some(0);
             });
+
             let lost_in_zone = lost_by_zone
                 .entry(node::zone(self.snapshot.node(*id)).unwrap_or_default())
                 .or_default();
             let tainted_at = MONITOR_GRACE + EVICTION_INTERVAL * u64::from(*lost_in_zone);
             *lost_in_zone += 1;
+
             for index in self.movable_pods(*id) {
                 self.pods[index].is_unreachable = true;
                 self.set_phase(index, Phase::Unready);
@@ -108,7 +117,10 @@ impl Run<'_> {
         let next_pod = &workload.next_pod;
         let pods = &self.snapshot.pods;
         self.availability.scaled_workload = next_pod.workload;
-        existing.iter().skip(replicas).for_each(|index| self.delete(*index));
+        for index in existing.iter().skip(replicas) {
+            self.delete(*index);
+        }
+
         let is_free = |ordinal: &u32| {
             existing.binary_search_by_key(&Some(*ordinal), |index| pods[*index].ordinal).is_err()
         };

@@ -66,11 +66,12 @@ mod tests {
             evictions.iter().map(|eviction| eviction.pod_index).collect::<Vec<_>>()
         };
         let mut evictions = Evictions::new(3);
-        (0..6).rev().for_each(|pod_index| evictions.request(pod_index));
-        evictions
-            .take_due()
-            .into_iter()
-            .for_each(|eviction| evictions.refuse(eviction, eviction.pod_index % 3));
+        for pod_index in (0..6).rev() {
+            evictions.request(pod_index);
+        }
+        for eviction in evictions.take_due() {
+            evictions.refuse(eviction, eviction.pod_index % 3);
+        }
         assert!(evictions.take_due().is_empty());
         evictions.on_budget_change(0);
         evictions.on_budget_change(2);

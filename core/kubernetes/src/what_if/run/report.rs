@@ -48,11 +48,9 @@ impl Availability {
             workloads: vec![WorkloadAvailability::default(); snapshot.workloads.len()],
             scaled_workload: None,
         };
-        snapshot
-            .pods
-            .iter()
-            .filter(|pod| pod.phase == Phase::Ready)
-            .for_each(|pod| availability.record_change(0, pod, 1));
+        for pod in snapshot.pods.iter().filter(|pod| pod.phase == Phase::Ready) {
+            availability.record_change(0, pod, 1);
+        }
         availability.curve.drain(..availability.curve.len() - 1);
         availability
     }
@@ -138,6 +136,7 @@ impl Run<'_> {
         problems.extend(self.uncreated.iter().filter_map(|index| {
             Some((SetbackKind::Pending, *index, self.hold_reason(pod(index))?))
         }));
+
         // A pod that was already pending is reported only if it belongs to the scaled workload.
         let is_setback = |index: &&usize| {
             let is_scaled = self.availability.scaled_workload.is_some()
@@ -149,6 +148,7 @@ impl Run<'_> {
         problems.extend(held.filter_map(|index| {
             Some((SetbackKind::Pending, index, pod(&index).hold_reason.clone()?))
         }));
+
         let name = |id: PodId| pod(&self.pod_indices[id.0 as usize]).name.as_str();
         for (template, waiting) in self
             .queue
@@ -169,6 +169,7 @@ impl Run<'_> {
                     .map(|index| (SetbackKind::Pending, *index, cause.clone())),
             );
         }
+
         let mut setbacks = Vec::<Setback>::new();
         let mut group_by_cause = BTreeMap::new();
         for (kind, index, cause) in problems.iter().chain(&self.setbacks) {

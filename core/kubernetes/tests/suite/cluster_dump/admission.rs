@@ -30,6 +30,7 @@ fn fits_accounts_for_what_admission_adds_to_a_new_pod() {
     let pages =
         node("n1", 4, 8).with_field(&["status", "allocatable", "hugepages-2Mi"], json!("80Mi"));
     let scoped = |scope| quota(json!({"pods": 1})).spec("scopes", json!([scope]));
+
     for (extra, new_pod, count) in [
         (vec![], pod_level_limits, 2),
         (vec![], web().spec("resources", json!({"limits": {"cpu": 2}})), 16),

@@ -87,6 +87,7 @@ fn random_cluster(rng: &mut Rng) -> RandomCluster {
         generated.items.push(node.spec("unschedulable", json!(rng.below(10) == 0)));
         generated.free.push([cores as i64 * 1_000, gibibytes as i64 * 1_024]);
     }
+
     for app in 0..4 {
         let name = format!("app{app}");
         let requests = [100 + rng.below(1_200), 64 + rng.below(1_500)];
@@ -99,6 +100,7 @@ fn random_cluster(rng: &mut Rng) -> RandomCluster {
             {
                 continue;
             }
+
             let ready =
                 json!([{"type": "Ready", "status": if is_ready { "True" } else { "False" }}]);
             let pod = pod(
@@ -109,7 +111,9 @@ fn random_cluster(rng: &mut Rng) -> RandomCluster {
             );
             let pod = pod.with_field(&["status", "conditions"], ready);
             generated.items.push(if app == 0 { pod.with_anti_affinity(&name) } else { pod });
-            (0..2).for_each(|resource| generated.free[node][resource] -= requests[resource] as i64);
+            for (free, requested) in generated.free[node].iter_mut().zip(requests) {
+                *free -= requested as i64;
+            }
             generated.pods.push(PlacedPod {
                 app,
                 node,
@@ -117,6 +121,7 @@ fn random_cluster(rng: &mut Rng) -> RandomCluster {
                 is_ready,
             });
         }
+
         let replicas = generated.pods.iter().filter(|pod| pod.app == app).count();
         let slack = rng.below(3) as usize;
         generated.min_ready.push(replicas.saturating_sub(slack));
@@ -145,6 +150,7 @@ fn fits_count_equals_repeated_placement() {
             (_, pod) => pod.spec("nodeSelector", json!({ZONE: "z1"})),
         };
         let capacity = cluster(&items).capacity_for_manifest(&file(new_pod(0, ""))).unwrap();
+
         // Each placement is written into the dump, which is read anew.
         let mut placed = 0;
         while let Some(node_name) = cluster(&[&items[..], &[new_pod(999, "")]].concat())
@@ -176,6 +182,7 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
             let index = number(&step.pod);
             let to = number(&step.to);
             let PlacedPod { app, requests, is_ready, .. } = pods[index];
+
             assert!(step.down >= now, "seed {seed}: two pods are away at once");
             pods[index].is_ready = false;
             let ready = pods.iter().filter(|pod| pod.app == app && pod.is_ready).count();
@@ -188,13 +195,17 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
                 app != 0 || !pods.iter().any(|pod| pod.app == 0 && pod.node == to),
                 "seed {seed}: {step:?}"
             );
-            (0..2).for_each(|resource| free[to][resource] -= requests[resource]);
+
+            for (free, requested) in free[to].iter_mut().zip(requests) {
+                *free -= requested;
+            }
             assert!(free[to].iter().all(|left| *left >= 0), "seed {seed}: {step:?}");
             // An unready pod does not necessarily become ready on another node.
             pods[index] = PlacedPod { app, node: to, requests, is_ready };
             now = step.ready;
             moves += 1;
         }
+
         assert!(
             repack.freed.iter().all(|freed| pods.iter().all(|pod| pod.node != number(&freed.node))),
             "seed {seed}"
@@ -202,6 +213,7 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
         blocked +=
             repack.kept.iter().filter(|kept| kept.cause.phrase == Phrase::BudgetBlocks).count();
     }
+
     assert!(moves > 300, "{moves} moves, {blocked} nodes kept by budgets");
     assert!(blocked > 300, "{moves} moves, {blocked} nodes kept by budgets");
 }

@@ -36,6 +36,7 @@ fn explanation_names_the_zone_that_the_spread_requires() {
         joined_text(&explanation.about),
         "Pending for at least 14 min. checkout has 5 of 6 replicas on nodes."
     );
+
     // Each row is a scheduler filter, with the number of nodes left after it. One node is cordoned,
     // two have a taint, six lack CPU, and none of the other three lacks memory.
     assert_eq!(explanation.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [11, 9, 3, 3, 0]);
@@ -47,6 +48,7 @@ fn explanation_names_the_zone_that_the_spread_requires() {
         .map(|bar| (bar.passed, bar.found.as_str(), bar.replicas))
         .collect();
     assert_eq!(zone_c_bars, [(2, "1.6", 0), (2, "1.4", 1), (1, "gpu", 0), (0, "", 0)]);
+
     let expected = [
         "Ask for 1.6 cpu instead of 2 cpu → c1",
         "Uncordon c4 → c4",

@@ -26,6 +26,7 @@ const FILTERS: [(Phrase, &str); 7] = [
 fn answers_are_those_of_a_real_control_plane() {
     let cases: Vec<Value> = serde_json::from_str(include_str!("../../recorded.json")).unwrap();
     assert!(cases.len() >= 25);
+
     for case in &cases {
         let name = text(&case["name"]);
         let subject = text(&case["subject"]);
@@ -92,6 +93,7 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
             "{name}: {reasons}: {phrase:?}"
         );
     }
+
     let preempt =
         explanation.remedies.iter().find(|remedy| remedy.change.phrase == Phrase::Preempt);
     let victims: Vec<&str> = array_items(&real["victims"]).iter().map(text).collect();
@@ -100,6 +102,7 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
         real["nominated"].as_str().map(|node| (node, format_name_list(&victims))),
         "{name}"
     );
+
     for helped in array_items(&real["helped"]) {
         let is_recorded_change =
             |change: &Sentence| json!([change.phrase, change.values]) == *helped;

@@ -76,12 +76,14 @@ fn taints_and_node_affinity_agree_with_the_vectors() {
             &nodes.chain([tolerating(&case)]).collect::<Vec<_>>(),
         );
     }
+
     for case in test_vectors("TaintToleration filter") {
         let explanation =
             cluster(&[node("n", 4, 8).spec("taints", case["taints"].clone()), tolerating(&case)])
                 .explain_pod("new");
         assert_eq!(explanation.unwrap().schedulable, case["expect"] == "fits", "{}", case["id"]);
     }
+
     for case in test_vectors("NodeAffinity score") {
         let term = |entry: &Value| json!({"weight": entry["weight"], "preference": selector(&entry["match"])});
         let terms = array_items(&case["preferred"]).iter().map(term).collect();
@@ -145,9 +147,11 @@ fn spreads_agree_with_the_vectors() {
             .chain([new])
             .collect()
     };
+
     for case in test_vectors("PodTopologySpread score") {
         assert_scores(&case, Plugin::PodTopologySpread, &items(&case, "ScheduleAnyway"));
     }
+
     for case in test_vectors("PodTopologySpread filter") {
         let explanation = cluster(&items(&case, "DoNotSchedule")).explain_pod("new").unwrap();
         // The explanation has a row for each filter. A bar is a group of nodes, with the number of
@@ -171,6 +175,7 @@ fn preemption_agrees_with_the_vectors() {
             .spec("priority", entry["priority"].clone());
         pod.with_field(&["status", "startTime"], json!(start))
     };
+
     for case in test_vectors("DefaultPreemption select candidate") {
         let mut items = vec![pod_with_priority("new", "", &case["pod"])];
         for (name, pods) in entries(&case["nodes"]) {
@@ -184,6 +189,7 @@ fn preemption_agrees_with_the_vectors() {
                     .map(|entry| pod_with_priority(entry["name"].as_str().unwrap(), name, entry)),
             );
         }
+
         let explanation = cluster(&items).explain_pod("new").unwrap();
         let remedy = explanation
             .remedies
@@ -230,6 +236,7 @@ fn a_drain_among_a_thousand_nodes_places_by_the_formulas() {
         (0..1_000).map(|_| [(8 << rng.below(3)) * 1_000, (16 << rng.below(3)) * 1_024]).collect();
     let requests: Vec<[u64; 2]> =
         (0..10_000).map(|_| [50 + 50 * rng.below(15), 64 + 64 * rng.below(24)]).collect();
+
     let mut items = Vec::new();
     let mut used = vec![[0; 2]; sizes.len()];
     for (n, size) in sizes.iter().enumerate() {
@@ -244,8 +251,11 @@ fn a_drain_among_a_thousand_nodes_places_by_the_formulas() {
             pod(&format!("app{}-{n}", n / 20), &format!("n{}", n % 1_000), request[0], request[1])
                 .owned_by("Job", "all"),
         );
-        (0..2).for_each(|resource| used[n % 1_000][resource] += request[resource]);
+        for (used, requested) in used[n % 1_000].iter_mut().zip(request) {
+            *used += requested;
+        }
     }
+
     let result = cluster(&items).what_if(&Change::Drain("rack=0".into())).unwrap();
     assert_eq!(result.moves.len(), 200);
     for step in result.moves {

@@ -14,6 +14,7 @@ fn private_dump() -> File {
         node.label("account", "123456789012")
             .with_field(&["status", "allocatable", "acme.com/dongle"], json!(1))
     };
+
     let container = json!({
         "name": "acme", "image": "acme.com/shop", "env": [{"name": "TOKEN", "value": "acme"}], "args": ["acme"],
         "resources": {"requests": {"cpu": 1, "acme.com/dongle": 1}},
@@ -31,6 +32,7 @@ fn private_dump() -> File {
         .with_field(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms)
         .with_field(&["metadata", "annotations", "acme.com/owner"], json!("acme"))
         .with_field(&["status", "conditions"], json!([{"type": "Ready", "status": "False", "message": "no acme"}]));
+
     let in_namespace =
         |object: Value| object.with_field(&["metadata", "namespace"], json!("acme-prod"));
     list_file(&[
@@ -66,6 +68,7 @@ pub fn query_results(dump: &File) -> Vec<String> {
     let overview = snapshot.overview();
     let mut results = Vec::new();
     let node_index = |name: &String| overview.nodes.iter().position(|node| node.name == *name);
+
     for pending in &overview.pending {
         let explanation = snapshot.explain_pod(&pending.pod).unwrap();
         let remedies: Vec<_> = explanation
@@ -80,6 +83,7 @@ pub fn query_results(dump: &File) -> Vec<String> {
             explanation.node.as_ref().map(node_index)
         ));
     }
+
     for change in overview
         .nodes
         .iter()
@@ -99,6 +103,7 @@ pub fn query_results(dump: &File) -> Vec<String> {
             .collect();
         results.push(format!("{moves:?} {setbacks:?} {:?}", result.ready));
     }
+
     // `room` is the count without quotas. A summary is unchecked if it depends on something that
     // the dump lacks or that is not simulated.
     for capacity in overview
@@ -114,6 +119,7 @@ pub fn query_results(dump: &File) -> Vec<String> {
             capacity.summary.is_unchecked()
         ));
     }
+
     results.push(snapshot.repack().summary.text);
     results
 }

@@ -99,6 +99,7 @@ fn simulation_and_analysis_sum_requests_identically() {
         assert_agreement(&[], &web_pod(1_000).spec(key, fits), true, "");
         assert_agreement(&[], &web_pod(1_000).spec(key, too_large), false, "");
     }
+
     let sandbox =
         [object("RuntimeClass", "kata").with_field(&["overhead", "podFixed", "cpu"], json!(1))];
     for (millicores, runs) in [(3_000, true), (3_500, false)] {
@@ -158,6 +159,7 @@ fn a_pod_that_admission_refuses_is_not_ready() {
     ] {
         assert_agreement(&[rule], &web, false, expected_note);
     }
+
     let elsewhere =
         quota(json!({"pods": 0})).with_field(&["metadata", "namespace"], json!("other"));
     for rule in [
@@ -189,6 +191,7 @@ fn simulation_and_analysis_apply_constraints_identically() {
             "",
         );
     }
+
     let shop = [
         object("Namespace", "shop").label("team", "sales"),
         other().with_field(&["metadata", "namespace"], json!("shop")),
@@ -199,6 +202,7 @@ fn simulation_and_analysis_apply_constraints_identically() {
             json!({"matchLabels": {"team": team}});
         assert_agreement(&shop, &web, runs, "");
     }
+
     let large = || node("n2", 16, 8).label(HOSTNAME, "host-2");
     let tainted =
         [large().spec("taints", json!([{"key": "sla", "value": "950", "effect": "NoSchedule"}]))];
@@ -206,9 +210,11 @@ fn simulation_and_analysis_apply_constraints_identically() {
         let tolerations = json!([{"key": "sla", "operator": operator, "value": "900"}]);
         assert_agreement(&tainted, &web_pod(8_000).spec("tolerations", tolerations), runs, "");
     }
+
     let down = large()
         .with_field(&["status", "conditions"], json!([{"type": "Ready", "status": "False"}]));
     assert_agreement(&[down], &web_pod(8_000), false, "");
+
     let named =
         json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n2"]}]}]);
     for (terms, runs) in [(named, true), (json!([]), false)] {
@@ -218,6 +224,7 @@ fn simulation_and_analysis_apply_constraints_identically() {
         );
         assert_agreement(&[large()], &web, runs, "");
     }
+
     let pinned = workload("Deployment", &web_pod(1), 1)
         .with_field(&["spec", "template", "spec", "nodeName"], json!("n2"));
     let items = [tainted[0].clone(), pinned];

@@ -73,6 +73,7 @@ fn a_budget_that_expects_no_pods_or_reports_no_slack_blocks() {
         assert!(result.moves.is_empty(), "{result:?}");
         assert!(result.setbacks[0].cause.text.contains(expected_text), "{result:?}");
     }
+
     assert_eq!(
         drain_first_node(&[web().owned_by("Job", "web"), budget("web", "minAvailable", json!(0))])
             .setbacks,
@@ -112,6 +113,7 @@ fn nominated_pod_reserves_capacity_and_waits_for_its_victim() {
             .spec("priority", json!(9))
             .with_field(&["status", "nominatedNodeName"], json!("n1")),
     ];
+
     assert!(
         pending_cause(&items, "web-1")
             .ends_with("at most 0 free (n1). Room is reserved for nominated pods: pay-1.")
@@ -120,6 +122,7 @@ fn nominated_pod_reserves_capacity_and_waits_for_its_victim() {
         pending_cause(&items, "pay-1"),
         "It is nominated for n1, and waits there for old-1 to stop."
     );
+
     let remedies = |items: &[Value]| cluster(items).explain_pod("pay-1").unwrap().remedies;
     let [wait] = &remedies(&items)[..] else {
         panic!("the preemption under way is the only remedy")

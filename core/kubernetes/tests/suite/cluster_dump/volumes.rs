@@ -58,6 +58,7 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
     );
     let deleted = claim("data", "pv")
         .with_field(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z"));
+
     for (extra, is_schedulable, expected_text) in [
         (vec![claim("date", "pv")], false, "Its claim data does not exist."),
         (vec![deleted], false, "Its claim data is being deleted."),
