@@ -99,6 +99,7 @@ pub(crate) fn read_entries(
         ARCHIVE_BYTES_MAX / 1_000_000
     );
     let mut archive = ZipArchive::new(Cursor::new(bytes)).context("the archive is damaged")?;
+
     let mut listed = Vec::new();
     let mut total = 0_u64;
     // Validate the entire directory before unpacking anything.
@@ -119,6 +120,7 @@ pub(crate) fn read_entries(
         }
     }
     budget.charge(archive.len(), total).context("the archive is refused")?;
+
     let read = |(index, name, size): (usize, String, u64)| {
         let mut bytes = Vec::new();
         let read = archive

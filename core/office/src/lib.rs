@@ -99,11 +99,8 @@ fn decode_file(bytes: &[u8]) -> Result<String> {
 }
 
 fn decode_gbk(bytes: &[u8]) -> Option<String> {
-    let is_utf8 = std::str::from_utf8(bytes).is_ok();
-    Some(
-        encoding_rs::GB18030
-            .decode_without_bom_handling_and_without_replacement(bytes)
-            .filter(|_| !is_utf8)?
-            .into(),
-    )
+    if std::str::from_utf8(bytes).is_ok() {
+        return None;
+    }
+    Some(encoding_rs::GB18030.decode_without_bom_handling_and_without_replacement(bytes)?.into())
 }

@@ -271,6 +271,7 @@ pub fn submissions_csv(files: &[File]) -> Result<String> {
         "Possible author",
         "Files of this author",
     ])?;
+
     for StudentFiles { author, files, .. } in group_by_student(&files.iter().collect::<Vec<_>>()) {
         let names: Vec<_> = files.iter().take(FILE_NAMES_MAX).map(|file| file.name()).collect();
         for file in files {

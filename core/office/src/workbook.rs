@@ -41,6 +41,7 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
         part.bytes
             .map_err(|error| anyhow!(localise!("{DAMAGED}: {error}", "{DAMAGED}：{error}")))?;
     }
+
     let mut workbook = Xlsx::new(Cursor::new(bytes)).context(DAMAGED)?;
     let visible =
         workbook.sheets_metadata().iter().filter(|sheet| sheet.visible == SheetVisible::Visible);
@@ -57,6 +58,7 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
             if value.is_empty() {
                 continue;
             }
+
             let (next_row, next_column) = cell.get_position();
             let rows = next_row.saturating_sub(row) as usize;
             let columns =
@@ -65,6 +67,7 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
                 .into_iter()
                 .fold(0, usize::saturating_add);
             ensure!(length <= TEXT_MAX, too_much_text());
+
             text += &format!(
                 "{}{}\"{}\"",
                 "\n".repeat(rows),
@@ -74,6 +77,7 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
             row = next_row;
             column = next_column;
         }
+
         text.push('\n');
         earlier_length += text.len();
         sheets.push(Sheet { name, csv: text });
