@@ -100,7 +100,7 @@ pub(super) struct BalancerHarness {
 
 impl BalancerHarness {
     pub(super) fn new(policy: &str) -> Self {
-        let policy = BalancePolicy::new(policy).expect("the table has it");
+        let policy = BalancePolicy::new(policy).expect("the key names a built-in policy");
         Self { balancer: policy.build(), rng: Rng::stream(0, "balance") }
     }
 
@@ -154,7 +154,9 @@ fn read_nodes(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
         ));
     }
     let mut nodes = BalancerHarness::idle_nodes(&read_weights(case, &weights)?);
-    nodes.iter_mut().for_each(|node| node.eligible = node.weight > 0);
+    for node in &mut nodes {
+        node.eligible = node.weight > 0;
+    }
     Ok(nodes)
 }
 

@@ -236,9 +236,11 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
         );
         return Err(case.problem_at("policy", message));
     };
-    let mut policy = QueuePolicy::new(key).expect("the table has the leaf of every policy here");
+
+    let mut policy = QueuePolicy::new(key).expect("`POLICIES` holds only keys of queue policies");
     let params = case.object_or_empty("params")?;
     let tie_break = case.optional_field("tie_break")?.map_or(Ok(""), |input| input.as_text())?;
+
     if *key == "round_robin" {
         let source = case
             .optional_field("source")?
@@ -261,6 +263,7 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     if let Some(policy) = timeshare::read_timeshare_policy(key, &params)? {
         return Ok(policy);
     }
+
     let implied_by_name = match name {
         "priority_nonpreemptive" => Some(("preemptive", Value::Flag(false))),
         "priority_preemptive" | "priority_preemptive_resume" => {

@@ -30,6 +30,7 @@ pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
     let weights =
         case.optional_field("weights")?.map_or(Ok(Vec::new()), |weights| weights.fields())?;
     let clients = case.field("allocations", "an object")?.fields()?;
+
     let share = |(client, allocation): &(String, JsonInput)| {
         let mut dominant_share = Fraction::default();
         for (resource, amount) in allocation.fields()? {
@@ -45,6 +46,7 @@ pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
         Ok((dominant_share / weight, client.clone()))
     };
     let mut shares = clients.iter().map(share).collect::<Result<Vec<(Fraction, String)>, _>>()?;
+
     let by_name =
         shares.iter().map(|(share, name)| (name.clone(), Answer::Number(to_f64(share)))).collect();
     shares.order_by(Ord::cmp);

@@ -220,6 +220,7 @@ impl Answers {
         // Tracks which fields the solver reads, so that the others can be reported as unused.
         let reads = FieldReads::default();
         let document = JsonInput::document(document, &reads);
+
         match solver(&document).and_then(|solver| Ok((solver, document.list("cases")?))) {
             Ok((solver, cases)) => {
                 let mut answers = Vec::new();
@@ -227,6 +228,7 @@ impl Answers {
                 for case in &cases {
                     let solved = solve_case(solver, case);
                     all_solved &= solved.is_ok();
+
                     let unread = solved
                         .as_ref()
                         .map(|answer| UnusedFields::find(case, answer))

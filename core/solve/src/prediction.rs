@@ -49,6 +49,7 @@ pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
         if time < 0.0 {
             return Err(input.mismatch("a time from 0 up"));
         }
+
         let (srtt, rttvar) = match previous {
             None => (time, time / 2.0),
             // The gains 1/8 and 1/4 are α and β of RFC 6298. RTTVAR is computed from the previous
@@ -66,6 +67,7 @@ pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
             [time, srtt, rttvar, srtt + 4.0 * rttvar].map(Answer::Number).into(),
         ));
     }
+
     let columns = ["R", "SRTT", "RTTVAR", "RTO"].map(|name| Answer::Text(name.to_owned()));
     Ok(Answer::Record(vec![
         ("columns", Answer::List(columns.into())),
@@ -84,6 +86,7 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
         }
         _ => (0, 1),
     };
+
     let mut points = Vec::new();
     for row in bounded_list(case, "data")? {
         let cells = row.items()?;
@@ -99,6 +102,7 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
             "expected points of at least two different x: one alone has no slope",
         ));
     }
+
     // Centring makes x orthogonal to the constant term, which avoids a loss of precision.
     let mean = |coordinate: fn(&(f64, f64)) -> f64| {
         let rough = points.iter().map(coordinate).sum::<f64>() / count;
@@ -107,9 +111,12 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
     let x_mean = mean(|&(x, _)| x);
     let y_mean = mean(|&(_, y)| y);
     let mut line = LinearModel::new(0.0);
-    points.iter().for_each(|(x, y)| line.learn([1.0, x - x_mean], y - y_mean, 1.0));
+    for (x, y) in &points {
+        line.learn([1.0, x - x_mean], y - y_mean, 1.0);
+    }
     let [centred_intercept, slope] = line.coefficients();
     let intercept = y_mean + centred_intercept - slope * x_mean;
+
     let square = |number: f64| number * number;
     let residual_squares: f64 = points
         .iter()
@@ -144,6 +151,7 @@ pub(super) fn ucb1(case: &JsonInput) -> Result<Answer, Problem> {
         }
         rewards.push(row);
     }
+
     // Limit the plays so that no arm can run out of rewards.
     let plays = rewards.iter().map(Vec::len).min().unwrap_or(0);
     let mut arms = ArmStatistics::new(rewards.len());
@@ -155,6 +163,7 @@ pub(super) fn ucb1(case: &JsonInput) -> Result<Answer, Problem> {
         pulls[arm] += 1;
         picks.push(Answer::Number(arm as f64));
     }
+
     let pulls = pulls.iter().map(|pulls| Answer::Number(*pulls as f64)).collect();
     Ok(Answer::Map(vec![
         (format!("picks_{plays}"), Answer::List(picks)),
@@ -171,11 +180,13 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
     if !nearest && !method_name.contains("linear") && !method_name.contains("type 7") {
         return Err(method.mismatch("\"nearest rank\" or \"linear interpolation\""));
     }
+
     let mut data = numbers(case, "data")?;
     data.order_by(f64::total_cmp);
     if data.is_empty() {
         return Err(case.problem_at("data", "expected at least one number"));
     }
+
     let mut values = Vec::new();
     for value in bounded_list(case, "values")? {
         let percent = if value.value().is_array() {
@@ -192,6 +203,7 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
         let Some(exact_percent) = exact_percent else {
             return Err(percent.mismatch("a percent from 0 to 100 with at most 6 decimals"));
         };
+
         let percentile = if nearest {
             let rank = (exact_percent * data.len() as i128 / 100).ceil().to_integer().max(1);
             data[rank as usize - 1]

@@ -71,6 +71,7 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     let params = case.field("params", "an object")?;
     let text = model.to_lowercase();
     let has = |part: &str| text.contains(part);
+
     let general = |order| -> Result<Station, Problem> {
         let arrival_rate = params.positive_number("arrival_rate")?;
         let service = match params.optional_field("service")? {
@@ -86,6 +87,7 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     };
     let markov =
         || Ok((params.positive_number("arrival_rate")?, params.positive_number("service_rate")?));
+
     if has("priority") {
         let preemptive = !has("non-preemptive") && !has("nonpreemptive") && !has("non preemptive");
         Ok(Station::PriorityClasses { classes: read_classes(&params)?, preemptive })
@@ -315,6 +317,7 @@ mod tests {
                 format!(r#"{{"error":{{"path":"cases[0].{path}","message":"{message}"}}}}"#);
             assert_eq!(answer(model, params), expected);
         }
+
         assert!(answer("G/G/7", "{}").contains("there is no model"));
     }
 }

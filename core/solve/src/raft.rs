@@ -80,6 +80,7 @@ impl RaftHarness {
             membership,
             storage,
         };
+
         let last = boot.storage.log.last_index();
         let commit = initial
             .optional_field("commit")?
@@ -89,6 +90,7 @@ impl RaftHarness {
                 .problem_at("commit", format!("the log ends at {last}: expected at most that")));
         }
         let preset = PresetState { role: read_role(&initial)?, commit_index: commit };
+
         // Notes explain a server's decisions in a trace, which an exercise does not have.
         let mut out = Outbox::without_notes();
         let server = Raft::from_preset(boot.clone(), preset, &mut out);
@@ -223,6 +225,7 @@ fn read_storage(
             .transpose()?,
         ..Storage::default()
     };
+
     let mut base = Index::ZERO;
     if let Some(snapshot) = input.optional_field("snapshot")? {
         base = read_index(&snapshot.field("index", "the last index in it")?)?;
@@ -240,6 +243,7 @@ fn read_storage(
             storage.write(Write::Snapshot { snapshot, base });
         }
     }
+
     let log =
         input.optional_field("log")?.map_or(Ok(Entries::empty()), |log| read_entries(&log))?;
     storage.write(Write::Append { previous: base, entries: log });

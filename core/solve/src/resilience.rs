@@ -30,7 +30,7 @@ fn read_mapped_policy<F: Family>(
     input: Option<&JsonInput>,
     names: &str,
 ) -> Result<Policy<F>, Problem> {
-    let mut policy = Policy::<F>::new(key).expect("exercises name policies of the table");
+    let mut policy = Policy::<F>::new(key).expect("the key names a built-in policy");
     let Some(input) = input else { return Ok(policy) };
     for (name, key) in names.split_whitespace().filter_map(|pair| pair.split_once(':')) {
         let Some(param) = policy.entry().params.iter().find(|param| param.key == key) else {

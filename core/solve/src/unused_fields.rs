@@ -146,8 +146,8 @@ fn fields<'a>(
     reads: &'a FieldReads,
     object: &'a Value,
 ) -> impl Iterator<Item = (&'a str, &'a Value, bool)> {
-    let opened =
-        object.as_object().filter(|_| reads.objects.borrow().contains(&std::ptr::from_ref(object)));
+    let was_searched = reads.objects.borrow().contains(&std::ptr::from_ref(object));
+    let opened = if was_searched { object.as_object() } else { None };
     opened.into_iter().flatten().filter_map(|(key, value)| {
         let is_read = reads.fields.borrow().contains(&std::ptr::from_ref(value));
         (is_read || !value.is_null() && !ANNOTATIONS.contains(&key.as_str())).then_some((

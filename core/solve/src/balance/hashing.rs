@@ -76,6 +76,7 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     );
     let hosts = read_bounded_texts(case, "hosts", 1, HOSTS_MAX)?;
     let weights = read_optional_weights(case, hosts.len())?;
+
     let minimum = case.integer("minimum_ring_size", 1, POINTS_MAX as i64)?;
     let maximum = case.optional_field("maximum_ring_size")?;
     let maximum = maximum.map(|input| input.as_integer(minimum, POINTS_MAX as i64)).transpose()?;
@@ -90,6 +91,7 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
         );
         return Err(case.problem_at("weights", message));
     }
+
     let hashes = read_bounded_list(case, "hashes", 0, KEYS_MAX)?;
     let hosts: Vec<_> = (0..)
         .map(NodeId)
@@ -99,6 +101,7 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
         .collect();
     let ring =
         build_ring(function, &hosts, minimum as u64, maximum.map_or(POINTS_MAX, |max| max as u64));
+
     let pair = |at: u64, node: NodeId| {
         Answer::List(vec![Answer::Text(at.to_string()), number_answer(node.index())])
     };

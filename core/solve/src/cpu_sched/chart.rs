@@ -87,8 +87,10 @@ impl Chart {
         let done = std::mem::take(&mut self.remaining[task.index()]).saturating_sub(remaining);
         let position = self.running.iter().position(|(other, _)| *other == task);
         let since = position.map(|index| self.running.swap_remove(index).1);
-        let start =
-            since.filter(|_| self.kind == ChartKind::Shared).unwrap_or(Time(end.0 - done.0));
+        let start = match since {
+            Some(since) if self.kind == ChartKind::Shared => since,
+            _ => Time(end.0 - done.0),
+        };
         if !done.is_zero() {
             self.bars.push(Bar { task, start, end, level: self.level[task.index()] });
         }

@@ -32,6 +32,18 @@ pub(super) struct AnswerFormat {
     pub time_scale: f64,
 }
 
+impl AnswerFormat {
+    /// Converts a simulated time to the case's unit.
+    fn ticks(self, time: Time) -> f64 {
+        time.as_secs_f64() / self.time_scale
+    }
+
+    /// Returns whether the answer includes the metric `key`.
+    fn reports(self, key: &str) -> bool {
+        self.has_all_metrics || !["wait", "slowdown"].contains(&key)
+    }
+}
+
 /// Builds the answer from the simulated Gantt `chart`. `order` maps each simulated task's ID to its
 /// index in `jobs`.
 pub(super) fn schedule_answer(
@@ -41,68 +53,63 @@ pub(super) fn schedule_answer(
     format: AnswerFormat,
 ) -> Answer {
     let bars = chart.merged_bars();
+    let metrics = measure_jobs(jobs, order, chart, &bars, format);
+
+    let per_job = jobs.iter().zip(&metrics).map(|(job, metrics)| job_answer(job, metrics, format));
+    let trace = bars.iter().map(|bar| bar_answer(bar, &jobs[order[bar.task.index()]], format));
+    let makespan = metrics.iter().map(|job| job.finish).fold(0.0, f64::max);
+    let mut fields = vec![
+        ("per_job", Answer::List(per_job.collect())),
+        ("avg", means_answer(&metrics, format)),
+        ("trace", Answer::List(trace.collect())),
+        ("makespan", Answer::Number(makespan)),
+    ];
+
+    if format.weighted {
+        // `original` is the weight as the case gives it.
+        let completions =
+            jobs.iter().zip(&metrics).map(|(job, metrics)| job.weight.original * metrics.finish);
+        fields.push(("sum_weighted_completion", Answer::Number(completions.sum())));
+    }
+    if format.has_admissions {
+        let mut admitted = vec![0.0; jobs.len()];
+        for (&job, &at) in order.iter().zip(&chart.admitted) {
+            admitted[job] = format.ticks(at);
+        }
+        fields.push(("admitted", Answer::List(admitted.into_iter().map(Answer::Number).collect())));
+    }
+    Answer::Record(fields)
+}
+
+/// Returns the metrics of each of `jobs`. `bars` are the merged bars of `chart`.
+fn measure_jobs(
+    jobs: &[Job],
+    order: &[usize],
+    chart: &Chart,
+    bars: &[Bar],
+    format: AnswerFormat,
+) -> Vec<JobMetrics> {
     let mut first_and_last = vec![(Time::NEVER, Time::ZERO); jobs.len()];
-    for bar in &bars {
+    for bar in bars {
         let (first, last) = &mut first_and_last[order[bar.task.index()]];
         *first = (*first).min(bar.start);
         *last = (*last).max(bar.end);
     }
+
+    // A job that ends with I/O finishes after its last bar.
     let mut io = vec![0.0; jobs.len()];
     for (&job, &(time, until)) in order.iter().zip(&chart.io_total_and_end) {
         io[job] = time.as_secs_f64();
         let (_, last) = &mut first_and_last[job];
         *last = (*last).max(until);
     }
-    let ticks = |time: Time| time.as_secs_f64() / format.time_scale;
+
     let spans = jobs.iter().zip(&first_and_last).zip(io);
-    let metrics: Vec<_> = spans
-        .map(|((job, &(first, last)), io)| metrics_of(job, ticks(first), ticks(last), io))
-        .collect();
-    let mean = |metric: fn(&JobMetrics) -> f64| {
-        let mean = metrics.iter().map(metric).sum::<f64>() / metrics.len() as f64;
-        if mean < SHOWN_MIN && metrics.iter().any(|job| metric(job) >= SHOWN_MIN) {
-            Answer::Exact(mean)
-        } else {
-            Answer::Number(mean)
-        }
-    };
-    let row = |bar: &Bar| {
-        let id = jobs[order[bar.task.index()]].id.clone();
-        let mut row = vec![
-            Answer::Number(ticks(bar.start)),
-            Answer::Number(ticks(bar.end)),
-            Answer::Verbatim(id),
-        ];
-        // Reference simulators number the levels from the lowest.
-        row.extend(format.levels.map(|levels| Answer::Number((levels - 1 - bar.level) as f64)));
-        Answer::List(row)
-    };
-    // `original` is the weight as the case gives it.
-    let completion = |(job, metrics): (&Job, &JobMetrics)| job.weight.original * metrics.finish;
-    let sum = format.weighted.then(|| jobs.iter().zip(&metrics).map(completion).sum());
-    let sum = sum.map(|sum| ("sum_weighted_completion", Answer::Number(sum)));
-    let is_reported = |key: &&str| format.has_all_metrics || !["wait", "slowdown"].contains(key);
-    let per_job = |(job, metrics): (&Job, &JobMetrics)| per_job(job, metrics, is_reported);
-    let avg = [
-        ("response", mean(|job| job.response)),
-        ("turnaround", mean(|job| job.turnaround)),
-        ("wait", mean(|job| job.wait)),
-        ("slowdown", mean(|job| job.slowdown)),
-    ];
-    let end = first_and_last.iter().map(|(_, last)| *last).max().unwrap_or(Time::ZERO);
-    let mut fields = vec![
-        ("per_job", Answer::List(jobs.iter().zip(&metrics).map(per_job).collect())),
-        ("avg", Answer::Record(avg.into_iter().filter(|(key, _)| is_reported(key)).collect())),
-        ("trace", Answer::List(bars.iter().map(row).collect())),
-        ("makespan", Answer::Number(ticks(end))),
-    ];
-    fields.extend(sum);
-    if format.has_admissions {
-        let mut admitted = vec![0.0; jobs.len()];
-        order.iter().zip(&chart.admitted).for_each(|(&job, &at)| admitted[job] = ticks(at));
-        fields.push(("admitted", Answer::List(admitted.into_iter().map(Answer::Number).collect())));
-    }
-    Answer::Record(fields)
+    spans
+        .map(|((job, &(first, last)), io)| {
+            metrics_of(job, format.ticks(first), format.ticks(last), io)
+        })
+        .collect()
 }
 
 /// Computes a job's metrics from its first start, its finish and its time in I/O, all in ticks. I/O
@@ -120,27 +127,59 @@ fn metrics_of(job: &Job, first_start: f64, finish: f64, io: f64) -> JobMetrics {
     }
 }
 
-fn per_job(job: &Job, metrics: &JobMetrics, is_reported: impl Fn(&&str) -> bool) -> Answer {
-    let fields = [
+fn means_answer(metrics: &[JobMetrics], format: AnswerFormat) -> Answer {
+    let means = [
+        ("response", mean_answer(metrics, |job| job.response)),
+        ("turnaround", mean_answer(metrics, |job| job.turnaround)),
+        ("wait", mean_answer(metrics, |job| job.wait)),
+        ("slowdown", mean_answer(metrics, |job| job.slowdown)),
+    ];
+    Answer::Record(means.into_iter().filter(|(key, _)| format.reports(key)).collect())
+}
+
+/// Returns the mean of `metric`, in full precision if it would be written as 0 although some job's
+/// value is not.
+fn mean_answer(metrics: &[JobMetrics], metric: fn(&JobMetrics) -> f64) -> Answer {
+    let mean = metrics.iter().map(metric).sum::<f64>() / metrics.len() as f64;
+    if mean < SHOWN_MIN && metrics.iter().any(|job| metric(job) >= SHOWN_MIN) {
+        Answer::Exact(mean)
+    } else {
+        Answer::Number(mean)
+    }
+}
+
+/// Returns the trace's row for a `bar` of `job`.
+fn bar_answer(bar: &Bar, job: &Job, format: AnswerFormat) -> Answer {
+    let mut row = vec![
+        Answer::Number(format.ticks(bar.start)),
+        Answer::Number(format.ticks(bar.end)),
+        Answer::Verbatim(job.id.clone()),
+    ];
+    if let Some(levels) = format.levels {
+        // Reference simulators number the levels from the lowest.
+        row.push(Answer::Number((levels - 1 - bar.level) as f64));
+    }
+    Answer::List(row)
+}
+
+fn job_answer(job: &Job, metrics: &JobMetrics, format: AnswerFormat) -> Answer {
+    let mut fields = vec![("id", Answer::Verbatim(job.id.clone()))];
+    for (key, value) in [
         ("response", metrics.response),
         ("turnaround", metrics.turnaround),
         ("wait", metrics.wait),
         ("finish", metrics.finish),
         ("slowdown", metrics.slowdown),
-    ];
-    let fields = fields
-        .into_iter()
-        .filter(|(key, _)| is_reported(key))
-        .map(|(key, value)| (key, Answer::Number(value)));
-    let id = ("id", Answer::Verbatim(job.id.clone()));
-    let deadline_fields = job.deadline.map(|deadline| {
+    ] {
+        if format.reports(key) {
+            fields.push((key, Answer::Number(value)));
+        }
+    }
+
+    if let Some(deadline) = job.deadline {
         let lateness = metrics.finish - deadline.as_secs_f64();
-        [
-            ("lateness", Answer::Number(lateness)),
-            ("missed", Answer::Verbatim((lateness > 0.0).into())),
-        ]
-    });
-    Answer::Record(
-        std::iter::once(id).chain(fields).chain(deadline_fields.into_iter().flatten()).collect(),
-    )
+        fields.push(("lateness", Answer::Number(lateness)));
+        fields.push(("missed", Answer::Verbatim((lateness > 0.0).into())));
+    }
+    Answer::Record(fields)
 }

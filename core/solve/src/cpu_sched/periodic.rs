@@ -55,6 +55,7 @@ pub(super) fn solve(
             "missing: expected a list; periodic tasks are scheduled by edf, rm, dm or llf",
         ));
     }
+
     let params = case.object_or_empty("params")?;
     // Exercises quote the utilisation, but it follows from the tasks. Mark it as read, so that it
     // is not reported as unused.
@@ -67,6 +68,7 @@ pub(super) fn solve(
             case.problem_at("tasks", format!("expected 1 to 1000 tasks, not {}", tasks.len()))
         );
     }
+
     let jobs = releases(&tasks, horizon).ok_or_else(|| {
         case.problem_at(
             "params.horizon",
@@ -89,6 +91,7 @@ pub(super) fn solve(
             case.problem_at("tasks", "all jobs together would take longer than can be counted")
         );
     }
+
     let spec = |job: &Job| {
         let Task { period, wcet, deadline, .. } = tasks[job.task];
         TaskSpec {
@@ -168,6 +171,7 @@ fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
         let finish = &mut finishes[bar.task.index()];
         *finish = bar.end.max(*finish);
     }
+
     let integer = |number: usize| Answer::Number(number as f64);
     let row = |bar: &Bar| {
         let job = jobs[bar.task.index()];
@@ -179,6 +183,7 @@ fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
             integer(job.number as usize),
         ])
     };
+
     let job_record = |index: &usize| {
         let job = jobs[*index];
         let deadline = job.release + tasks[job.task].deadline;
@@ -197,6 +202,7 @@ fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
             ),
         ])
     };
+
     let mut order: Vec<usize> = (0..jobs.len()).collect();
     order.order_by_key(|index| (jobs[*index].task, jobs[*index].number));
     Answer::Record(vec![

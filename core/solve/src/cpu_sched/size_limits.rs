@@ -32,6 +32,7 @@ pub(super) fn check_size_limits(
         );
         return Err(case.problem_at("jobs", message));
     }
+
     let (path, quantum) = shortest_quantum(policy);
     let (ios, io_time) = io_count_and_micros(jobs);
     let slices: u64 = match quantum {
@@ -49,6 +50,7 @@ pub(super) fn check_size_limits(
     if policy.key() == "lottery" {
         check_draws(case, policy, slices, count)?;
     }
+
     // An arrival may cut one switch short and cause another.
     let switches = context_switch.0.saturating_mul(slices + ticks + count);
     let durations = jobs
@@ -65,6 +67,7 @@ pub(super) fn check_size_limits(
             ));
         }
     }
+
     let last_arrival = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);
     if last_arrival.saturating_add(durations) <= LONGEST_MICROS {
         Ok(())

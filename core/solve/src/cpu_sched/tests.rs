@@ -67,7 +67,7 @@ fn simulator_intervals(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(Tas
         scenarios::with_servers(1, worker_harness::parse_policy(policy), vec![tasks]);
     scenario.policies.binding = binding;
     let mut chart = Chart::new(jobs.len());
-    World::new(&scenario).expect("a good scenario").run(Time::NEVER, &mut chart);
+    World::new(&scenario).expect("the scenario is valid").run(Time::NEVER, &mut chart);
     chart.merged_bars().iter().map(|bar| (bar.task, bar.start.0, bar.end.0)).collect()
 }
 

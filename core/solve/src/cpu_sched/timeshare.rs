@@ -23,7 +23,7 @@ pub(super) fn read_timeshare_policy(
     key: &str,
     params: &JsonInput,
 ) -> Result<Option<QueuePolicy>, Problem> {
-    let new = || QueuePolicy::new(key).expect("the table has it");
+    let new = || QueuePolicy::new(key).expect("the key names a built-in policy");
     Ok(Some(match key {
         "mlfq" => mlfq(new(), params)?,
         "feedback" => feedback(new(), params)?,
@@ -132,6 +132,7 @@ fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem>
         .iter()
         .enumerate()
         .map(|(index, input)| Ok(input.as_integer(min_allotment(index), 65_535)?.max(1)));
+
     let boost = aliased_param(params, "boost_period", "boost")?
         .map_or(Ok(Duration::ZERO), |input| read_ticks(&input))?;
     let flag = |name, scenario_name| {

@@ -40,6 +40,7 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let tasks: Vec<i128> = (0..users.demands.len())
         .map(|user| picks.iter().filter(|pick| **pick == user).count() as i128)
         .collect();
+
     let shares = tasks
         .iter()
         .zip(&users.dominant_share_per_task)
@@ -56,6 +57,7 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
             Answer::Number(to_f64(&used))
         }
     });
+
     let mut fields = vec![
         ("tasks", Answer::List(tasks.iter().map(|tasks| Answer::Number(*tasks as f64)).collect())),
         ("dominant_shares", Answer::List(shares.collect())),
@@ -103,6 +105,7 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
         return Err(case.problem_at("capacity", message));
     }
     let capacity = capacity.iter().map(read_fraction).collect::<Result<Vec<_>, _>>()?;
+
     let users = case.list("demands")?;
     if users.is_empty() || users.len() > USERS_MAX {
         return Err(case.problem_at(
@@ -110,6 +113,7 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
             format!("expected 1 to {USERS_MAX} users, not {}", users.len()),
         ));
     }
+
     let mut demands = Vec::new();
     let mut steps = Vec::new();
     for user in &users {
@@ -125,10 +129,12 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
             return Err(user
                 .problem("expected something above 0, or this user could have tasks without end"));
         }
+
         let shares = demand.iter().zip(&capacity).filter(|(_, capacity)| !capacity.is_zero());
         steps.push(shares.map(|(demand, capacity)| demand / capacity).max().unwrap_or_default());
         demands.push(demand);
     }
+
     let weights = read_user_weights(case, demands.len())?;
     Ok(Users { capacity, demands, weights, dominant_share_per_task: steps })
 }
@@ -147,6 +153,7 @@ impl Users {
         let mut waiting: BinaryHeap<_> =
             (0..self.demands.len()).map(|user| next(user, Fraction::zero())).collect();
         let mut picks = Vec::new();
+
         while let Some(Reverse((share, _, user))) = waiting.pop() {
             let demand = &self.demands[user];
             if demand.iter().zip(&remaining).any(|(demand, remaining)| demand > remaining) {
@@ -156,6 +163,7 @@ impl Users {
                 return Err(case
                     .problem(format!("more than {PICKS_MAX} tasks fit: expected larger demands")));
             }
+
             for (remaining, demand) in remaining.iter_mut().zip(demand) {
                 *remaining = remaining.checked_add(&-demand).ok_or_else(overflow)?;
             }
@@ -205,6 +213,7 @@ impl Users {
         // Each resource constrains the task counts `x` and `y` by `a * x + b * y <= c`.
         let lines: Vec<_> =
             (0..self.capacity.len()).map(|r| (a[r], b[r], self.capacity[r])).collect();
+
         let mut best: Option<(Fraction, [Fraction; 2])> = None;
         let mut consider = |x: Fraction, y: Fraction| {
             let fits = |(a, b, c): &(Fraction, Fraction, Fraction)| {
@@ -223,28 +232,34 @@ impl Users {
                 best = Some((product, [x, y]));
             }
         };
+
         let half = Fraction::new(1, 2);
         for (index, (a, b, c)) in lines.iter().enumerate() {
             if !a.is_zero() && !b.is_zero() {
                 consider(c / a * half, c / b * half);
             }
-            for (d, e, f) in &lines[..index] {
-                let corner = (|| {
-                    let minor = |p: &Fraction, q: &Fraction, r: &Fraction, s: &Fraction| {
-                        p.checked_mul(q)?.checked_add(&-r.checked_mul(s)?)
-                    };
-                    let determinant =
-                        minor(a, e, b, d).filter(|determinant| !determinant.is_zero())?;
-                    Some((
-                        minor(c, e, b, f)?.checked_div(&determinant)?,
-                        minor(a, f, c, d)?.checked_div(&determinant)?,
-                    ))
-                })();
-                if let Some((x, y)) = corner {
+            for other in &lines[..index] {
+                if let Some((x, y)) = intersection(&lines[index], other) {
                     consider(x, y);
                 }
             }
         }
         best.map(|(_, tasks)| tasks.to_vec())
     }
+}
+
+/// Returns the point where the lines `a * x + b * y = c` and `d * x + e * y = f` meet, by Cramer's
+/// rule. Returns `None` if they are parallel or a number overflows.
+fn intersection(
+    (a, b, c): &(Fraction, Fraction, Fraction),
+    (d, e, f): &(Fraction, Fraction, Fraction),
+) -> Option<(Fraction, Fraction)> {
+    let minor = |p: &Fraction, q: &Fraction, r: &Fraction, s: &Fraction| {
+        p.checked_mul(q)?.checked_add(&-r.checked_mul(s)?)
+    };
+    let determinant = minor(a, e, b, d).filter(|determinant| !determinant.is_zero())?;
+    Some((
+        minor(c, e, b, f)?.checked_div(&determinant)?,
+        minor(a, f, c, d)?.checked_div(&determinant)?,
+    ))
 }

@@ -28,7 +28,8 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let picks = case
         .optional_field("picks")?
         .map_or(Ok(None), |picks| picks.as_integer(1, PICKS_MAX).map(Some))?;
-    let policy = QueuePolicy::new("stride").expect("the table has it");
+
+    let policy = QueuePolicy::new("stride").expect("`stride` is a queue policy");
     let policy = policy
         .with("big", Value::Integer(STRIDE_NUMERATOR))
         .with("quantum", Value::Duration(QUANTUM));
@@ -36,6 +37,7 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     for (index, stride) in strides.iter().enumerate() {
         queue.enqueue(Time::ZERO, client(index, *stride), EnqueueReason::Arrived);
     }
+
     let mut order = String::new();
     let mut passes = vec![0; strides.len()];
     while picks.map_or(order.is_empty() || passes.iter().any(|pass| *pass != passes[0]), |picks| {
@@ -53,6 +55,7 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         passes[item.task.index()] = queue.key(Time::ZERO, &after_slice);
         queue.enqueue(Time::ZERO, after_slice, EnqueueReason::Expired);
     }
+
     let numbers = |list: &[i64]| {
         Answer::List(list.iter().map(|number| Answer::Number(*number as f64)).collect())
     };
@@ -81,6 +84,7 @@ fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
     if tickets.is_none() {
         return inputs.iter().map(|stride| stride.as_integer(1, STRIDE_MAX)).collect();
     }
+
     let big = case
         .optional_field("big")?
         .map_or(Ok(10_000), |big| big.as_integer(1, 1_000_000_000_000))?;

@@ -20,6 +20,7 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
     let metric = case.field("metric", "a text")?;
     let current = read_replica_count(case, "current_replicas")?;
     let tolerance = tolerance(case)?;
+
     let desired = match metric.as_text()? {
         "cpu utilization" => {
             let target = case.integer("target_percent", 1, i64::from(u32::MAX))? as u32;
@@ -56,6 +57,7 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
             ));
         }
     };
+
     // The answer has the form `{"expect": desired}`.
     Ok(wrap_in_expect_field(Answer::Number(f64::from(desired))))
 }
@@ -80,6 +82,7 @@ fn read_pod_metrics(input: &JsonInput) -> Result<PodMeasurement, Problem> {
         ("terminating", State::Ignored),
         ("ignored", State::Ignored),
     ];
+
     let request = input.integer("request", 0, AMOUNT_MAX)?;
     let usage =
         input.optional_field("usage")?.map(|usage| usage.as_integer(0, AMOUNT_MAX)).transpose()?;

@@ -21,6 +21,7 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
         }
     };
     let hard_weight = if is_score { case.integer("hard_pod_affinity_weight", 0, 100)? } else { 1 };
+
     let mut harness = SchedulerHarness::new(
         case,
         Profile { hard_pod_affinity_weight: hard_weight as i32, ..Profile::default() },
@@ -37,6 +38,7 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
             .unwrap_or_default();
         harness.bind(&input, pod(read::namespace(&input)?, read::labels_field(&input)?, terms))?;
     }
+
     let labels = read::labels(&case.field("pod_labels", "an object of labels")?)?;
     let terms = read::pod_affinity_terms(&case.field("pod_terms", "a list")?)?;
     let pod = harness.add_template(pod(read::namespace(case)?, labels, terms))?;
@@ -77,6 +79,7 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
             );
         }
     };
+
     let mut harness = SchedulerHarness::new(case, Profile::default())?;
     let nodes = if is_score { "candidate_nodes" } else { "nodes" };
     add_nodes(&mut harness, &case.field(nodes, "an object of nodes with their labels")?)?;
@@ -92,6 +95,7 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
         let labels = read::labels_field(&input)?;
         harness.bind(&input, PodTemplate { namespace, labels, ..PodTemplate::default() })?;
     }
+
     let (labels, excluded) = if is_score {
         (case.optional_field("pod_labels")?, case.optional_field("nodes_excluded_by_affinity")?)
     } else {
@@ -106,6 +110,7 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     } else {
         Some(vec![term_excluding_nodes(excluded).map_err(|invalid| to_problem(case, &invalid))?])
     };
+
     let when_unsatisfiable =
         if is_score { WhenUnsatisfiable::ScheduleAnyway } else { WhenUnsatisfiable::DoNotSchedule };
     let constraints = case.list("constraints")?;
@@ -119,6 +124,7 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
             .collect::<Result<_, _>>()?,
         ..PodTemplate::default()
     })?;
+
     Ok(if is_score {
         harness.scores(pod, Plugin::PodTopologySpread, &candidates)
     } else {
@@ -142,6 +148,7 @@ fn constraint(
         .optional_field("min_domains")?
         .map(|domains| domains.as_integer(1, i64::from(u32::MAX)))
         .transpose()?;
+
     Ok(SpreadConstraint {
         max_skew: input.integer("max_skew", 1, i64::from(u32::MAX))? as u32,
         topology_key: read::topology_key(input)?,

@@ -45,6 +45,7 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
         balanced_resources: names,
         ..Profile::default()
     };
+
     let mut harness = SchedulerHarness::new(case, profile)?;
     for input in case.list("nodes")? {
         let name = input.text("name")?.to_owned();
@@ -56,6 +57,7 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
         let containers = read::containers(&input.field("requests", "an object of quantities")?)?;
         harness.bind(&input, PodTemplate { containers, ..PodTemplate::default() })?;
     }
+
     let input = case.field("pod", "an object of quantities")?;
     let containers = read::containers(&input)?;
     let pod = harness.add_template(PodTemplate { containers, ..PodTemplate::default() })?;
@@ -93,6 +95,7 @@ pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
             names.push((pod, name));
         }
     }
+
     let preemptor = harness.add_template(pod(&case.field("pod", "an object")?)?)?;
     let preemption = harness.scheduler.preempt(preemptor, &[]);
     let name =

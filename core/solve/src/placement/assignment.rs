@@ -28,6 +28,7 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
         return Err(case
             .problem_at("capacity", format!("expected {agents} numbers, not {}", capacity.len())));
     }
+
     // The search needs integers, so the numbers are read as multiples of a fixed-point unit.
     let value_unit = AmountUnit::for_amounts(values.iter().flatten());
     let size_unit = AmountUnit::for_amounts(load.iter().flatten().chain(&capacity));
@@ -40,6 +41,7 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
     if u128::from(max_value) * (jobs as u128 + 1) > TOTAL_VALUE_MAX {
         return Err(case.problem_at("profit_or_cost", "these numbers are too large"));
     }
+
     let cost = |transform: &dyn Fn(u64) -> u64| -> Vec<Vec<i64>> {
         values
             .iter()
@@ -56,6 +58,7 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
     let min_cost = best(&cost(&|value| value))?;
     let max_profit = best(&cost(&|value| max_value - value))?
         .map(|value| (max_value * jobs as u64) as i64 - value);
+
     let to_answer =
         |value: Option<i64>| value.map_or(Answer::Null, |value| value_unit.to_answer(value as f64));
     Ok(Answer::Record(vec![

@@ -38,11 +38,13 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
             )));
         }
     }
+
     let edges = read_bounded_list(case, "edges", EDGES_MAX)?;
     let edges = edges
         .iter()
         .map(|edge| edge_parts(edge, times.len()))
         .collect::<Result<Vec<_>, Problem>>()?;
+
     // The fixed-point unit in which all times are integers.
     let unit = AmountUnit::for_amounts(
         times.iter().flatten().chain(edges.iter().map(|(_, _, data)| data)),
@@ -56,6 +58,7 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     if longest > TOTAL_TIME_MAX {
         return Err(case.problem("all these times together are too long"));
     }
+
     let dag = Dag::new(time, &data).map_err(|Cycle(tasks)| {
         let tasks: Vec<_> = tasks.iter().map(|task| (task + 1).to_string()).collect();
         case.problem_at(
@@ -64,6 +67,7 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
         )
     })?;
     let schedule = dag.heft();
+
     let to_answer = |amount: u64| unit.to_answer(amount as f64);
     let slot_json =
         |slot: &Slot| json!([to_answer(slot.start), to_answer(slot.finish), slot.processor]);
@@ -113,6 +117,7 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
             )));
         }
     }
+
     // Number the services alphabetically, so that ties are broken by name.
     for (index, (_, number)) in names.iter_mut().enumerate() {
         *number = index;
@@ -123,6 +128,7 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
             .copied()
             .ok_or_else(|| input.problem(format!("there is no service {}", quote_truncated(name))))
     };
+
     let mut needs = vec![Vec::new(); names.len()];
     for (name, needed) in fields(case, "depends_on")? {
         let service = index_of(&needed, &name)?;
@@ -130,6 +136,7 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
             needs[service].push(index_of(&needed, needed.as_text()?)?);
         }
     }
+
     for (name, conditions) in fields(case, "conditions")? {
         let service = index_of(&conditions, &name)?;
         for (needed, condition) in conditions.fields()? {
@@ -146,6 +153,7 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
             }
         }
     }
+
     let names: Vec<&str> = names.into_keys().collect();
     let found = order(&needs).map_err(|Cycle(services)| {
         let services: Vec<_> = services.iter().map(|&service| names[service].to_owned()).collect();
@@ -154,6 +162,7 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
             format!("a cycle, these services need each other: {}", format_cycle(&services)),
         )
     })?;
+
     let name_list = |services: &[usize]| {
         Answer::List(
             services.iter().map(|&service| Answer::Text(names[service].to_owned())).collect(),

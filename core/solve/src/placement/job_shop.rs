@@ -30,6 +30,7 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
         job.iter().map(|operation| read_machine_and_time(operation, machines)).collect()
     });
     let jobs = jobs.collect::<Result<Vec<Vec<_>>, Problem>>()?;
+
     // The solver needs integers, so all times are read as multiples of a common unit.
     let unit = AmountUnit::for_amounts(jobs.iter().flatten().map(|(_, time)| time));
     let mut total = 0_u128;
@@ -45,6 +46,7 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     if total > TOTAL_TIME_MAX {
         return Err(case.problem_at("jobs", "all these times together are too long"));
     }
+
     // The budget is a number of search steps that takes a few seconds.
     let found = solve(machines, &jobs, Budget::SECONDS);
     let best = found.best.as_ref().ok_or_else(|| super::budget_exhausted_error(case))?;

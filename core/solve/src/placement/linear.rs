@@ -23,6 +23,7 @@ pub(in super::super) fn linear_program(case: &JsonInput) -> Result<Answer, Probl
         "min" => Sense::Minimise,
         _ => return Err(sense.mismatch(r#""max" or "min""#)),
     };
+
     let objective = numbers(&read_bounded_list(case, "c", DIMENSION_MAX)?)?;
     let mut constraints = constraints(case, "A_ub", "b_ub", Relation::AtMost, objective.len())?;
     if case.optional_field("A_eq")?.is_some() {
@@ -36,6 +37,7 @@ pub(in super::super) fn linear_program(case: &JsonInput) -> Result<Answer, Probl
     }
     let bounds = bounds(case, objective.len())?;
     let program = Program { sense, objective, rows: constraints, bounds };
+
     let ill_conditioned = |Illconditioned| {
         case.problem("the numbers of this program differ too much in size for an accurate result")
     };

@@ -24,10 +24,12 @@ pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Probl
     let unit = AmountUnit::for_amounts(inputs.iter().chain([&capacity]));
     let capacity = unit.read(&capacity)?;
     let items = unit.read_all(&inputs)?;
+
     // `Budget::SECONDS` limits the search to a number of steps that takes seconds.
     let found = bin_packing::search(capacity, &items, Budget::SECONDS)
         .map_err(|item| item_too_large_error(&inputs[item]))?;
     let best = found.best.as_ref().ok_or_else(|| super::budget_exhausted_error(case))?;
+
     let items: Vec<Vec<u64>> = items.into_iter().map(|item| vec![item]).collect();
     Ok(Answer::Record(vec![
         ("optimum", Answer::Number(best.value as f64)),
@@ -68,6 +70,7 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
             )));
         }
     }
+
     // Each resource has its own unit: CPU may have decimals while memory does not.
     let unit = |resource: usize| {
         AmountUnit::for_amounts(
@@ -80,6 +83,7 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
     };
     let capacity = read(&capacity)?;
     let items = demands.iter().map(|item| read(item)).collect::<Result<Vec<_>, _>>()?;
+
     let found = vector_packing::search(&capacity, &items, Budget::SECONDS)
         .map_err(|item| item_too_large_error(&inputs[item]))?;
     let best = found.optimum().ok_or_else(|| super::budget_exhausted_error(case))?;
@@ -139,16 +143,19 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
             item.push(unit.read(requested)?);
         }
     }
+
     let costs = column(&node_inputs, "cost")?;
     let unit = AmountUnit::for_amounts(&costs);
     let nodes = capacities.into_iter().zip(&costs);
     let nodes = nodes.map(|(capacity, cost)| Ok(Node { capacity, cost: unit.read(cost)? }));
     let nodes = nodes.collect::<Result<Vec<_>, Problem>>()?;
+
     let pairs = case.list("anti_affinity_pairs")?;
     let pairs = pairs
         .iter()
         .map(|pair| read_anti_affinity(pair, items.len()))
         .collect::<Result<Vec<_>, _>>()?;
+
     let found = min_cost::search(&nodes, &items, &pairs, Budget::SECONDS);
     if !found.proved {
         return Err(super::budget_exhausted_error(case));

@@ -35,6 +35,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         max_instance: compacted.0 + INSTANCES_MAX,
     };
     let servers = &reader.servers;
+
     let mut disk = Storage::default();
     disk.write(Write::Promise(
         initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?,
@@ -43,6 +44,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     for (index, ballot, entry) in reader.read_accepted(&initial)? {
         disk.write(Write::Accept(ballot, index, Entries::one(entry)));
     }
+
     let mut server = Server::<MultiPaxos<_, _>>::new(
         servers.read_id_field(case, "self")?,
         servers,
@@ -54,6 +56,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     }
     let role = initial.choice("role", &ROLES)?;
     server.step(|replica, out| replica.assume_role(role, out));
+
     for event in case.events("when")? {
         match event.text("type")? {
             "ElectionTimeout" => server.fire_timer(Timer::Failure),
@@ -74,6 +77,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             }
         }
     }
+
     let status = server.replica.status();
     let disk = &server.boot.storage;
     let chosen =
@@ -120,6 +124,7 @@ impl CaseReader {
         let instance = || {
             event.integer("instance", 1, self.max_instance as i64).map(|index| Index(index as u64))
         };
+
         Ok(match event.text("type")? {
             "Prepare" => Message::Prepare { ballot: ballot?, first: event.index("first")? },
             "Promise" => {

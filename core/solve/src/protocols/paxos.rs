@@ -20,6 +20,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let mut disk = Acceptor { promised, accepted: read_accepted(&servers, &initial)? };
     let mut decree = Decree::new(group, None, disk.clone());
     decree.chosen = initial.field_or("chosen", None, |value| value.as_text().map(Some))?;
+
     let mut sends = Vec::new();
     for event in case.events("when")? {
         let mut steps = Vec::new();
@@ -32,6 +33,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
                 decree.on_message(servers.read_id_field(&event, "from")?, message, &mut steps);
             }
         }
+
         sends.clear();
         for step in steps {
             match step {
@@ -44,6 +46,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             }
         }
     }
+
     let promised = servers.ballot_json(disk.promised);
     let accepted = proposal_json(&servers, disk.accepted);
     Ok(answer_from_json(

@@ -57,12 +57,14 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         host.step(&event)?;
         responses = host.responses();
     }
+
     let Host { servers, server, timer_expiries: due, .. } = &host;
     // `boot` is the server's startup configuration, with its durable storage.
     let (Durable { view, synced_view, .. }, _) = server.boot.storage;
     let id = server.boot.id;
     let sends = server.sent_json(servers, |message| host.message_json(message));
     let mut output = json!({"view": host.view_json(view), "sends": sends, "responds": responses});
+
     // Server 0 is the view service.
     let (role, lease) = if servers.number(id) == 0 {
         let last_ping = |id| {
@@ -103,6 +105,7 @@ impl Host {
         // Server 0 is the view service, which is the last replica.
         servers.0.retain(|number| *number != 0);
         servers.0.push(0);
+
         let option = |key, default, max| {
             case.field_or("options", default, |options| {
                 options.field_or(key, default, |value| value.as_integer(0, max))
@@ -114,6 +117,7 @@ impl Host {
             backups: option("backups", 1, 15)? as u8,
             ..Params::default()
         };
+
         let id = servers.read_id_field(case, "self")?;
         let view = read_view(&servers, &initial)?;
         let is_service = servers.number(id) == 0;
@@ -127,6 +131,7 @@ impl Host {
             synced_view: if is_complete { view.number } else { Term(0) },
             start_count: 0,
         };
+
         let server = Server::new(
             id,
             &servers,
@@ -141,6 +146,7 @@ impl Host {
             pings: BTreeMap::new(),
             pending_writes: Vec::new(),
         };
+
         let commit = Index(initial.count_or("commit", 0)?);
         let lease_until = initial.count_or("leaseUntil", 0)?;
         if !is_service {
@@ -152,6 +158,7 @@ impl Host {
         if view.primary == Some(id) {
             host.pending_writes.extend(commit.next().0..=replica.log.last_index().0);
         }
+
         host.timer_expiries.insert(
             if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted_ping) },
             lease_until,
@@ -200,10 +207,12 @@ impl Host {
                 self.ping(sent);
             }
         }
+
         self.now = event.count_or("now", self.now)?;
         for (timer, _) in self.timer_expiries.iter().filter(|(_, due)| **due <= self.now) {
             self.server.fire_timer(*timer);
         }
+
         match kind {
             "Tick" => self.server.fire_timer(Timer::Tick),
             "PingTimeout" => self.ping(self.now),

@@ -57,6 +57,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         Params::default(),
         Storage::default(),
     );
+
     let view = initial.count_or("view", 0)?;
     let commit = Index(initial.count_or("commit", 0)?);
     // The counters that a replica keeps on disk, as the first part of its storage. `starts` counts
@@ -68,6 +69,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     server.boot.storage.0 = numbers;
     server.replica.log.append(initial.commands("log")?);
     server.step(|replica, out| _ = replica.log.commit_up_to(commit, out));
+
     let mut clients = Clients::default();
     for (name, last) in initial.field_or("clients", Vec::new(), JsonInput::fields)? {
         let (stamp, _) = clients.stamp(&name, last.count("request")?);
@@ -75,10 +77,12 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             clients.executed.record(stamp, ());
         }
     }
+
     let mut responses = Vec::new();
     for event in case.events("when")? {
         responses = step(&mut server, &mut clients, &servers, &event)?;
     }
+
     let replica = &server.replica;
     Ok(answer_from_json(&json!({
         "status": name_of(&MODES, &replica.mode),
@@ -106,6 +110,7 @@ fn step(
     server.effects.clear();
     // A backup drops requests without reading these fields, and a primary does so for duplicates.
     event.mark_read(&["client", "request", "op"]);
+
     match event.text("type")? {
         "Request" if server.replica.status().role != Role::Leader => {}
         "Request" => match clients.stamp(event.text("client")?, event.count("request")?) {
@@ -124,12 +129,13 @@ fn step(
         }
         _ => server.receive(read_message(event)?, servers.read_id_field(event, "from")?),
     }
+
     for (_, entry) in server.applied_entries() {
         if let Payload::Command { stamp: stamp @ Stamp { serial: 1.., .. }, .. } = entry.payload {
             clients.executed.record(stamp, ());
-            responses.extend(
-                (server.replica.status().role == Role::Leader).then(|| clients.reply(stamp)),
-            );
+            if server.replica.status().role == Role::Leader {
+                responses.push(clients.reply(stamp));
+            }
         }
     }
     Ok(responses)
@@ -145,6 +151,7 @@ fn read_message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
             commit: event.index("commit")?,
         })
     };
+
     Ok(match event.text("type")? {
         "Prepare" => {
             let entries = Entries::one(command_entry(event.text("op")?));
@@ -180,6 +187,7 @@ fn message_json(message: &Message<String, ()>) -> Value {
         message["commit"] = json!(state.map(|state| state.commit));
         message
     };
+
     match message {
         Message::Prepare { view, first, entries, commit } => {
             let op = entries.first().map(command_text);

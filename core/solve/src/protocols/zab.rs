@@ -33,6 +33,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         history: journal_from_entries(log.entries),
         last_zxid: last,
     };
+
     let mut server = Server::<Zab<_, _>>::new(id, &servers, Params::default(), disk);
     let leader = initial
         .choice("role", &ROLES)?
@@ -45,6 +46,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         commit,
         servers.read_replica_set(&initial, "followers")?,
     );
+
     // A case's `AckNewLeader` does not identify a history, so assume the one last sent to that
     // follower.
     let mut offered = vec![Index::ZERO; servers.0.len()];
@@ -59,8 +61,11 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             "LeaderTimeout" => server.fire_timer(Timer::Failure),
             // Fire twice, because the first quorum check may still count followers heard from in
             // earlier events.
-            "FollowersTimeout" => server
-                .step(|replica, out| (0..2).for_each(|_| replica.on_timer(Timer::Quorum, out))),
+            "FollowersTimeout" => server.step(|replica, out| {
+                for _ in 0..2 {
+                    replica.on_timer(Timer::Quorum, out);
+                }
+            }),
             "Restart" => server.restart(),
             _ => {
                 let from = servers.read_id_field(&event, "from");
@@ -68,12 +73,14 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
                 server.receive(read_message(&event, offered)?, from?);
             }
         }
+
         for (to, message) in server.sent_messages() {
             if let Message::NewLeader { history, .. } = message {
                 offered[to.index()] = history.log.last_index();
             }
         }
     }
+
     let status = server.replica.status();
     let disk = &server.boot.storage;
     Ok(answer_from_json(&json!({
@@ -93,6 +100,7 @@ pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
     let numbers =
         list.iter().map(|server| server.field("id", "a server")).collect::<ReadResult<Vec<_>>>()?;
     let servers = ServerNumbers::from_inputs(&numbers, &case.field("servers", "a list")?)?;
+
     let mut cluster = Cluster::<Zab<_, ()>>::new(&servers, Params::default());
     for input in &list {
         let id = servers.read_id_field(input, "id")?;
@@ -106,14 +114,15 @@ pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
         };
         cluster.servers[id.index()] = Server::new(id, &servers, Params::default(), disk);
     }
+
     // `Failure` starts the election, and `Settle` makes a vote with a majority final.
     for timer in [Timer::Failure, Timer::Settle] {
-        servers
-            .all()
-            .iter()
-            .for_each(|id| cluster.step_server(id, |server| server.fire_timer(timer)));
+        for id in servers.all().iter() {
+            cluster.step_server(id, |server| server.fire_timer(timer));
+        }
         cluster.deliver_among(servers.all());
     }
+
     let leader = servers.all().iter().find(|id| cluster.status(*id).role == Role::Leader);
     Ok(answer_from_json(&json!({"leader": leader.map(|id| servers.number(id))})))
 }

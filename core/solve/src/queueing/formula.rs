@@ -84,6 +84,7 @@ pub(super) fn mg1_metrics(
     let sharing_time = mean / (1.0 - load);
     // The Pollaczek-Khinchine formula.
     let wait = || Ok::<_, String>(arrival_rate * service.second_moment()? / (2.0 * (1.0 - load)));
+
     Ok(match order {
         ServiceOrder::FirstCome => {
             let wait = wait()?;

@@ -282,6 +282,7 @@ impl ServiceDistribution {
                 }
             }
         };
+
         let terms = (0..=STEPS).map(|index| {
             let (x, weight) = point(index);
             f(x) * weight * step

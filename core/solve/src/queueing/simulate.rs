@@ -38,6 +38,7 @@ pub(super) fn measure(
     let samples = simulation_settings.integer("samples", 10, SAMPLES_MAX)? as u64;
     let seed = read_seed(&simulation_settings.field("seed", "a whole number from 0 up")?)?;
     let plan = SimulationPlan { samples, seed };
+
     match station {
         Station::Markov { arrival_rate, service_rate, servers, single: is_single_server } => {
             if *servers > SERVERS_MAX {
@@ -130,12 +131,14 @@ impl SimulationPlan {
         let workload = workload
             .collect::<Result<Vec<_>, String>>()
             .map_err(|message| case.problem_at("params", message))?;
+
         let scenario = Scenario {
             seed: self.seed,
             ..scenarios::with_servers(servers, queue_policy(policy), workload)
         };
         let mut world = World::new(&scenario)
             .map_err(|problem| case.problem_at("params", problem.to_string()))?;
+
         let mut recorder =
             JobRecorder { jobs: Vec::with_capacity(self.samples as usize), scale, servers };
         if world.run_with_step_limit(
@@ -195,6 +198,7 @@ impl SimulationPlan {
                 });
             }
         };
+
         Ok(Source {
             arrivals: Some(Arrivals::Poisson { rate }),
             service: Some(distribution),
@@ -227,7 +231,7 @@ impl SimulationPlan {
 }
 
 fn queue_policy(policy: &str) -> QueuePolicy {
-    let new = |key| QueuePolicy::new(key).expect("the table has it");
+    let new = |key| QueuePolicy::new(key).expect("the key names a built-in policy");
     match policy {
         "priority_preemptive" => new("priority").with("preemptive", Value::Flag(true)),
         key => new(key),

@@ -19,6 +19,7 @@ impl RaftHarness {
     pub(super) fn on_event(&mut self, event: &JsonInput) -> Result<(), Problem> {
         self.sent.clear();
         self.last_sender = None;
+
         let kind = event.text("type")?;
         match kind {
             "ElectionTimeout" => {
@@ -101,6 +102,7 @@ impl RaftHarness {
             |key: &str| event.field(key, "an index").and_then(|input| read_index(&input));
         let flag = |key: &str| event.optional_field(key)?.map(|flag| flag.as_flag()).transpose();
         let term = || term_of("term");
+
         Ok(match kind {
             "RequestVote" => Message::RequestVote {
                 term: term()?,
@@ -193,6 +195,7 @@ impl RaftHarness {
     fn read_rejection_hint(&self, event: &JsonInput) -> Result<Option<(Index, Term)>, Problem> {
         let mut fields = event.fields()?;
         fields.retain(|(_, input)| !input.value().is_null());
+
         let normalise = |name: &str| name.to_lowercase().replace('_', "");
         let is_term =
             |name: &str| name.ends_with("term") && !matches!(name, "term" | "prevlogterm");
@@ -202,6 +205,7 @@ impl RaftHarness {
         let names_last_shared = |name: &str| {
             ["hint", "match", "last", "loglength"].iter().any(|word| name.contains(word))
         };
+
         let find =
             |test: &dyn Fn(&str) -> bool| fields.iter().find(|(name, _)| test(&normalise(name)));
         let explicit_hint = find(&|name| name.contains("hint") && !is_term(name));
@@ -210,6 +214,7 @@ impl RaftHarness {
         }) else {
             return Ok(None);
         };
+
         let (hint_index, hint_term) = if hint.value().is_object() {
             (
                 read_index(&hint.field("index", "an index")?)?,
@@ -240,6 +245,7 @@ impl RaftHarness {
                 Membership { voters, outgoing: ReplicaSet::EMPTY, learners }
             }
         };
+
         let offset = event
             .optional_field("offset")?
             .map_or(Ok(0), |offset| offset.as_integer(0, super::NUMBER_MAX))?

@@ -18,6 +18,7 @@ pub(super) fn server(harness: &RaftHarness) -> Answer {
         Role::Leader => "leader",
     };
     let (index, term) = view.snapshot.unwrap_or_default();
+
     let is_reply = |message: &Message| {
         matches!(
             message,
@@ -30,6 +31,7 @@ pub(super) fn server(harness: &RaftHarness) -> Answer {
         .sent
         .iter()
         .find(|(to, message)| harness.last_sender == Some(*to) && is_reply(message));
+
     let read = |(request_id, index): &(usize, Index)| {
         Answer::Record(vec![
             ("ctx", Answer::Verbatim(harness.read_contexts[*request_id].clone())),
@@ -118,6 +120,7 @@ fn message(message: &Message) -> Fields {
         Message::ReadIndex { .. } => vec![("type", text("ReadIndex"))],
         Message::ReadIndexReply { .. } => vec![("type", text("ReadIndexReply"))],
     };
+
     fields.insert(1, ("term", number(message.term().0)));
     fields
 }

@@ -26,6 +26,7 @@ pub(crate) fn gang_admit(case: &JsonInput) -> SolveResult {
             arrives: Time::ZERO + input.read_or("arrives", JsonInput::as_millis, Duration::ZERO)?,
         });
     }
+
     let mut order = Vec::new();
     let admission = match case.field("by", "a text")?.as_option_index(&["strict", "skip", "pod"])? {
         0 => Admission::Strict,
@@ -42,6 +43,7 @@ pub(crate) fn gang_admit(case: &JsonInput) -> SolveResult {
             Admission::Members(&order)
         }
     };
+
     let starts =
         gang::start_times(case.read("slots", JsonInput::as_small_count)?, &gangs, admission);
     let starts = names
@@ -67,6 +69,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     let queue_names: Vec<_> = queues.iter().map(|(name, _)| name.as_str()).collect();
     let queue = |input: &JsonInput| name_index(input, &queue_names, "the name of a queue");
     let quotas = queues.iter().map(|(_, quota)| size(quota)).collect::<Result<Vec<_>, _>>()?;
+
     let mut names = Vec::new();
     let mut running = Vec::new();
     for input in case.bounded_list("running")? {
@@ -77,6 +80,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
         let admitted = row[4].as_millis()?.0;
         running.push(Workload { queue: queue(&row[1])?, size: size(&row[2])?, priority, admitted });
     }
+
     let incoming = case.field("incoming", "an object")?;
     let newcomer = Workload {
         queue: queue(&incoming.field("queue", "a text")?)?,
@@ -84,6 +88,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
         priority: incoming.read_or("priority", JsonInput::as_priority, 0)?,
         admitted: 0,
     };
+
     let read_preemption_rule = |key, option_count: usize| {
         let Some(input) = case.optional_field(key)? else { return Ok(PreemptionRule::Never) };
         let index = input.as_option_index(&["Never", "LowerPriority", "Any"][..option_count])?;
@@ -91,6 +96,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     };
     let reclaim = read_preemption_rule("reclaimWithinCohort", 3)?;
     let within = read_preemption_rule("withinClusterQueue", 2)?;
+
     // As in Kueue, a cohort is a set of queues that lend each other their unused quota.
     let victims = Cohort { quotas: &quotas, running: &running, reclaim, within }.admit(&newcomer);
     let outcome = victims
@@ -119,6 +125,7 @@ pub(crate) fn late_speculation(case: &JsonInput) -> SolveResult {
         |field| field.items()?.iter().map(JsonInput::as_text).collect(),
         Vec::new(),
     )?;
+
     let fields = case.field("running", "an object")?.fields_by_id()?;
     let mut tasks = Vec::new();
     for (name, input) in &fields {
@@ -128,10 +135,11 @@ pub(crate) fn late_speculation(case: &JsonInput) -> SolveResult {
         let progress = row[1].as_proportion()?;
         tasks.push(TaskProgress { age, progress, copied: copied.contains(&name.as_str()) });
     }
+
     let is_asker_slow = case.read_or("askerSlow", JsonInput::as_flag, false)?;
-    let copy = rule
-        .task_to_copy(&tasks, case.read_or("copies", JsonInput::as_small_count, 0)?)
-        .filter(|_| !is_asker_slow);
+    let copies = case.read_or("copies", JsonInput::as_small_count, 0)?;
+    let copy = if is_asker_slow { None } else { rule.task_to_copy(&tasks, copies) };
+
     let time_left = |task: &TaskProgress| {
         if task.progress > 0.0 {
             super::number_answer(task.estimated_seconds_left())

@@ -68,6 +68,7 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
     let DetectionMethod::Heartbeats(mut monitor) = detector.method else {
         unreachable!("Chen's detector reads heartbeats")
     };
+
     let mut clock = Time::ZERO;
     let mut suspected = Vec::new();
     let mut suspected_from = f64::MAX;
@@ -82,17 +83,17 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
         if !monitor.on_heartbeat(sent, now) {
             return Ok(Answer::Null);
         }
-        suspected.extend(
-            (suspected_from < now.0 as f64)
-                .then(|| vec![millis_answer_from_micros(suspected_from), time_answer(now)]),
-        );
+
+        if suspected_from < now.0 as f64 {
+            suspected.push(vec![millis_answer_from_micros(suspected_from), time_answer(now)]);
+        }
         suspected_from = monitor.deadline().max(now.0 as f64);
         Ok(millis_answer_from_micros(monitor.deadline()))
     })?;
-    suspected.extend(
-        (suspected_from < case.read("untilMs", JsonInput::as_non_negative)? * 1e3)
-            .then(|| vec![millis_answer_from_micros(suspected_from), Answer::Null]),
-    );
+    if suspected_from < case.read("untilMs", JsonInput::as_non_negative)? * 1e3 {
+        suspected.push(vec![millis_answer_from_micros(suspected_from), Answer::Null]);
+    }
+
     object_answer([
         ("deadlinesMs", Answer::List(deadlines)),
         ("suspected", list_answer(suspected, Answer::List)),
@@ -127,6 +128,7 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
     for (name, member) in case.field("members", "an object")?.fields()? {
         members.insert(name, member.as_row(2).and_then(|row| read_member_state(&row[0], &row[1]))?);
     }
+
     for message in case.list("messages")? {
         // Each row is `[status, member, incarnation]`.
         let row = message.as_row(3)?;
@@ -134,7 +136,9 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
         let rumour = read_member_state(&row[0], &row[2])?;
         if subject != self_name {
             let current = members.entry(subject.to_owned()).or_insert(rumour);
-            *current = if rumour.overrides(*current) { rumour } else { *current };
+            if rumour.overrides(*current) {
+                *current = rumour;
+            }
         } else if let Some(answer) =
             self_belief.refutation(rumour).filter(|answer| answer.generation == 0)
         {
@@ -146,6 +150,7 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
             ]);
         }
     }
+
     let member_entry = |(name, belief): (String, Belief)| {
         (
             name,

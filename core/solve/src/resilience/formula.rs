@@ -38,6 +38,7 @@ pub(crate) fn closed_network(case: &JsonInput) -> SolveResult {
         ))
     })?;
     let think = case.read_or("thinkTime", JsonInput::as_non_negative, 0.0)?;
+
     let mut queues = vec![0.0; stations.len()];
     let mut response = 0.0;
     let mut throughput = 0.0;
@@ -52,8 +53,12 @@ pub(crate) fn closed_network(case: &JsonInput) -> SolveResult {
         }
         response = queues.iter().sum();
         throughput = clients as f64 / (response + think);
-        queues.iter_mut().for_each(|residence| *residence *= throughput);
+        // Little's law turns each residence time into a queue length.
+        for residence in &mut queues {
+            *residence *= throughput;
+        }
     }
+
     let bottleneck = stations
         .iter()
         .filter(|(_, is_delay)| !is_delay)

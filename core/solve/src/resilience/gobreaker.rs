@@ -25,6 +25,7 @@ pub(crate) fn solve(case: &JsonInput) -> SolveResult {
     } else {
         "calls"
     };
+
     let counts = case.map_list(key, |entry| {
         let mut row = if entry.value().is_array() { entry.as_row(1)? } else { vec![entry.clone()] };
         if row.len() > 1 && row[0].value().is_number() {
@@ -33,6 +34,7 @@ pub(crate) fn solve(case: &JsonInput) -> SolveResult {
         let expected =
             || row[0].mismatch("a step such as \"fail x5\", \"succeed\" or \"advance 60 s\"");
         step(&mut breaker, &mut now, row[0].as_text()?).ok_or_else(expected)?;
+
         states.push(["closed", "half-open", "open"][breaker.state as usize]);
         let counts = breaker.counts;
         Ok(number_record([
@@ -60,17 +62,17 @@ fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
     )?
     .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
     .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
+
     let Some(rule) = config.optional_field("ready_to_trip")? else { return Ok(policy) };
     let invalid_rule = || {
         rule.mismatch("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"")
     };
     let bounds: Vec<_> = rule.as_text()?.split('>').skip(1).collect();
-    for (index, bound) in Some(&bounds)
-        .filter(|bounds| (1..=2).contains(&bounds.len()))
-        .ok_or_else(invalid_rule)?
-        .iter()
-        .enumerate()
-    {
+    if !(1..=2).contains(&bounds.len()) {
+        return Err(invalid_rule());
+    }
+
+    for (index, bound) in bounds.iter().enumerate() {
         let value: f64 = bound
             .split([' ', '=', ',', '&', ')'])
             .find_map(|word| word.parse().ok())
@@ -103,6 +105,7 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
         breaker.advance(*now);
         return Some(());
     }
+
     let words = || text.split([' ', ',', '(', ')']);
     let outcome = |word| {
         ["fail", "failure", "succeed", "success", "ok"]
@@ -112,7 +115,10 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
     // The first two words mean a failure, and the others a success.
     let outcomes: Vec<_> = words().filter_map(outcome).map(|index| index >= 2).take(100).collect();
     let times = words().find_map(|word| word.strip_prefix('x')?.parse().ok()).unwrap_or(1);
-    (times <= REPEATS_MAX && !outcomes.is_empty()).then_some(())?;
+    if times > REPEATS_MAX || outcomes.is_empty() {
+        return None;
+    }
+
     for ok in outcomes.repeat(times as usize) {
         if try_send(breaker, *now, false) {
             breaker.on_ended(&EndedAttempt { sent: *now, now: *now, ok, in_flight: 1 });

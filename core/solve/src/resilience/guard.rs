@@ -48,7 +48,9 @@ fn finagle(case: &JsonInput) -> SolveResult {
         let calls = op[2].as_integer(0, calls_left)?;
         calls_left -= calls;
         let sent = (0..calls).take_while(|_| try_send(&mut *gate, now, retry)).count();
-        granted.extend(retry.then_some(sent as f64));
+        if retry {
+            granted.push(sent as f64);
+        }
     }
     object_answer([("granted", list_answer(granted, number_answer))])
 }
@@ -67,7 +69,9 @@ fn grpc(case: &JsonInput) -> SolveResult {
     let tokens = case.map_list("outcomes", |outcome| {
         let ok = outcome.as_option_index(&["ok", "fail"])? == 0;
         gate.on_ended(&EndedAttempt { sent: now, now, ok, in_flight: 1 });
-        may_retry.extend((!ok).then(|| try_send(&mut gate, now, true)));
+        if !ok {
+            may_retry.push(try_send(&mut gate, now, true));
+        }
         Ok(f64::from(gate.tokens) / 1e3)
     })?;
     object_answer([
@@ -106,6 +110,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
         field_mapping,
     )?
     .build();
+
     let mut clock = Time::ZERO;
     let calls = case.map_list("calls", |call| {
         // Each row is `[start time, outcome]`, optionally followed by the latency.
@@ -116,6 +121,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
             call.get(2).map_or(Ok(Duration::ZERO), JsonInput::as_millis)?,
         ))
     })?;
+
     // Events are (time, is_start, call index), so ends sort before starts at the same time.
     let mut events: BTreeSet<_> = calls
         .iter()
@@ -129,7 +135,9 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
         let (sent, ok, latency) = calls[index];
         if is_start {
             permitted.push(try_send(&mut *gate, now, false));
-            events.extend(permitted[index].then_some((now + latency, false, index)));
+            if permitted[index] {
+                events.insert((now + latency, false, index));
+            }
         } else {
             gate.on_ended(&EndedAttempt { sent, now, ok, in_flight: 1 });
         }
@@ -141,6 +149,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
             ]);
         }
     }
+
     object_answer([
         ("permitted", list_answer(permitted, Answer::Flag)),
         ("changes", list_answer(changes, Answer::List)),

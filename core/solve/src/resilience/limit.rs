@@ -87,6 +87,7 @@ pub(crate) fn red(case: &JsonInput) -> SolveResult {
         .values(),
     );
     let draws = case.map_list("draws", JsonInput::as_proportion)?;
+
     let mut drawn = 0;
     let mut averages = Vec::new();
     let dropped = case.map_list("queue", |length| {
@@ -104,6 +105,7 @@ pub(crate) fn red(case: &JsonInput) -> SolveResult {
             Ok(dropped)
         }
     })?;
+
     object_answer([
         ("averages", list_answer(averages, number_answer)),
         ("dropped", list_answer(dropped, Answer::Flag)),

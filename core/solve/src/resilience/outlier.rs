@@ -33,6 +33,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
             format!("expected at most {} sweeps", EFFORT_MAX / hosts as u64),
         ));
     }
+
     let signals = case.map_list("answers", |answer| {
         // Each row is `[time, host, outcome]`.
         let row = answer.as_row(3)?;
@@ -43,6 +44,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
             Signal::Answer { node, ok, took: Duration::ZERO, canary: false },
         ))
     })?;
+
     let loads: Vec<_> = (0..hosts as u16).map(|node| (NodeId(node), 0)).collect();
     let changes = replay_signals(&mut *policy.build(), &loads, &signals, Time::ZERO + until)
         .into_iter()

@@ -36,6 +36,7 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
         policy = policy.with("cap", Value::Duration(Duration::LONGEST));
     }
     let schedule = policy.build();
+
     let deadline = case.read_or("deadlineMs", JsonInput::as_non_negative, f64::INFINITY)? * 1e3;
     let attempt_duration = |attempt: usize| match case.optional_field("tookMs")? {
         Some(per_attempt) if per_attempt.value().is_array() => {
@@ -45,6 +46,7 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
         common => common.map_or(Ok(0.0), |common| common.as_non_negative()),
     };
     let jitter_draws = case.read_or("draws", JsonInput::items, Vec::new())?;
+
     let mut delays = Vec::new();
     let mut starts = vec![0.0];
     loop {
@@ -83,6 +85,7 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
         .set("attempts", Value::Integer(copies.len() as i64))
         .map_err(|message| case.problem_at("answers", message))?;
     let schedule = policy.build();
+
     let mut sent = Vec::new();
     // Entries are (end time, whether the copy fails, copy index).
     let mut in_flight = std::collections::BTreeSet::new();
@@ -95,9 +98,13 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
             let (latency, fails) = copies[sent.len()];
             in_flight.insert((now + latency, fails, sent.len()));
             sent.push(now);
-            next = schedule.hedge.filter(|_| sent.len() < copies.len()).map(|delay| now + delay);
+            next = match schedule.hedge {
+                Some(delay) if sent.len() < copies.len() => Some(now + delay),
+                _ => None,
+            };
             continue;
         }
+
         match in_flight.pop_first() {
             Some((now, true, _)) => {
                 let delay = schedule.delay(
@@ -109,6 +116,7 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
             first => break first,
         }
     };
+
     let losers = (0..sent.len()).filter(|copy| winner.is_none_or(|(_, _, index)| index != *copy));
     let wasted: Duration = losers
         .map(|copy| {
@@ -130,6 +138,7 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
         World::new(&call_chain_scenario(case)?).map_err(|problem| case.problem(problem.message))?;
     let mut trace = Trace::new(10_000);
     world.run(Time::NEVER, &mut trace);
+
     let mut servers = 0;
     let mut worked = 0.0;
     for event in trace.iter() {
@@ -142,6 +151,7 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
             _ => {}
         }
     }
+
     let clients = world.metrics().resilience.and_then(|view| view.clients).unwrap_or_default();
     object_answer([
         (
@@ -167,6 +177,7 @@ fn call_chain_scenario(case: &JsonInput) -> Result<Scenario, Problem> {
     };
     let policies = Policies { client: Some(client), ..Policies::default() };
     let mut scenario = Scenario { version: VERSION, policies, ..Scenario::default() };
+
     let hops = case.field("hops", "a list")?.as_row(1)?;
     let mut now = Time::ZERO;
     for (index, hop) in hops.iter().enumerate() {
@@ -186,6 +197,7 @@ fn call_chain_scenario(case: &JsonInput) -> Result<Scenario, Problem> {
             },
             _ => Source { service: Some(Distribution::Fixed(work)), ..source },
         });
+
         scenario.nodes.push(NodeSpec::default());
         scenario.script.extend([
             Step { at: Time::ZERO, input: Input::Pause(name.clone()) },

@@ -122,6 +122,7 @@ pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     if pools.len() > 100 {
         return Err(case.problem_at("pools", "expected at most 100 entries"));
     }
+
     let mut offers = Vec::new();
     let mut nodes = Vec::new();
     for pool in &pools {
@@ -141,6 +142,7 @@ pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
             price,
         });
     }
+
     let pick = expander
         .pick(&offers, &mut Rng::stream(0, "expander"))
         .map(|index| pools[index].text("name"));
@@ -165,6 +167,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     };
     let last_add =
         case.read_or("lastAddS", |field| Ok(Some(Time::ZERO + field.as_seconds()?)), None)?;
+
     // A node that is missing from a poll loses the time for which it has been a candidate for
     // removal (unneeded). `tracked` and `removed_names` are sorted by name.
     let mut clock = Time::ZERO;
@@ -178,6 +181,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
         if now < std::mem::replace(&mut clock, now) {
             return Err(row[0].mismatch("a time not before the last one"));
         }
+
         let before = std::mem::take(&mut tracked);
         for (name, node) in row[1].fields()? {
             let pair = |key| {
@@ -186,6 +190,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
             };
             let utilisation = unneeded::utilisation([pair("cpu")?, pair("memory")?]);
             let movable = node.read_or("movable", JsonInput::as_flag, true)?;
+
             let mut since = before
                 .binary_search_by(|(tracked_name, _)| tracked_name.cmp(&name))
                 .map_or(UnneededSince::default(), |index| before[index].1);

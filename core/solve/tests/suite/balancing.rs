@@ -113,6 +113,7 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
                 });
             assert_eq!(others, 0.0, "{policy} {n}");
             assert_eq!(shuffled, 0.0, "{policy} {n}");
+
             // Ring points are random too: with 160 points, a node's share deviates by about 8
             // percent.
             let spread = if policy == "ketama" { 0.35 / f64::from(n) } else { 0.0 };
@@ -179,7 +180,9 @@ fn maglev_table(hosts: &[String], size: u64) -> Vec<usize> {
 
 fn min_and_max_slots(table: &[usize], hosts: usize) -> (usize, usize) {
     let mut counts = vec![0; hosts];
-    table.iter().for_each(|host| counts[*host] += 1);
+    for host in table {
+        counts[*host] += 1;
+    }
     (*counts.iter().min().unwrap(), *counts.iter().max().unwrap())
 }
 

@@ -39,6 +39,7 @@ fn equal_jobs_run_in_the_natural_order_of_their_ids() {
     ];
     let job = |id| json!({"id": id, "arrival": 0, "length": 1, "priority": 1, "deadline": 50});
     let jobs: Vec<_> = ids.iter().rev().map(job).collect();
+
     for policy in ["fcfs", "sjf", "srtf", "hrrn", "priority", "rr", "edf"] {
         let answer = answer(
             "cpu_sched/cases",

@@ -49,6 +49,7 @@ fn context_switch_delays_every_policy() {
         ("mlfq", json!({"levels": 1, "quantum": 5, "allotment": 1})),
         ("lottery", json!({"quantum": 3, "random_draws": [0, 0]})),
     ];
+
     for (policy, mut params) in
         plain.map(|policy| (policy, json!({}))).into_iter().chain(sliced).chain(others)
     {

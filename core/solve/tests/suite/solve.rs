@@ -197,6 +197,7 @@ fn ties_at_the_end_of_a_slice_follow_the_case() {
             .collect::<Vec<_>>()
             .join(" ")
     };
+
     const ARRIVAL: &str = "P1 P2 P3 P1";
     const PREEMPTED: &str = "P1 P2 P1 P3";
     for (tie_break, expected) in [
@@ -216,6 +217,7 @@ fn ties_at_the_end_of_a_slice_follow_the_case() {
     ] {
         assert_eq!(starts(tie_break, json!({"quantum": 2})), expected, "{tie_break}");
     }
+
     assert_eq!(starts("arrival first", json!({"quantum": 2, "arrival_first": false})), PREEMPTED);
 }
 
@@ -257,6 +259,7 @@ fn invalid_input_is_reported_with_its_path() {
         let error = &actual[0]["error"];
         format!("{}: {}", error["path"].as_str().unwrap(), error["message"].as_str().unwrap())
     };
+
     for (path, value, expected) in [
         ("/policy", Value::Null, "cases[0].policy: missing: expected a text"),
         (
@@ -332,10 +335,10 @@ fn invalid_input_is_reported_with_its_path() {
 fn error_of(valid: &Value, path: &str, value: Value) -> String {
     let mut case = valid.clone();
     let (parent, key) = path.rsplit_once('/').expect("a path begins with a slash");
-    match (value, case.pointer_mut(parent).expect("the case has it")) {
+    match (value, case.pointer_mut(parent).expect("the case has this path")) {
         (Value::Null, Value::Object(parent)) => drop(parent.remove(key)),
         (value, parent) => {
-            *parent.pointer_mut(&format!("/{key}")).expect("the case has it") = value
+            *parent.pointer_mut(&format!("/{key}")).expect("the case has this path") = value
         }
     }
     let actual = solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
@@ -443,6 +446,7 @@ fn time_sharing_policies_report_invalid_parameters() {
         let actual = error_of(&mlfq, path, value);
         assert!(actual.starts_with(&expected), "{actual}\n{expected}");
     }
+
     let lottery = json!({
         "policy": "lottery", "tie_break": "id", "params": {"quantum": 2, "random_draws": [1, 2, 3]},
         "jobs": [{"id": 0, "arrival": 0, "length": 5, "tickets": 3}],
@@ -492,6 +496,7 @@ fn time_sharing_policies_report_invalid_parameters() {
         let actual = error_of(&lottery, path, value);
         assert!(actual.starts_with(expected), "{actual}\n{expected}");
     }
+
     let feedback = json!({
         "policy": "feedback", "tie_break": "FIFO", "params": {"quantum": "1 at every level"},
         "jobs": [{"id": 0, "arrival": 0, "length": 5}],
@@ -512,6 +517,7 @@ fn time_sharing_policies_report_invalid_parameters() {
         let actual = error_of(&feedback, "/params/quantum", value);
         assert!(actual.starts_with(expected), "{actual}\n{expected}");
     }
+
     let shared = json!({
         "policy": "processor_sharing", "tie_break": "id", "params": {"servers": 1},
         "jobs": [{"id": 0, "arrival": 0, "length": 5}],
@@ -524,6 +530,7 @@ fn time_sharing_policies_report_invalid_parameters() {
         error_of(&shared, "/params/servers", json!(0))
             .starts_with("cases[0].params.servers: expected")
     );
+
     let stride = |case: Value| {
         solve_document(&json!({"kind": "fairness/stride", "cases": [case]})).remove(0)
     };

@@ -17,6 +17,7 @@ fn invalid_periodic_tasks_are_reported_with_their_path() {
         solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0)
     };
     assert_eq!(solve_case(&valid)["jobs"].as_array().map(Vec::len), Some(6));
+
     for (path, value, expected) in [
         (
             "/params/horizon",
@@ -105,6 +106,7 @@ fn fairness_edge_cases() {
     let solved = |kind: &str, case: Value| {
         solve_document(&json!({"kind": format!("fairness/{kind}"), "cases": [case]})).remove(0)
     };
+
     // Decimals stay exact. A resource with no capacity adds nothing to a share, and a user who
     // needs it gets no tasks.
     let actual =
@@ -114,6 +116,7 @@ fn fairness_edge_cases() {
     let actual = solved("drf", json!({"capacity": [10], "demands": [[1], [1]], "weights": [3, 1]}));
     assert_eq!(&actual["tasks"], &json!([7, 3]));
     assert_eq!(&actual["used"], &json!(["10"]));
+
     assert_eq!(
         solved("mesos", json!({"total": {"cpus": 0}, "allocations": {"b": {"cpus": 3}, "a": {}}})),
         json!({"shares": {"a": 0, "b": 0}, "order": ["a", "b"]})
@@ -123,6 +126,7 @@ fn fairness_edge_cases() {
         solved("mesos", weighted),
         json!({"shares": {"a": 0.5, "b": 0.3}, "order": ["b", "a"]})
     );
+
     // No ratio divides 10 exactly among three equal queues, so Hadoop overshoots.
     let queue = json!({"min": 0, "max": null, "weight": 1});
     assert_eq!(
@@ -135,12 +139,14 @@ fn fairness_edge_cases() {
         solved("yarn", json!({"total": 10, "queues": with_fixed_shares}))["shares"],
         json!([3, 7, 0])
     );
+
     assert_eq!(
         solved("max_min", json!({"capacity": 0, "demands": [1, 0]}))["allocation"],
         json!([0, 0])
     );
     assert_eq!(solved("max_min", json!({"capacity": 9, "demands": []}))["allocation"], json!([]));
     assert_eq!(solved("jain", json!({"x": [0, 0]}))["index"], json!(1));
+
     for (kind, case, path, message) in [
         (
             "drf",
@@ -234,9 +240,11 @@ fn prediction_edge_cases() {
     let solved = |kind: &str, case: Value| {
         solve_document(&json!({"kind": format!("prediction/{kind}"), "cases": [case]})).remove(0)
     };
+
     let no_observations = json!({"alpha": 0, "initial": 3, "observations": []});
     assert_eq!(solved("exponential_average", no_observations), json!({"predictions": [3]}));
     assert_eq!(solved("rfc6298", json!({"rows": []}))["rows"], json!([]));
+
     let large_x = json!({"data": [[1e6, 3], [1e6 + 1.0, 5], [1e6 + 2.0, 7]]});
     let large_x = solved("linear_regression", large_x);
     assert!((large_x["slope"].as_f64().unwrap() - 2.0).abs() < 1e-12, "{large_x}");
@@ -246,6 +254,7 @@ fn prediction_edge_cases() {
         two_points,
         json!({"intercept": 5.0, "slope": 0.0, "residual_sd": null, "r_squared": null})
     );
+
     let named = json!({"name": "one arm", "rewards_of_kth_pull": [[1, 0]]});
     assert_eq!(solved("ucb1", named), json!({"name": "one arm", "picks_2": [0, 0], "pulls": [2]}));
     let ranks = json!({"method": "Nearest rank", "data": [3, 1, 2], "values": [0, [33.333333], 33.333334, 100]});
@@ -253,6 +262,7 @@ fn prediction_edge_cases() {
         solved("percentiles", ranks)["values"],
         json!([[0, 1], [33.333333, 1], [33.333334, 2], [100, 3]])
     );
+
     for (kind, case, path, message) in [
         (
             "exponential_average",

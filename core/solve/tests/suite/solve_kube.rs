@@ -93,6 +93,7 @@ fn nodes_are_scored_by_how_full_they_would_be() {
     let large = [cpu_memory(10_000, 20_000), cpu_memory(10_000, 20_000)];
     let small = [cpu_memory(250, 1_000 << 20), cpu_memory(250, 1_000 << 20)];
     let full = [(0, cpu_memory(3_000, 0)), (1, cpu_memory(3_000, 5_000))];
+
     for (plugin, nodes, existing, pod, weights, expected) in [
         (
             least_allocated,
@@ -238,6 +239,7 @@ fn a_shape_scores_nodes_by_what_is_requested_of_their_capacity() {
     let fuller = json!([[0, 0], [100, 1]]);
     let nodes = [extended(8, 4), extended(4, 8)];
     let sizes = [cpu_memory(4_000, 10_000), cpu_memory(6_000, 10_000)];
+
     for (nodes, existing, pod, weights, shape, expected) in [
         (&sizes[..], &[][..], json!({}), equal_weights(), &emptier, json!([100, 100])),
         (&sizes, &[], cpu_memory(3_000, 5_000), equal_weights(), &emptier, json!([38, 50])),
@@ -305,6 +307,7 @@ fn preferred_labels_count_with_their_weights() {
         let case = json!({"plugin": "NodeAffinity score", "preferred": preferred, "added_affinity": added, "nodes": nodes});
         assert_expected("node_affinity", &case, &by_node(expected));
     }
+
     let case = json!({
         "plugin": "NodeAffinity filter", "preferred": [], "added_affinity": [], "nodes": nodes,
         "required": [[["az", "Exists"]], [["cores", "Exists"]]], "node_selector": {"foo": "bar"},
@@ -350,6 +353,7 @@ fn untolerated_taints_filter_nodes_or_lower_their_scores() {
         let case = json!({"plugin": "TaintToleration filter", "tolerations": tolerations, "taints": taints});
         assert_expected("taints", &case, &json!(expected));
     }
+
     let soft = |key| taint(key, "a", "PreferNoSchedule");
     let nodes = json!({"n0": [], "n1": [soft("cpu")], "n2": [soft("cpu"), soft("disk")], "n3": [taint("gpu", "a", "NoSchedule")]});
     let tolerates = |key: &str, effect: &str| json!({"key": key, "operator": "Equal", "value": "a", "effect": effect});
@@ -384,6 +388,7 @@ fn interpod_affinity_scores_and_filters_nodes() {
         })
     };
     let s2_pod_on = |node: &str| pod(node, security("S2"), json!([]));
+
     for (labels, terms, existing, nodes, hard_affinity_weight, expected) in [
         // There are no terms and no pods.
         (security("S1"), json!([]), json!([]), regions(), 1, json!([0, 0, 0])),
@@ -471,6 +476,7 @@ fn interpod_affinity_scores_and_filters_nodes() {
         });
         assert_expected("interpod_affinity", &case, &by_node(expected));
     }
+
     let fits = "fits";
     let unschedulable = "Unschedulable";
     let unresolvable = "UnschedulableAndUnresolvable";
@@ -571,6 +577,7 @@ fn even_spreading_is_scored() {
     min_domains["max_skew"] = json!(2);
     let mut ignoring_node_affinity = constraint("node", "foo");
     ignoring_node_affinity["node_affinity_policy"] = json!("Ignore");
+
     for (constraints, pods, candidates, others, extra, expected) in [
         (
             json!([constraint(HOSTNAME, "foo")]),
@@ -676,6 +683,7 @@ fn uneven_spreading_is_refused() {
     let mut with_misspelt_zone = nodes();
     with_misspelt_zone["b"] = json!({"zon": "1", "node": "b"});
     let no_selector = json!({"max_skew": 1, "topology": "node", "selector": null});
+
     for (constraints, pods, nodes, excluded, expected) in [
         (
             json!([constraint("node", 1, json!(null))]),
@@ -758,6 +766,7 @@ fn preemption_costs_as_little_as_it_can() {
         let pod = |(index, (priority, cpu, start)): (usize, &(i32, u32, i64))| json!({"name": format!("{name}.{index}"), "priority": priority, "cpu": cpu, "start_time": start});
         (name.to_owned(), pods.iter().enumerate().map(pod).collect())
     }
+
     const LOW: i32 = 0;
     const MID: i32 = 100;
     for (cpu, nodes, chosen, victims) in [
@@ -849,6 +858,7 @@ fn the_autoscaler_multiplies_pods_by_the_ratio() {
         usages(&values.iter().map(|value| (json!(value), "ready")).collect::<Vec<_>>())
     };
     let missing = || (json!(null), "ready");
+
     for (current, target, pods, expected) in [
         (3, 30, ready(&[300, 500, 700]), 5),
         (5, 50, ready(&[100, 300, 500, 250, 250]), 3),
@@ -888,6 +898,7 @@ fn the_autoscaler_multiplies_pods_by_the_ratio() {
         let case = json!({"metric": "cpu utilization", "current_replicas": current, "target_percent": target, "pods": pods});
         assert_expected("hpa", &case, &json!(expected));
     }
+
     for (metric, current, values, target, ready, expected) in [
         ("pods value", 5, json!([12_000, 12_000, 12_000, 12_000, 12_000]), 20_000, 5, 3),
         ("pods value", 3, json!([50_000, 15_000, 30_000]), 15_000, 3, 7),
@@ -917,6 +928,7 @@ fn invalid_input_is_reported_with_its_path() {
         let key = if kind == "hpa" { "metric" } else { "plugin" };
         cases.find(|case| case[key].as_str().unwrap().ends_with(plugin)).unwrap().clone()
     };
+
     for (kind, plugin, path, value, expected) in [
         (
             "noderesources",

@@ -68,10 +68,12 @@ fn every_kind_has_the_fields_that_are_promised() {
         json!({"rank_u": [10, 2.5], "order": [1, 2], "schedule": {"1": [0, 2, 0], "2": [2, 6, 0]}, "makespan": 6}),
         json!({"start_waves": [["db"], ["web"]], "lexicographic_topological_order": ["db", "web"]}),
     ];
+
     for ((kind, mut case), expected) in valid_cases().into_iter().zip(expected) {
         let (actual, all_solved) = answers(kind, std::slice::from_ref(&case));
         assert!(all_solved);
         assert_eq!(actual[0], expected, "{kind}");
+
         // The name comes back, and unknown fields are ignored.
         case["name"] = json!("n");
         case["remark"] = json!([1]);

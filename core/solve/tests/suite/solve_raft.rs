@@ -124,6 +124,7 @@ fn invalid_input_is_reported_with_its_path() {
         assert_eq!(error["path"], format!("cases[0].{path}"), "{error}");
         assert!(error["message"].as_str().unwrap().contains(message), "{error}");
     }
+
     let pair = json!({"leaderTerm": 3, "leaderLog": [1, 3], "followerLog": []});
     let answers = solve(&json!({"kind": "raft/pairs", "cases": [pair]}).to_string());
     assert!(answers.text.contains("expected terms before the leader's, 3"), "{}", answers.text);

@@ -167,7 +167,7 @@ proptest! {
         let answer = schedule("stride", &json!({"quantum": 1, "big": 1_000_000_000}), &jobs);
         let mut ran = vec![0.0; tickets.len()];
         for entry in answer["trace"].as_array().expect("a trace") {
-            for tick in entry[0].as_i64().expect("whole")..entry[1].as_i64().expect("whole") {
+            for tick in entry[0].as_i64().expect("a whole number")..entry[1].as_i64().expect("whole") {
                 ran[entry[2].as_u64().expect("an id") as usize] += 1.0;
                 if tick >= 300 {
                     return Ok(()); // from here on some may be done
@@ -225,7 +225,7 @@ proptest! {
     fn shared_processors_end_the_shorter_first(jobs in jobs()) {
         let answer = schedule("processor_sharing", &json!({}), &jobs);
         let finish = |index: usize| answer["per_job"][index]["finish"].as_f64().expect("a time");
-        let job_field = |index: usize, key: &str| jobs[index][key].as_u64().expect("whole");
+        let job_field = |index: usize, key: &str| jobs[index][key].as_u64().expect("a whole number");
         let count = jobs.as_array().expect("a list").len();
         for (a, b) in (0..count).flat_map(|a| (0..count).map(move |b| (a, b))) {
             if job_field(a, "arrival") == job_field(b, "arrival") && job_field(a, "length") <= job_field(b, "length") {
@@ -319,12 +319,14 @@ workload:
     weight: 15
     tasks: [{work: 1000s}]
 ";
+
     let mut win_counts = Vec::new();
     for seed in 0..5 {
         let scenario = Scenario::parse(&text.replace("SEED", &seed.to_string())).unwrap();
         let mut world = World::new(&scenario).unwrap();
         let mut trace = Trace::new(100_000);
         world.run(Time(1_000_000_000), &mut trace);
+
         let quanta = 10_000.0_f64;
         for (task, tickets) in (0..).zip([1.0, 4.0, 15.0]) {
             let is_start = |event: &&Event| matches!(event.kind, EventKind::TaskStarted { task: TaskId(id), .. } if id == task);
@@ -338,6 +340,7 @@ workload:
             win_counts.push(won);
         }
     }
+
     win_counts.dedup();
     assert!(win_counts.len() > 10, "seeds draw alike: {win_counts:?}");
 }

@@ -71,6 +71,7 @@ fn exhaustive_min_cost(
         identity: i64,
         memo: BTreeMap<(i64, Vec<i64>), i64>,
     }
+
     impl Search<'_> {
         fn min_cost_from(&mut self, now: i64, remaining: Vec<i64>) -> i64 {
             if remaining.iter().all(|remaining| *remaining == 0) {
@@ -79,6 +80,7 @@ fn exhaustive_min_cost(
             if let Some(cached) = self.memo.get(&(now, remaining.clone())) {
                 return *cached;
             }
+
             let ready: Vec<_> = (0..remaining.len())
                 .filter(|job| remaining[*job] > 0 && self.jobs[*job].arrival <= now)
                 .collect();
@@ -102,6 +104,7 @@ fn exhaustive_min_cost(
             found
         }
     }
+
     let remaining = jobs.iter().map(|job| job.length).collect();
     Search { jobs, cost, join, identity, memo: BTreeMap::new() }.min_cost_from(0, remaining)
 }
@@ -155,9 +158,11 @@ fn run_batch(queue: &str, jobs: &[(u64, u64, u64, u64)], as_estimated: bool) -> 
     let text = format!(
         "version: 1\nnodes: [{{cpu: 8}}]\npolicies: {{binding: late, queue: {queue}, predict: estimate}}\nworkload:\n  - tasks:\n{tasks}"
     );
+
     let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
     let mut trace = Trace::new(10_000);
     world.run(Time::NEVER, &mut trace);
+
     let started = |(arrival, length, processors, factor): &(u64, u64, u64, u64)| JobTiming {
         arrival: *arrival,
         start: 0,
