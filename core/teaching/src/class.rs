@@ -270,11 +270,11 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
             notes.add(NoteKind::ClassTableAsSubmission, student.label());
         }
         let is_unreadable = holds_class || read_error.is_some();
-        let code_ids = codes
-            .iter()
-            .filter(|_| !is_unreadable)
-            .filter_map(|code| exercise::student_id_in_code(code))
-            .collect();
+        let code_ids = if is_unreadable {
+            Vec::new()
+        } else {
+            codes.iter().filter_map(|code| exercise::student_id_in_code(code)).collect()
+        };
         let row = rows.len();
         rows.push(RosterRow {
             student,
@@ -297,6 +297,7 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
             found.push(new(String::new(), unread));
         }
     }
+
     let roster = Roster::new(rows, notes);
     for code in &mut found {
         code.student = roster.student_of_row(code.student);

@@ -256,12 +256,9 @@ impl Homework {
             })?;
             // A header line in the student list still uses up a variant and a number, so that
             // answers match the sheets that an earlier version printed.
-            sheets.extend((found > 0 || !has_header).then_some(Sheet {
-                number: found + 1,
-                student,
-                job_set: set,
-                solutions,
-            }));
+            if found > 0 || !has_header {
+                sheets.push(Sheet { number: found + 1, student, job_set: set, solutions });
+            }
         }
         let title = options.title_or(lang.pick("CPU scheduling", "处理机调度"));
         let questions = Questions::Scheduling { methods, sheets };
@@ -326,11 +323,12 @@ fn sheet_json(methods: &[SchedulingMethod], sheet: &Sheet) -> Value {
         answer_json(*method, &sheet.job_set, solution)
     };
     let answers: Value = methods.iter().zip(&sheet.solutions).map(answer).collect();
+
     let mut jobs: Vec<_> = sheet.job_set.jobs.iter().map(job).collect();
-    for (job, row) in
-        jobs.iter_mut().zip(table::job_set_rows(&sheet.job_set)).filter(|_| sheet.job_set.has_io())
-    {
-        job["bursts"] = row[Column::Burst.index()].as_str().into();
+    if sheet.job_set.has_io() {
+        for (job, row) in jobs.iter_mut().zip(table::job_set_rows(&sheet.job_set)) {
+            job["bursts"] = row[Column::Burst.index()].as_str().into();
+        }
     }
     json!({ "sheet": sheet.number, "student": sheet.student, "jobs": jobs, "answers": answers })
 }
@@ -381,6 +379,7 @@ impl HomeworkOptions {
                 format!("没有调度算法 {unknown:?}，应为 {keys}"),
             ));
         }
+
         let is_chosen = |method: &SchedulingMethod| {
             self.policies.iter().any(|key| SchedulingMethod::from_key(key) == Some(*method))
         };
@@ -397,6 +396,7 @@ impl HomeworkOptions {
                 format!("{name}需要“{column}”一列"),
             ));
         }
+
         if methods.is_empty() {
             Err(self.lang.pick("choose at least one policy", "请至少选择一种调度算法").to_owned())
         } else {
@@ -425,6 +425,7 @@ impl HomeworkOptions {
                 .pick("expected 1 to 1000 jobs in memory", "内存中的作业数应为 1 到 1000")
                 .to_owned());
         }
+
         let Self { preempted_first, larger_first, next_burst, preempted_to_back, .. } = *self;
         let rules = SchedulingRules {
             quantum: Duration(quantum),
@@ -502,6 +503,7 @@ fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), 
             format!("第 {row} 行，{column}：应为{expected}"),
         ));
     }
+
     if (2..=JOBS_MAX).contains(&rows.len()) {
         Ok((parsed.jobs.into_iter().map(|(_, job)| job).collect(), io))
     } else {

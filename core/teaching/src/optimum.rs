@@ -35,6 +35,7 @@ pub fn min_wait_start_times(jobs: &[Job]) -> Option<Vec<Time>> {
     if jobs.len() > JOBS_MAX {
         return None;
     }
+
     let mut fronts = vec![Vec::new(); 1 << jobs.len()];
     fronts[0].push(PartialSchedule::default());
     for subset in 0..fronts.len() - 1 {
@@ -52,6 +53,7 @@ pub fn min_wait_start_times(jobs: &[Job]) -> Option<Vec<Time>> {
             }
         }
     }
+
     let best = fronts.last()?.iter().min_by_key(|partial| partial.waited)?;
     let mut starts = vec![Time::ZERO; jobs.len()];
     let mut end = Time::ZERO;

@@ -92,8 +92,11 @@ impl Table {
     /// Reads a sheet without a header under this table's header, if both have their answers in the
     /// same column.
     pub fn parse_continuation(&self, text: &str, is_answer: AnswerPredicate) -> Option<Self> {
-        let column =
-            first_answer_column(&self.rows, is_answer).filter(|_| !self.header.is_empty())?;
+        if self.header.is_empty() {
+            return None;
+        }
+
+        let column = first_answer_column(&self.rows, is_answer)?;
         let rows = split_records(text, |rows| rows.iter().map(|(_, cells)| cells.len()).sum())?;
         let is_continuation = find_header_row(&rows).is_none()
             && first_answer_column(&rows, is_answer) == Some(column);
@@ -323,6 +326,7 @@ fn attempts_from_rows(
         found.order_by_key(|column| kinds[*column].1);
         found
     };
+
     let [ids, accounts, mut names, first_names, last_names, mails] = [
         ColumnKind::Id,
         ColumnKind::Account,
@@ -335,6 +339,7 @@ fn attempts_from_rows(
     let participants = columns(ColumnKind::MoodleParticipant);
     let possible_authors = columns(ColumnKind::PossibleAuthor);
     let canvas_ids = canvas_id_column(header);
+
     let has_ids =
         [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
     let origin = if kinds.iter().any(|(field, _)| *field == ColumnKind::ReadFailure) {
@@ -344,6 +349,7 @@ fn attempts_from_rows(
     } else {
         IdentitySource::NameList
     };
+
     let is_unnamed =
         !has_ids && [&names, &first_names, &last_names].iter().all(|columns| columns.is_empty());
     if is_unnamed {
@@ -353,6 +359,7 @@ fn attempts_from_rows(
         };
         names = (0..first_code.unwrap_or(1)).filter(is_kept).collect();
     }
+
     let attempt = |((line, cells), unread): (&Record, Unread)| {
         let values = |columns: &[usize]| -> Vec<_> {
             columns
@@ -362,6 +369,7 @@ fn attempts_from_rows(
                 .collect()
         };
         let first = |columns: &[usize]| values(columns).into_iter().next().unwrap_or_default();
+
         let name = match (first(&first_names), first(&last_names)) {
             _ if is_unnamed => values(&names).join(" "),
             (given_name, family_name)
@@ -378,6 +386,7 @@ fn attempts_from_rows(
             }
             (given_name, family_name) => format!("{given_name} {family_name}").trim().to_owned(),
         };
+
         // Cleaning would take the commas out of a formatted number.
         let written_id = |column: &usize| {
             (!cell(cells, *column).is_empty()).then(|| pasted::without_codes(&cells[*column]))
@@ -392,6 +401,7 @@ fn attempts_from_rows(
         let participant = first(&participants);
         let moodle_participant =
             participant_number(&participant).unwrap_or(&participant).to_owned();
+
         let cells_where = |wanted: fn(ColumnKind) -> bool| {
             let field =
                 |column: usize| kinds.get(column).map_or(ColumnKind::Answer, |(field, _)| *field);
@@ -408,6 +418,7 @@ fn attempts_from_rows(
         let read_error = cells_where(|field| field == ColumnKind::ReadFailure)
             .next()
             .map(|(_, text)| text.clone());
+
         let aliases =
             ids.iter().chain(&accounts).filter_map(written_id).chain(values(&mails)).collect();
         // A number that a spreadsheet has rounded or formatted could be another user's.
@@ -424,6 +435,7 @@ fn attempts_from_rows(
             possible_author: first(&possible_authors),
             aliases,
         };
+
         let is_summary = student.label().is_empty()
             && origin != IdentitySource::File
             && unread != Unread::PossibleAnswer
@@ -439,5 +451,6 @@ fn attempts_from_rows(
             read_error,
         })
     };
+
     rows.iter().zip(find_unread(header, &kinds, rows, is_answer)).filter_map(attempt).collect()
 }

@@ -68,7 +68,10 @@ fn normalise(heading: &str) -> String {
 /// headings.
 pub fn look_up_heading(heading: &str) -> Option<(ColumnKind, usize)> {
     // A cell of 200 bytes or more is too long for a heading.
-    let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
+    if heading.len() >= 200 {
+        return None;
+    }
+    let heading = normalise(heading);
     // Programs also write headings without blanks, such as `SISID`.
     let is_match = |candidate: &str| {
         candidate == heading || candidate.bytes().filter(|byte| *byte != b' ').eq(heading.bytes())

@@ -49,6 +49,7 @@ impl ParsedId {
         let starts_sequence = |digits: &str| {
             numbers.contains(&comparison_key(&format!("{}1", &digits[..digits.len() - 1])))
         };
+
         // A rounded id that was saved again as a plain number ends in zeros. A few zeros also occur
         // by chance, but not in all ids.
         for Precision { min_length, kept_digits } in EXCEL_PRECISIONS {
@@ -65,11 +66,14 @@ impl ParsedId {
                 }
             }
         }
+
         // A formula shows an empty cell as 0.
         if !starts_sequence("0") {
-            ids.iter_mut()
-                .filter(|id| id.digits(1).is_some_and(is_zero))
-                .for_each(|id| *id = Self::Missing);
+            for id in &mut ids {
+                if id.digits(1).is_some_and(is_zero) {
+                    *id = Self::Missing;
+                }
+            }
         }
         ids
     }
@@ -159,7 +163,7 @@ fn parse_scientific(text: &str) -> Option<ParsedId> {
 fn whole_number(text: &str) -> Option<String> {
     strip_digit_separators(text).or_else(|| {
         let (integer_part, fraction) = text.rsplit_once(['.', ','])?;
-        strip_digit_separators(integer_part).filter(|_| is_zero(fraction))
+        if is_zero(fraction) { strip_digit_separators(integer_part) } else { None }
     })
 }
 

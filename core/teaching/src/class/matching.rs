@@ -29,6 +29,7 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
             }
         }
     }
+
     // Transitive links can still connect two different students. In such a group, only rows with
     // equal identities are joined.
     let mut students = DisjointSets::new(rows.len());
@@ -37,6 +38,7 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
             students.join(&group);
         }
     }
+
     let full_key = |(row, identity): (&RosterRow, &Identity)| match identity.present_parts() {
         0 => None,
         NAME_ONLY => {

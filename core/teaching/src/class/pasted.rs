@@ -35,13 +35,16 @@ pub fn parse_pasted_codes(text: &str) -> Vec<PastedCode> {
     let text = text.replace(INVISIBLE_CHARS, "").replace("\r\n", "\n");
     let lines: Vec<_> =
         text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
+
     let mut found = Vec::<PastedCode>::new();
     let mut in_mail = false;
     let mut next = 0;
     // The student whom a code alone in its line belongs to.
     let mut name_above = String::new();
     // Stop one past the limit, so that the caller can detect too many entries.
-    while let Some(line) = lines.get(next).filter(|_| found.len() <= super::ENTRIES_MAX) {
+    while found.len() <= super::ENTRIES_MAX
+        && let Some(line) = lines.get(next)
+    {
         next += 1;
         let line_number = next;
         let (mut codes, rest) = split_off_codes(line);
@@ -49,6 +52,7 @@ pub fn parse_pasted_codes(text: &str) -> Vec<PastedCode> {
         let is_row =
             line.contains('\t') || line.trim_start_matches('"').starts_with([',', ';', '|']);
         in_mail = sender.is_some() || in_mail && (!is_row || codes.is_empty());
+
         if codes.is_empty() {
             let name = clean_name(sender.unwrap_or(line));
             if !name.is_empty()
@@ -59,24 +63,26 @@ pub fn parse_pasted_codes(text: &str) -> Vec<PastedCode> {
             }
             continue;
         }
+
         if let Some(last) =
             codes.last_mut().filter(|last| line.trim_end().trim_end_matches('=').ends_with(&**last))
         {
             next += join_wrapped(last, &lines[next..]);
         }
-        let is_label = |inline_name: &String| {
-            exercise_name_in_code(&codes[0])
-                .is_some_and(|exercise| exercise.eq_ignore_ascii_case(inline_name))
-        };
-        let inline_name = Some(clean_name(&rest))
-            .filter(|inline_name| !in_mail && !is_label(inline_name))
-            .unwrap_or_default();
+
+        let mut inline_name = clean_name(&rest);
+        let is_label = exercise_name_in_code(&codes[0])
+            .is_some_and(|exercise| exercise.eq_ignore_ascii_case(&inline_name));
+        if in_mail || is_label {
+            inline_name.clear();
+        }
         // A row with an empty cell for the name does not belong to the row above.
         let is_named_above = inline_name.is_empty() && !is_row;
         let name = if is_named_above { name_above.clone() } else { inline_name };
         if name != name_above {
             name_above.clear();
         }
+
         found.pop_if(|last| is_named_above && last.code.is_empty() && last.name == name);
         found.extend(codes.into_iter().map(|code| PastedCode {
             line: line_number,
@@ -93,6 +99,7 @@ pub fn extract_codes(text: &str) -> Vec<String> {
     if !text.contains(CODE_PREFIX) {
         return Vec::new();
     }
+
     let text = text
         .replace(INVISIBLE_CHARS, "")
         .replace("<br>", " ")
@@ -103,6 +110,7 @@ pub fn extract_codes(text: &str) -> Vec<String> {
         .map(|word| word.trim_start_matches('>'))
         .filter(|word| !word.is_empty())
         .collect();
+
     let codes_in_word = |(index, word): (usize, &&str)| {
         let (mut codes, _) = split_off_codes(word);
         if let Some(last) = codes.last_mut() {

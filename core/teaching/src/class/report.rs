@@ -85,6 +85,7 @@ impl GradedClass {
             ["Student", "Exercise", "Result", "Identical", "Line"],
             ["学生", "练习", "结果", "相同的码", "行"],
         );
+
         let row = |entry: &ClassEntry| {
             let result = match entry.verdict {
                 CodeVerdict::Solved => lang.pick("solved", "通过"),
@@ -117,6 +118,7 @@ impl GradedClass {
             ];
             [cells, extra_cells(entry)].concat()
         };
+
         [[head.map(str::to_owned).into(), extra_headings].concat()]
             .into_iter()
             .chain(self.entries.iter().map(row))
@@ -195,7 +197,9 @@ pub(super) fn csv(rows: &[Vec<String>]) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     for row in rows {
         let cells = row.iter().map(|cell| text_cell(cell).into_owned());
-        writer.write_record(cells).expect("rows are equally long, and memory takes them");
+        writer
+            .write_record(cells)
+            .expect("rows are equally long, and writing to memory cannot fail");
     }
     String::from_utf8(writer.into_inner().expect("memory takes them")).expect("the cells are UTF-8")
 }

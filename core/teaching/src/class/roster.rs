@@ -42,6 +42,7 @@ impl Roster {
         let ids = ParsedId::parse_all(&rows.iter().map(|row| &*row.student.id).collect::<Vec<_>>());
         let rounded_ids: Vec<_> =
             rows.iter_mut().zip(ids).map(|(row, id)| row.normalise_identity(id, notes)).collect();
+
         let mut roster = Self::default();
         let mut origins = Vec::new();
         for (row, first_row) in rows.iter().zip(match_rows(&rows)) {
@@ -54,10 +55,13 @@ impl Roster {
             roster.add_row(row, student);
         }
         for (rounded_id, &student) in rounded_ids.into_iter().zip(&roster.student_of_row) {
-            if let Some(key) = rounded_id.filter(|_| roster.students[student].id.is_empty()) {
+            if let Some(key) = rounded_id
+                && roster.students[student].id.is_empty()
+            {
                 roster.rounded_ids.insert(key, student);
             }
         }
+
         roster.duplicate_groups = find_possible_duplicates(&roster.students, &origins);
         roster.note_guesses(&rows, notes);
         roster.remove_shared(|student| &mut student.id, comparison_key, notes);
@@ -153,6 +157,7 @@ impl Roster {
                     );
                 }
             }
+
             if !student.possible_author.is_empty() {
                 notes.add(NoteKind::ResemblesCanvas, student.label());
             } else if self.duplicate_groups[number] != number {

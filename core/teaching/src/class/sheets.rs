@@ -19,15 +19,18 @@ pub fn read_attempts(text: &str, is_answer: AnswerPredicate, notes: &mut Notes) 
         Table::parse(text, is_answer)
             .map_or_else(|| read_list(text), |table| table.attempts(is_answer))
     };
+
     let mut follows_summary = false;
     attempts.retain(|attempt| {
-        let label = totals::summary_label(attempt, follows_summary)
-            .filter(|_| !attempt.has_answer(is_answer));
-        if let Some(label) = label {
+        if let Some(label) = totals::summary_label(attempt, follows_summary)
+            && !attempt.has_answer(is_answer)
+        {
             notes.add(NoteKind::SummaryRow, label);
+            follows_summary = true;
+            return false;
         }
-        follows_summary = label.is_some();
-        label.is_none()
+        follows_summary = false;
+        true
     });
     attempts
 }
@@ -65,7 +68,7 @@ fn split_sheets(text: &str) -> Vec<Sheet<'_>> {
     // A student's answer is always quoted, so it cannot start a sheet.
     let mut is_in_quotes = false;
     for line in text.split_inclusive('\n') {
-        if let Some(name) = line.strip_prefix(SHEET_MARKER).filter(|_| !is_in_quotes) {
+        if !is_in_quotes && let Some(name) = line.strip_prefix(SHEET_MARKER) {
             sheets.push(std::mem::replace(
                 &mut current,
                 Sheet { name: name.trim(), csv: String::new() },

@@ -120,6 +120,7 @@ impl RosterRow {
         if is_from_table_or_list && id::is_placeholder_name(&self.student.name) {
             discard(&mut self.student.name);
         }
+
         match id {
             ParsedId::Missing => {
                 discard(&mut self.student.id);

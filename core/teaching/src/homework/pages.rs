@@ -67,11 +67,12 @@ pub fn answer_page(homework: &Homework, methods: &[SchedulingMethod], sheet: &Sh
         let schedule = &solution.schedule;
         let mut content = Vec::new();
         for (cpu, bars) in solution.bars_by_cpu().iter().enumerate() {
-            content.extend(
-                (settings.cpus > 1).then(|| text_element("p", &format!("CPU {}", cpu + 1))),
-            );
+            if settings.cpus > 1 {
+                content.push(text_element("p", &format!("CPU {}", cpu + 1)));
+            }
             content.push(gantt(lang, &sheet.job_set, solution, bars));
         }
+
         if settings.memory_limit.is_some() {
             content.push(admission_times(lang, jobs, solution));
         } else if settings.cpus == 1 && settings.context_switch.is_zero() && !sheet.job_set.has_io()
@@ -81,6 +82,7 @@ pub fn answer_page(homework: &Homework, methods: &[SchedulingMethod], sheet: &Sh
         content.push(results_table(lang, worked_solution(lang, &sheet.job_set, schedule)));
         policy_section(lang, &sheet.job_set, *method, content)
     };
+
     page(
         homework,
         sheet,
@@ -146,7 +148,8 @@ fn policy_section(
     content: Vec<Markup>,
 ) -> Markup {
     let rule = conventions(lang, method, &set.settings);
-    let rules = rule.as_deref().into_iter().chain(io_rule(lang, method).filter(|_| set.has_io()));
+    let io = if set.has_io() { io_rule(lang, method) } else { None };
+    let rules = rule.as_deref().into_iter().chain(io);
     let head = [text_element("h3", method.name(lang))]
         .into_iter()
         .chain(rules.map(|rule| text_element("p", rule)));
@@ -179,12 +182,12 @@ fn gantt(lang: Lang, set: &JobSet, solution: &Solution, bars: &[GanttBar]) -> Ma
             .div_ceil(longest)
             .clamp(1, BAR_SELECTORS.len() as u64);
         let mut content = vec![text_element("span", &format_micros(start)), name];
-        content.extend(
-            (Some(end) == bars.last().map(|bar| bar.end.0))
-                .then(|| text_element("span.end", &format_micros(end))),
-        );
+        if Some(end) == bars.last().map(|bar| bar.end.0) {
+            content.push(text_element("span.end", &format_micros(end)));
+        }
         items.push(element(BAR_SELECTORS[width as usize - 1], content));
     };
+
     for bar in bars {
         let ready = if set.settings.context_switch.is_zero() {
             bar.start.0
@@ -216,6 +219,7 @@ fn decision_list(
         SchedulingMethod::Basic(Discipline::Srtf) => lang.pick("remaining times", "剩余时间"),
         _ => return None,
     };
+
     let format_value =
         |&(job, Fraction { numerator, denominator }): &(usize, Fraction)| match method {
             SchedulingMethod::Hrrn => {
@@ -230,6 +234,7 @@ fn decision_list(
             }
             _ => format!("{} = {}", jobs[job].name, format_micros(numerator)),
         };
+
     let line = |choice: &SchedulingDecision| {
         let values: Vec<_> = choice.ready.iter().map(format_value).collect();
         let at = format_micros(choice.at.0);
@@ -263,6 +268,7 @@ fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup>
         ];
         table_row("tr", &[&[job.name.clone(), end][..], &calculations].concat())
     };
+
     let count = jobs.len();
     // Show two more decimals than the job table has. `time_step` is the granularity of its times.
     let unit = (10_u64.pow(variant_search::time_step(set).ilog10()) / 100).max(1);
@@ -282,6 +288,7 @@ fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup>
         ),
         mean(|times| times.waiting),
     ];
+
     jobs.iter().zip(&schedule.times).map(job_row).chain([table_row("tr.means", &means)]).collect()
 }
 

@@ -18,6 +18,7 @@ pub fn instructions(lang: Lang, set: &JobSet) -> String {
         "括号中的数是 I/O 时间，I/O 不占用处理机。写明名称的设备按请求顺序一次只为一个作业服务。I/O 结束的作业排在同一时刻到达的作业之后。",
     );
     let machine = machine(lang, &set.settings);
+
     let sentences = [
         machine.as_str(),
         lang.pick(
@@ -117,8 +118,9 @@ fn machine(lang: Lang, settings: &Settings) -> String {
             format!("内存中最多有 {limit} 道作业，作业完成后才退出内存。作业调度采用{order}。"),
         ));
     }
-    sentences
-        .extend(settings.admits_by_priority().then(|| priority_rule(lang, settings).to_owned()));
+    if settings.admits_by_priority() {
+        sentences.push(priority_rule(lang, settings).to_owned());
+    }
     sentences.join(lang.pick(" ", ""))
 }
 

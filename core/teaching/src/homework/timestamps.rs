@@ -38,6 +38,7 @@ pub fn generate(options: &HomeworkOptions, notes: &mut Vec<String>) -> Result<Ho
             "每份题目最多 {EVENTS_MAX} 个事件"
         ));
     }
+
     let names = options.names()?;
     let header_lines = usize::from(options.has_header(&names));
     let mut rng = Rng::stream(seed.into(), "timestamp homework");
@@ -56,6 +57,7 @@ pub fn generate(options: &HomeworkOptions, notes: &mut Vec<String>) -> Result<Ho
         })?;
         sheets.push(TimestampSheet { number: found + 1, student, question });
     }
+
     Ok(Homework {
         title: options.title_or(lang.pick("Logical clocks", "逻辑时钟")),
         lang,
@@ -106,6 +108,7 @@ impl TimestampSheet {
         let lang = homework.lang;
         let Question { execution, pairs } = &self.question;
         let diagram = figure::unsolved(execution, Theme::Print, DIAGRAM_WIDTH, lang);
+
         let row = |event: usize| {
             let [lamport, vector] = stamp_cells(event);
             table_row("tr", &[execution.name(event).to_owned(), lamport, vector])
@@ -115,6 +118,7 @@ impl TimestampSheet {
             ["事件", "Lamport 时间戳", "向量时间戳"],
         );
         let stamps = table("table", &head, (0..execution.events().len()).map(row).collect());
+
         let heading = text_element("h3", lang.pick("Ordered or concurrent?", "有先后，还是并发？"));
         let parts = vec![
             page_head(homework, title, self.number, &self.student),

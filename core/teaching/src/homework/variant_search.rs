@@ -135,6 +135,7 @@ impl VariantSearch {
         let mut draw = |range: &RangeInclusive<u64>| {
             (range.start() + rng.below(range.end() - range.start() + 1)) * ranges.step
         };
+
         match kind {
             0 => {
                 jobs[a].burst = before[b].burst;

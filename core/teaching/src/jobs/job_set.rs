@@ -144,6 +144,7 @@ impl JobSet {
             ..TaskSpec::default()
         };
         let tasks = self.jobs.iter().map(task).collect();
+
         let scenario = Scenario {
             version: VERSION,
             nodes: vec![NodeSpec {
@@ -155,16 +156,16 @@ impl JobSet {
             policies: Policies { queue: method.policy(&self.settings), ..Policies::default() },
             ..Scenario::default()
         };
+
         let mut additions = AddedScenarioKeys::default();
         additions.context_switch = self.settings.context_switch;
         additions.multiprogramming = self
             .settings
             .memory_limit
             .map(|limit| Multiprogramming::new(limit, self.settings.admission));
-        self.io
-            .iter()
-            .enumerate()
-            .for_each(|(job, bursts)| additions.set_io_bursts(0, job, bursts.clone()));
+        for (job, bursts) in self.io.iter().enumerate() {
+            additions.set_io_bursts(0, job, bursts.clone());
+        }
         RunConfig::new(scenario, additions)
     }
 
@@ -187,14 +188,18 @@ impl JobSet {
         else {
             return None;
         };
+
         settings.adopt_policy(queue);
         // The `additions` are the scenario keys added after the first release.
         settings.context_switch = config.additions.context_switch;
-        settings.cpus = Some(config.scenario.nodes.first()?.cpu as u32)
-            .filter(|cpus| Settings::CPU_COUNTS.contains(cpus))?;
+        settings.cpus = config.scenario.nodes.first()?.cpu as u32;
+        if !Settings::CPU_COUNTS.contains(&settings.cpus) {
+            return None;
+        }
         let memory = config.additions.multiprogramming;
         settings.memory_limit = memory.map(|memory| memory.limit);
         settings.admission = memory.map_or(settings.admission, |memory| memory.admission);
+
         let method =
             SchedulingMethod::ALL.into_iter().find(|method| method.policy(&settings) == *queue)?;
         let io = (0..source.tasks.len())
@@ -211,6 +216,7 @@ impl JobSet {
             .iter()
             .map(|task| Job { priority: priority(task), ..Job::from_task(task) })
             .collect();
+
         // Require an exact round trip, or the scenario's other settings would be lost.
         (set.config(method) == *config).then_some((set, method))
     }
@@ -232,6 +238,7 @@ impl JobSet {
         if !session.advance(Time::NEVER, STEPS_MAX) {
             return Ok(None);
         }
+
         let order = self.job_indices_by_task();
         let mut bars = Vec::<GanttBar>::new();
         let mut io = Vec::new();
@@ -248,6 +255,7 @@ impl JobSet {
                 _ => bars.push(bar),
             }
         }
+
         let times = self.jobs.iter().enumerate().map(|(index, job)| {
             let [runs, ios] =
                 [&bars, &io].map(|bars| bars.iter().filter(move |bar| bar.job == index));
@@ -258,6 +266,7 @@ impl JobSet {
             let waiting = turnaround.saturating_sub(job.burst + in_io);
             JobTimes { end, waiting, turnaround, response: start.since(job.arrival) }
         });
+
         let mut admitted: Vec<_> = self.jobs.iter().map(|job| job.arrival).collect();
         for event in session.trace().iter() {
             if let EventKind::TaskAssigned { task, .. } = event.kind {

@@ -345,7 +345,8 @@ impl SchedulingMethod {
             }
             Self::Lrtf => ("lpt", vec![("preempt_every", Value::Duration(Duration::SECOND))]),
         };
-        let policy = Policy::new(key).expect("the table has the textbooks' disciplines");
+
+        let policy = Policy::new(key).expect("each method has a queue policy");
         params.into_iter().fold(policy, |policy, (key, value)| policy.with(key, value))
     }
 }

@@ -26,6 +26,7 @@ pub fn generate_table(
     let mut priorities = (1..=JOB_COUNT).collect::<Vec<_>>();
     let mut arrival = 0;
     let mut work = 0;
+
     let row = |job: usize| {
         // The first job is long, so that others arrive while it runs.
         let burst = if job == 0 { 4 + rng.below(3) } else { 1 + rng.below(5) };
@@ -36,6 +37,7 @@ pub fn generate_table(
         } else {
             burst.to_string()
         };
+
         let mut priority = priorities.swap_remove(rng.below(priorities.len() as u64) as usize);
         if method == SchedulingMethod::Multilevel {
             // Two jobs share each level, so that its quantum matters.
@@ -48,6 +50,7 @@ pub fn generate_table(
         ]
         .map(|(is_needed, number)| if is_needed { number.to_string() } else { String::new() });
         let row = [format!("P{}", job + 1), arrival.to_string(), bursts, priority, deadline];
+
         work += burst;
         // More CPUs need closer arrivals, or no job would wait.
         arrival = (arrival + (1 + rng.below(3)) / u64::from(settings.cpus)).min(work - 1);
@@ -77,13 +80,17 @@ impl GanttSlots {
         };
         let length =
             [1, 2, 4, 5].map(|parts| MICROS_PER_SECOND / parts).into_iter().find(divides)?;
-        let lanes = solution.bars_by_cpu();
-        let cpus = lanes.len();
+        let bars_by_cpu = solution.bars_by_cpu();
+        let cpus = bars_by_cpu.len();
         let end = bars.iter().map(|bar| bar.end.0).max()?;
-        let count = Some(end / length * cpus as u64).filter(|count| *count <= SLOTS_MAX)?;
+        let count = end / length * cpus as u64;
+        if count > SLOTS_MAX {
+            return None;
+        }
+
         let job = |slot: usize| {
             let at = Time((slot / cpus) as u64 * length);
-            lanes[slot % cpus]
+            bars_by_cpu[slot % cpus]
                 .iter()
                 .find(|bar| (bar.start..bar.end).contains(&at))
                 .map(|bar| bar.job)

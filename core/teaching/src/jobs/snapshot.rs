@@ -50,6 +50,7 @@ impl QueueSnapshot {
         session.seek(at);
         let view = session.view();
         let worker = view.workers.first()?;
+
         let order = set.job_indices_by_task();
         let states = job_states(&session, &order);
         let keyed = |task| (session.world().queue_keys(NodeId(0), &[task]).pop().flatten(), task);
@@ -57,6 +58,7 @@ impl QueueSnapshot {
             let job = order[task.index()];
             (job, key.and_then(|key| displayed_value(set, method, job, key)))
         };
+
         let mut continuing = Vec::new();
         let mut ready = Vec::new();
         for task in &worker.running {
@@ -66,9 +68,11 @@ impl QueueSnapshot {
                 ready.push((key, task));
             } else {
                 // Without preemption, a job's value matters only when it is chosen.
-                continuing.push(ranked((key.filter(|_| method.preempts()), task)));
+                let key = if method.preempts() { key } else { None };
+                continuing.push(ranked((key, task)));
             }
         }
+
         let chosen_count = ready.len();
         ready.extend(worker.queue.tasks.iter().map(|task| keyed(task.id)));
         if !matches!(method, SchedulingMethod::Basic(Discipline::Fcfs | Discipline::RoundRobin)) {
@@ -77,6 +81,7 @@ impl QueueSnapshot {
                 part.order_by_key(|entry| *entry);
             }
         }
+
         Some(Self {
             continuing,
             ready: ready.into_iter().map(ranked).collect(),

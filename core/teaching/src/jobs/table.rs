@@ -79,7 +79,10 @@ pub fn parse_jobs(rows: &[Row]) -> ParsedJobs {
 #[doc(hidden)]
 pub fn parse_jobs_with_io(rows: &[Row]) -> (ParsedJobs, Vec<Vec<IoBurst>>) {
     read_rows(rows, |text| {
-        parse_burst_list(text, |time| parse_micros(time).map(Duration)).filter(|_| !text.is_empty())
+        if text.is_empty() {
+            return None;
+        }
+        parse_burst_list(text, |time| parse_micros(time).map(Duration))
     })
 }
 
@@ -101,6 +104,7 @@ fn read_rows(
                 None
             }
         };
+
         let arrival = time(Column::Arrival);
         let bursts = parse_bursts(text(Column::Burst));
         let burst =
@@ -114,6 +118,7 @@ fn read_rows(
             }
             priority => priority,
         };
+
         if burst == Some(0) {
             fault(Column::Burst, CellError::NoBurst);
         }
@@ -121,6 +126,7 @@ fn read_rows(
         if deadline.is_some_and(|deadline| deadline <= arrival) {
             fault(Column::Deadline, CellError::TooEarly);
         }
+
         let Some(burst) = burst.filter(|burst| *burst > 0) else { continue };
         let name = match text(Column::Name) {
             "" => format!("P{}", index + 1),
@@ -171,7 +177,10 @@ pub fn parse_micros(text: &str) -> Option<u64> {
     let text = text.trim().replace(',', ".");
     let is_decimal =
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-    let value: f64 = text.parse().ok().filter(|_| is_decimal)?;
+    if !is_decimal {
+        return None;
+    }
+    let value: f64 = text.parse().ok()?;
     (value <= NUMBER_MAX).then_some((value * 1e6 + 0.5) as u64)
 }
 

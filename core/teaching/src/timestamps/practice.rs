@@ -62,6 +62,7 @@ impl TimestampPractice {
         let mut rng = Rng::stream(attempt.seed.into(), "timestamp practice");
         let Question { execution, pairs } =
             Question::like(&model, &mut rng, &|_| true).expect("most draws resemble the model");
+
         // In this order, the first mistake is never the consequence of another.
         let order = execution.total_order();
         let stamps = order.iter().flat_map(|&event| [Blank::Lamport(event), Blank::Vector(event)]);
@@ -77,6 +78,7 @@ impl TimestampPractice {
                 Some((index, blank.explain_mistake(&execution, entry, lang)?))
             })
             .unzip();
+
         let names = |events: &[usize]| -> Vec<String> {
             events.iter().map(|event| execution.name(*event).to_owned()).collect()
         };

@@ -97,6 +97,7 @@ fn each_export_format_gives_one_row_per_student_with_id_and_email() {
             row.replace('#', student).replace('%', &time.to_string()).replace('$', code)
         });
         let class = grade_class(&format!("{head}\n{}", rows.collect::<Vec<_>>().join("\n")), &[]);
+
         let found = class
             .entries()
             .iter()

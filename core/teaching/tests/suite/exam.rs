@@ -92,6 +92,7 @@ fn homework_varies_jobs_with_io_and_states_its_rules() {
     options.context_switch = 1.0;
     options.preempted_to_back = true;
     let homework = Homework::new(&options).unwrap();
+
     for sheet in homework.json().as_array().unwrap() {
         let line = |job: &serde_json::Value| {
             format!("{}\t{}\t{}\n", job["name"], job["arrival"], job["bursts"])
@@ -101,6 +102,7 @@ fn homework_varies_jobs_with_io_and_states_its_rules() {
         );
         assert!(rows[3][2].ends_with("(disk 1)"), "{rows:?}");
         assert!(!rows[0][2].ends_with(')'), "{rows:?}");
+
         let mut set = job_set(&rows, "1;back");
         set.settings.context_switch = Duration::SECOND;
         let wait = set
@@ -111,6 +113,7 @@ fn homework_varies_jobs_with_io_and_states_its_rules() {
             .mean(|times| times.waiting);
         assert_eq!(sheet["answers"][1]["mean"]["wait"], wait);
     }
+
     let page = homework.html(&homework.sheets());
     assert!(
         ["another job takes 1", "goes to the back", "in parentheses is I/O"]

@@ -28,7 +28,7 @@ fn five_jobs() -> Vec<Job> {
 
 /// Returns the mean waiting, turnaround and response times.
 fn means(problem: &SchedulingProblem) -> [f64; 3] {
-    let schedule = problem.schedule().ok().flatten().expect("these jobs end soon");
+    let schedule = problem.schedule().ok().flatten().expect("the jobs end within the step limit");
     [
         schedule.mean(|job| job.waiting),
         schedule.mean(|job| job.turnaround),

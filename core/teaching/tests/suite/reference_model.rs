@@ -64,7 +64,9 @@ struct Model<'a> {
 impl<'a> Model<'a> {
     fn new(mut jobs: Vec<Job>, method: SchedulingMethod, settings: &'a Settings) -> Self {
         if method == SchedulingMethod::Multilevel {
-            jobs.iter_mut().for_each(|job| job.level = job.priority as usize - 1);
+            for job in &mut jobs {
+                job.level = job.priority as usize - 1;
+            }
         }
         Self {
             method,
@@ -276,6 +278,7 @@ impl<'a> Model<'a> {
                     && model.remaining_cpu(job, usize::MAX) > 0
             });
         }
+
         self.pool.extend((0..self.jobs.len()).filter(|job| self.jobs[*job].arrival == self.now));
         self.admit();
         while let Some(index) = self.io.iter().position(|(_, end)| *end == self.now) {
@@ -283,9 +286,11 @@ impl<'a> Model<'a> {
             self.jobs[job].bursts.remove(0);
             self.advance_job(job);
         }
+
         self.end_turns(|model, job| model.remaining_cpu(job, 1) == 0);
         self.end_turns(|_, _| true);
         self.dispatch();
+
         self.now += 1;
         let mut ran = BTreeSet::new();
         for (job, switching) in &mut self.running {
@@ -376,19 +381,21 @@ fn difference(
         io,
         settings: settings.clone(),
     };
+
     let method = SchedulingMethod::ALL[seed as usize % SchedulingMethod::ALL.len()];
     let solution = set.solve(method).unwrap().unwrap();
-    let lanes = solution.bars_by_cpu();
-    assert!(lanes.len() <= settings.cpus as usize, "seed {seed}");
+    let bars_by_cpu = solution.bars_by_cpu();
+    assert!(bars_by_cpu.len() <= settings.cpus as usize, "seed {seed}");
     let ran = |tick: u64| -> BTreeSet<usize> {
         let at = tick * MICROS_PER_SECOND;
-        lanes
+        bars_by_cpu
             .iter()
             .flatten()
             .filter(|bar| (bar.start.0..bar.end.0).contains(&at))
             .map(|bar| bar.job)
             .collect()
     };
+
     distort(&mut settings);
     let mut model = Model::new(jobs, method, &settings);
     let ticks = 0..=solution.schedule.end().0 / MICROS_PER_SECOND;

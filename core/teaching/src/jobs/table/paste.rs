@@ -103,6 +103,7 @@ impl PastedTable {
         let lines: Vec<_> = split_lines(text).into_iter().map(attach).collect();
         let lines: Vec<_> =
             lines.iter().map(|line| cells(line)).filter(|cells| !cells.is_empty()).collect();
+
         // Without names the first number is an arrival.
         let is_time = |cell: &&str| {
             parse_micros(split_unit(cell).map_or(cell, |(number, _)| number)).is_some()
@@ -111,13 +112,13 @@ impl PastedTable {
             lines.first().is_some_and(|first| first.len() < 3 && first.iter().all(is_time));
         let to_row = |cells: &Vec<&str>| {
             let mut row = Row::default();
-            row.iter_mut()
-                .skip(usize::from(is_nameless))
-                .zip(cells)
-                .for_each(|(target, cell)| target.push_str(cell));
+            for (target, cell) in row.iter_mut().skip(usize::from(is_nameless)).zip(cells) {
+                target.push_str(cell);
+            }
             row
         };
         let rows: Vec<_> = lines.iter().map(to_row).collect();
+
         // Times in mixed units are left unchanged, so that the table marks their cells as invalid.
         let (rows, mut notes) = match Self::without_shared_unit(rows.clone()) {
             Some((rows, unit)) => (rows, vec![unit_note(unit)]),
