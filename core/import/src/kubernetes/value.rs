@@ -96,15 +96,12 @@ pub fn timestamp_at(node: &Node, path: &[&str]) -> Option<i64> {
     let number = |from: usize, digits: usize| {
         text.get(from..from + digits)?.parse::<u16>().ok().map(i64::from)
     };
-    // Count years from March, so that the leap day is the last day of a year.
-    let months = number(0, 4)? * 12 + number(5, 2)? - 3;
-    let year = months / 12;
-    let month = months % 12;
-    // `(153 * month + 2) / 5` is the number of days from 1 March to the month's start, and 719,469
-    // is the day number of 1970-01-01.
-    let days =
-        year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + number(8, 2)?
-            - 719_469;
+    let (year, month @ 1..=12, day) = (number(0, 4)?, number(5, 2)?, number(8, 2)?) else {
+        return None;
+    };
+
+    // `date_to_rd` requires a valid date, and `day` may exceed the length of the month.
+    let days = i64::from(datealgo::date_to_rd((year as i32, month as u8, 1))) + day - 1;
     Some(((days * 24 + number(11, 2)?) * 60 + number(14, 2)?) * 60 + number(17, 2)?)
 }
 

@@ -152,13 +152,9 @@ impl Date {
         {
             return None;
         }
-        // Count years from March, so that the leap day is the last day of a year.
-        let (year, month) =
-            if month > 2 { (self.year, month - 3) } else { (self.year - 1, month + 9) };
-        // `(month * 153 + 2) / 5` is the number of days from 1 March to the month's start, and
-        // 719,469 is the day number of 1970-01-01.
-        let days =
-            year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469;
+
+        // `date_to_rd` requires a valid date, and `day` may exceed the length of the month.
+        let days = i64::from(datealgo::date_to_rd((self.year as i32, month as u8, 1))) + day - 1;
         Some(days as f64 * SECONDS_PER_DAY + self.seconds)
     }
 }

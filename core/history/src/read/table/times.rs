@@ -208,9 +208,6 @@ fn parse_date(text: &str) -> Option<i64> {
         }
         _ => return None,
     };
-    // Start the year in March, so that the leap day is its last day.
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    // This is Hinnant's `days_from_civil`: five months from March on have 153 days, and 1970-01-01
-    // is day 719,469.
-    Some(year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469)
+    // `date_to_rd` requires a valid date, and `day` may exceed the length of the month.
+    Some(i64::from(datealgo::date_to_rd((year as i32, month as u8, 1))) + day - 1)
 }
