@@ -15,7 +15,7 @@ mod timestamps;
 #[doc(hidden)]
 pub use timestamps::answer as timestamp_answer;
 
-use json_input::JsonInput;
+use json_input::{CaseContext, JsonInput};
 use serde_json::Value as Json;
 
 /// An error in the input of an exercise.
@@ -28,7 +28,7 @@ pub struct Problem {
     pub message: String,
 }
 
-type Solver = fn(&JsonInput) -> Result<Json, Problem>;
+type Solver = fn(&JsonInput) -> Result<Json, switchyard_json::Problem>;
 
 const KINDS: &[(&str, Solver)] = &[
     ("history/check", linearizability::check),
@@ -64,9 +64,10 @@ type OnLookup<'a> = &'a dyn Fn(&Json, &str);
 /// report unused fields.
 #[doc(hidden)]
 pub fn solve_observed(kind: &str, case: &Json, on_lookup: OnLookup) -> Result<Json, Problem> {
-    let case = JsonInput::root(case, on_lookup);
-    let found = KINDS.iter().find(|(name, _)| *name == kind);
-    let (_, solver) = found
-        .ok_or_else(|| case.problem(format!("there is no kind {}", crate::Value::from(kind))))?;
-    solver(&case)
+    let Some((_, solver)) = KINDS.iter().find(|(name, _)| *name == kind) else {
+        let message = format!("there is no kind {}", crate::Value::from(kind));
+        return Err(Problem { path: String::new(), message });
+    };
+    solver(&JsonInput::document(case, CaseContext(on_lookup)))
+        .map_err(|switchyard_json::Problem { path, message }| Problem { path, message })
 }

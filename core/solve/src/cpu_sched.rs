@@ -214,7 +214,7 @@ fn simulate_into_chart(
         .into_iter()
         .filter_map(|param| case.value().get("params")?.get(param))
     {
-        case.field_reads().mark_unread(input);
+        case.context().mark_unread(input);
     }
     let mut world =
         World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
@@ -392,7 +392,7 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy, machine: &Machine) -> Result<
     }
     for key in ["priority", "deadline", "period", "weight", "tickets"] {
         if let Some(field) = job.value().get(key) {
-            job.field_reads().mark_shared(field);
+            job.context().mark_shared(field);
         }
     }
 
@@ -481,7 +481,7 @@ fn read_ticks(input: &JsonInput) -> Result<Duration, Problem> {
             "is rounded to 6 decimals: write all times in a smaller unit",
             "已四舍五入到 6 位小数：请改用较小的单位书写所有时间"
         );
-        input.field_reads().warn(input.value(), note);
+        input.context().warn(input.value(), note);
     }
     Ok(time)
 }

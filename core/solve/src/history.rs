@@ -23,7 +23,7 @@ pub(super) const KINDS: &[(&str, Solver)] = &[
 fn solve(kind: &str, case: &JsonInput) -> Result<Answer, Problem> {
     // The callback observes which fields of the case are read, so that unused ones can be reported.
     match switchyard_history::cases::solve_observed(kind, case.value(), &|object, key| {
-        case.field_reads().record(object, key)
+        case.context().record(object, key)
     }) {
         Ok(Value::Object(mut fields)) => {
             forward_notes(case, &fields.remove("notes").unwrap_or_default());
@@ -40,7 +40,7 @@ fn solve(kind: &str, case: &JsonInput) -> Result<Answer, Problem> {
 fn forward_notes(case: &JsonInput, notes: &Value) {
     for note in notes.as_array().into_iter().flatten() {
         if let (Some(key), Some(reason)) = (note["path"].as_str(), note["reason"].as_str()) {
-            case.field_reads().warn(&case.value()[key], Message::verbatim(reason));
+            case.context().warn(&case.value()[key], Message::verbatim(reason));
         }
     }
 }

@@ -35,6 +35,7 @@ use answer::Answer;
 use balance::{hashing, regions};
 use json_input::JsonInput;
 use serde_json::Value;
+use switchyard_json::Problem;
 use switchyard_scenario::Note;
 use unused_fields::{FieldReads, UnusedFields};
 
@@ -48,21 +49,6 @@ pub struct Answers {
     pub text: String,
     /// Whether every case was solved without an error.
     pub all_solved: bool,
-}
-
-/// The reason why a case or document cannot be solved.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Problem {
-    /// The location: a path such as `cases[2].jobs[0].length`, or a line and a column.
-    path: String,
-    /// A description of the mistake and of the expected input.
-    message: String,
-}
-
-impl Problem {
-    fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
-        Self { path: path.into(), message: message.into() }
-    }
 }
 
 /// A function that solves one case of an exercise kind.
@@ -233,7 +219,7 @@ impl Answers {
                         .as_ref()
                         .map(|answer| UnusedFields::find(case, answer))
                         .unwrap_or_default();
-                    let mut answer = answer::with_case_label(case.label(), solved);
+                    let mut answer = answer::with_case_label(json_input::case_label(case), solved);
                     answer.add_notes(&unread.nested);
                     answers.push(answer);
                     notes.extend(

@@ -29,7 +29,19 @@ const NOOP: &str = "no-op";
 
 type ReadResult<T> = Result<T, Problem>;
 
-impl JsonInput<'_> {
+/// Reads the values that exercises on protocols share.
+trait ProtocolInput: Sized {
+    fn as_count(&self) -> ReadResult<u64>;
+    fn count(&self, key: &str) -> ReadResult<u64>;
+    fn index(&self, key: &str) -> ReadResult<Index>;
+    fn count_or(&self, key: &str, default: u64) -> ReadResult<u64>;
+    fn events(&self, key: &str) -> ReadResult<Vec<Self>>;
+    /// Reads the field `key` as a list of commands, which is empty by default.
+    fn commands(&self, key: &str) -> ReadResult<Entries<String>>;
+    fn unknown_event<T>(&self) -> ReadResult<T>;
+}
+
+impl ProtocolInput for JsonInput<'_> {
     fn as_count(&self) -> ReadResult<u64> {
         Ok(self.as_integer(0, NUMBER_MAX)? as u64)
     }
@@ -42,42 +54,18 @@ impl JsonInput<'_> {
         self.count(key).map(Index)
     }
 
-    /// Parses the field `key` with `read`, or returns `default` if it is missing.
-    fn field_or<T>(
-        &self,
-        key: &str,
-        default: T,
-        read: impl FnOnce(&Self) -> ReadResult<T>,
-    ) -> ReadResult<T> {
-        self.optional_field(key)?.map_or(Ok(default), |value| read(&value))
-    }
-
     fn count_or(&self, key: &str, default: u64) -> ReadResult<u64> {
         self.field_or(key, default, Self::as_count)
     }
 
-    /// Returns the value that `options` pairs with the string in the field `key`, or the first
-    /// value if the field is missing.
-    fn choice<T: Copy>(&self, key: &str, options: &[(&str, T)]) -> ReadResult<T> {
-        self.field_or(key, options[0].1, |input| {
-            let found = options.iter().find(|(name, _)| input.value() == name);
-            let names: Vec<_> = options.iter().map(|(name, _)| *name).collect();
-            found
-                .map(|(_, value)| *value)
-                .ok_or_else(|| input.mismatch(&format!("one of {}", names.join(", "))))
-        })
-    }
-
-    fn as_pair(&self, expected: &str) -> ReadResult<[Self; 2]> {
-        self.items()?.try_into().map_err(|_| self.mismatch(expected))
-    }
-
     fn events(&self, key: &str) -> ReadResult<Vec<Self>> {
-        let events = Some(self.list(key)?).filter(|events| events.len() <= EVENTS_MAX);
-        events.ok_or_else(|| self.problem_at(key, format!("expected at most {EVENTS_MAX}")))
+        let events = self.list(key)?;
+        if events.len() > EVENTS_MAX {
+            return Err(self.problem_at(key, format!("expected at most {EVENTS_MAX}")));
+        }
+        Ok(events)
     }
 
-    /// Reads the field `key` as a list of commands, which is empty by default.
     fn commands(&self, key: &str) -> ReadResult<Entries<String>> {
         self.field_or(key, Vec::new(), Self::items)?
             .iter()

@@ -21,6 +21,8 @@ type SolveResult = Result<Answer, Problem>;
 
 /// The default upper limit of a count in a case, such as a number of replicas or of attempts.
 const COUNT_MAX: u32 = 1_000_000;
+/// The maximum number of recommendations, gangs, running workloads or pods in a case.
+const LIST_MAX: usize = 10_000;
 
 /// Builds the policy `key` of the family `F` (such as the retry policies) with parameters read from
 /// `input`. `names` is a space-separated list of `field:parameter` pairs, in which a leading `!`
@@ -52,30 +54,45 @@ fn read_mapped_policy<F: Family>(
     Ok(policy)
 }
 
-impl JsonInput<'_> {
-    fn as_number_within(&self, min: f64, max: f64) -> Result<f64, Problem> {
-        Some(self.as_number()?)
-            .filter(|number| (min..=max).contains(number))
-            .ok_or_else(|| self.mismatch(&format!("a number from {min} to {max}")))
-    }
+/// Reads the values that exercises on resilience share.
+trait ResilienceInput: Sized {
+    fn as_non_negative(&self) -> Result<f64, Problem>;
+    fn as_small_count(&self) -> Result<u32, Problem>;
+    fn as_positive_count(&self) -> Result<u32, Problem>;
+    fn as_priority(&self) -> Result<i32, Problem>;
+    fn as_millis(&self) -> Result<Duration, Problem>;
+    fn as_seconds(&self) -> Result<Duration, Problem>;
+    /// Reads a time in milliseconds and advances `clock` to it. Time must not go backwards.
+    fn advance_clock(&self, clock: &mut Time) -> Result<Time, Problem>;
+    /// Reads the list `key`, with at most `LIST_MAX` entries so that solving stays fast.
+    fn bounded_list(&self, key: &str) -> Result<Vec<Self>, Problem>;
+}
 
+impl ResilienceInput for JsonInput<'_> {
     fn as_non_negative(&self) -> Result<f64, Problem> {
         self.as_number_within(0.0, 1e12)
-    }
-
-    fn as_proportion(&self) -> Result<f64, Problem> {
-        self.as_number_within(0.0, 1.0)
     }
 
     fn as_small_count(&self) -> Result<u32, Problem> {
         Ok(self.as_integer(0, COUNT_MAX.into())? as u32)
     }
 
+    fn as_positive_count(&self) -> Result<u32, Problem> {
+        Ok(self.as_integer(1, COUNT_MAX.into())? as u32)
+    }
+
+    fn as_priority(&self) -> Result<i32, Problem> {
+        Ok(self.as_integer(i32::MIN.into(), i32::MAX.into())? as i32)
+    }
+
     fn as_millis(&self) -> Result<Duration, Problem> {
         Ok(Duration((self.as_non_negative()? * 1e3).round() as u64))
     }
 
-    /// Reads a time in milliseconds and advances `clock` to it. Time must not go backwards.
+    fn as_seconds(&self) -> Result<Duration, Problem> {
+        Ok(Duration((self.as_number_within(0.0, 1e8)? * 1e6).round() as u64))
+    }
+
     fn advance_clock(&self, clock: &mut Time) -> Result<Time, Problem> {
         let now = Time::ZERO + self.as_millis()?;
         if now < std::mem::replace(clock, now) {
@@ -85,41 +102,12 @@ impl JsonInput<'_> {
         }
     }
 
-    fn as_option_index(&self, options: &[&str]) -> Result<usize, Problem> {
-        let text = self.as_text()?;
-        options
-            .iter()
-            .position(|option| *option == text)
-            .ok_or_else(|| self.mismatch(&format!("one of {}", options.join(", "))))
-    }
-
-    /// Reads a list of at least `min_len` entries.
-    fn as_row(&self, min_len: usize) -> Result<Vec<Self>, Problem> {
-        Some(self.items()?)
-            .filter(|row| row.len() >= min_len)
-            .ok_or_else(|| self.problem(format!("expected at least {min_len} entries")))
-    }
-
-    /// Parses the required numeric field `key` with `read`.
-    fn read<T>(&self, key: &str, read: fn(&Self) -> Result<T, Problem>) -> Result<T, Problem> {
-        read(&self.field(key, "a number")?)
-    }
-
-    fn read_or<T>(
-        &self,
-        key: &str,
-        read: fn(&Self) -> Result<T, Problem>,
-        default: T,
-    ) -> Result<T, Problem> {
-        self.optional_field(key)?.map_or(Ok(default), |field| read(&field))
-    }
-
-    fn map_list<T>(
-        &self,
-        key: &str,
-        read: impl FnMut(&Self) -> Result<T, Problem>,
-    ) -> Result<Vec<T>, Problem> {
-        self.list(key)?.iter().map(read).collect()
+    fn bounded_list(&self, key: &str) -> Result<Vec<Self>, Problem> {
+        let list = self.list(key)?;
+        if list.len() > LIST_MAX {
+            return Err(self.problem_at(key, format!("expected at most {LIST_MAX} entries")));
+        }
+        Ok(list)
     }
 }
 

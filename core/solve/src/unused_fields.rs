@@ -84,11 +84,11 @@ impl UnusedFields {
     /// may store its expected answer there.
     pub fn find(case: &JsonInput, answer: &Answer) -> Self {
         let mut unread = Self::default();
-        for (key, value, is_read) in fields(case.field_reads(), case.value()) {
+        for (key, value, is_read) in fields(case.context(), case.value()) {
             let path = format!("{}.{}", case.path(), truncate_for_message(key));
             if is_read {
-                unread.add_warnings(case.field_reads(), value, &|| path.clone());
-                unread.search(case.field_reads(), value, &path);
+                unread.add_warnings(case.context(), value, &|| path.clone());
+                unread.search(case.context(), value, &path);
             } else if !answer.has_key(key) && unread.top_level.len() < NOTES_MAX {
                 unread.top_level.push(unused_field_note(path));
             }

@@ -1,8 +1,8 @@
 //! Solvers for exercises on session guarantees, causal consistency, staleness and transaction
 //! anomalies.
 
+use super::json_input::{HistoryInput as _, JsonInput};
 use super::linearizability::verdict_as_json;
-use super::{JsonInput, Problem};
 use crate::causal::CausalVariant;
 use crate::read::verbs::{self, Verb};
 use crate::session::Guarantee;
@@ -14,19 +14,20 @@ use crate::{
 };
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
+use switchyard_json::Problem;
 
 pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
     let mut builder = Builder::new(Model::Register, Value::Nil);
     let mut writes: BTreeMap<Value, Vec<usize>> = BTreeMap::new();
-    for (_, session) in case.field("sessions")?.fields()? {
+    for (_, session) in case.field_or_null("sessions")?.fields()? {
         builder.next_client();
         for step in session.items()? {
             let [verb_input, key, value] = step.tuple()?;
             if is_write(&verb_input)? {
-                writes.entry(value.value()).or_default().push(builder.history.operations.len());
+                writes.entry(value.to_value()).or_default().push(builder.history.operations.len());
                 builder.add(
                     &step,
-                    key.text()?.into(),
+                    key.as_text()?.into(),
                     Action::Write(value.required_value("a value")?),
                     Value::Nil,
                 );
@@ -34,18 +35,18 @@ pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
                 let reads = key
                     .fields()?
                     .into_iter()
-                    .map(|(key, value)| Access::Read(key.into(), value.value()));
+                    .map(|(key, value)| Access::Read(Value::Text(key), value.to_value()));
                 builder.add(&step, Value::Nil, Action::Transaction(reads.collect()), Value::Nil);
             }
         }
     }
 
-    let write = |value: &JsonInput| match writes.get(&value.value()).map(Vec::as_slice) {
+    let write = |value: &JsonInput| match writes.get(&value.to_value()).map(Vec::as_slice) {
         Some(&[write]) => Ok(write),
-        _ => Err(value.expected_error("a value that is written once")),
+        _ => Err(value.mismatch("a value that is written once")),
     };
     let order: Vec<_> =
-        case.field("order")?.items()?.iter().map(write).collect::<Result<_, _>>()?;
+        case.field_or_null("order")?.items()?.iter().map(write).collect::<Result<_, _>>()?;
 
     let satisfies = |guarantees: &[Guarantee]| {
         builder
@@ -68,7 +69,7 @@ pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
 
 pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
     let mut builder = Builder::new(Model::Register, Value::Int(0));
-    for process in case.field("processes")?.items()? {
+    for process in case.field_or_null("processes")?.items()? {
         builder.next_client();
         for step in process.items()? {
             let [verb_input, key, value] = step.tuple()?;
@@ -108,10 +109,10 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
     let mut builder = Builder::new(Model::Register, Value::Nil);
     builder.next_client();
     let mut previous_end_ms = i64::MIN;
-    for step in case.field("writes")?.items()? {
+    for step in case.field_or_null("writes")?.items()? {
         let [value, called, answered] = step.tuple()?;
-        let called = called.integer()?;
-        let answered = answered.integer()?;
+        let called = called.as_whole_number()?;
+        let answered = answered.as_whole_number()?;
         if called < std::mem::replace(&mut previous_end_ms, answered) || answered < called {
             return Err(
                 step.problem("expected a call after the last answer, and an answer after the call")
@@ -127,11 +128,11 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
         write.answered = Some(answered);
     }
 
-    for step in case.field("reads")?.items()? {
+    for step in case.field_or_null("reads")?.items()? {
         let [started, value] = step.tuple()?;
         builder.next_client();
-        let read = builder.add(&step, Value::Nil, Action::Read, value.value());
-        read.called = started.integer()?;
+        let read = builder.add(&step, Value::Nil, Action::Read, value.to_value());
+        read.called = started.as_whole_number()?;
         read.answered = Some(read.called);
     }
     builder.history.operations.sort_by_key(|operation| operation.called);
@@ -150,16 +151,16 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
 
 pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
     let mut builder = Builder::new(Model::Transactions, Value::Nil);
-    for transaction in case.field("transactions")?.items()? {
-        let ops = transaction.field("ops")?;
-        let status = transaction.field("status")?;
+    for transaction in case.field_or_null("transactions")?.items()? {
+        let ops = transaction.field_or_null("ops")?;
+        let status = transaction.field_or_null("status")?;
         let access = |step: &JsonInput| {
             let [verb_input, key, value] = step.tuple()?;
-            let key = key.text()?.into();
+            let key = key.as_text()?.into();
             Ok(if is_write(&verb_input)? {
                 Access::Write(key, value.required_value("a value")?)
             } else {
-                Access::Read(key, value.value())
+                Access::Read(key, value.to_value())
             })
         };
         let accesses = ops.items()?.iter().map(access).collect::<Result<_, _>>()?;
@@ -167,16 +168,16 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
         builder.next_client();
         let added =
             builder.add(&transaction, Value::Nil, Action::Transaction(accesses), Value::Nil);
-        match status.optional().map(JsonInput::text).transpose()? {
+        match status.optional().map(JsonInput::as_text).transpose()? {
             None | Some("committed") => {}
             Some("aborted") => added.outcome = Outcome::Failed,
-            Some(_) => return Err(status.expected_error("committed or aborted")),
+            Some(_) => return Err(status.mismatch("committed or aborted")),
         }
     }
 
     let mut order = VersionOrder::new();
-    for (key, values) in case.field("versions")?.fields()? {
-        order.insert(key.into(), values.items()?.iter().map(JsonInput::value).collect());
+    for (key, values) in case.field_or_null("versions")?.fields()? {
+        order.insert(Value::Text(key), values.items()?.iter().map(JsonInput::to_value).collect());
     }
 
     let verdict = builder.locate_error(transactions::check(
@@ -209,9 +210,9 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
 }
 
 pub(super) fn is_write(verb_input: &JsonInput) -> Result<bool, Problem> {
-    match verbs::parse_verb(verb_input.text()?) {
+    match verbs::parse_verb(verb_input.as_text()?) {
         Ok((verb @ (Verb::Read | Verb::Write), _)) => Ok(verb == Verb::Write),
-        _ => Err(verb_input.expected_error("read or write")),
+        _ => Err(verb_input.mismatch("read or write")),
     }
 }
 

@@ -5,25 +5,27 @@
 //! `"info"` complete a call as in Jepsen. In a key-value store the argument begins with the key:
 //! `key`, `[key, value]`, `[key, from, to]`.
 
-use super::{JsonInput, Problem};
+use super::json_input::{HistoryInput as _, JsonInput};
 use crate::read::events::{Call, HistoryBuilder};
 use crate::read::verbs::{self, Verb};
 use crate::{
     Error, History, Holds, Model, Outcome, SourcePosition, Value, Verdict, WorkBudget, order,
 };
 use serde_json::{Value as Json, json};
+use switchyard_json::Problem;
 
 /// The work budget for sequential consistency, a few hundredths of a second. That model cannot be
 /// checked key by key, and is intractable for many long histories.
 const SEQUENTIAL_WORK: WorkBudget = WorkBudget(WorkBudget::DEFAULT.0 / 20);
 
 pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {
-    let model = case.field("model")?;
-    let events = case.field("events")?.items()?;
+    let model = case.field_or_null("model")?;
+    let events = case.field_or_null("events")?.items()?;
     let names = || Model::ALL.map(|(name, _)| name).join(", ");
-    let model = Model::from_name(model.text()?)
-        .ok_or_else(|| model.expected_error(&format!("one of {}", names())))?;
-    let history = History { initial: case.field("init")?.value(), ..history(model, &events)? };
+    let model = Model::from_name(model.as_text()?)
+        .ok_or_else(|| model.mismatch(&format!("one of {}", names())))?;
+    let history =
+        History { initial: case.field_or_null("init")?.to_value(), ..history(model, &events)? };
     let problem = |error: Error| events[error.place.line].problem(error.message);
     let linearizable = order::linearizable(&history, WorkBudget::DEFAULT).map_err(problem)?;
     // No two events share an instant, so a linearization keeps each client's order.
@@ -46,15 +48,15 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
         let client = client.required_value("a client")?;
         let time = line as i64;
 
-        let added = match kind.text()? {
+        let added = match kind.as_text()? {
             "call" => {
-                let verb = verbs::parse_verb(verb_or_result.text()?)
+                let verb = verbs::parse_verb(verb_or_result.as_text()?)
                     .map_err(|message| verb_or_result.problem(message))?;
                 let argument = match second_argument.optional() {
                     Some(second_argument) => {
-                        Value::List(vec![argument.value(), second_argument.value()])
+                        Value::List(vec![argument.to_value(), second_argument.to_value()])
                     }
-                    None => argument.value(),
+                    None => argument.to_value(),
                 };
                 let (operation_kind, _name) = verb;
                 let (key, argument) = split_key(model, operation_kind, argument);
@@ -64,10 +66,10 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
                     time,
                 )
             }
-            "ret" => builder.add_response(&client, Outcome::Ok(verb_or_result.value()), time),
+            "ret" => builder.add_response(&client, Outcome::Ok(verb_or_result.to_value()), time),
             "fail" => builder.add_response(&client, Outcome::Failed, time),
             "info" => builder.add_response(&client, Outcome::Unknown, time),
-            _ => return Err(kind.expected_error("call or ret")),
+            _ => return Err(kind.mismatch("call or ret")),
         };
         added.map_err(|message| event.problem(message))?;
     }

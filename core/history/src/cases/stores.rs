@@ -2,12 +2,13 @@
 //! exercise (`case`) as JSON.
 
 use super::histories::is_write;
-use super::{JsonInput, Problem};
+use super::json_input::{HistoryInput as _, JsonInput};
 use crate::store::lock::{Lock, Resource};
 use crate::store::quorum::{Quorum, Repair, TimestampedValue};
 use crate::store::version_vector::{Clock, Siblings, SupersedeRule};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_json::Problem;
 
 /// Maximum number of puts. Each put can read all earlier puts and have a clock entry for each of
 /// them.
@@ -18,28 +19,28 @@ const STEPS_MAX: usize = 2_000;
 
 pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
     // The concurrent versions of one key, under dotted or plain version vectors.
-    let mut key = Siblings::new(if case.field("dotted")?.flag_or_false()? {
+    let mut key = Siblings::new(if case.field_or_null("dotted")?.flag_or_false()? {
         SupersedeRule::Dotted
     } else {
         SupersedeRule::Plain
     });
 
     let mut clocks: BTreeMap<&str, Clock> = BTreeMap::new();
-    for put in case.field("puts")?.items_at_most(PUTS_MAX)? {
+    for put in case.field_or_null("puts")?.items_at_most(PUTS_MAX)? {
         let [value, node, read] = put.tuple()?;
         let mut causal_context = Clock::default();
         for read in read.items_at_most(PUTS_MAX)? {
             causal_context.merge(
                 clocks
-                    .get(read.short_text()?)
-                    .ok_or_else(|| read.expected_error("a value that was put before"))?,
+                    .get(read.as_short_text()?)
+                    .ok_or_else(|| read.mismatch("a value that was put before"))?,
             );
         }
 
-        let name = value.short_text()?;
-        let clock = key.put(value.value(), node.short_text()?, &causal_context);
+        let name = value.as_short_text()?;
+        let clock = key.put(value.to_value(), node.as_short_text()?, &causal_context);
         if clocks.insert(name, clock).is_some() {
-            return Err(value.expected_error("a value that is put once"));
+            return Err(value.mismatch("a value that is put once"));
         }
     }
 
@@ -50,31 +51,29 @@ pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
 }
 
 pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
-    let nodes_input = case.field("nodes")?;
+    let nodes_input = case.field_or_null("nodes")?;
     let nodes: Vec<_> = nodes_input
         .items_at_most(NODES_MAX)?
         .iter()
-        .map(JsonInput::short_text)
+        .map(JsonInput::as_short_text)
         .collect::<Result<_, _>>()?;
     if nodes.iter().collect::<BTreeSet<_>>().len() < nodes.len() {
-        return Err(nodes_input.expected_error("each node once"));
+        return Err(nodes_input.mismatch("each node once"));
     }
 
     let size = |name| {
-        let size = case.field(name)?;
-        let within = usize::try_from(size.non_negative_integer()?)
+        let size = case.field_or_null(name)?;
+        let within = usize::try_from(size.as_unsigned()?)
             .ok()
             .filter(|size| (1..=nodes.len()).contains(size));
-        within.ok_or_else(|| {
-            size.expected_error(&format!("a whole number from 1 to {}", nodes.len()))
-        })
+        within.ok_or_else(|| size.mismatch(&format!("a whole number from 1 to {}", nodes.len())))
     };
     let reached_nodes = |list: &JsonInput| -> Result<BTreeSet<_>, Problem> {
         let node_index = |node: &JsonInput| {
             nodes
                 .iter()
-                .position(|name| node.json == name)
-                .ok_or_else(|| node.expected_error("a node"))
+                .position(|name| node.value() == name)
+                .ok_or_else(|| node.mismatch("a node"))
         };
         list.items()?.iter().map(node_index).collect()
     };
@@ -82,14 +81,17 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
     let mut store = Quorum::new(nodes.len(), size("r")?, size("w")?);
     let mut acknowledged = Vec::new();
     let mut reads = Vec::new();
-    for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
+    for step in case.field_or_null("steps")?.items_at_most(STEPS_MAX)? {
         // A write has a value, a timestamp and the nodes that it reaches. A read has the nodes and
         // a flag for read repair.
         let [verb, first, second, third] = step.tuple()?;
         if is_write(&verb)? {
-            let value =
-                if first.json.is_number() { first.value() } else { first.short_text()?.into() };
-            let version = TimestampedValue { timestamp: second.integer()?, value };
+            let value = if first.value().is_number() {
+                first.to_value()
+            } else {
+                first.as_short_text()?.into()
+            };
+            let version = TimestampedValue { timestamp: second.as_whole_number()?, value };
             acknowledged.push(store.write(&version, &reached_nodes(&third)?).is_ok());
         } else {
             let repair = if second.flag_or_false()? { Repair::WriteBack } else { Repair::None };
@@ -109,24 +111,27 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
 }
 
 pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
-    let mut lock = Lock::new(case.field("ttlMs")?.non_negative_integer()?);
+    let mut lock = Lock::new(case.field_or_null("ttlMs")?.as_unsigned()?);
     // The resource that the lock protects either rejects outdated fencing tokens or trusts every
     // write.
-    let mut resource =
-        if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
+    let mut resource = if case.field_or_null("fencing")?.as_flag()? {
+        Resource::Fenced(0)
+    } else {
+        Resource::Trusting
+    };
 
     let mut tokens = BTreeMap::new();
     let mut results = Vec::new();
     let mut last_ms = 0;
-    for step in case.field("steps")?.items()? {
+    for step in case.field_or_null("steps")?.items()? {
         let [time, client, verb] = step.tuple()?;
-        let now_ms = time.non_negative_integer()?;
+        let now_ms = time.as_unsigned()?;
         let client = client.required_value("a client")?;
         if now_ms < std::mem::replace(&mut last_ms, now_ms) {
-            return Err(time.expected_error("a time that is not before the last"));
+            return Err(time.mismatch("a time that is not before the last"));
         }
 
-        results.push(match verb.text()? {
+        results.push(match verb.as_text()? {
             "acquire" => {
                 let token = lock.acquire(now_ms, client.clone());
                 if let Some(token) = token {
@@ -137,7 +142,7 @@ pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
             "renew" => json!(lock.renew(now_ms, client)),
             "release" => json!(lock.release(now_ms, &client)),
             "write" => json!(resource.write(tokens.get(&client).copied().unwrap_or(0))),
-            _ => return Err(verb.expected_error("acquire, renew, release or write")),
+            _ => return Err(verb.mismatch("acquire, renew, release or write")),
         });
     }
     Ok(json!({"results": results}))

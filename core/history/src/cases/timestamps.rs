@@ -1,25 +1,26 @@
 //! The exercise on Lamport and vector timestamps.
 
-use super::{JsonInput, Problem};
+use super::json_input::JsonInput;
 use crate::clocks::Execution;
 use serde_json::{Value as Json, json};
+use switchyard_json::Problem;
 
 const COMPARISONS_MAX: usize = 10_000;
 
 /// Stamps `events`, which is a text or a list of its lines, and relates the pairs in `compare`.
 pub(super) fn solve(case: &JsonInput) -> Result<Json, Problem> {
-    let events = case.field("events")?;
+    let events = case.field_or_null("events")?;
     let lines = events.items().unwrap_or_else(|_| vec![events.clone()]);
-    let lines = lines.iter().map(JsonInput::text).collect::<Result<Vec<_>, _>>()?;
+    let lines = lines.iter().map(JsonInput::as_text).collect::<Result<Vec<_>, _>>()?;
     let execution = Execution::read(&lines.join("\n")).map_err(|error| events.problem(error.en))?;
     let find = |name: &JsonInput| {
-        execution.find(name.text()?).ok_or_else(|| name.expected_error("the name of an event"))
+        execution.find(name.as_text()?).ok_or_else(|| name.mismatch("the name of an event"))
     };
     let mut pairs = Vec::new();
-    if let Some(compare) = case.field("compare")?.optional() {
+    if let Some(compare) = case.field_or_null("compare")?.optional() {
         for pair in compare.items_at_most(COMPARISONS_MAX)? {
             let names = pair.items()?;
-            let [a, b] = &names[..] else { return Err(pair.expected_error("two events")) };
+            let [a, b] = &names[..] else { return Err(pair.mismatch("two events")) };
             pairs.push([find(a)?, find(b)?]);
         }
     }

@@ -120,7 +120,7 @@ pub(super) fn warn_of_unlisted_periodic_releases(
         let Some(length) = period.as_f64().and_then(Duration::from_secs_f64) else { continue };
         let arrival = Time::ZERO + read_ticks(&job.field("arrival", "a number of ticks")?)?;
         if !length.is_zero() && length < end.since(arrival) {
-            case.field_reads().warn(period, RELEASED_ONCE_NOTE);
+            case.context().warn(period, RELEASED_ONCE_NOTE);
             break;
         }
     }

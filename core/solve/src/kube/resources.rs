@@ -4,7 +4,7 @@
 use super::{SchedulerHarness, read, to_problem};
 use crate::Problem;
 use crate::answer::Answer;
-use crate::json_input::JsonInput;
+use crate::json_input::{JsonInput, fields_by_id};
 use switchyard_algorithms::kube::{
     BrokenLinear, Filter, Node, Plugin, PodTemplate, Profile, Strategy,
 };
@@ -76,7 +76,7 @@ pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("node_capacity_cpu", "a whole number")?.as_integer(0, CPU_MAX)?;
     let mut harness = SchedulerHarness::new(case, Profile::default())?;
     let mut names = Vec::new();
-    for (name, pods) in case.field("nodes", "an object of nodes with their pods")?.fields_by_id()? {
+    for (name, pods) in fields_by_id(&case.field("nodes", "an object of nodes with their pods")?)? {
         let allocatable = [("cpu".to_owned(), capacity)].into();
         let node = harness.add_node(&pods, Node { name, allocatable, ..Node::default() })?;
         for input in pods.items()? {

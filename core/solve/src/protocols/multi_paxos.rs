@@ -3,8 +3,8 @@
 
 use super::paxos::proposal_json;
 use super::{
-    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer_from_json, command_entry,
-    command_text, log_suffix, name_of,
+    Answer, JsonInput, ProtocolInput as _, ReadResult, Server, ServerNumbers, answer_from_json,
+    command_entry, command_text, log_suffix, name_of,
 };
 use serde_json::{Value, json};
 use switchyard_consensus::multi_paxos::{

@@ -1,7 +1,7 @@
 //! The exercise `paxos/vectors`: one server of single-decree Paxos starts in the state `given` and
 //! handles the events in `when`.
 
-use super::{Answer, JsonInput, ReadResult, ServerNumbers, answer_from_json};
+use super::{Answer, JsonInput, ProtocolInput as _, ReadResult, ServerNumbers, answer_from_json};
 use serde_json::{Value, json};
 use switchyard_consensus::Ballot;
 use switchyard_consensus::group::ReplicaGroup;

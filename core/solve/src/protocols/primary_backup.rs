@@ -6,8 +6,8 @@
 //! microsecond of a [`Duration`].
 
 use super::{
-    Answer, JsonInput, NUMBER_MAX, ReadResult, Server, ServerNumbers, answer_from_json,
-    command_entry, command_text, command_texts, journal_from_entries, log_suffix,
+    Answer, JsonInput, NUMBER_MAX, ProtocolInput as _, ReadResult, Server, ServerNumbers,
+    answer_from_json, command_entry, command_text, command_texts, journal_from_entries, log_suffix,
 };
 use crate::answer::number_record;
 use serde_json::{Value, json};

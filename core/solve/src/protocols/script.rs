@@ -2,7 +2,10 @@
 //! and which ones each command reaches. The answer lists the election results and the committed
 //! commands.
 
-use super::{Answer, EVENTS_MAX, JsonInput, ReadResult, Server, ServerNumbers, answer_from_json};
+use super::{
+    Answer, EVENTS_MAX, JsonInput, ProtocolInput as _, ReadResult, Server, ServerNumbers,
+    answer_from_json,
+};
 use serde_json::json;
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::ids::ReplicaId;

@@ -3,8 +3,8 @@
 //! table before they reach the replica.
 
 use super::{
-    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer_from_json, command_entry,
-    command_text, command_texts, log_suffix, name_of,
+    Answer, JsonInput, ProtocolInput as _, ReadResult, Server, ServerNumbers, answer_from_json,
+    command_entry, command_text, command_texts, log_suffix, name_of,
 };
 use serde_json::{Value, json};
 use switchyard_consensus::vr::{Message, Mode, Numbers, Params, State, Storage, Timer, Vr};

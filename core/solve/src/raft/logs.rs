@@ -15,7 +15,7 @@ pub(super) fn note_if_impossible(
 ) {
     if let Err(impossible) = given_logs::check(logs) {
         let key = if impossible.position == 0 { first_key } else { other_key };
-        case.field_reads().warn(&case.value()[key], impossible.reason);
+        case.context().warn(&case.value()[key], impossible.reason);
     }
 }
 

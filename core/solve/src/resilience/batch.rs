@@ -1,8 +1,10 @@
 //! Exercises about gangs, borrowed quota and speculative copies.
 
 use super::{
-    Answer, JsonInput, Problem, SolveResult, list_answer, object_answer, text_answer, time_answer,
+    Answer, JsonInput, Problem, ResilienceInput as _, SolveResult, list_answer, object_answer,
+    text_answer, time_answer,
 };
+use crate::json_input::fields_by_id;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_policies::batch::gang::{self, Admission, Gang};
@@ -126,7 +128,7 @@ pub(crate) fn late_speculation(case: &JsonInput) -> SolveResult {
         Vec::new(),
     )?;
 
-    let fields = case.field("running", "an object")?.fields_by_id()?;
+    let fields = fields_by_id(&case.field("running", "an object")?)?;
     let mut tasks = Vec::new();
     for (name, input) in &fields {
         // Each row is `[start time, progress]`.

@@ -1,8 +1,9 @@
 //! Solves textbook exercises on failure detectors. Each solver takes one case as JSON.
 
 use super::{
-    Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
-    object_answer, read_mapped_policy, text_answer, time_answer,
+    Answer, JsonInput, Problem, ResilienceInput as _, SolveResult, list_answer,
+    millis_answer_from_micros, number_answer, object_answer, read_mapped_policy, text_answer,
+    time_answer,
 };
 use std::collections::BTreeMap;
 use switchyard_base::clock::{LONGEST_MICROS, Time};

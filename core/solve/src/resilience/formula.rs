@@ -2,7 +2,8 @@
 //! its problem from the JSON object `case`. Tests compare simulations against them.
 
 use super::{
-    COUNT_MAX, JsonInput, Problem, SolveResult, list_answer, number_answer, object_answer,
+    COUNT_MAX, JsonInput, Problem, ResilienceInput as _, SolveResult, list_answer, number_answer,
+    object_answer,
 };
 use switchyard_policies::standby::markov::{AvailabilityChain, YEAR_MINUTES};
 

@@ -2,8 +2,8 @@
 //! resilience4j's circuit breaker, and adaptive concurrency. A `Gate` is a running guard.
 
 use super::{
-    Answer, JsonInput, SolveResult, list_answer, number_answer, object_answer, read_mapped_policy,
-    text_answer, time_answer,
+    Answer, JsonInput, ResilienceInput as _, SolveResult, list_answer, number_answer,
+    object_answer, read_mapped_policy, text_answer, time_answer,
 };
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};

@@ -2,8 +2,8 @@
 //! exercise's input in JSON.
 
 use super::{
-    Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
-    object_answer, read_mapped_policy, time_answer,
+    Answer, JsonInput, Problem, ResilienceInput as _, SolveResult, list_answer,
+    millis_answer_from_micros, number_answer, object_answer, read_mapped_policy, time_answer,
 };
 use switchyard_base::clock::Time;
 use switchyard_policies::admit::{Admit, Admitter as _, Arrival, QueueHead};

@@ -2,8 +2,8 @@
 //! `case` and runs one of the simulator's self-healing ([`Heal`]) policies.
 
 use super::{
-    Answer, JsonInput, SolveResult, list_answer, number_answer, object_answer, read_mapped_policy,
-    text_answer, time_answer,
+    Answer, JsonInput, ResilienceInput as _, SolveResult, list_answer, number_answer,
+    object_answer, read_mapped_policy, text_answer, time_answer,
 };
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;

@@ -2,8 +2,8 @@
 //! case is the JSON input of one exercise.
 
 use super::{
-    Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
-    object_answer, read_mapped_policy, time_answer,
+    Answer, JsonInput, Problem, ResilienceInput as _, SolveResult, list_answer,
+    millis_answer_from_micros, number_answer, object_answer, read_mapped_policy, time_answer,
 };
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;

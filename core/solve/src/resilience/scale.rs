@@ -2,8 +2,8 @@
 //! when nodes come and go. A case is one exercise's JSON input.
 
 use super::{
-    Answer, COUNT_MAX, JsonInput, Problem, SolveResult, list_answer, number_answer, object_answer,
-    text_answer,
+    Answer, COUNT_MAX, JsonInput, LIST_MAX, Problem, ResilienceInput as _, SolveResult,
+    list_answer, number_answer, object_answer, text_answer,
 };
 use switchyard_algorithms::kube::hpa::{Autoscaler, Behavior, Policy, PolicyKind, SelectPolicy};
 use switchyard_base::clock::{Duration, Time};
@@ -12,30 +12,6 @@ use switchyard_policies::partition::moved;
 use switchyard_policies::scale::expander::{Expander, Packing, ScaleUpOption, Size};
 use switchyard_policies::scale::unneeded::{self, ScaleDownRule, UnneededSince};
 use switchyard_policies::scale::vertical;
-
-/// The maximum number of recommendations, gangs, running workloads or pods in a case.
-const LIST_MAX: usize = 10_000;
-
-impl JsonInput<'_> {
-    fn as_seconds(&self) -> Result<Duration, Problem> {
-        Ok(Duration((self.as_number_within(0.0, 1e8)? * 1e6).round() as u64))
-    }
-
-    pub(super) fn as_positive_count(&self) -> Result<u32, Problem> {
-        Ok(self.as_integer(1, COUNT_MAX.into())? as u32)
-    }
-
-    pub(super) fn as_priority(&self) -> Result<i32, Problem> {
-        Ok(self.as_integer(i32::MIN.into(), i32::MAX.into())? as i32)
-    }
-
-    /// Reads the list `key`, with at most `LIST_MAX` entries so that solving stays fast.
-    pub(super) fn bounded_list(&self, key: &str) -> Result<Vec<Self>, Problem> {
-        Some(self.list(key)?)
-            .filter(|list| list.len() <= LIST_MAX)
-            .ok_or_else(|| self.problem_at(key, format!("expected at most {LIST_MAX} entries")))
-    }
-}
 
 /// Computes the horizontal autoscaler's `replicas` after each recommendation, from `replicas`,
 /// `min`, `max`, `syncS`, `recommended`, `up` and `down`.
