@@ -15,6 +15,10 @@ use switchyard_scenario::{
 };
 use switchyard_text::{message, phrase};
 
+/// OpenKruise's default update strategy for a CloneSet.
+const CLONE_SET_UPDATE: UpdateStrategy =
+    UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Percent(20) };
+
 /// Converts a workload object to services. Returns `None` for kinds that create no pods. Settings
 /// that cannot be simulated are reported in `cx.ignored`.
 pub fn convert_workload(
@@ -81,8 +85,14 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedServi
         let mut converted = convert_pod_template(name, spec, cx)?;
         converted.service.replicas =
             read_optional(spec, "replicas", read_replica_count)?.unwrap_or(1);
+
+        let is_clone_set = object.kind == "CloneSet";
+        if is_clone_set {
+            converted.service.update = CLONE_SET_UPDATE;
+        }
         for key in ["strategy", "updateStrategy"] {
-            if let Some(update) = read_optional(spec, key, |node| strategy(node, cx))? {
+            if let Some(update) = read_optional(spec, key, |node| strategy(node, is_clone_set, cx))?
+            {
                 converted.service.update = update;
             }
         }
@@ -103,15 +113,19 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedServi
     })
 }
 
-fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> {
+fn strategy(
+    node: &Node,
+    is_clone_set: bool,
+    cx: &mut Context,
+) -> Result<UpdateStrategy, ReadError> {
     // Each strategy type, and whether it stops all old pods first.
     let kinds = [
         ("RollingUpdate", false),
         ("Recreate", true),
-        // The types of OpenShift and OpenKruise.
+        // The types of OpenShift and OpenKruise, whose `ReCreate` is a rolling update too.
         ("Rolling", false),
         ("Custom", false),
-        ("ReCreate", true),
+        ("ReCreate", false),
         ("InPlaceIfPossible", false),
         ("InPlaceOnly", false),
     ];
@@ -119,7 +133,7 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
         return Ok(UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Percent(100) });
     }
 
-    let default = UpdateStrategy::default();
+    let default = if is_clone_set { CLONE_SET_UPDATE } else { UpdateStrategy::default() };
     let mut update = |part: &Node| {
         Ok(UpdateStrategy {
             surge: read_optional(part, "maxSurge", |value| read_max_surge(value, &mut cx.ignored))?
@@ -133,7 +147,12 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
         found = found.or(read_optional(node, key, &mut update)?);
     }
 
-    let update = found.unwrap_or(default);
+    let update = match found {
+        Some(found) => found,
+        // A CloneSet has its limits directly in the strategy.
+        None if is_clone_set => update(node)?,
+        None => default,
+    };
     if update.surge.is_zero() && update.unavailable.is_zero() {
         let source_position = node.mark;
         Err(ReadError::at(

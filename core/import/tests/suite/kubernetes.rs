@@ -4,7 +4,7 @@ use crate::manifests::{find_service, run_to_end};
 use std::fmt::Write;
 use switchyard_base::clock::Duration;
 use switchyard_import::{Imported, open};
-use switchyard_scenario::{EvictionDelay, Scenario, ServiceKind, Unsatisfied};
+use switchyard_scenario::{EvictionDelay, Portion, Scenario, ServiceKind, Unsatisfied};
 
 fn import_manifest(text: &str) -> Imported {
     let imported =
@@ -303,6 +303,23 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
         "web: w1\n",
         "not used: the kind Shop",
     );
+}
+
+#[test]
+fn a_clone_set_is_updated_within_its_own_limits() {
+    for (strategy, surge, unavailable) in [
+        ("", 0, Portion::Percent(20)),
+        ("updateStrategy: {type: ReCreate, maxUnavailable: 1}, ", 0, Portion::Count(1)),
+        ("updateStrategy: {maxSurge: 3}, ", 3, Portion::Percent(20)),
+    ] {
+        let text = format!(
+            "apiVersion: apps.kruise.io/v1alpha1\nkind: CloneSet\nmetadata: {{name: a}}\n\
+             spec: {{{strategy}template: {{spec: {{containers: [{{image: x}}]}}}}}}\n"
+        );
+        let update = import_manifest(&text).scenario.services[0].update;
+        assert_eq!(update.surge, Portion::Count(surge), "{strategy}");
+        assert_eq!(update.unavailable, unavailable, "{strategy}");
+    }
 }
 
 #[test]
