@@ -71,6 +71,11 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     let params = case.field("params", "an object")?;
     let text = model.to_lowercase();
     let has = |part: &str| text.contains(part);
+    // `M/M/10` contains `M/M/1`, but has ten servers.
+    let has_one_server = |notation: &str| {
+        text.split_once(notation)
+            .is_some_and(|(_, rest)| !rest.starts_with(|ch: char| ch.is_ascii_digit()))
+    };
 
     let general = |order| -> Result<Station, Problem> {
         let arrival_rate = params.positive_number("arrival_rate")?;
@@ -97,7 +102,7 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
         general(ServiceOrder::ShortestJob)
     } else if text.split(' ').any(|word| word == "ps") || has("processor sharing") {
         general(ServiceOrder::ProcessorSharing)
-    } else if has("m/g/1") || has("m/d/1") {
+    } else if has_one_server("m/g/1") || has_one_server("m/d/1") {
         general(ServiceOrder::FirstCome)
     } else if has("m/m/1/k") {
         let (arrival_rate, service_rate) = markov()?;
@@ -109,7 +114,7 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     } else if has("m/m/inf") || has("m/m/∞") {
         let (arrival_rate, service_rate) = markov()?;
         Ok(Station::Unlimited { arrival_rate, service_rate })
-    } else if has("m/m/1") {
+    } else if has_one_server("m/m/1") {
         let (arrival_rate, service_rate) = markov()?;
         Ok(Station::Markov { arrival_rate, service_rate, servers: 1, single: true })
     } else if has("m/m/") {
@@ -233,6 +238,13 @@ mod tests {
             let prefix = format!(r#"{{"expect":{expected}"#);
             assert!(answer(model, params).starts_with(&prefix), "{}", answer(model, params));
         }
+    }
+
+    #[test]
+    fn ten_servers_are_not_mistaken_for_one() {
+        let params = r#"{"arrival_rate": 0.5, "service_rate": 1, "servers": 10}"#;
+        assert!(answer("M/M/10", params).starts_with(r#"{"expect":{"rho":0.05,"#));
+        assert!(answer("M/D/10", params).contains("there is no model"));
     }
 
     #[test]
