@@ -312,71 +312,169 @@ fn attempts_from_rows(
     is_answer: AnswerPredicate,
 ) -> Vec<Attempt> {
     let kinds = column_kinds(header, rows);
-    let cell = |cells: &[String], column: usize| {
-        let text = pasted::clean_name(&pasted::without_codes(
-            cells.get(column).map_or("", String::as_str),
-        ));
-        if NON_STUDENTS.contains(&&*text.to_lowercase()) { String::new() } else { text }
-    };
-    let columns = |wanted: ColumnKind| {
-        let is_used =
-            |column: &usize| rows.iter().any(|(_, cells)| !cell(cells, *column).is_empty());
-        let mut found: Vec<_> =
-            (0..kinds.len()).filter(|column| kinds[*column].0 == wanted).filter(is_used).collect();
-        found.order_by_key(|column| kinds[*column].1);
-        found
-    };
+    let columns = StudentColumns::find(header, &kinds, rows, is_answer);
 
-    let [ids, accounts, mut names, first_names, last_names, mails] = [
-        ColumnKind::Id,
-        ColumnKind::Account,
-        ColumnKind::Name,
-        ColumnKind::FirstName,
-        ColumnKind::LastName,
-        ColumnKind::Mail,
-    ]
-    .map(columns);
-    let participants = columns(ColumnKind::MoodleParticipant);
-    let possible_authors = columns(ColumnKind::PossibleAuthor);
-    let canvas_ids = canvas_id_column(header);
+    let mut attempts = Vec::new();
+    for ((line, cells), unread) in rows.iter().zip(find_unread(header, &kinds, rows, is_answer)) {
+        let mut answers = Vec::new();
+        let mut read_error = None;
+        for (column, text) in cells.iter().enumerate().filter(|(_, text)| !text.is_empty()) {
+            match kinds.get(column).map_or(ColumnKind::Answer, |(kind, _)| *kind) {
+                ColumnKind::ReadFailure if read_error.is_none() => read_error = Some(text.clone()),
+                ColumnKind::Skipped | ColumnKind::ReadFailure | ColumnKind::OwnFiles => {}
+                _ => answers.push(text.clone()),
+            }
+        }
 
-    let has_ids =
-        [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
-    let origin = if kinds.iter().any(|(field, _)| *field == ColumnKind::ReadFailure) {
-        IdentitySource::File
-    } else if has_ids {
-        IdentitySource::TableWithIds
-    } else {
-        IdentitySource::NameList
-    };
+        let student = columns.student(cells);
+        let origin = columns.origin;
+        let is_summary = student.label().is_empty()
+            && origin != IdentitySource::File
+            && unread != Unread::PossibleAnswer
+            && !answers
+                .iter()
+                .any(|cell| cell.contains("SY1.") || cell.contains('{') || is_answer(cell));
+        if !is_summary {
+            attempts.push(Attempt { line: *line, student, origin, answers, unread, read_error });
+        }
+    }
+    attempts
+}
 
-    let is_unnamed =
-        !has_ids && [&names, &first_names, &last_names].iter().all(|columns| columns.is_empty());
-    if is_unnamed {
-        let first_code = first_answer_column(rows, is_answer);
-        let is_kept = |column: &usize| {
-            kinds.get(*column).is_none_or(|(field, _)| *field != ColumnKind::Skipped)
+/// The indices of the columns that identify a row's student, by kind and in order of preference.
+struct StudentColumns {
+    ids: Vec<usize>,
+    accounts: Vec<usize>,
+    names: Vec<usize>,
+    first_names: Vec<usize>,
+    last_names: Vec<usize>,
+    mails: Vec<usize>,
+    participants: Vec<usize>,
+    possible_authors: Vec<usize>,
+    canvas_ids: Option<usize>,
+    /// Whether no heading identifies the students, so that `names` are the leading columns.
+    is_unnamed: bool,
+    origin: IdentitySource,
+}
+
+impl StudentColumns {
+    fn find(
+        header: &[String],
+        kinds: &[(ColumnKind, usize)],
+        rows: &[Record],
+        is_answer: AnswerPredicate,
+    ) -> Self {
+        let columns = |wanted: ColumnKind| {
+            let is_used = |column: &usize| {
+                rows.iter().any(|(_, cells)| !clean_cell(cells, *column).is_empty())
+            };
+            let mut found: Vec<_> = (0..kinds.len())
+                .filter(|column| kinds[*column].0 == wanted)
+                .filter(is_used)
+                .collect();
+            found.order_by_key(|column| kinds[*column].1);
+            found
         };
-        names = (0..first_code.unwrap_or(1)).filter(is_kept).collect();
+
+        let [ids, accounts, mut names, first_names, last_names, mails] = [
+            ColumnKind::Id,
+            ColumnKind::Account,
+            ColumnKind::Name,
+            ColumnKind::FirstName,
+            ColumnKind::LastName,
+            ColumnKind::Mail,
+        ]
+        .map(columns);
+        let participants = columns(ColumnKind::MoodleParticipant);
+        let possible_authors = columns(ColumnKind::PossibleAuthor);
+        let canvas_ids = canvas_id_column(header);
+
+        let has_ids =
+            [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
+        let origin = if kinds.iter().any(|(field, _)| *field == ColumnKind::ReadFailure) {
+            IdentitySource::File
+        } else if has_ids {
+            IdentitySource::TableWithIds
+        } else {
+            IdentitySource::NameList
+        };
+
+        let is_unnamed = !has_ids
+            && [&names, &first_names, &last_names].iter().all(|columns| columns.is_empty());
+        if is_unnamed {
+            let first_code = first_answer_column(rows, is_answer);
+            let is_kept = |column: &usize| {
+                kinds.get(*column).is_none_or(|(field, _)| *field != ColumnKind::Skipped)
+            };
+            names = (0..first_code.unwrap_or(1)).filter(is_kept).collect();
+        }
+
+        Self {
+            ids,
+            accounts,
+            names,
+            first_names,
+            last_names,
+            mails,
+            participants,
+            possible_authors,
+            canvas_ids,
+            is_unnamed,
+            origin,
+        }
     }
 
-    let attempt = |((line, cells), unread): (&Record, Unread)| {
-        let values = |columns: &[usize]| -> Vec<_> {
-            columns
-                .iter()
-                .map(|column| cell(cells, *column))
-                .filter(|text| !text.is_empty())
-                .collect()
+    fn student(&self, cells: &[String]) -> Student {
+        // Cleaning would take the commas out of a formatted number.
+        let written_id = |column: &usize| {
+            (!clean_cell(cells, *column).is_empty()).then(|| pasted::without_codes(&cells[*column]))
         };
-        let first = |columns: &[usize]| values(columns).into_iter().next().unwrap_or_default();
+        let login =
+            || self.accounts.iter().filter_map(written_id).find(|account| !account.contains('@'));
+        // Two columns of ids may count from 1 each, so a gap in the first is not filled from the
+        // second.
+        let id =
+            self.ids.first().map_or_else(login, written_id).unwrap_or_default().trim().to_owned();
+        let addresses =
+            cell_values(cells, &self.accounts).into_iter().filter(|account| account.contains('@'));
+        let mail =
+            cell_values(cells, &self.mails).into_iter().chain(addresses).next().unwrap_or_default();
+        let participant = first_value(cells, &self.participants);
+        let moodle_participant =
+            participant_number(&participant).unwrap_or(&participant).to_owned();
 
-        let name = match (first(&first_names), first(&last_names)) {
-            _ if is_unnamed => values(&names).join(" "),
+        let aliases = self
+            .ids
+            .iter()
+            .chain(&self.accounts)
+            .filter_map(written_id)
+            .chain(cell_values(cells, &self.mails))
+            .collect();
+        // A number that a spreadsheet has rounded or formatted could be another user's.
+        let mut canvas_id = first_value(cells, self.canvas_ids.as_slice());
+        if canvas_id.parse::<u64>().is_err() && !canvas_id.starts_with("anon_") {
+            canvas_id.clear();
+        }
+
+        Student {
+            name: self.name(cells),
+            id,
+            mail,
+            moodle_participant,
+            canvas_id,
+            possible_author: first_value(cells, &self.possible_authors),
+            aliases,
+        }
+    }
+
+    fn name(&self, cells: &[String]) -> String {
+        match (first_value(cells, &self.first_names), first_value(cells, &self.last_names)) {
+            _ if self.is_unnamed => cell_values(cells, &self.names).join(" "),
             (given_name, family_name)
-                if !first(&names).is_empty()
+                if !first_value(cells, &self.names).is_empty()
                     && (given_name.is_empty() || family_name.is_empty()) =>
             {
-                first(&names)
+                first_value(cells, &self.names)
             }
             // A Chinese name has the family name first, without a space.
             (given_name, family_name)
@@ -385,72 +483,26 @@ fn attempts_from_rows(
                 family_name + &given_name
             }
             (given_name, family_name) => format!("{given_name} {family_name}").trim().to_owned(),
-        };
-
-        // Cleaning would take the commas out of a formatted number.
-        let written_id = |column: &usize| {
-            (!cell(cells, *column).is_empty()).then(|| pasted::without_codes(&cells[*column]))
-        };
-        let login =
-            || accounts.iter().filter_map(written_id).find(|account| !account.contains('@'));
-        // Two columns of ids may count from 1 each, so a gap in the first is not filled from the
-        // second.
-        let id = ids.first().map_or_else(login, written_id).unwrap_or_default().trim().to_owned();
-        let addresses = values(&accounts).into_iter().filter(|account| account.contains('@'));
-        let mail = values(&mails).into_iter().chain(addresses).next().unwrap_or_default();
-        let participant = first(&participants);
-        let moodle_participant =
-            participant_number(&participant).unwrap_or(&participant).to_owned();
-
-        let cells_where = |wanted: fn(ColumnKind) -> bool| {
-            let field =
-                |column: usize| kinds.get(column).map_or(ColumnKind::Answer, |(field, _)| *field);
-            cells
-                .iter()
-                .enumerate()
-                .filter(move |(column, text)| wanted(field(*column)) && !text.is_empty())
-        };
-        let answers: Vec<_> = cells_where(|field| {
-            !matches!(field, ColumnKind::Skipped | ColumnKind::ReadFailure | ColumnKind::OwnFiles)
-        })
-        .map(|(_, text)| text.clone())
-        .collect();
-        let read_error = cells_where(|field| field == ColumnKind::ReadFailure)
-            .next()
-            .map(|(_, text)| text.clone());
-
-        let aliases =
-            ids.iter().chain(&accounts).filter_map(written_id).chain(values(&mails)).collect();
-        // A number that a spreadsheet has rounded or formatted could be another user's.
-        let mut canvas_id = first(canvas_ids.as_slice());
-        if canvas_id.parse::<u64>().is_err() && !canvas_id.starts_with("anon_") {
-            canvas_id.clear();
         }
-        let student = Student {
-            name,
-            id,
-            mail,
-            moodle_participant,
-            canvas_id,
-            possible_author: first(&possible_authors),
-            aliases,
-        };
+    }
+}
 
-        let is_summary = student.label().is_empty()
-            && origin != IdentitySource::File
-            && unread != Unread::PossibleAnswer
-            && !answers
-                .iter()
-                .any(|cell| cell.contains("SY1.") || cell.contains('{') || is_answer(cell));
-        (!is_summary).then_some(Attempt {
-            line: *line,
-            student,
-            origin,
-            answers,
-            unread,
-            read_error,
-        })
-    };
+/// Returns the text in `column` without codes. It is empty if the cell is missing or names nobody.
+fn clean_cell(cells: &[String], column: usize) -> String {
+    let text =
+        pasted::clean_name(&pasted::without_codes(cells.get(column).map_or("", String::as_str)));
+    if NON_STUDENTS.contains(&&*text.to_lowercase()) { String::new() } else { text }
+}
 
-    rows.iter().zip(find_unread(header, &kinds, rows, is_answer)).filter_map(attempt).collect()
+/// Returns the cleaned texts in `columns` that are not empty.
+fn cell_values(cells: &[String], columns: &[usize]) -> Vec<String> {
+    columns
+        .iter()
+        .map(|column| clean_cell(cells, *column))
+        .filter(|text| !text.is_empty())
+        .collect()
+}
+
+fn first_value(cells: &[String], columns: &[usize]) -> String {
+    cell_values(cells, columns).into_iter().next().unwrap_or_default()
 }
