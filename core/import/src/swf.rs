@@ -310,14 +310,17 @@ fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
         *counts.entry(*class).or_default() += 1;
     }
     if has_ties && let Some(&first) = counts.keys().next() {
-        let task = |job: &Job| {
+        let task_with_class = |job: &Job| {
             let class = classes.class_index(job);
             TaskSpec {
                 class: (class != first).then(|| classes.name(class)),
                 ..task(job, with_memory)
             }
         };
-        return vec![Source::from_tasks(classes.name(first), jobs.iter().map(task).collect())];
+        return vec![Source::from_tasks(
+            classes.name(first),
+            jobs.iter().map(task_with_class).collect(),
+        )];
     }
 
     let source = |(class, count)| {

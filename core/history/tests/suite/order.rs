@@ -257,6 +257,7 @@ fn many_lost_answers_do_not_hide_a_late_violation() {
             ..completed
         });
     };
+
     for (from, to) in
         (0..6).flat_map(|from| (0..6).map(move |to| (Value::Int(from), Value::Int(to))))
     {
@@ -268,6 +269,7 @@ fn many_lost_answers_do_not_hide_a_late_violation() {
     }
     add(Action::Cas(Value::Int(8), Value::Int(9)), None);
     add(Action::Read, Some(9));
+
     let verdict =
         linearizable(&history(Model::Register, operations), WorkBudget(1_000_000)).unwrap();
     assert_eq!(verdict.caveat, None);

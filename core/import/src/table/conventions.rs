@@ -186,23 +186,26 @@ struct Observations {
 
 impl Observations {
     fn learn(&mut self, row: &StringRecord, columns: &Columns) {
-        let cell = |column: &str| cell(row, columns, column);
+        let text_in = |column: &str| cell(row, columns, column);
         let format = self.number_format.get_or_insert(NumberFormat::UNDETECTED);
-        for text in INSTANT_COLUMNS.into_iter().chain(AMOUNT_COLUMNS).filter_map(cell) {
+        for text in INSTANT_COLUMNS.into_iter().chain(AMOUNT_COLUMNS).filter_map(text_in) {
             format.infer_from_cell(text);
         }
         for text in columns.bursts.iter().filter_map(|burst| row.get(burst.index)) {
             format.infer_from_cell(text);
         }
 
-        for text in INSTANT_COLUMNS.into_iter().filter_map(cell) {
+        for text in INSTANT_COLUMNS.into_iter().filter_map(text_in) {
             if let Some(clock) = calendar::parse_clock(text, SECONDS_PER_HOUR) {
                 self.first_clock.get_or_insert(clock);
                 self.quarters[((clock / (6.0 * SECONDS_PER_HOUR)) as usize).min(4)] = true;
             }
         }
-        for date in
-            INSTANT_COLUMNS.into_iter().chain(["deadline"]).filter_map(cell).filter_map(Date::parse)
+        for date in INSTANT_COLUMNS
+            .into_iter()
+            .chain(["deadline"])
+            .filter_map(text_in)
+            .filter_map(Date::parse)
         {
             if date.order() != DateOrder::Unclear {
                 self.date_order.get_or_insert(date.order());
@@ -212,9 +215,9 @@ impl Observations {
         }
 
         self.has_node_names |=
-            cell("nodes").is_some_and(|nodes| NumberFormat::ENGLISH.parse_count(nodes).is_err());
+            text_in("nodes").is_some_and(|nodes| NumberFormat::ENGLISH.parse_count(nodes).is_err());
 
-        let Some(arrival) = cell("arrival") else { return };
+        let Some(arrival) = text_in("arrival") else { return };
         let min_of = |current: Option<f64>, new: Option<f64>| {
             current.into_iter().chain(new).reduce(f64::min)
         };
@@ -232,7 +235,7 @@ impl Observations {
         }
         self.has_dates |= Date::parse(arrival).is_some();
 
-        if let Some(deadline) = cell("deadline") {
+        if let Some(deadline) = text_in("deadline") {
             let is_unix = NumberFormat::ENGLISH
                 .parse_number(deadline)
                 .is_ok_and(|value| value >= UNIX_TIME_RANGE.start && Some(value) > number);

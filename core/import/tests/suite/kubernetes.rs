@@ -679,14 +679,14 @@ fn a_large_cluster_is_read_as_a_small_one() {
         )
     };
     let pods: String = (0..3_000).map(|number| pod(number, "100m")).collect();
-    let list = |items: &str| format!("apiVersion: v1\nitems:\n{items}kind: List\n");
-    let scenario = open("k.yaml", list(&pods).as_bytes()).unwrap().scenario;
+    let as_list = |items: &str| format!("apiVersion: v1\nitems:\n{items}kind: List\n");
+    let scenario = open("k.yaml", as_list(&pods).as_bytes()).unwrap().scenario;
     assert_eq!(scenario.services.len(), 1);
     assert_eq!(scenario.services[0].replicas, 3_000);
     assert_eq!(scenario.nodes.len(), 7);
     assert_eq!(scenario.services[0].requests.cpu, Some(0.1));
     let invalid = pod(0, "100x") + &pods;
-    assert_rejected("k.yaml", &list(&invalid), "line 27, column 16");
+    assert_rejected("k.yaml", &as_list(&invalid), "line 27, column 16");
 }
 
 /// Replacement happens after 50 s without a heartbeat plus the default toleration of 300 s.

@@ -128,15 +128,15 @@ pub(super) fn pod_affinity_terms(input: &JsonInput) -> Result<PodAffinityTerms, 
     let mut terms = PodAffinityTerms::default();
     for input in input.items()? {
         let (is_anti, is_required) = term_kind(&input)?;
-        let selector =
+        let selector_at =
             |key| input.optional_field(key)?.map(|input: JsonInput| selector(&input)).transpose();
         let term = PodTerm {
-            selector: selector("match")?,
+            selector: selector_at("match")?,
             topology_key: topology_key(&input)?,
             namespaces: input
                 .optional_field("namespaces")?
                 .map_or_else(|| Ok(Vec::new()), |input| texts(&input))?,
-            namespace_selector: selector("namespace_selector")?,
+            namespace_selector: selector_at("namespace_selector")?,
             ..PodTerm::default()
         };
         match (is_required || input.optional_field("weight")?.is_none(), is_anti) {

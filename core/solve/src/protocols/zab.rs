@@ -156,7 +156,7 @@ fn read_history(input: &JsonInput) -> ReadResult<History<String, ()>> {
 
 fn read_message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>> {
     let epoch = event.count("epoch").map(Term);
-    let zxid = || zxid(&event.field("zxid", "an epoch and a counter")?);
+    let event_zxid = || zxid(&event.field("zxid", "an epoch and a counter")?);
     Ok(match event.text("type")? {
         "FollowerInfo" => {
             Message::FollowerInfo { accepted_epoch: Term(event.count("acceptedEpoch")?) }
@@ -170,11 +170,12 @@ fn read_message(event: &JsonInput, offered: Index) -> ReadResult<Message<String,
         "NewLeader" => Message::NewLeader { epoch: epoch?, history: read_history(event)? },
         "AckNewLeader" => Message::AckNewLeader { epoch: epoch?, last: offered },
         "CommitLeader" => Message::CommitLeader { epoch: epoch?, commit: event.index("commit")? },
-        "Propose" => {
-            Message::Propose { zxid: zxid()?, entries: Entries::one(transaction(zxid()?)) }
-        }
-        "Ack" => Message::Ack { zxid: zxid()? },
-        "Commit" => Message::Commit { zxid: zxid()? },
+        "Propose" => Message::Propose {
+            zxid: event_zxid()?,
+            entries: Entries::one(transaction(event_zxid()?)),
+        },
+        "Ack" => Message::Ack { zxid: event_zxid()? },
+        "Commit" => Message::Commit { zxid: event_zxid()? },
         _ => return event.unknown_event(),
     })
 }
