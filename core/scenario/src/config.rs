@@ -9,7 +9,7 @@
 //! Four released keys accept new forms: a workload source's `calls` (downstream calls), `arrivals`
 //! and `service` (service time), and the `by` (step size) of a scale-up. Their old fields then hold
 //! the closest value that their types can represent (the first call, the means and 255 %), so that
-//! the [`Scenario`] alone is still valid.
+//! the [`Scenario`] alone is still valid. [`crate::model::Model`] hides these stand-ins.
 
 pub(crate) mod added_keys;
 mod field_names;

@@ -3,7 +3,7 @@
 //! Scenarios are YAML, which includes JSON. These types define the format; `read.rs` parses it and
 //! `check.rs` validates it. The types are released and cannot gain fields, so new keys go into
 //! [`RunConfig`]. Quantities are in the scenario's units (seconds, CPU cores), which the simulation
-//! converts to integers.
+//! converts to integers. Code that simulates or describes a run reads its [`model::Model`].
 //!
 //! The doc comments of these types become the JSON Schema's descriptions and the manual's field
 //! reference. Each must give the unit of a plain number and contain no Rust links. If the schema
@@ -26,6 +26,7 @@ mod disks;
 mod elastic;
 mod faults;
 mod metric;
+pub mod model;
 mod repair;
 mod input;
 mod intervention;

@@ -9,6 +9,7 @@
 mod backlog;
 mod fields;
 mod logs;
+mod overrides;
 mod policies;
 mod quantum;
 mod scripts;

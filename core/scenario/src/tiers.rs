@@ -5,6 +5,7 @@
 
 use crate::calls::find_source;
 use crate::check::CheckResult;
+use crate::model::{Origins, PolicyKey, Scope};
 use crate::{
     AddedScenarioKeys, Binding, HorizontalScaling, Input, NodeIndex, Problem, Scenario,
     ServiceKind, SourceAdditions, is_default,
@@ -88,6 +89,8 @@ pub struct TierSetup {
     /// Whether all replicas take their requests from one queue.
     pub has_shared_queue: bool,
     binding: Option<Binding>,
+    /// The origins of the policies. Only those with [`Scope::Tier`] apply to the whole tier.
+    origins: Origins,
 }
 
 /// The tiers of a scenario.
@@ -102,6 +105,8 @@ pub struct Tiers {
     pub keys: Vec<SourceAdditions>,
     /// The binding of the dispatcher, which is early if shared queues replace its central queue.
     pub binding: Binding,
+    /// The origins of the policies that each source sets, or takes from its class.
+    origins: Vec<Origins>,
 }
 
 impl Tiers {
@@ -138,6 +143,34 @@ impl Tiers {
             }
         }
         Ok(result)
+    }
+
+    /// Puts all sources of `scenario` into one tier without settings.
+    pub(crate) fn single(scenario: &Scenario) -> Self {
+        let count = scenario.workload.len();
+        Self {
+            tiers: vec![TierSetup { sources: (0..count as u16).collect(), ..TierSetup::default() }],
+            tier_of: vec![0; count],
+            keys: vec![SourceAdditions::default(); count],
+            binding: scenario.policies.binding,
+            origins: vec![Origins::default(); count],
+        }
+    }
+
+    /// Returns the index of the source whose `key` applies to the source at index `source`, or
+    /// `None` if that source follows `policies`.
+    pub(crate) fn origin(&self, source: usize, key: PolicyKey) -> Option<usize> {
+        let origins = match key.scope() {
+            Scope::Tier => &self.of_source(source).origins,
+            Scope::Class | Scope::Source => &self.origins[source],
+        };
+        origins[key as usize].map(usize::from)
+    }
+
+    /// Returns whether there are sources, and none of them takes `key` from `policies`.
+    pub fn is_overridden(&self, key: PolicyKey) -> bool {
+        let mut sources = 0..self.tier_of.len();
+        !sources.is_empty() && sources.all(|source| self.origin(source, key).is_some())
     }
 
     /// Returns whether any tier has a shared queue.
@@ -216,7 +249,24 @@ impl Builder<'_> {
         tiers[number].join(index, &keys)?;
         self.result.tier_of.push(number);
         self.result.keys.push(keys);
+        self.record_origins(index, first);
         Ok(())
+    }
+
+    /// Records where the policies of the source at `index` are set. `first` is the first source of
+    /// its class.
+    fn record_origins(&mut self, index: usize, first: usize) {
+        let tier = &mut self.result.tiers[self.result.tier_of[index]];
+        let mut origins = Origins::default();
+        for (slot, key) in PolicyKey::ALL.iter().enumerate() {
+            if key.is_set_by(&self.scenario.workload[index], self.additions.source(index)) {
+                origins[slot] = Some(index as u16);
+            } else if index != first && key.scope() != Scope::Source {
+                origins[slot] = self.result.origins[first][slot];
+            }
+            tier.origins[slot] = tier.origins[slot].or(origins[slot]);
+        }
+        self.result.origins.push(origins);
     }
 
     /// Returns the first source of `class`, whose tier the source at `index` joins.

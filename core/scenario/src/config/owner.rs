@@ -14,7 +14,7 @@ use switchyard_text::message;
 /// The source that an entry of the additions was last joined with, if any. The owner is not a
 /// setting, so it is neither written nor compared.
 #[derive(Clone, Default)]
-pub(super) struct Owner(Option<Snapshot>);
+pub(crate) struct Owner(Option<Snapshot>);
 
 /// The workload when it was joined with the additions.
 #[derive(Clone)]

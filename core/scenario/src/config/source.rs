@@ -98,7 +98,34 @@ pub struct SourceAdditions {
     pub tasks: Vec<TaskAdditions>,
     // Identifies the source that these keys belong to, to detect edits that separate the two.
     #[serde(skip)]
-    pub(super) owner: Owner,
+    pub(crate) owner: Owner,
+}
+
+/// Defines the methods that depend on the list of tier keys: the optional keys that the classes of
+/// a tier share, and the optional keys and flags of each class.
+macro_rules! tier_keys {
+    (shared: $($shared:ident),+; per_class: $($key:ident),+; flags: $($flag:ident),+;) => {
+        /// Returns the first key that is set among those that the classes of a tier share.
+        pub(crate) fn first_shared_key(&self) -> Option<&'static str> {
+            let keys = [$((stringify!($shared), self.$shared.is_some())),+];
+            keys.iter().find(|(_, is_set)| *is_set).map(|(key, _)| *key)
+        }
+
+        /// Returns whether any key describes the class as a tier of a service.
+        pub(crate) fn has_tier_keys(&self) -> bool {
+            self.first_shared_key().is_some() $(|| self.$key.is_some())+ $(|| self.$flag)+
+        }
+
+        /// Returns only the tier keys, taking the unset ones from the class's `first` source.
+        pub(crate) fn tier_keys_or(&self, first: &Self) -> Self {
+            Self {
+                $($shared: self.$shared.as_ref().or(first.$shared.as_ref()).cloned(),)+
+                $($key: self.$key.as_ref().or(first.$key.as_ref()).cloned(),)+
+                $($flag: self.$flag || first.$flag,)+
+                ..Self::default()
+            }
+        }
+    };
 }
 
 impl SourceAdditions {
@@ -124,45 +151,10 @@ impl SourceAdditions {
         self.patience.is_some() || !self.calls.is_empty() || self.has_tier_keys()
     }
 
-    /// Returns the first key that is set among those that the classes of a tier share.
-    pub(crate) fn first_shared_key(&self) -> Option<&'static str> {
-        let keys = [
-            ("threads", self.threads.is_some()),
-            ("balance", self.balance.is_some()),
-            ("queue", self.queue.is_some()),
-            ("queue_limit", self.queue_limit.is_some()),
-            ("binding", self.binding.is_some()),
-            ("tier", self.tier.is_some()),
-        ];
-        keys.iter().find(|(_, is_set)| *is_set).map(|(key, _)| *key)
-    }
-
-    /// Returns whether any key describes the class as a tier of a service.
-    pub(crate) fn has_tier_keys(&self) -> bool {
-        self.first_shared_key().is_some()
-            || self.admit.is_some()
-            || self.guard.is_some()
-            || self.on_crash.is_some()
-            || self.cache.is_some()
-            || self.avoid_failed
-    }
-
-    /// Returns only the tier keys, taking the unset ones from `first`, the class's first source.
-    pub(crate) fn tier_keys_or(&self, first: &Self) -> Self {
-        Self {
-            threads: self.threads.or(first.threads),
-            balance: self.balance.as_ref().or(first.balance.as_ref()).cloned(),
-            queue: self.queue.as_ref().or(first.queue.as_ref()).cloned(),
-            queue_limit: self.queue_limit.or(first.queue_limit),
-            binding: self.binding.or(first.binding),
-            tier: self.tier.as_ref().or(first.tier.as_ref()).cloned(),
-            admit: self.admit.as_ref().or(first.admit.as_ref()).cloned(),
-            guard: self.guard.as_ref().or(first.guard.as_ref()).cloned(),
-            on_crash: self.on_crash.or(first.on_crash),
-            cache: self.cache.or(first.cache),
-            avoid_failed: self.avoid_failed || first.avoid_failed,
-            ..Self::default()
-        }
+    tier_keys! {
+        shared: threads, balance, queue, queue_limit, binding, tier;
+        per_class: admit, guard, on_crash, cache;
+        flags: avoid_failed;
     }
 
     /// Checks the keys that concern only `source`. The path of a problem is relative to the source.

@@ -2,6 +2,7 @@
 //! their policy does not read.
 
 use super::{Context, NO_TASKS_REASON, Note, OVERRIDDEN_REASON};
+use crate::model::PolicyKey;
 use crate::steps::StepPath;
 use crate::{AddedScenarioKeys, Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
@@ -62,15 +63,10 @@ fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<Phrase> {
 
 /// Returns whether `policy` is one of the whole run, and every source has its own instead.
 fn is_overridden(cx: &Context, policy: &PolicyUse) -> bool {
-    let has_own = |source: usize| match policy.family {
-        "retry" => policy.path == "policies.retry" && cx.scenario.workload[source].retry.is_some(),
-        "queue" => cx.tiers.of_source(source).queue.is_some(),
-        "balance" => cx.tiers.of_source(source).balance.is_some(),
-        "admit" => cx.tiers.keys[source].admit.is_some(),
-        "guard" => cx.tiers.keys[source].guard.is_some(),
-        _ => false,
-    };
-    policy.source.is_none() && !cx.sources().is_empty() && cx.sources().all(has_own)
+    let key = PolicyKey::ALL.iter().find(|key| key.name() == policy.family);
+    policy.source.is_none()
+        && (policy.family != "retry" || policy.path == "policies.retry")
+        && key.is_some_and(|key| cx.tiers.is_overridden(*key))
 }
 
 /// Returns whether every tier that follows the queue discipline of the source at index `owner`, or

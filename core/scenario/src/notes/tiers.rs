@@ -2,6 +2,7 @@
 
 use super::fields::Section;
 use super::{Context, Note, OVERRIDDEN_REASON};
+use crate::model::PolicyKey;
 use crate::{Input, Source};
 use switchyard_text::{Phrase, phrase};
 
@@ -9,11 +10,9 @@ const NO_CALLS: Phrase = phrase!("this source calls no other", "这个任务来�
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let mut root = Section { path: String::new(), notes };
-    let tiers = &cx.tiers.tiers;
-    let is_overridden = !tiers.is_empty() && tiers.iter().all(|tier| tier.queue_limit.is_some());
     root.note_if(
         "policies.queue_limit",
-        cx.policies.queue_limit.is_some() && is_overridden,
+        cx.policies.queue_limit.is_some() && cx.tiers.is_overridden(PolicyKey::QueueLimit),
         OVERRIDDEN_REASON,
     );
     for index in cx.sources() {

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod model;
 mod reading;
 mod services;
 mod sources;
