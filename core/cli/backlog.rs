@@ -2,9 +2,10 @@
 
 use super::memory;
 use anyhow::ensure;
-use switchyard::race;
-use switchyard::scenario::{Input, Scenario};
+use switchyard::scenario::Input;
 use switchyard::world::World;
+use switchyard_api::race;
+use switchyard_api::scenario::model::Model;
 
 /// The bytes of the memory limit budgeted for each waiting task. A task actually uses about half as
 /// much.
@@ -16,27 +17,22 @@ const EARLY_REJECTION_FACTOR: f64 = 4.0;
 
 /// Rejects in advance a run that [`check_waiting_tasks`] would abort: a source overloads the nodes
 /// with several times as many tasks as may wait, and nothing sheds load or adds nodes.
-pub fn check_offered_load(scenario: &Scenario) -> anyhow::Result<()> {
-    let may_grow = scenario.autoscale.is_some()
-        || scenario.script.iter().any(|step| matches!(step.input, Input::AddNode(_)));
-    if may_grow || scenario.has_clients() || scenario.policies.queue_limit.is_some() {
+pub fn check_offered_load(model: &Model) -> anyhow::Result<()> {
+    let may_grow = model.autoscale().is_some()
+        || model.script().iter().any(|step| matches!(step.input, Input::AddNode(_)));
+    if may_grow || model.has_clients() || model.queue_limit().value.is_some() {
         return Ok(());
     }
-    for (source_index, source) in scenario.workload.iter().enumerate() {
-        let Some(arrivals) = &source.arrivals else { continue };
-        let end = [source.end, scenario.until].into_iter().flatten().min();
+    for (source_index, source) in model.sources().enumerate() {
+        let Some(rate) = source.mean_rate() else { continue };
+        let end = [source.end(), model.until()].into_iter().flatten().min();
         let seconds =
-            end.map_or(f64::INFINITY, |end| end.0.saturating_sub(source.start.0) as f64 / 1e6);
-        let tasks = (arrivals.mean_rate() * seconds).min(source.limit.unwrap_or(u64::MAX) as f64);
+            end.map_or(f64::INFINITY, |end| end.0.saturating_sub(source.start().0) as f64 / 1e6);
+        let tasks = (rate * seconds).min(source.limit().unwrap_or(u64::MAX) as f64);
         if tasks < EARLY_REJECTION_FACTOR * waiting_max() as f64 {
             continue;
         }
-        let single_source = Scenario {
-            nodes: scenario.nodes.clone(),
-            workload: vec![source.clone()],
-            ..Scenario::default()
-        };
-        let load = race::offered_load(&single_source).unwrap_or(0.0);
+        let load = race::source_load(model, source).unwrap_or(0.0);
         ensure!(
             load < OVERLOAD_THRESHOLD,
             "workload.{source_index}: about {tasks:.0} tasks arrive, {load:.0} times as fast as they can end, and at most {} may wait: {}",

@@ -10,6 +10,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::class::GradedClass;
 use switchyard::hint;
+use switchyard_api::internal::{Column, TextTable};
 use switchyard_office::{File, names_student};
 
 #[derive(Args)]
@@ -71,7 +72,8 @@ pub fn class(options: &Options) -> Result<ExitCode> {
     let mut notes = class.notes().to_vec();
     let text = match options.format {
         Format::Text => {
-            format!("{}\n{}\n", output::align_columns(&class.rows(), "  ", 40), class.summary())
+            let table = TextTable::uniform(Column::left(0).gap(2).max_width(40), class.rows());
+            format!("{table}\n{}\n", class.summary())
         }
         Format::Csv => options.byte_order_mark.prepend_to(class.csv()),
         Format::Gradebook => options.byte_order_mark.prepend_to(class.gradebook()),

@@ -7,6 +7,7 @@ use clap::Command;
 use clap::builder::Styles;
 use pages::{GROUPS, HelpPage};
 use std::collections::BTreeMap;
+use switchyard_api::internal::{Column, TextTable};
 
 const WIDTH: usize = 80;
 const TEMPLATE_HEADER: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-help}";
@@ -48,8 +49,8 @@ fn add_page(command: Command, page: &HelpPage) -> Command {
         command.get_after_help().map(|details| format!("{details}\n\n")).unwrap_or_default();
     let default_codes = [(0, "success"), (1, "invalid input"), (2, "invalid command line")];
     let codes: BTreeMap<_, _> = default_codes.iter().chain(page.exit_codes).copied().collect();
-    let codes: String =
-        codes.iter().map(|(code, meaning)| format!("  {code:<3} {meaning}\n")).collect();
+    let rows = codes.iter().map(|(code, meaning)| vec![format!("  {code}"), meaning.to_string()]);
+    let codes = TextTable::uniform(Column::left(5), rows.collect());
     let chapter = documentation(page.chapter, option_env!("SWITCHYARD_SITE"));
     command
         .help_template(format!("{TEMPLATE_HEADER}{{all-args}}{{after-help}}"))

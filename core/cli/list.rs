@@ -26,6 +26,8 @@ use switchyard::queue::Queue;
 use switchyard::retry::Retry;
 use switchyard::script::{self, Role};
 use switchyard::standby::Standby;
+use switchyard_api::internal::{Column, TextTable};
+use switchyard_api::scenario::model::Model;
 
 /// The maximum number of scenarios for which the text output includes summaries.
 const SUMMARIES_MAX: usize = 10;
@@ -129,18 +131,18 @@ fn format_items(mut items: Vec<Item>) -> String {
     let groups: Vec<_> = items.iter().map(|item| item.group).collect();
     items.sort_by_key(|item| groups.iter().position(|group| *group == item.group));
     let format_group = |items: &[Item]| {
-        let width = items.iter().map(|item| item.key.len()).max().unwrap_or_default();
-        let (mut text, indent) = match items[0].group {
+        let (heading, indent) = match items[0].group {
             "" => (String::new(), ""),
             group => (format!("{group}:\n"), "  "),
         };
+        let mut table = TextTable::new(&[Column::left(0).gap(2)]);
         for Item { key, description, detail_lines, .. } in items {
-            text = text + format!("{indent}{key:<width$}  {description}").trim_end() + "\n";
-            text.extend(
-                detail_lines.iter().map(|line| format!("{indent}{:width$}    {line}\n", "")),
-            );
+            table.row(&[&format!("{indent}{key}"), description]);
+            for line in detail_lines {
+                table.row(&[&"", &format!("  {line}")]);
+            }
         }
-        text
+        format!("{heading}{table}")
     };
     items.chunk_by(|a, b| a.group == b.group).map(format_group).collect::<Vec<_>>().join("\n")
 }
@@ -228,13 +230,14 @@ fn param_json(param: &Param) -> Value {
 
 fn scenarios() -> Vec<Item> {
     let item = |(key, _): &(&'static str, &str)| {
-        let scenario = builtin::config(key).unwrap_or_default().scenario;
-        let subject = switchyard::subject::PictureKind::from_scenario(&scenario).key();
+        let config = builtin::config(key).unwrap_or_default();
+        let model = Model::new(&config);
+        let subject = switchyard::subject::PictureKind::from_model(&model).key();
         Item {
             group: subject,
-            detail_lines: vec![scenario.summary.clone()],
-            json: json!({"key": key, "title": scenario.title, "summary": scenario.summary, "subject": subject}),
-            ..simple_item(key, &scenario.title)
+            detail_lines: vec![model.summary().to_owned()],
+            json: json!({"key": key, "title": model.title(), "summary": model.summary(), "subject": subject}),
+            ..simple_item(key, model.title())
         }
     };
     builtin::ALL_SCENARIOS.iter().map(item).collect()

@@ -15,8 +15,8 @@ use live::MetricsServer;
 use std::io::{self, Write};
 use std::net::SocketAddr;
 use switchyard::clock::{Duration, Time};
-use switchyard::scenario::Scenario;
 use switchyard::world::World;
+use switchyard_api::scenario::model::Model;
 
 /// The maximum `--start` in Unix seconds, the year 2200. Timestamps in nanoseconds must fit in 63
 /// bits.
@@ -103,11 +103,11 @@ pub struct Monitor {
 impl Monitor {
     pub fn new(
         options: &Options,
-        scenario: &Scenario,
+        model: &Model,
         scenario_source: &str,
         world: &World,
     ) -> Result<Self> {
-        let info_labels = families::info_labels(scenario, scenario_source);
+        let info_labels = families::info_labels(model, scenario_source);
         let serve = |address| {
             MetricsServer::serve(address, options, families::scrape_text(&info_labels, world))
         };

@@ -3,6 +3,7 @@
 
 use super::output;
 use serde::Serialize;
+use switchyard::race::Setting;
 use switchyard::scenario::{Note, RunConfig};
 use switchyard_text::Message;
 
@@ -32,12 +33,21 @@ pub fn report_run_notes(input: &[String], scenario_notes: Vec<Note>) -> Vec<Note
 }
 
 /// Prints and returns the notes on the input and on each named variant of a scenario. A note that
-/// all variants share is reported once.
+/// all variants share is reported once. The user has applied `overrides` to all variants.
 pub fn report_lane_notes<'a>(
     input: &[String],
-    lanes: impl Iterator<Item = (&'a String, &'a RunConfig)>,
+    overrides: &[(&str, &str)],
+    lanes: impl Iterator<Item = (&'a Setting, &'a RunConfig)>,
 ) -> Vec<LaneNote> {
-    let lanes: Vec<_> = lanes.map(|(name, config)| (name, config.notes())).collect();
+    let lanes: Vec<_> = lanes
+        .map(|(setting, config)| {
+            let mut overrides = overrides.to_vec();
+            overrides
+                .extend(setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())));
+            (&setting.name, config.notes_after_overrides(&overrides))
+        })
+        .collect();
+
     let mut common = lanes.first().map(|(_, notes)| notes.clone()).unwrap_or_default();
     common.retain(|note| lanes.iter().all(|(_, notes)| notes.contains(note)));
     let mut all_notes: Vec<_> = input_notes(input)

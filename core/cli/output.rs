@@ -17,6 +17,7 @@ use std::fs::File;
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use switchyard_api::internal::{Column, TextTable};
 
 static IS_PIPE_CLOSED: AtomicBool = AtomicBool::new(false);
 
@@ -162,22 +163,7 @@ pub fn format_table<const N: usize>(
     rows: impl Iterator<Item = [String; N]>,
 ) -> String {
     let rows: Vec<_> = [header.map(str::to_owned)].into_iter().chain(rows).map(Vec::from).collect();
-    align_columns(&rows, "  ", 200)
-}
-
-/// Formats rows of equal length as aligned lines, with `gap` between the columns. No column is
-/// padded beyond `max_width`.
-pub fn align_columns(rows: &[Vec<String>], gap: &str, max_width: usize) -> String {
-    let width = |column: usize| {
-        rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(max_width)
-    };
-    let widths: Vec<_> = (0..rows.first().map_or(0, Vec::len)).map(width).collect();
-    let line = |row: &Vec<String>| {
-        let cells: Vec<_> =
-            row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
-        format!("{}\n", cells.join(gap).trim_end())
-    };
-    rows.iter().map(line).collect()
+    TextTable::uniform(Column::left(0).gap(2), rows).to_string()
 }
 
 /// Serialises `data` as JSON, also escaping the control characters from U+007F on. JSON allows

@@ -6,7 +6,7 @@ use serde::Serialize;
 use std::fmt;
 use std::io::{self, Write};
 use switchyard::export::document;
-use switchyard::scenario::Scenario;
+use switchyard_api::scenario::model::Model;
 
 /// The provenance of an output. Wraps the library's `document::ReportProvenance` with methods that
 /// embed it in each output format.
@@ -20,10 +20,10 @@ pub struct Provenance<'a> {
 }
 
 impl<'a> Provenance<'a> {
-    /// Creates the provenance of a run. `scenario` is `None` for a protocol experiment, which has
+    /// Creates the provenance of a run. `model` is `None` for a protocol experiment, which has
     /// no policies.
-    pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
-        Self::from_overrides(source, [overrides.pairs(), overrides.display_pairs()], scenario)
+    pub fn new(source: &'a str, overrides: &'a Overrides, model: Option<&Model>) -> Self {
+        Self::from_overrides(source, [overrides.pairs(), overrides.display_pairs()], model)
     }
 
     /// Creates the provenance of a parameter sweep, whose plan is the file `source`.
@@ -34,10 +34,10 @@ impl<'a> Provenance<'a> {
     fn from_overrides(
         source: &'a str,
         overrides: [Vec<(&'a str, &'a str)>; 2],
-        scenario: Option<&'a Scenario>,
+        model: Option<&Model>,
     ) -> Self {
         let [full, short] =
-            overrides.map(|pairs| document::ReportProvenance::new(source, pairs, scenario));
+            overrides.map(|pairs| document::ReportProvenance::from_model(source, pairs, model));
         Self { full, short }
     }
 

@@ -13,6 +13,7 @@ use std::process::ExitCode;
 use switchyard::export;
 use switchyard::race::{self, Axis, ComparedMetric, Race, RaceError, Setting, Sweep};
 use switchyard::scenario::Scenario;
+use switchyard_api::scenario::model::Model;
 
 #[derive(Args)]
 pub struct Options {
@@ -92,6 +93,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         options.columns.load_scenario(&options.scenario, &options.overrides.pairs())?;
     let config = &loaded.config;
     let scenario = &loaded.config.scenario;
+    let model = Model::new(config);
     let name = || input::display_name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     // Read script files only for lanes from the user's flags. The lanes of a link or a scenario are
@@ -119,7 +121,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let metrics =
         options.added_metrics(scenario).map_err(anyhow::Error::msg).context("--metric")?;
     // Each output records the input and flags that produced it.
-    let provenance = Provenance::new(&options.scenario, &options.overrides, Some(scenario))
+    let provenance = Provenance::new(&options.scenario, &options.overrides, Some(&model))
         .with_columns(&options.columns);
     let lanes = race::lane_configs(config, &settings).with_context(name)?;
     // Notes are warnings for the user, such as about a script that no lane uses.
@@ -131,17 +133,18 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         .extend(scripts::suppressed_output_note(configs).filter(|_| options.sweep.is_some()));
     let notes = notes::report_lane_notes(
         &loaded.notes,
-        lanes.iter().map(|lane| (&lane.setting.name, &lane.config)),
+        &options.overrides.pairs(),
+        lanes.iter().map(|lane| (&lane.setting, &lane.config)),
     );
     let mut out;
     match &options.sweep {
         None => {
-            if backlog::check_offered_load(scenario).is_err() {
+            if backlog::check_offered_load(&model).is_err() {
                 // The base scenario is overloaded, but each lane's policies may still shed the
                 // load.
                 lanes
                     .iter()
-                    .try_for_each(|lane| backlog::check_offered_load(&lane.config.scenario))
+                    .try_for_each(|lane| backlog::check_offered_load(&Model::new(&lane.config)))
                     .with_context(name)?;
             }
             scripts::show_output_of_lanes(&lanes).with_context(name)?;

@@ -24,13 +24,14 @@ use switchyard::export::gantt::Bars;
 use switchyard::export::ndjson::NdjsonWriter;
 use switchyard::export::shiviz::VectorClockLog;
 use switchyard::export::tasks::Table;
-use switchyard::export::{Report, alert_rules, metrics, summary};
+use switchyard::export::{Report, alert_rules, metrics};
 use switchyard::predicate::{Predicate, canonical_metric_key};
 use switchyard::scenario::RunConfig;
-use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
+use switchyard_api::export::summary;
 use switchyard_api::internal::invariant_name;
+use switchyard_api::scenario::model::Model;
 
 #[derive(Args)]
 pub struct Options {
@@ -134,37 +135,38 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         std::iter::once(&loaded.config.scenario),
     ));
     // Notes are warnings, such as about settings that have no effect.
-    let notes = notes::report_run_notes(&loaded.notes, loaded.config.notes());
+    let notes = notes::report_run_notes(
+        &loaded.notes,
+        loaded.config.notes_after_overrides(&options.overrides.pairs()),
+    );
     let world = World::from_config(&loaded.config).with_context(|| input::display_name(source))?;
+    let model = Model::new(&loaded.config);
     if options.stop_when.is_none() {
-        super::backlog::check_offered_load(&loaded.config.scenario)
-            .with_context(|| input::display_name(source))?;
+        super::backlog::check_offered_load(&model).with_context(|| input::display_name(source))?;
     }
     let progress_bar = match world.end_time() {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),
     };
-    let stop_condition = options
-        .stop_when
-        .as_deref()
-        .map(|text| parse_condition(text, &loaded.config.scenario))
-        .transpose()?;
+    let stop_condition =
+        options.stop_when.as_deref().map(|text| parse_condition(text, &model)).transpose()?;
     let mut out = output::open(options.output.as_deref())?;
-    let monitor = Monitor::new(&options.watching, &loaded.config.scenario, source, &world)?;
+    let monitor = Monitor::new(&options.watching, &model, source, &world)?;
     let store_writer = options.store_writer(source, &loaded.config)?;
-    loaded.config.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // The world has its own copy.
-    let provenance = Provenance::new(source, &options.overrides, Some(&loaded.config.scenario))
-        .with_columns(&options.columns);
+
+    // The world has its own copy of the listed tasks, and the outputs do not need them.
+    for source in &mut loaded.config.scenario.workload {
+        source.tasks = Vec::new();
+    }
+    let model = Model::new(&loaded.config);
+    let provenance =
+        Provenance::new(source, &options.overrides, Some(&model)).with_columns(&options.columns);
     // A hash of the run's events.
     let fingerprint = Fingerprint::default();
-    let has_injected_bug = loaded
-        .config
-        .scenario
-        .control
-        .as_ref()
-        .is_some_and(|control| control.injected_bug().is_some());
+    let has_injected_bug =
+        model.control().as_ref().is_some_and(|control| control.injected_bug().is_some());
     let is_only_output =
-        loaded.config.scenario.expect.is_empty() && options.has_only_output() && !has_injected_bug;
+        model.expect().is_empty() && options.has_only_output() && !has_injected_bug;
     // The run that a share link recorded, to compare this one against.
     let shared_run = loaded.shared_run;
     let initial_world = causes::has_goals(&loaded.config.scenario).then(|| world.clone());
@@ -184,7 +186,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             run.run_to_end(&mut (), |_, ()| Ok(()))?
         }
         Format::AlertRules => {
-            out.write_all(alert_rules::text(&loaded.config.scenario.alarms).as_bytes())?;
+            out.write_all(alert_rules::text(model.alarms()).as_bytes())?;
             writeln!(out, "# {provenance}")?;
             out.flush()?;
             return Ok(ExitCode::SUCCESS);
@@ -196,18 +198,14 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 .write_history(options.watching.backfill_start_micros(run.world.now()), &mut out)?;
         }
         Format::Otlp => {
-            let mut traces = OtlpTraces::new(&loaded.config.scenario);
+            let mut traces = OtlpTraces::new(&model);
             run.world.record_calls();
             run.run_to_end(&mut traces, |world, traces| {
                 traces.collect_ended_tasks(world);
                 Ok(())
             })?;
             let epoch = options.watching.trace_start_micros(run.world.now());
-            traces.write(
-                (&loaded.config.scenario, &run.world, run.fingerprint),
-                epoch,
-                &mut out,
-            )?;
+            traces.write((&model, &run.world, run.fingerprint), epoch, &mut out)?;
         }
         Format::Ndjson => {
             let mut lines = NdjsonWriter::new(provenance.wrap_ndjson_writer(&mut out)?);
@@ -268,13 +266,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let text = || {
         format!(
             "{}{provenance}\n",
-            summary::text_with_layers(
-                &loaded.config.scenario,
-                &view,
-                &report,
-                &run_progress,
-                &layers
-            )
+            summary::text_from_model(&model, &view, &report, &run_progress, &layers)
         )
     };
     let json = || {
@@ -363,10 +355,9 @@ impl Options {
 }
 
 /// Parses the `--stop-when` condition. An error quotes `text` and underlines the faulty part.
-fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
-    let parsed = Predicate::parse(text).and_then(|condition| {
-        condition.check_names(&scenario.condition_names()).map(|()| condition)
-    });
+fn parse_condition(text: &str, model: &Model) -> Result<Predicate> {
+    let parsed = Predicate::parse(text)
+        .and_then(|condition| condition.check_names(&model.condition_names()).map(|()| condition));
     parsed.map_err(|error| {
         // Quote at most 120 characters, starting up to 60 before the error. `error.at` counts
         // from 1.

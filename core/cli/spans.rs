@@ -38,7 +38,10 @@ pub struct Options {
 pub fn spans(options: &Options) -> Result<ExitCode> {
     let name = || input::display_name(&options.source);
     let loaded = options.columns.load_scenario(&options.source, &options.overrides.pairs())?;
-    notes::report_run_notes(&loaded.notes, loaded.config.notes());
+    notes::report_run_notes(
+        &loaded.notes,
+        loaded.config.notes_after_overrides(&options.overrides.pairs()),
+    );
     let world = World::from_config(&loaded.config).with_context(name)?;
     let mut replay = SpanReplay::new(world, options.request).with_context(name)?;
     let spinner = progress::spinner();

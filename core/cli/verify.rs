@@ -12,6 +12,7 @@ use switchyard::exercise::{
 };
 use switchyard::link;
 use switchyard::scenario::{Bounds, RunConfig, Step};
+use switchyard_api::internal::{Column, TextTable};
 
 #[derive(Args)]
 pub struct Options {
@@ -223,27 +224,31 @@ fn met_tests(exercise: &Exercise) -> Vec<GoalResult> {
 
 impl Report {
     fn text(&self) -> Result<String> {
-        let line = |label: &str, text: &str| format!("  {label:6} {text}\n");
-        let mut text = format!(
-            "{}: {}\n",
-            self.exercise,
-            if self.solved { "solved" } else { "not solved yet" }
-        );
-        text.extend(self.student.iter().map(|student| line("for", student)));
-        text.extend(
-            self.goals
-                .iter()
-                .map(|goal| line(goal.kind, &format!("{}: {}", goal.condition, goal.result))),
-        );
+        let mut table = TextTable::new(&[Column::left(8)]);
+        if let Some(student) = &self.student {
+            table.row(&[&"  for", student]);
+        }
+        for goal in &self.goals {
+            table.row(&[
+                &format!("  {}", goal.kind),
+                &format!("{}: {}", goal.condition, goal.result),
+            ]);
+        }
         for step in &self.inputs {
-            text += &line("by", &serde_json::to_string(step)?);
+            table.row(&[&"  by", &serde_json::to_string(step)?]);
         }
         for (path, value) in self.design.iter().flat_map(Design::iter) {
-            text += &line("by", &format!("{path}={value}"));
+            table.row(&[&"  by", &format!("{path}={value}")]);
         }
-        text.extend(self.note.map(|note| line("note", note)));
-        text.extend(self.code.iter().map(|code| line("code", code)));
-        Ok(text)
+        if let Some(note) = &self.note {
+            table.row(&[&"  note", note]);
+        }
+        if let Some(code) = &self.code {
+            table.row(&[&"  code", code]);
+        }
+
+        let verdict = if self.solved { "solved" } else { "not solved yet" };
+        Ok(format!("{}: {verdict}\n{table}", self.exercise))
     }
 }
 

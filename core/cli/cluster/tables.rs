@@ -4,6 +4,7 @@ use switchyard::cluster::{
     CapacityReport, Explanation, Move, NamedCount, Overview, Repack, Sentence, SetbackKind, WhatIf,
     fill_template, format_amount, format_duration, format_name_list,
 };
+use switchyard_api::internal::{Column, TextTable};
 
 pub fn overview(overview: &Overview) -> String {
     // A group is one pending pod and the others that are `alike`.
@@ -180,5 +181,5 @@ fn table(header: &[&str], mut rows: Vec<Vec<String>>) -> String {
         return String::new();
     }
     rows.insert(0, header.iter().map(|title| title.to_uppercase()).collect());
-    format!("\n{}", crate::output::align_columns(&rows, "   ", 100))
+    format!("\n{}", TextTable::uniform(Column::left(0).gap(3).max_width(100), rows))
 }

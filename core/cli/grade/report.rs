@@ -8,6 +8,7 @@ use serde_json::json;
 use switchyard::class::{CanvasGradebook, Student, identical_groups};
 use switchyard::export::text_cell;
 use switchyard::markup::Lang;
+use switchyard_api::internal::{Column, TextTable};
 
 /// The advice for links that lack the address of a site.
 const REPLAY_HINT: &str = "To replay a run, use switchyard run 'LINK'. For links that open in a browser, grade with --site URL.";
@@ -164,7 +165,8 @@ impl Report {
             [header].into_iter().chain(self.submissions.iter().zip(&groups).map(row)).collect();
         let width = rows[0].len();
         rows.iter_mut().for_each(|row| row.resize(width, String::new()));
-        let mut text = output::align_columns(&rows, "  ", 60) + "\n";
+        let table = TextTable::uniform(Column::left(0).gap(2).max_width(60), rows);
+        let mut text = format!("{table}\n");
         text.extend(
             (1..)
                 .zip(&self.test_names)

@@ -11,6 +11,7 @@ use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::lab::{Exploration, Progress, PropertyOutcome, SearchLimits};
+use switchyard_api::internal::{Column, TextTable};
 
 const INPUT_HELP: &str = "An experiment with a `model` or a `schedule`: a file, `-` for standard input, a link, or a name from \
     `switchyard list experiment`";
@@ -76,7 +77,9 @@ impl Explore {
             let summary = format!(
                 "Checked {coverage} {states} states ({transitions} transitions, depth {depth}) in {seconds:.2} s."
             );
-            [summary].into_iter().chain(exploration.properties.iter().map(format_outcome)).collect()
+            let rows = exploration.properties.iter().map(outcome_row).collect();
+            let table = TextTable::uniform(Column::left(12), rows).to_string();
+            [summary].into_iter().chain(table.lines().map(str::to_owned)).collect()
         })?;
         Ok(if refuted().next().is_some() {
             ExitCode::from(EXIT_NEGATIVE_VERDICT)
@@ -88,14 +91,14 @@ impl Explore {
     }
 }
 
-fn format_outcome(
+fn outcome_row(
     PropertyOutcome { name, expect, holds, steps, text }: &PropertyOutcome,
-) -> String {
+) -> Vec<String> {
     let sign = holds.map_or('?', |holds| if holds { '✓' } else { '✗' });
     let path = match (holds, text) {
         (Some(false), Some(_)) => format!(": violated after {steps} steps"),
         (_, Some(_)) => format!(": after {steps} steps"),
         (_, None) => String::new(),
     };
-    format!("{sign} {expect:<10} {}{path}", name.en)
+    vec![format!("{sign} {expect}"), format!("{}{path}", name.en)]
 }

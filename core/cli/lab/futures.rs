@@ -7,6 +7,7 @@ use clap::Args;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::clock::Time;
+use switchyard_api::internal::{Column, TextTable};
 use switchyard_diagram::{FailureEstimate, Options, Theme, TimeScale, draw_failure_probability};
 
 #[derive(Args)]
@@ -47,19 +48,15 @@ impl Futures {
                 Time(at as u64).to_string()
             }
         };
-        let format_point = |FailureEstimate { at, hits: futures_with_outcome, samples, causes }: &FailureEstimate| {
+        let mut table = TextTable::new(&[Column::right(12), Column::right(6), Column::left(20)]);
+        for FailureEstimate { at, hits: futures_with_outcome, samples, causes } in &curve {
             let causes: Vec<_> = causes.iter().map(|cause| cause.en.as_str()).collect();
             // Each block of the bar stands for 5 %.
             let bar = "█".repeat((futures_with_outcome * 20 / samples) as usize);
-            format!(
-                "{:>12} {:>4} % {bar:<20} {}",
-                format_time(*at),
-                futures_with_outcome * 100 / samples,
-                causes.join(" ")
-            )
-            .trim_end()
-            .to_owned()
-        };
+            let chance = format!("{} %", futures_with_outcome * 100 / samples);
+            table.row(&[&format_time(*at), &chance, &bar, &causes.join(" ")]);
+        }
+
         print_json_or_lines(self.json, &curve, || {
             let first_certain =
                 curve.iter().rev().take_while(|point| point.hits == point.samples).last();
@@ -71,7 +68,11 @@ impl Futures {
             });
             let heading =
                 format!("The chance of '{condition}' if the run continues at random from:");
-            [heading].into_iter().chain(curve.iter().map(format_point)).chain(conclusion).collect()
+            [heading]
+                .into_iter()
+                .chain(table.to_string().lines().map(str::to_owned))
+                .chain(conclusion)
+                .collect()
         })?;
         Ok(ExitCode::SUCCESS)
     }

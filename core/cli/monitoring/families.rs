@@ -3,10 +3,11 @@
 //!
 //! The families include the metrics that [`switchyard::export::alert_rules`] refers to.
 
+use std::collections::BTreeSet;
 use switchyard::failure::Failure;
-use switchyard::scenario::Scenario;
 use switchyard::view::{Health, LayerView, ResourceUsage, Stat, View, WorkerView};
 use switchyard::world::World;
+use switchyard_api::scenario::model::Model;
 
 /// A group of metrics with one name. Each sample is a suffix to that name (labels, `_sum` or
 /// `_count`) and a value.
@@ -266,17 +267,25 @@ pub fn scrape_text(info_labels: &str, world: &World) -> String {
     text
 }
 
-pub fn info_labels(scenario: &Scenario, source: &str) -> String {
-    let policies = &scenario.policies;
+/// Returns the labels of `switchyard_run_info`.
+pub fn info_labels(model: &Model, source: &str) -> String {
+    let queues = model.sources().map(|source| source.queue().value.key());
+    let balancers = model.sources().map(|source| source.balance().value.key());
     let source = switchyard::hint::truncate_for_message(source);
     labels(&[
         ("version", env!("CARGO_PKG_VERSION")),
-        ("scenario", if scenario.title.is_empty() { &source } else { &scenario.title }),
-        ("seed", &scenario.seed.to_string()),
-        ("queue", policies.queue.key()),
-        ("balance", policies.balance.key()),
-        ("place", policies.place.key()),
+        ("scenario", if model.title().is_empty() { &source } else { model.title() }),
+        ("seed", &model.seed().to_string()),
+        ("queue", &join_distinct(model.queue().value.key(), queues)),
+        ("balance", &join_distinct(model.balance().value.key(), balancers)),
+        ("place", model.place().key()),
     ])
+}
+
+/// Joins the keys of the `main` policy and the sources' policies by commas, each once.
+fn join_distinct<'a>(main: &'a str, of_sources: impl Iterator<Item = &'a str>) -> String {
+    let keys: BTreeSet<_> = of_sources.chain([main]).collect();
+    Vec::from_iter(keys).join(",")
 }
 
 fn labels(pairs: &[(&str, &str)]) -> String {

@@ -15,11 +15,11 @@ use switchyard::clock::Time;
 use switchyard::export::lives::{Attempt, LifecycleTracker, TaskLifecycle};
 use switchyard::failure::Failure;
 use switchyard::ids::{ClassId, RequestId, Seq, TaskId};
-use switchyard::scenario::Scenario;
 use switchyard::trace::{
     DecisionCandidate, Event, EventKind, Fingerprint, ResilienceEvent, Sink, Site,
 };
 use switchyard::world::{BegunCall, World};
+use switchyard_api::scenario::model::Model;
 use visits::{Visit, VisitTracker};
 
 /// The service of the clients, and of all tasks in a system without calls.
@@ -114,9 +114,8 @@ impl Sink for OtlpTraces {
 }
 
 impl OtlpTraces {
-    pub fn new(scenario: &Scenario) -> Self {
-        let has_calls = scenario.workload.iter().any(|source| source.calls.is_some());
-        Self { visit_tracker: has_calls.then(VisitTracker::default), ..Self::default() }
+    pub fn new(model: &Model) -> Self {
+        Self { visit_tracker: model.has_calls().then(VisitTracker::default), ..Self::default() }
     }
 
     /// Collects the tasks that have ended, while `world` still retains their names.
@@ -128,11 +127,11 @@ impl OtlpTraces {
     /// `epoch` is its start as Unix time in microseconds.
     pub fn write(
         mut self,
-        run: (&Scenario, &World, Fingerprint),
+        run: (&Model, &World, Fingerprint),
         epoch: u64,
         out: &mut impl Write,
     ) -> io::Result<()> {
-        let (scenario, world, fingerprint) = run;
+        let (model, world, fingerprint) = run;
         self.collect_ended_tasks(world);
         self.tasks.extend(self.task_tracker.take_open());
         self.tasks.sort_unstable_by_key(|history| history.task);
@@ -149,9 +148,9 @@ impl OtlpTraces {
         let run_attributes = [
             ("service.namespace", DEFAULT_SERVICE.into()),
             ("service.version", env!("CARGO_PKG_VERSION").into()),
-            ("switchyard.scenario", scenario.title.clone().into()),
-            ("switchyard.seed", scenario.seed.to_string().into()),
-            ("switchyard.policies", serde_json::to_string(&scenario.policies)?.into()),
+            ("switchyard.scenario", model.title().into()),
+            ("switchyard.seed", model.seed().to_string().into()),
+            ("switchyard.policies", serde_json::to_string(&model.policy_record())?.into()),
             ("switchyard.fingerprint", fingerprint.to_string().into()),
         ];
         // Mix in the epoch, so that the same run exported at another time gets different trace IDs.

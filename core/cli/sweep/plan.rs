@@ -169,10 +169,8 @@ impl LoadedSweep {
         let scenarios = configs.iter().map(|config| &config.scenario);
         notes.extend(scripts::unused_script_notes(script_files, scenarios));
         notes.extend(scripts::suppressed_output_note(configs.iter()));
-        let notes = notes::report_lane_notes(
-            &notes,
-            design.settings.iter().map(|setting| &setting.name).zip(&configs),
-        );
+        let notes =
+            notes::report_lane_notes(&notes, &overrides, design.settings.iter().zip(&configs));
         Ok(Self { design, scenario_yaml: base.to_yaml(), configs, metrics, notes, plan })
     }
 }

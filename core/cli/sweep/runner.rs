@@ -18,6 +18,7 @@ use switchyard::expect;
 use switchyard::race::WorkCounts;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
+use switchyard_api::scenario::model::Model;
 
 /// The time for which results are collected into one transaction.
 const BATCH_WINDOW: Duration = Duration::from_millis(20);
@@ -111,7 +112,7 @@ fn run_trial(
     config.scenario.seed = seed;
     let trial_name = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
     let mut world = World::from_config(&config).with_context(trial_name)?;
-    backlog::check_offered_load(&config.scenario).with_context(trial_name)?;
+    backlog::check_offered_load(&Model::new(&config)).with_context(trial_name)?;
     let mut event_hash = Fingerprint::default();
     while !world.run_with_step_limit(Time::NEVER, STEPS_PER_CHECK, &mut event_hash) {
         if is_cancelled.load(Relaxed) {

@@ -7,7 +7,7 @@
 
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 
-use switchyard_scenario::{Arrivals, Problem, Scenario};
+use switchyard_scenario::{Arrivals, Problem, RunConfig, Scenario};
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, MessageKind, Sink, Site};
 use switchyard_world::world::World;
 
@@ -38,29 +38,41 @@ impl MessageCost {
 /// the same load per worker. Drops scripted inputs that refer to removed workers, and the expected
 /// metric values, which apply only to the original size.
 pub fn scale_to_workers(scenario: &Scenario, workers: u16) -> Scenario {
-    let original_count = worker_count(scenario).max(1);
-    let mut scaled = scenario.clone();
+    scale_config(scenario.clone().into(), workers).scenario
+}
+
+/// Resizes a whole configuration as [`scale_to_workers`] does, including its tables of rates.
+pub fn scale_config(mut scaled: RunConfig, workers: u16) -> RunConfig {
+    let original_count = worker_count(&scaled.scenario).max(1);
     let mut original_so_far = 0;
     let mut assigned = 0;
-    for spec in &mut scaled.nodes {
+    for spec in &mut scaled.scenario.nodes {
         // Round the cumulative counts, so that the rounded counts add up to `workers`.
         original_so_far += u32::from(spec.count);
         let scaled_so_far = original_so_far * u32::from(workers) / original_count;
         spec.count = (scaled_so_far - assigned) as u16;
         assigned = scaled_so_far;
     }
-    scaled.nodes.retain(|spec| spec.count > 0);
+    scaled.scenario.nodes.retain(|spec| spec.count > 0);
+
     let factor = f64::from(workers) / f64::from(original_count);
-    for arrivals in scaled.workload.iter_mut().filter_map(|source| source.arrivals.as_mut()) {
-        *arrivals = scale_rate(arrivals, factor);
+    for index in 0..scaled.scenario.workload.len() {
+        scaled.edit_source(index, |source, added| {
+            if let Some(table) = &mut added.arrivals {
+                table.scale(factor);
+            } else if let Some(arrivals) = &mut source.arrivals {
+                *arrivals = scale_rate(arrivals, factor);
+            }
+        });
     }
-    scaled.expect.clear();
-    while let Err(Problem { path, .. }) = World::new(&scaled) {
+
+    scaled.scenario.expect.clear();
+    while let Err(Problem { path, .. }) = World::from_config(&scaled) {
         let index = path
             .strip_prefix("script.")
             .and_then(|rest| rest.split('.').next()?.parse::<usize>().ok());
-        match index.filter(|index| *index < scaled.script.len()) {
-            Some(index) => drop(scaled.script.remove(index)),
+        match index.filter(|index| *index < scaled.scenario.script.len()) {
+            Some(index) => drop(scaled.scenario.script.remove(index)),
             None => break,
         }
     }
@@ -83,7 +95,20 @@ pub fn measure(
     from: Time,
     duration: Duration,
 ) -> Result<MessageCost, Problem> {
-    let mut world = World::new(&scale_to_workers(scenario, workers))?;
+    measure_config(&scenario.clone().into(), workers, from, duration)
+}
+
+/// Measures the message rates of a whole configuration, as [`measure`] does.
+///
+/// # Errors
+/// Returns an error if the configuration is invalid.
+pub fn measure_config(
+    config: &RunConfig,
+    workers: u16,
+    from: Time,
+    duration: Duration,
+) -> Result<MessageCost, Problem> {
+    let mut world = World::from_config(&scale_config(config.clone(), workers))?;
     world.run(from, &mut ());
     let mut count = MessageCounter::default();
     world.run(from + duration, &mut count);

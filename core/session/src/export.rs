@@ -27,10 +27,12 @@ mod disks;
 mod elastic;
 mod resilience;
 mod services;
+mod settings;
 pub mod shiviz;
 pub mod summary;
 pub mod sweep;
 pub mod tasks;
+pub(crate) mod text_table;
 
 pub use cell::text_cell;
 

@@ -20,6 +20,7 @@ mod compat;
 /// module.
 pub mod internal {
     pub use crate::export::control::{exceeds_lease_drift, invariant_name};
+    pub use crate::export::text_table::{Column, TextTable};
     pub use crate::link::packing::{pack, unpack};
     pub use crate::race::{notation::expand_range, unusable_seeds::UnusableSeeds};
 }

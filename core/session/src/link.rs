@@ -140,7 +140,7 @@ impl RunLink {
             at: session.now(),
             fingerprint: Some(session.fingerprint().value()),
             marks: session.intermediate_hashes(),
-            ..Link::from_scenario(session.scenario().clone())
+            ..Link::from_scenario(session.config().scenario.clone())
         };
         Self { link, additions: session.config().additions.clone() }
     }

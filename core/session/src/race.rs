@@ -40,7 +40,7 @@ pub use curves::{
 pub use divergence::{Difference, DivergenceDetector, TaskTransition, WorkerAction};
 pub use estimate::Estimate;
 pub use frontier::{frontier, frontier_without_shortfalls};
-pub use load::{offered_load, scale_to_load};
+pub use load::{model_load, offered_load, scale_to_load, source_load};
 pub use metric::{BetterDirection, RACE_METRICS, RaceMetric, Unit, mark_best};
 #[doc(hidden)]
 pub use minimum_search::{

@@ -41,6 +41,7 @@ use std::fmt;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, Seq, ServiceId, TaskId};
+use switchyard_scenario::model::{Model, SharedModel};
 use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::{Event, EventKind, Fingerprint, Trace};
 use switchyard_world::view::{FunnelView, Span, TaskDetail, VertexProgress, VertexView, View};
@@ -74,6 +75,8 @@ pub const EVENTS_MAX: usize = 200_000;
 /// ```
 pub struct Session {
     config: Rc<RunConfig>,
+    /// Invariant: this is the model of `config`.
+    model: SharedModel,
     /// The ID of the current run. Each replacement of the scenario gets a new one.
     run_id: u32,
     branches: Vec<Branch>,
@@ -155,8 +158,10 @@ impl Session {
     ) -> Result<Self, Problem> {
         let snapshot = Snapshot::start(&config)?;
         let first = Branch::new(BranchId(0), 0, snapshot.clone(), events_max);
+        let config = Rc::new(config);
         Ok(Self {
-            config: Rc::new(config),
+            model: Model::shared(Rc::clone(&config)),
+            config,
             run_id: 0,
             branches: vec![first],
             next_ids: NextIds { branch: 1, revision: 0, run: 1 },
@@ -379,6 +384,19 @@ impl Session {
     /// Returns the original configuration, without the user's inputs.
     pub fn config(&self) -> &RunConfig {
         &self.config
+    }
+
+    /// Returns the model of the original configuration, which describes the run.
+    #[doc(hidden)]
+    pub fn model(&self) -> &SharedModel {
+        &self.model
+    }
+
+    fn set_config(&mut self, config: Rc<RunConfig>) {
+        if !Rc::ptr_eq(&self.config, &config) {
+            self.model = Model::shared(Rc::clone(&config));
+            self.config = config;
+        }
     }
 
     /// Returns the original scenario. Omits the keys added after 0.1.0.

@@ -2,7 +2,8 @@
 //! scenario's content, so every file has one.
 
 use switchyard_consensus::ControlPolicy;
-use switchyard_scenario::{Binding, Input, Scenario, Source};
+use switchyard_scenario::model::{Model, SourceModel};
+use switchyard_scenario::{Binding, Input, Scenario};
 
 // `Subject` is the name of `PictureKind` in earlier releases.
 
@@ -42,27 +43,32 @@ const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
 impl PictureKind {
     /// Returns the picture kind for `scenario`, from the first rule that applies.
     pub fn from_scenario(scenario: &Scenario) -> Self {
+        Self::from_model(&Model::from_scenario(scenario))
+    }
+
+    /// Returns the picture kind for a run, whose sources may have their own policies.
+    #[doc(hidden)]
+    pub fn from_model(model: &Model) -> Self {
         let scripted = |predicate: fn(&Input) -> bool| {
-            scenario.script.iter().any(|step| predicate(&step.input))
+            model.script().iter().any(|step| predicate(&step.input))
         };
-        let compares_protocols = scenario.compare.is_some();
-        let has_sharded_data = scenario.data.is_some();
+        let compares_protocols = model.compare().is_some();
+        let has_sharded_data = model.data().is_some();
         if compares_protocols {
             Self::Cluster
-        } else if has_tiers(scenario) {
+        } else if has_tiers(model) {
             Self::System
-        } else if scenario.autoscale.is_some()
-            || scripted(|input| matches!(input, Input::Update(_)))
+        } else if model.autoscale().is_some() || scripted(|input| matches!(input, Input::Update(_)))
         {
             Self::Autoscale
         } else if has_sharded_data {
             Self::Ring
-        } else if scenario.batch.is_some() {
-            kind_from_batch(scenario)
-        } else if scenario.is_replicated() {
-            kind_from_replication(scenario)
+        } else if model.batch().is_some() {
+            kind_from_batch(model)
+        } else if model.is_replicated() {
+            kind_from_replication(model)
         } else {
-            kind_from_policies(scenario)
+            kind_from_policies(model)
         }
     }
 
@@ -86,24 +92,21 @@ impl PictureKind {
 }
 
 /// Returns whether one class calls another, or each class serves clients on nodes that it names.
-fn has_tiers(scenario: &Scenario) -> bool {
-    let sources = &scenario.workload;
-    let is_tier = |source: &Source| {
-        !source.nodes.is_empty() && (source.timeout.is_some() || scenario.policies.client.is_some())
-    };
-    sources.iter().any(|source| source.calls.is_some())
-        || !sources.is_empty() && sources.iter().all(is_tier)
+fn has_tiers(model: &Model) -> bool {
+    let has_client_settings = model.client().is_some();
+    let is_tier = |source: SourceModel| !source.tier().nodes.is_empty() && has_client_settings;
+    model.has_calls() || model.has_sources() && model.sources().all(is_tier)
 }
 
-fn kind_from_batch(scenario: &Scenario) -> PictureKind {
-    let is_packed = scenario.batch.as_ref().is_some_and(|batch| {
+fn kind_from_batch(model: &Model) -> PictureKind {
+    let is_packed = model.batch().as_ref().is_some_and(|batch| {
         !batch.queues.is_empty()
             || batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.gang > 1)
     });
     if is_packed { PictureKind::Packing } else { PictureKind::Job }
 }
 
-fn kind_from_replication(scenario: &Scenario) -> PictureKind {
+fn kind_from_replication(model: &Model) -> PictureKind {
     let is_about_logs = |input: &Input| {
         matches!(
             input,
@@ -113,11 +116,11 @@ fn kind_from_replication(scenario: &Scenario) -> PictureKind {
                 | Input::FillDisk(_)
         )
     };
-    if scenario.control.as_ref().is_some_and(|protocol| protocol.key() == "paxos") {
+    if model.control().as_ref().is_some_and(|protocol| protocol.key() == "paxos") {
         PictureKind::Paxos
-    } else if !scenario.logs.is_empty()
-        || scenario.script.iter().any(|step| is_about_logs(&step.input))
-        || scenario.control.as_ref().is_some_and(compacts_early)
+    } else if !model.logs().is_empty()
+        || model.script().iter().any(|step| is_about_logs(&step.input))
+        || model.control().as_ref().is_some_and(compacts_early)
     {
         PictureKind::Logs
     } else {
@@ -131,44 +134,46 @@ fn compacts_early(protocol: &ControlPolicy) -> bool {
     index.is_some_and(|index| (1..1_000).contains(&protocol.values().integer(index)))
 }
 
-fn kind_from_policies(scenario: &Scenario) -> PictureKind {
-    let policies = &scenario.policies;
-    let sources = &scenario.workload;
-    let tasks = || sources.iter().flat_map(|source| &source.tasks);
-    let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
-    let has_late_binding = policies.binding == Binding::Late;
-    let has_clients = policies.client.is_some()
-        || policies.retry.is_some()
-        || !policies.guard.is_empty()
-        || !policies.admit.is_empty();
-    let has_sizes =
-        sources.iter().any(|source| source.cpu.is_some()) || tasks().any(|task| task.cpu.is_some());
+fn kind_from_policies(model: &Model) -> PictureKind {
+    let tasks = || model.sources().flat_map(|source| source.tasks());
+    let nodes: u32 = model.nodes().iter().map(|node| u32::from(node.count)).sum();
+    let has_late_binding = *model.binding().value == Binding::Late;
+    let has_clients = model.client().is_some()
+        || model.retry().value.is_some()
+        || !model.guard().value.is_empty()
+        || !model.admit().value.is_empty();
+    let has_sizes = model.sources().any(|source| source.cpu().is_some())
+        || tasks().any(|task| task.cpu.is_some());
     let is_bag_of_tasks =
-        sources.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
-    let has_crash = scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
-    let has_regions = scenario.nodes.iter().any(|node| node.region.is_some());
-    let has_failing_containers = scenario.services.iter().any(|service| service.fails.is_some());
-    let has_detector_policy = policies.detector.is_some();
-    let has_heartbeat_timeout = policies.detect.is_some();
+        model.sources().all(|source| source.arrivals().is_none() && source.clients().is_none());
+    let has_crash = model.script().iter().any(|step| matches!(step.input, Input::Crash(_)));
+    let has_regions = model.nodes().iter().any(|node| node.region.is_some());
+    let has_failing_containers = model.services().iter().any(|service| service.fails.is_some());
+    let has_detector_policy = model.detector().is_some();
+    let has_heartbeat_timeout = model.detect().is_some();
     if has_failing_containers {
         PictureKind::Autoscale
-    } else if !scenario.services.is_empty() {
+    } else if !model.services().is_empty() {
         PictureKind::Cluster
-    } else if scenario.redundancy.is_some() || has_detector_policy {
+    } else if model.redundancy().is_some() || has_detector_policy {
         PictureKind::Detector
-    } else if sources.is_empty()
-        || !policies.heal.is_empty() && has_heartbeat_timeout && !has_clients
+    } else if !model.has_sources()
+        || !model.heal().is_empty() && has_heartbeat_timeout && !has_clients
     {
         PictureKind::Cluster
-    } else if !policies.heal.is_empty() && nodes > 1 {
+    } else if !model.heal().is_empty() && nodes > 1 {
         PictureKind::Balance
     } else if has_clients {
         PictureKind::Requests
     } else if tasks().any(|task| !task.after.is_empty()) {
         PictureKind::Job
-    } else if !has_late_binding && nodes > 1 && sources.iter().any(|source| source.keys.is_some()) {
+    } else if !has_late_binding
+        && nodes > 1
+        && model.sources().any(|source| source.keys().is_some())
+    {
         PictureKind::Ring
-    } else if has_late_binding && (has_sizes || PACKING_QUEUES.contains(&policies.queue.key())) {
+    } else if has_late_binding && (has_sizes || PACKING_QUEUES.contains(&model.queue().value.key()))
+    {
         PictureKind::Packing
     } else if nodes <= 1 {
         PictureKind::Queue

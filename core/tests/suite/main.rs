@@ -55,6 +55,7 @@ mod scripts_cli;
 mod serve_cli;
 mod shiviz_cli;
 mod slurm_cli;
+mod source_policies_cli;
 mod spans_cli;
 mod store_cli;
 mod store_page;

@@ -128,7 +128,7 @@ impl<'a> CausalHistory<'a> {
     fn from_session(session: &'a Session) -> Self {
         Self {
             trace: session.trace(),
-            script: &session.scenario().script,
+            script: session.model().script(),
             user_inputs: session.inputs(),
         }
     }

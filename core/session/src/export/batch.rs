@@ -1,6 +1,7 @@
 //! The section of the text summary on batch jobs and their queues.
 
-use super::summary::format_seconds;
+use super::summary::{format_seconds, format_share};
+use super::text_table::{Column, TextTable};
 use std::fmt::{Result, Write as _};
 use switchyard_text::count_with_noun;
 use switchyard_world::view::{BatchQueueView, BatchStatus, BatchView, View};
@@ -10,7 +11,15 @@ const JOBS_MAX: usize = 32;
 
 pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
     let Some(batch) = view.metrics.batch.as_deref() else { return Ok(()) };
-    writeln!(out, "{:<20}{:>16}{:>12}{:>12}", "job", "tasks done", "wait", "turnaround")?;
+
+    let mut table = TextTable::new(&[
+        Column::NAME,
+        Column::right(16),
+        Column::right(11),
+        Column::right(11),
+        Column::left(0).gap(2),
+    ]);
+    table.row(&[&"job", &"tasks done", &"wait", &"turnaround"]);
     for job in batch.jobs.iter().take(JOBS_MAX) {
         let [done, tasks] = job
             .stages
@@ -23,46 +32,22 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
             (BatchStatus::Running, _) => "running".to_owned(),
             _ => "waiting".to_owned(),
         };
-        write!(
-            out,
-            "{:<20.19}{:>16}{:>12}{outcome:>12}",
-            job.name,
-            format!("{done} of {tasks}"),
-            format_seconds(job.wait)
-        )?;
-        let tasks_with_reservation = job.held;
-        if tasks_with_reservation > 0 {
-            write!(
-                out,
-                "  capacity reserved for {}",
-                count_with_noun(tasks_with_reservation, "task")
-            )?;
-        }
-        writeln!(out)?;
+        let reservation = match job.held {
+            0 => String::new(),
+            count => format!("capacity reserved for {}", count_with_noun(count, "task")),
+        };
+        let progress = format!("{done} of {tasks}");
+        table.row(&[&job.name, &progress, &format_seconds(job.wait), &outcome, &reservation]);
     }
+    write!(out, "{table}")?;
     if batch.jobs.len() > JOBS_MAX {
         writeln!(out, "and {} more; jobs completed: {}", batch.jobs.len() - JOBS_MAX, batch.done)?;
     }
+
     if !batch.queues.is_empty() {
-        writeln!(
-            out,
-            "\n{:<20}{:>16}{:>12}{:>24}",
-            "queue", "guaranteed", "in use", "longest starvation"
-        )?;
+        write!(out, "\n{}", queue_table(&batch.queues))?;
     }
-    for BatchQueueView { name, depth, guaranteed, share, starved: longest_starvation } in
-        &batch.queues
-    {
-        // Indent by at most 4 levels, so that the column has space for the name.
-        let name = "  ".repeat((*depth).min(4) as usize) + name;
-        let [guaranteed, share] =
-            [guaranteed, share].map(|share| format!("{:.1} %", share * 100.0));
-        writeln!(
-            out,
-            "{name:<20.19}{guaranteed:>16}{share:>12}{:>24}",
-            format_seconds(*longest_starvation)
-        )?;
-    }
+
     let BatchView { preempted, wasted, copies, copies_won, .. } = batch;
     write!(
         out,
@@ -72,4 +57,17 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
         write!(out, "; {:.0} % data-local", local * 100.0)?;
     }
     writeln!(out, "\n")
+}
+
+fn queue_table(queues: &[BatchQueueView]) -> TextTable {
+    let mut table =
+        TextTable::new(&[Column::NAME, Column::right(16), Column::right(11), Column::right(23)]);
+    table.row(&[&"queue", &"guaranteed", &"in use", &"longest starvation"]);
+    for BatchQueueView { name, depth, guaranteed, share, starved: longest_starvation } in queues {
+        // Indent by at most 4 levels, so that the column has space for the name.
+        let name = "  ".repeat((*depth).min(4) as usize) + name;
+        let [guaranteed, share] = [*guaranteed, *share].map(format_share);
+        table.row(&[&name, &guaranteed, &share, &format_seconds(*longest_starvation)]);
+    }
+    table
 }

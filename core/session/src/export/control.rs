@@ -4,14 +4,15 @@
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_consensus::{ControlPolicy, Invariant, Term, term_noun};
+use switchyard_scenario::model::Model;
 use switchyard_scenario::{Input, Scenario};
 use switchyard_text::count_with_noun;
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlCounts, ProbeMetrics, Stat, View};
 
-pub(super) fn write_injected_bug(out: &mut String, scenario: &Scenario) -> Result {
-    let injected = scenario
-        .control
+pub(super) fn write_injected_bug(out: &mut String, model: &Model) -> Result {
+    let injected = model
+        .control()
         .as_ref()
         .and_then(|control| Some((control.entry().name, control.injected_bug()?)));
     injected.map_or(Ok(()), |(protocol, bug)| {
@@ -23,12 +24,12 @@ pub(super) fn write_injected_bug(out: &mut String, scenario: &Scenario) -> Resul
 /// availability metrics.
 pub(super) fn write_control(
     out: &mut String,
-    scenario: &Scenario,
+    model: &Model,
     view: &View,
     progress: &Progress,
 ) -> Result {
     let initial_len = out.len();
-    if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
+    if let (Some(control), Some(_)) = (model.control(), view.protocol) {
         let ControlCounts { term, offices: leaderships, entries, leaderless_us, .. } =
             view.control_tally;
         let protocol = control.entry().name;
@@ -69,7 +70,7 @@ pub(super) fn write_control(
             out,
             "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}"
         )?;
-        if let Some(probe_settings) = scenario.compare.as_ref().filter(|_| probe.total_outage > 0.0)
+        if let Some(probe_settings) = model.compare().as_ref().filter(|_| probe.total_outage > 0.0)
         {
             writeln!(
                 out,

@@ -3,7 +3,8 @@
 
 use super::Report;
 use serde::Serialize;
-use switchyard_scenario::{Note, Policies, Scenario};
+use switchyard_scenario::model::{Model, PolicyRecord};
+use switchyard_scenario::{Note, Scenario};
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlCounts, LayerView, View};
 
@@ -42,7 +43,7 @@ pub struct ReportProvenance<'a> {
     columns: &'a [(String, String)],
     /// The policies at the start of the run.
     #[serde(skip_serializing_if = "Option::is_none")]
-    policies: Option<&'a Policies>,
+    policies: Option<PolicyRecord>,
 }
 
 impl<'a> ReportProvenance<'a> {
@@ -53,7 +54,17 @@ impl<'a> ReportProvenance<'a> {
         overrides: Vec<(&'a str, &'a str)>,
         scenario: Option<&'a Scenario>,
     ) -> Self {
-        let policies = scenario.map(|scenario| &scenario.policies);
+        Self::from_model(source, overrides, scenario.map(Model::from_scenario).as_ref())
+    }
+
+    /// Creates a provenance record of a run whose sources may have their own policies.
+    #[doc(hidden)]
+    pub fn from_model(
+        source: &'a str,
+        overrides: Vec<(&'a str, &'a str)>,
+        model: Option<&Model>,
+    ) -> Self {
+        let policies = model.map(Model::policy_record);
         Self { version: env!("CARGO_PKG_VERSION"), source, overrides, columns: &[], policies }
     }
 

@@ -1,6 +1,7 @@
 //! The section of the text summary on autoscalers, sharded data and node costs.
 
 use super::summary::format_seconds;
+use super::text_table::{Column, TextTable};
 use std::fmt::{Result, Write as _};
 use switchyard_world::view::{
     AutoscalerView, BillLine, CpuRecommendation, PoolMetrics, ShardMetrics, View,
@@ -12,7 +13,7 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
     for AutoscalerView { name, replicas, peak, changes, reversals, cpu } in &elastic.autoscalers {
         writeln!(
             out,
-            "autoscaler {name:.20}: replicas {replicas}, peak {peak}; changes {changes}, reversals {reversals}"
+            "autoscaler {name}: replicas {replicas}, peak {peak}; changes {changes}, reversals {reversals}"
         )?;
         if let Some(CpuRecommendation { target, lower, upper }) = cpu {
             writeln!(
@@ -41,14 +42,23 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
             "  shards under-replicated {under_replicated}, lost {lost}; reads failed {failed_reads}, misdirected {misdirected}"
         )?;
     }
-    writeln!(out, "\n{:<20}{:>12}{:>16}{:>12}", "bill", "node hours", "price per hour", "amount")?;
+
+    let mut table = TextTable::new(&[
+        Column::NAME,
+        Column::right(12),
+        Column::right(15),
+        Column::right(11),
+        Column::left(0).gap(2),
+    ]);
+    table.row(&[&"bill", &"node hours", &"price per hour", &"amount"]);
     for BillLine { pool, hours, price } in &elastic.bill.lines {
         let name = if pool.is_empty() { "fixed nodes" } else { pool };
-        writeln!(out, "{name:<20.19}{hours:>12.4}{price:>16.4}{:>12.2}", hours * price)?;
+        let amount = format!("{:.2}", hours * price);
+        table.row(&[&name, &format!("{hours:.4}"), &format!("{price:.4}"), &amount]);
     }
-    write!(out, "{:<20}{:>12.4}{:>28.2}", "total", elastic.bill.node_hours, elastic.bill.total)?;
-    if let Some(p99) = view.metrics.p99() {
-        write!(out, "  at a p99 of {}", format_seconds(p99))?;
-    }
-    writeln!(out, "\n")
+    let hours = format!("{:.4}", elastic.bill.node_hours);
+    let amount = format!("{:.2}", elastic.bill.total);
+    let latency = view.metrics.p99().map(|p99| format!("at a p99 of {}", format_seconds(p99)));
+    table.row(&[&"total", &hours, &"", &amount, &latency.unwrap_or_default()]);
+    writeln!(out, "\n{table}")
 }

@@ -3,6 +3,7 @@
 //!
 //! The `World` discards old decisions, so they must be written periodically during the run.
 
+use super::text_table::{Column, TextTable};
 use std::io::{self, Write};
 use switchyard_algorithms::kube::{Outcome, Reason, Rejection};
 use switchyard_base::ids::{NodeId, Seq};
@@ -113,7 +114,9 @@ fn write_funnel(
         (None, None) => write!(out, " waits")?,
     }
     writeln!(out)?;
-    write_stage(out, "nodes", funnel.looked_at, "")?;
+
+    let mut table = TextTable::new(&[Column::name(22), Column::right(5), Column::left(0).gap(2)]);
+    table.row(&[&"  nodes", &funnel.looked_at]);
     // Each stage is one filter. `out` counts the nodes that it ruled out, and `left` those that
     // remain.
     for stage in funnel.stages.iter().filter(|stage| stage.out > 0) {
@@ -133,18 +136,11 @@ fn write_funnel(
         if stage.out as usize > NAMED_MAX {
             rejections.push(format!("and {} more", stage.out as usize - NAMED_MAX));
         }
-        write_stage(
-            out,
-            &format!("{:?}", stage.filter),
-            stage.left,
-            &format!("-{}  {}", stage.out, rejections.join("; ")),
-        )?;
+        let note = format!("-{}  {}", stage.out, rejections.join("; "));
+        table.row(&[&format!("  {:?}", stage.filter), &stage.left, &note]);
     }
+    write!(out, "{table}")?;
     write_scores(world, funnel, out)
-}
-
-fn write_stage(out: &mut impl Write, name: &str, remaining: u32, note: &str) -> io::Result<()> {
-    writeln!(out, "{}", format!("  {name:<20}{remaining:>6}  {note}").trim_end())
 }
 
 /// Writes a row for each scored node, the chosen one first and the rest by descending total, with a
@@ -159,24 +155,23 @@ fn write_scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io:
         return Ok(());
     }
     rows.order_by_key(|(node, _, total)| (Some(*node) != funnel.chosen, -total));
-    let headings: Vec<String> =
-        funnel.plugins.iter().map(|(plugin, weight)| format!("{plugin:?} x{weight}")).collect();
-    let heading: String = headings.iter().map(|heading| format!("  {heading:>16}")).collect();
-    writeln!(out, "  {:<20}{:>6}{heading}", "scored", "total")?;
-    for (node, plugins, total) in rows.iter().take(NODES_MAX) {
-        let cell =
-            |(heading, (plugin, _)): (&String, &(switchyard_algorithms::kube::Plugin, i64))| {
-                let score = plugins.iter().find(|score| score.plugin == *plugin);
-                let text = score.map_or_else(
-                    || "0".to_owned(),
-                    |score| format!("{} -> {}", score.normalized, score.weighted),
-                );
-                format!("  {text:>width$}", width = heading.len().max(16))
-            };
-        let cells: String = headings.iter().zip(&funnel.plugins).map(cell).collect();
+
+    let mut table = TextTable::new(&[Column::name(22), Column::right(5), Column::right(16).gap(2)]);
+    let headings = funnel.plugins.iter().map(|(plugin, weight)| format!("{plugin:?} x{weight}"));
+    table.labelled_row("  scored", ["total".to_owned()].into_iter().chain(headings));
+    for (node, scores, total) in rows.iter().take(NODES_MAX) {
+        let mut cells = vec![total.to_string()];
+        for (plugin, _) in &funnel.plugins {
+            cells.push(match scores.iter().find(|score| score.plugin == *plugin) {
+                Some(score) => format!("{} -> {}", score.normalized, score.weighted),
+                None => "0".to_owned(),
+            });
+        }
         let mark = if Some(*node) == funnel.chosen { "*" } else { "" };
-        writeln!(out, "    {:<18}{total:>6}{cells}", format!("{}{mark}", world.node_name(*node)))?;
+        table.labelled_row(&format!("    {}{mark}", world.node_name(*node)), cells);
     }
+    write!(out, "{table}")?;
+
     if rows.len() > NODES_MAX {
         writeln!(out, "    and {} more", rows.len() - NODES_MAX)?;
     }

@@ -1,15 +1,16 @@
 //! The metrics of each class of requests, as tables of the text summary and as named values.
 
 use super::summary::{format_seconds, format_share};
+use super::text_table::{Column, TextTable};
 use serde_json::Value;
 use std::fmt::{Result, Write as _};
 use switchyard_base::failure::Failure;
 use switchyard_world::view::{BacklogMetrics, FailureCount, LayerView};
 
 /// A heading, and a function that returns a class's cell if there is something to say.
-type Column = (&'static str, fn(&LayerView) -> Option<String>);
+type Metric = (&'static str, fn(&LayerView) -> Option<String>);
 
-const ANSWER_COLUMNS: &[Column] = &[
+const ANSWER_COLUMNS: &[Metric] = &[
     ("mean", |layer| Some(format_seconds(layer.latency?.mean))),
     ("p50", |layer| Some(format_seconds(layer.latency?.p50))),
     ("p99", |layer| Some(format_seconds(layer.latency?.p99))),
@@ -19,14 +20,14 @@ const ANSWER_COLUMNS: &[Column] = &[
     ("hit ratio", |layer| layer.cache?.hit_ratio.map(format_share)),
 ];
 
-const USAGE_COLUMNS: &[Column] = &[
+const USAGE_COLUMNS: &[Metric] = &[
     ("CPU", |layer| Some(format_share(layer.cpu?.utilisation))),
     ("threads", |layer| Some(format_share(layer.threads?.utilisation))),
     ("connections", |layer| Some(format_share(layer.connections?.utilisation))),
     ("connection wait", |layer| Some(format_seconds(layer.connection_wait?.mean))),
 ];
 
-const BACKLOG_COLUMNS: &[Column] = &[
+const BACKLOG_COLUMNS: &[Metric] = &[
     ("mean", |layer| Some(format!("{:.2}", backlog(layer)?.mean))),
     ("peak", |layer| Some(backlog(layer)?.peak.to_string())),
     ("now", |layer| Some(backlog(layer)?.length.to_string())),
@@ -41,15 +42,15 @@ pub(super) fn write_layers(out: &mut String, layers: &[LayerView]) -> Result {
     if matches!(layers, [LayerView { threads: None, cache: None, .. }]) {
         return Ok(());
     }
-    write_table(out, "latency with calls", ANSWER_COLUMNS, layers)?;
+    write_metrics(out, "latency with calls", ANSWER_COLUMNS, layers)?;
     if layers.len() > 1 && layers.iter().any(|layer| layer.failed > 0) {
         for layer in layers.iter().filter(|layer| layer.failed > 0) {
             writeln!(out, "failed at {}: {}", layer.name, describe_failures(&layer.failures))?;
         }
         writeln!(out)?;
     }
-    write_table(out, "tier utilisation", USAGE_COLUMNS, layers)?;
-    write_table(out, "backlog", BACKLOG_COLUMNS, layers)
+    write_metrics(out, "tier utilisation", USAGE_COLUMNS, layers)?;
+    write_metrics(out, "backlog", BACKLOG_COLUMNS, layers)
 }
 
 /// Returns a list such as `timeout 3, shed 1`.
@@ -83,25 +84,36 @@ fn push_numbers(path: &str, value: &Value, numbers: &mut Vec<(String, f64)>) {
 }
 
 /// Writes a table without its empty rows and columns.
-fn write_table(out: &mut String, title: &str, columns: &[Column], layers: &[LayerView]) -> Result {
-    let is_used = |(_, cell): &&Column| layers.iter().any(|layer| cell(layer).is_some());
+fn write_metrics(
+    out: &mut String,
+    title: &str,
+    columns: &[Metric],
+    layers: &[LayerView],
+) -> Result {
+    let is_used = |(_, cell): &&Metric| layers.iter().any(|layer| cell(layer).is_some());
     let columns: Vec<_> = columns.iter().filter(is_used).collect();
     if columns.is_empty() {
         return Ok(());
     }
-    let width = |heading: &str| heading.len().max(8) + 2;
-    write!(out, "{title:<20}")?;
-    for (heading, _) in &columns {
-        write!(out, "{heading:>0$}", width(heading))?;
+
+    let mut layout = vec![Column::NAME];
+    for (index, (heading, _)) in columns.iter().enumerate() {
+        let margin = if index == 0 { 2 } else { 1 };
+        layout.push(Column::right(heading.len().max(8) + margin));
     }
-    for layer in layers.iter().filter(|layer| columns.iter().any(|(_, cell)| cell(layer).is_some()))
-    {
-        write!(out, "\n{:<20.19}", layer.name)?;
-        for (heading, cell) in &columns {
-            write!(out, "{:>1$}", cell(layer).as_deref().unwrap_or("-"), width(heading))?;
+
+    let mut table = TextTable::new(&layout);
+    table.labelled_row(title, columns.iter().map(|(heading, _)| (*heading).to_owned()));
+    for layer in layers {
+        let cells = columns.iter().map(|(_, cell)| cell(layer));
+        if cells.clone().any(|cell| cell.is_some()) {
+            table.labelled_row(
+                &layer.name,
+                cells.map(|cell| cell.unwrap_or_else(|| "-".to_owned())),
+            );
         }
     }
-    writeln!(out, "\n")
+    writeln!(out, "{table}")
 }
 
 /// Returns the backlog of a class that has had one.

@@ -4,7 +4,7 @@
 use super::control::{exceeds_lease_drift, invariant_name, write_injected_bug};
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
-use switchyard_scenario::Scenario;
+use switchyard_scenario::model::Model;
 use switchyard_text::count_with_noun;
 use switchyard_world::expect::ExpectationResult;
 use switchyard_world::progress::Progress;
@@ -12,14 +12,14 @@ use switchyard_world::view::{ClientMetrics, View};
 
 pub(super) fn write_outcome(
     out: &mut String,
-    scenario: &Scenario,
+    model: &Model,
     view: &View,
     progress: &Progress,
     expectations: &[ExpectationResult],
 ) -> Result {
     write_main_result(out, view, progress, expectations)?;
-    write_safety(out, scenario, view)?;
-    write_injected_bug(out, scenario)?;
+    write_safety(out, model, view)?;
+    write_injected_bug(out, model)?;
     if let Some(unfinished) = &progress.unfinished {
         writeln!(out, "{}", unfinished.sentence)?;
         if unfinished.broken {
@@ -108,13 +108,13 @@ fn write_task_result(out: &mut String, view: &View, progress: &Progress) -> Resu
 }
 
 /// Writes the first safety violation, or that there was none if a consensus protocol ran.
-fn write_safety(out: &mut String, scenario: &Scenario, view: &View) -> Result {
+fn write_safety(out: &mut String, model: &Model, view: &View) -> Result {
     if let Some(violation) = view.broken {
         let rule = invariant_name(violation.invariant);
         let node = violation.replica.0 + 1;
         let event = view.broken_at.map_or_else(String::new, |seq| format!(", in event {seq}"));
         writeln!(out, "Safety violated: the rule \"{rule}\" was broken at n{node}{event}.")?;
-        if exceeds_lease_drift(scenario) {
+        if exceeds_lease_drift(model.written_scenario()) {
             writeln!(
                 out,
                 "The run leaves the protocol's assumptions: a clock drifts further than the lease allows for."

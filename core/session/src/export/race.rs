@@ -2,6 +2,7 @@
 //! settings, each called a lane.
 
 use super::summary::{RESPONSE_NOTE, format_seconds, format_share};
+use super::text_table::{Column, TextTable};
 use super::{io_error, text_cell};
 use crate::race::{
     ComparedMetric, Estimate, FirstDifference, MetricRow, PairedComparison, Percentiles, Row,
@@ -12,6 +13,8 @@ use std::fmt::Write as _;
 use std::io::{self, Write};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::Scenario;
+use switchyard_scenario::model::Model;
+use unicode_width::UnicodeWidthStr as _;
 
 /// The width of the column of metric names.
 const NAME_WIDTH: usize = 18;
@@ -61,7 +64,7 @@ fn write_text(
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
-    super::control::write_injected_bug(out, scenario)?;
+    super::control::write_injected_bug(out, &Model::from_scenario(scenario))?;
     writeln!(
         out,
         "the same tasks in {} lanes, {}\n",
@@ -77,10 +80,10 @@ fn write_text(
     let names: Vec<_> = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
     let width = if table.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
     let headings = column_headings(out, &names, width)?;
-    write!(out, "{:<NAME_WIDTH$}", "")?;
-    for heading in &headings {
-        write!(out, "{heading:>width$}  ")?;
-    }
+    let labels = Column::name(NAME_WIDTH).max_width(NAME_WIDTH);
+    let values = Column::right(width + 1);
+    let mut lines = TextTable::new(&[labels, values.gap(0), values]);
+    lines.labelled_row("", headings.iter().map(unmarked));
     let reserves_cpu = has_tasks && scenario.reserves_cpu();
     for row in rows.iter().filter(|row| is_row_shown(row, has_tasks)) {
         let label = match &row.metric {
@@ -88,9 +91,9 @@ fn write_text(
             ComparedMetric::Standard(metric) => metric.name,
             ComparedMetric::Expectation(name) => name,
         };
-        write_row(out, table, row, label, width)?;
+        add_metric_rows(&mut lines, table, row, label);
     }
-    writeln!(out, "\n\n{}", if table.seeds > 1 { INTERVAL_LEGEND } else { "* best" })?;
+    writeln!(out, "{lines}\n{}", if table.seeds > 1 { INTERVAL_LEGEND } else { "* best" })?;
     write_shortfalls(out, table, &headings)?;
     // `probe` is the interval of the test writes that measure outages.
     if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.probe.is_zero()) {
@@ -141,57 +144,47 @@ fn write_text(
     Ok(())
 }
 
-/// Writes one metric of all lanes. A label that is too long for its column gets a line of its own.
-fn write_row(
-    out: &mut String,
-    table: &Table,
-    row: &MetricRow,
-    label: &str,
-    width: usize,
-) -> std::fmt::Result {
-    write!(out, "\n{label:<NAME_WIDTH$}")?;
-    if label.chars().count() > NAME_WIDTH {
-        write!(out, "\n{:<NAME_WIDTH$}", "")?;
-    }
+/// Adds one metric of all lanes, with its percentiles.
+fn add_metric_rows(lines: &mut TextTable, table: &Table, row: &MetricRow, label: &str) {
     let (unit, _) = row.metric.unit_and_direction();
-    for (lane, shortfall) in table.shortfalls().into_iter().enumerate() {
+    let cells = table.shortfalls().into_iter().enumerate().map(|(lane, shortfall)| {
         let estimate = row.estimates[lane];
         let is_disqualified = row.metric.disqualifies(shortfall) && estimate.is_some();
         let mark = result_marker(row.best[lane], is_disqualified);
-        write!(out, "{:>width$}{mark} ", format_cell(unit, estimate))?;
-    }
-    write_percentiles(out, &row.percentiles, unit, table.seeds, width)
+        format!("{}{mark}", format_cell(unit, estimate))
+    });
+    lines.labelled_row(label, cells);
+    add_percentile_rows(lines, &row.percentiles, unit, table.seeds);
 }
 
-/// Writes the percentiles of one metric, and the numbers of seeds behind them if some seeds have no
+/// Adds the percentiles of one metric, and the numbers of seeds behind them if some seeds have no
 /// value.
-fn write_percentiles(
-    out: &mut String,
+fn add_percentile_rows(
+    lines: &mut TextTable,
     lanes: &[Option<Percentiles>],
     unit: Unit,
     seeds: u32,
-    width: usize,
-) -> std::fmt::Result {
+) {
     if lanes.iter().all(Option::is_none) {
-        return Ok(());
+        return;
     }
     for (index, name) in Percentiles::NAMES.iter().enumerate() {
-        write!(out, "\n{:<NAME_WIDTH$}", format!("  {name} of seeds"))?;
-        for lane in lanes {
+        let cells = lanes.iter().map(|lane| {
             let value = Percentiles::values(*lane)[index];
-            write!(
-                out,
-                "{:>width$}  ",
-                format_cell(unit, Estimate::from_values(value.as_slice()))
-            )?;
-        }
+            unmarked(format_cell(unit, Estimate::from_values(value.as_slice())))
+        });
+        lines.labelled_row(&format!("  {name} of seeds"), cells);
     }
-    let counts = || lanes.iter().map(|lane| lane.map_or(0, |lane| lane.seeds));
-    if counts().any(|count| count < seeds as usize) {
-        write!(out, "\n{:<NAME_WIDTH$}", "  seeds counted")?;
-        counts().try_for_each(|count| write!(out, "{count:>width$}  "))?;
+
+    let counts = lanes.iter().map(|lane| lane.map_or(0, |lane| lane.seeds));
+    if counts.clone().any(|count| count < seeds as usize) {
+        lines.labelled_row("  seeds counted", counts.map(unmarked));
     }
-    Ok(())
+}
+
+/// Returns a cell with a space where others have their [`result_marker`].
+pub(super) fn unmarked(value: impl std::fmt::Display) -> String {
+    format!("{value} ")
 }
 
 /// Returns the marker for a value: `*` for the best, or `!` for one that cannot win because its
@@ -251,13 +244,21 @@ fn write_cost_against_p99(
         .collect();
     // Non-negative floats sort in the same order as their bit patterns.
     switchyard_base::order::sort_by_key(&mut rows, |([cost, _], ..)| (cost.abs().to_bits(), 0));
-    if !rows.is_empty() {
-        writeln!(out, "\n{:<NAME_WIDTH$}{:>13}{:>13}", "cost against p99", "cost", "p99")?;
+    if rows.is_empty() {
+        return Ok(());
     }
+
+    let mut lines = TextTable::new(&[
+        Column::name(NAME_WIDTH),
+        Column::right(12),
+        Column::right(12),
+        Column::left(0).gap(2),
+    ]);
+    lines.row(&[&"cost against p99", &"cost", &"p99"]);
     for ([cost, p99], heading, status) in rows {
-        writeln!(out, "{heading:<NAME_WIDTH$}{cost:>13.2}{:>13}  {status}", format_seconds(p99))?;
+        lines.row(&[heading, &format!("{cost:.2}"), &format_seconds(p99), &status]);
     }
-    Ok(())
+    write!(out, "\n{lines}")
 }
 
 pub(super) fn describe_seeds(first: u64, count: u32) -> String {
@@ -274,7 +275,7 @@ pub(super) fn column_headings(
     names: &[&str],
     width: usize,
 ) -> Result<Vec<String>, std::fmt::Error> {
-    if names.iter().all(|name| name.chars().count() < width) {
+    if names.iter().all(|name| name.width() < width) {
         return Ok(names.iter().map(|name| (*name).to_owned()).collect());
     }
     let labels: Vec<_> = ('A'..='F').map(String::from).take(names.len()).collect();

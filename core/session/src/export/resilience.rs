@@ -3,6 +3,7 @@
 
 use super::layers::{describe_failures, write_layers};
 use super::summary::format_seconds;
+use super::text_table::{Column, TextTable};
 use std::fmt::{Result, Write as _};
 use switchyard_text::count_with_noun;
 use switchyard_world::progress::Progress;
@@ -60,21 +61,24 @@ pub(super) fn write_resilience(
 }
 
 fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics, degraded: u64) -> Result {
-    writeln!(
-        out,
-        "{:<20}{:>10}{:>10}{:>10}{:>10}{:>15}",
-        "clients", "requests", "answered", "failed", "attempts", "amplification"
-    )?;
+    let mut table = TextTable::new(&[
+        Column::NAME,
+        Column::right(10),
+        Column::right(9),
+        Column::right(9),
+        Column::right(9),
+        Column::right(14),
+    ]);
+    table.row(&[&"clients", &"requests", &"answered", &"failed", &"attempts", &"amplification"]);
     // There is one layer per workload source, named after its task class.
     for TierMetrics { class, requests, answered, failed, attempts, amplification, .. } in
         &metrics.layers
     {
-        writeln!(
-            out,
-            "{:<20.19}{requests:>10}{answered:>10}{failed:>10}{attempts:>10}{amplification:>15.2}",
-            view.classes[class.index()].name
-        )?;
+        let name = &view.classes[class.index()].name;
+        table.row(&[name, requests, answered, failed, attempts, &format!("{amplification:.2}")]);
     }
+    write!(out, "{table}")?;
+
     let ClientMetrics { goodput, outage, wasted, .. } = metrics;
     write!(out, "\ngoodput {goodput:.2} per second")?;
     if let Some(latency) = metrics.measured_latency() {
@@ -118,14 +122,18 @@ fn write_availability(out: &mut String, metrics: &AvailabilityMetrics) -> Result
         out,
         "outages: {outages}, mean time to recover {mttr}; failovers: {failovers}, data lost at most {rpo}\n"
     )?;
-    writeln!(
-        out,
-        "{:>6}{:>8}{:>18}{:>16}",
-        "spares", "nines", "minutes per year", "price per hour"
-    )?;
+
+    let mut table =
+        TextTable::new(&[Column::right(6), Column::right(7), Column::right(17), Column::right(15)]);
+    table.row(&[&"spares", &"nines", &"minutes per year", &"price per hour"]);
     // Each option is the predicted outcome with that number of spare nodes.
     for SpareOption { spares, nines, downtime, price } in &metrics.options {
-        writeln!(out, "{spares:>6}{nines:>8.2}{downtime:>18.1}{price:>16.2}")?;
+        table.row(&[
+            spares,
+            &format!("{nines:.2}"),
+            &format!("{downtime:.1}"),
+            &format!("{price:.2}"),
+        ]);
     }
-    writeln!(out)
+    writeln!(out, "{table}")
 }

@@ -1,6 +1,7 @@
 //! The section of the text summary on services and containers.
 
 use super::summary::format_seconds;
+use super::text_table::{Column, TextTable};
 use std::fmt::Write;
 use switchyard_scenario::ServiceKind;
 use switchyard_trace::trace::CandidateVerdict;
@@ -15,12 +16,20 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     if view.services.is_empty() {
         return Ok(());
     }
-    writeln!(
-        out,
-        "{:<24}{:>6}{:>10}{:>10}{:>14}  image",
-        "service", "wave", "ready", "restarts", "ready after"
-    )?;
-    view.services.iter().take(LINES_MAX).try_for_each(|service| write_service(out, service))?;
+
+    let mut table = TextTable::new(&[
+        Column::name(23),
+        Column::right(6),
+        Column::right(9),
+        Column::right(9),
+        Column::right(13),
+        Column::left(0).gap(2),
+    ]);
+    table.row(&[&"service", &"wave", &"ready", &"restarts", &"ready after", &"image"]);
+    for service in view.services.iter().take(LINES_MAX) {
+        add_service_row(&mut table, service);
+    }
+    write!(out, "{table}")?;
     if view.services.len() > LINES_MAX {
         writeln!(out, "and {} more", view.services.len() - LINES_MAX)?;
     }
@@ -65,21 +74,16 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     Ok(())
 }
 
-/// Writes the row of `service`. Its wave is its startup rank in dependency order.
-fn write_service(out: &mut String, service: &ServiceView) -> std::fmt::Result {
+/// Adds the row of `service`. Its wave is its startup rank in dependency order.
+fn add_service_row(table: &mut TextTable, service: &ServiceView) {
     let done = match service.kind {
         ServiceKind::Service | ServiceKind::Daemon => service.ready,
         ServiceKind::Job => service.completed,
     };
     let ready = format!("{done}/{}", service.desired);
     let ready_after = service.time_to_ready.map_or_else(|| "-".to_owned(), format_seconds);
-    let name: String = service.name.chars().take(23).collect();
-    let image: String = service.image.chars().take(34).collect();
-    writeln!(
-        out,
-        "{name:<24}{:>6}{ready:>10}{:>10}{ready_after:>14}  {image}",
-        service.wave, service.restarts
-    )
+    let ServiceView { name, wave, restarts, image, .. } = service;
+    table.row(&[name, wave, &ready, restarts, &ready_after, image]);
 }
 
 /// Describes how many nodes were ruled out for `container`, by reason.

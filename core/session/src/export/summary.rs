@@ -2,18 +2,21 @@
 
 use super::Report;
 use super::services::write_services;
+use super::settings::{describe_policy, write_settings};
+use super::text_table::{Column, TextTable};
 use std::fmt::Write;
-use switchyard_base::policy::{Family, ParamKind, Policy, Value};
-use switchyard_scenario::{Binding, Scenario};
+use switchyard_base::policy::Value;
+use switchyard_scenario::Scenario;
+use switchyard_scenario::model::Model;
 use switchyard_text::count_with_noun;
 use switchyard_world::progress::Progress;
-use switchyard_world::view::{
-    LayerView, PolicyView, Series, TaskCounts, TaskSummary, View, WorkerView,
-};
+use switchyard_world::view::{LayerView, Series, TaskCounts, TaskSummary, View, WorkerView};
 
 /// The maximum number of workers that are listed individually.
 const WORKERS_MAX: usize = 32;
-/// The width of bars and sparklines, in characters.
+/// The width of a worker's name and its bar together.
+const BAR_END: usize = 79;
+/// The width of a sparkline, in characters.
 const WIDTH: usize = 60;
 /// The footnote that keeps the textbook's response time apart from the latency of a service.
 pub(super) const RESPONSE_NOTE: &str = "response: the time until a task first runs; turnaround: the time until it is done (its latency)";
@@ -25,7 +28,7 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
 }
 
 /// Returns the text summary of a run. Every line is shorter than 100 characters, except for the
-/// scenario's title and summary and the sentence on unfinished work.
+/// scenario's title and summary, the sentence on unfinished work, and tables with long names.
 pub fn text_with_progress(
     scenario: &Scenario,
     view: &View,
@@ -43,14 +46,25 @@ pub fn text_with_layers(
     progress: &Progress,
     layers: &[LayerView],
 ) -> String {
+    text_from_model(&Model::from_scenario(scenario), view, report, progress, layers)
+}
+
+/// Returns [`text_with_layers`] for a run whose sources may have their own policies.
+pub fn text_from_model(
+    model: &Model,
+    view: &View,
+    report: &Report,
+    progress: &Progress,
+    layers: &[LayerView],
+) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
-    if !scenario.title.is_empty() {
-        let _ = writeln!(out, "{}", scenario.title);
+    if !model.title().is_empty() {
+        let _ = writeln!(out, "{}", model.title());
     }
-    let _ = super::outcome::write_outcome(&mut out, scenario, view, progress, &report.claims);
-    let _ = write_setup(&mut out, scenario, view);
-    let _ = super::control::write_control(&mut out, scenario, view, progress);
+    let _ = super::outcome::write_outcome(&mut out, model, view, progress, &report.claims);
+    let _ = write_setup(&mut out, model, view);
+    let _ = super::control::write_control(&mut out, model, view, progress);
     let _ = super::resilience::write_resilience(&mut out, view, progress, layers);
     let _ = super::elastic::write_elastic(&mut out, view);
     let _ = super::batch::write_batch(&mut out, view);
@@ -60,9 +74,9 @@ pub fn text_with_layers(
         end_paragraph(&mut out);
         let _ = write_task_table(&mut out, view);
         let _ = write_task_counts(&mut out, view, progress);
-        let _ = write_task_metrics(&mut out, scenario, view);
+        let _ = write_task_metrics(&mut out, model, view);
     }
-    let _ = write_workers(&mut out, scenario, &view.workers);
+    let _ = write_workers(&mut out, model, &view.workers);
     let _ = write_queue_sparkline(&mut out, &view.metrics.series);
     end_paragraph(&mut out);
     let _ = writeln!(out, "fingerprint {} of {} events", report.fingerprint, view.next.0);
@@ -77,88 +91,12 @@ fn end_paragraph(out: &mut String) {
 }
 
 /// Writes the scenario's summary, and those of its main settings that matter in this run.
-fn write_setup(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt::Result {
-    if !scenario.summary.is_empty() {
-        writeln!(out, "\nAbout the scenario: {}", scenario.summary)?;
+fn write_setup(out: &mut String, model: &Model, view: &View) -> std::fmt::Result {
+    if !model.summary().is_empty() {
+        writeln!(out, "\nAbout the scenario: {}", model.summary())?;
     }
     end_paragraph(out);
-    let mut settings = Vec::new();
-    let has_tasks = view.tally.arrived > 0;
-    if has_tasks {
-        let queue = &scenario.policies.queue;
-        let name = policy_name(&view.queue_policy, queue);
-        writeln!(out, "{name} on {}", count_with_noun(view.workers.len(), "worker"))?;
-        settings.push(format!("queue {}", describe_policy(&view.queue_policy, queue)));
-        // The view has the dispatcher's binding, which is early if the tiers have shared queues.
-        if scenario.policies.binding == Binding::Late {
-            settings.push("shared queue (late binding)".to_owned());
-        }
-    }
-    if (has_tasks && view.workers.len() > 1) || !view.services.is_empty() {
-        settings.push(describe_node_selection(scenario, view));
-    }
-    settings.push(format!("seed {}, until {}", scenario.seed, view.now));
-    writeln!(out, "settings: {}\n", settings.join(", "))
-}
-
-fn describe_node_selection(scenario: &Scenario, view: &View) -> String {
-    match view.place_policy.key {
-        _ if scenario.workload.is_empty() && scenario.batch.is_some() => {
-            "nodes chosen by the batch scheduler".to_owned()
-        }
-        _ if view.binding.queue_chooses_nodes(view.queue_policy.key) => {
-            "nodes chosen by backfilling".to_owned()
-        }
-        "balancer" => {
-            format!("balance {}", describe_policy(&view.balance_policy, &scenario.policies.balance))
-        }
-        _ => format!("place {}", describe_policy(&view.place_policy, &scenario.policies.place)),
-    }
-}
-
-/// Returns the name of a policy in the literature, or the key of a custom policy that is not the
-/// scenario's `initial` one.
-fn policy_name<F: Family>(policy: &PolicyView, initial: &Policy<F>) -> &'static str {
-    if initial.key() == policy.key {
-        return initial.entry().name;
-    }
-    F::entry_of(policy.key).map_or(policy.key, |entry| entry.name)
-}
-
-/// Formats a policy of the family `F`, such as queue disciplines, with its parameters. A custom
-/// policy is not in the family's table, so its choices are named only if it is the scenario's
-/// `initial` policy, and are numbered otherwise.
-fn describe_policy<F: Family>(policy: &PolicyView, initial: &Policy<F>) -> String {
-    let entry = F::entry_of(policy.key).or((initial.key() == policy.key).then(|| initial.entry()));
-    let mut kinds = entry.into_iter().flat_map(|entry| entry.params).map(|param| param.kind);
-    let formatted = policy.params.iter().map(|(key, value)| match (kinds.next(), value) {
-        (Some(ParamKind::Choice { options, .. }), Value::Choice(index))
-            if *index < options.len() =>
-        {
-            format!("{key} {}", options[*index])
-        }
-        _ => format!("{key} {}", format_value(value)),
-    });
-    let params: Vec<_> = formatted.collect();
-    if params.is_empty() {
-        policy.key.to_owned()
-    } else {
-        format!("{} ({})", policy.key, params.join(", "))
-    }
-}
-
-fn format_value(value: &impl serde::Serialize) -> String {
-    serde_json::to_value(value).map_or_else(|_| String::new(), |value| unquoted(&value))
-}
-
-fn unquoted(value: &serde_json::Value) -> String {
-    match value {
-        serde_json::Value::String(text) => text.clone(),
-        serde_json::Value::Array(list) => {
-            format!("[{}]", list.iter().map(unquoted).collect::<Vec<_>>().join(", "))
-        }
-        other => other.to_string(),
-    }
+    write_settings(out, model, view)
 }
 
 /// Writes the times of the completed tasks, in all and for each class.
@@ -167,17 +105,21 @@ fn write_task_table(out: &mut String, view: &View) -> std::fmt::Result {
         return Ok(());
     }
     let is_service = view.metrics.clients().is_some() || !view.services.is_empty();
-    writeln!(
-        out,
-        "{:<20}{:>8}  {:<11}{:>10}{:>10}{:>10}{:>10}{:>10}",
-        "", "done", "", "mean", "p50", "p90", "p99", "max"
-    )?;
-    write_task_stats(out, "all tasks", &view.metrics.all, is_service)?;
+    let mut table = TextTable::new(&[
+        Column::NAME,
+        Column::right(8),
+        Column::left(11).gap(2),
+        Column::right(10).gap(0),
+        Column::right(9),
+    ]);
+    table.row(&[&"", &"done", &"", &"mean", &"p50", &"p90", &"p99", &"max"]);
+    add_task_rows(&mut table, "all tasks", &view.metrics.all, is_service);
     if view.classes.len() > 1 {
         for task_class in &view.classes {
-            write_task_stats(out, &task_class.name, &task_class.metrics, is_service)?;
+            add_task_rows(&mut table, &task_class.name, &task_class.metrics, is_service);
         }
     }
+    write!(out, "{table}")?;
 
     let unmeasured = view.tally.completed.saturating_sub(view.metrics.all.tasks);
     if unmeasured > 0 {
@@ -229,7 +171,7 @@ fn write_task_counts(out: &mut String, view: &View, progress: &Progress) -> std:
     writeln!(out)
 }
 
-fn write_task_metrics(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt::Result {
+fn write_task_metrics(out: &mut String, model: &Model, view: &View) -> std::fmt::Result {
     let metrics = &view.metrics;
     if view.tally.completed > 0 {
         // Clients usually send until the run ends, so their makespan only repeats its length.
@@ -265,24 +207,20 @@ fn write_task_metrics(out: &mut String, scenario: &Scenario, view: &View) -> std
         writeln!(
             out,
             "work predicted by {}, mean error {error}",
-            describe_policy(&view.predict_policy, &scenario.policies.predict)
+            describe_policy(&view.predict_policy, model.predict())
         )?;
     }
     Ok(())
 }
 
-/// Writes the rows of one class. A service gets only the waiting and turnaround times, because its
+/// Adds the rows of one class. A service gets only the waiting and turnaround times, because its
 /// operators would read "response" as latency.
-fn write_task_stats(
-    out: &mut String,
-    name: &str,
-    summary: &TaskSummary,
-    is_service: bool,
-) -> std::fmt::Result {
-    let name: String = name.chars().take(19).collect();
+fn add_task_rows(table: &mut TextTable, name: &str, summary: &TaskSummary, is_service: bool) {
     if summary.tasks == 0 {
-        return writeln!(out, "{name:<20}{:>8}", summary.tasks);
+        table.row(&[&name, &summary.tasks]);
+        return;
     }
+
     let rows = [
         ("response", &summary.response, format_seconds as fn(f64) -> String),
         ("wait", &summary.wait, format_seconds),
@@ -293,19 +231,12 @@ fn write_task_stats(
         .into_iter()
         .filter(|(label, ..)| !is_service || matches!(*label, "wait" | "turnaround"));
     for (index, (label, stat, format_stat)) in shown.enumerate() {
-        let (name, done) = if index == 0 {
-            (name.as_str(), summary.tasks.to_string())
-        } else {
-            ("", String::new())
-        };
+        let (name, done) =
+            if index == 0 { (name, summary.tasks.to_string()) } else { ("", String::new()) };
         let [mean, p50, p90, p99, max] =
             [stat.mean, stat.p50, stat.p90, stat.p99, stat.max].map(format_stat);
-        writeln!(
-            out,
-            "{name:<20}{done:>8}  {label:<11}{mean:>10} {p50:>9} {p90:>9} {p99:>9} {max:>9}"
-        )?;
+        table.row(&[&name, &done, &label, &mean, &p50, &p90, &p99, &max]);
     }
-    Ok(())
 }
 
 /// Formats a duration in seconds with a suitable unit and about four significant digits.
@@ -324,28 +255,31 @@ pub(super) fn format_share(share: f64) -> String {
     format!("{:.1} %", share * 100.0)
 }
 
-fn write_workers(
-    out: &mut String,
-    scenario: &Scenario,
-    workers: &[WorkerView],
-) -> std::fmt::Result {
+fn write_workers(out: &mut String, model: &Model, workers: &[WorkerView]) -> std::fmt::Result {
     if workers.iter().all(|worker| worker.utilisation == 0.0 && worker.finished == 0) {
         return Ok(());
     }
     end_paragraph(out);
-    let note = if scenario.reserves_cpu() {
+    let note = if model.reserves_cpu() {
         "includes the CPU requests of containers, used or not"
     } else {
         ""
     };
-    writeln!(out, "{:<20}{note:<WIDTH$}  {:>6}{:>9}", "utilisation", "", "tasks")?;
-    for worker in workers.iter().take(WORKERS_MAX) {
+
+    let listed = &workers[..workers.len().min(WORKERS_MAX)];
+    // Long names take their space from the bars, so that the lines do not grow.
+    let bar_width = BAR_END - Column::NAME.width_for(listed.iter().map(|worker| &worker.name));
+    let mut table =
+        TextTable::new(&[Column::NAME, Column::left(0), Column::right(7), Column::right(8)]);
+    table.row(&[&"utilisation", &note, &"", &"tasks"]);
+    for worker in listed {
         let share = worker.utilisation.clamp(0.0, 1.0);
-        let filled = (share * WIDTH as f64 + 0.5) as usize;
-        let bar = "█".repeat(filled) + &"░".repeat(WIDTH - filled);
-        let name: String = worker.name.chars().take(19).collect();
-        writeln!(out, "{name:<20}{bar}  {:>5.1}%{:>9}", share * 100.0, worker.finished)?;
+        let filled = (share * bar_width as f64 + 0.5) as usize;
+        let bar = "█".repeat(filled) + &"░".repeat(bar_width - filled);
+        table.row(&[&worker.name, &bar, &format!("{:.1}%", share * 100.0), &worker.finished]);
     }
+    write!(out, "{table}")?;
+
     if workers.len() > WORKERS_MAX {
         let rest = &workers[WORKERS_MAX..];
         let mean = rest.iter().map(|worker| worker.utilisation).sum::<f64>() / rest.len() as f64;
@@ -375,7 +309,10 @@ fn write_queue_sparkline(out: &mut String, series: &Series) -> std::fmt::Result 
         }
     };
     let line: String = means.iter().map(level).collect();
-    writeln!(out, "\n{:<20}{line:<WIDTH$}  peak {peak:.1}", "tasks waiting")
+
+    let mut table = TextTable::new(&[Column::NAME, Column::left(WIDTH), Column::left(0).gap(2)]);
+    table.row(&[&"tasks waiting", &line, &format!("peak {peak:.1}")]);
+    write!(out, "\n{table}")
 }
 
 const SPARKLINE_LEVELS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];

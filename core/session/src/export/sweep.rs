@@ -3,8 +3,9 @@
 
 use super::race::{
     column_headings, describe_seeds, estimate_json, format_cell, interval_cells, result_marker,
-    trim_lines, undone_cell,
+    trim_lines, undone_cell, unmarked,
 };
+use super::text_table::{Column, TextTable};
 use super::{io_error, text_cell};
 use crate::race::{
     Crossing, Curves, LaneAtLoad, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic, Unit,
@@ -46,25 +47,21 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
     let headings = column_headings(out, &names, width)?;
     for measure in TURNAROUND_STATISTICS {
         writeln!(out, "turnaround {}", measure.key())?;
-        write!(out, "{:>LOAD_WIDTH$}  ", "load")?;
-        for heading in &headings {
-            write!(out, "{heading:>width$}  ")?;
-        }
+        let values = Column::right(width + 1);
+        let mut table = TextTable::new(&[Column::right(LOAD_WIDTH), values.gap(2), values]);
+        table.labelled_row("load", headings.iter().map(unmarked));
         for (point, winner) in curves.points.iter().zip(curves.significant_winners(measure)) {
-            write!(out, "\n{:>LOAD_WIDTH$}  ", point.rho)?;
+            let mut cells = Vec::new();
             // A lane has a shortfall if it leaves too much work undone.
             for (lane_index, (lane, shortfall)) in
                 point.lanes.iter().zip(point.shortfalls()).enumerate()
             {
                 let mark = result_marker(winner == Some(lane_index), shortfall.is_some());
-                write!(
-                    out,
-                    "{:>width$}{mark} ",
-                    format_cell(Unit::Seconds, lane.estimate(measure))
-                )?;
+                cells.push(format!("{}{mark}", format_cell(Unit::Seconds, lane.estimate(measure))));
             }
+            table.labelled_row(&point.rho.to_string(), cells);
         }
-        writeln!(out)?;
+        write!(out, "{table}")?;
         for line in crossings(curves, measure, &headings) {
             writeln!(out, "{line}")?;
         }

@@ -6,7 +6,8 @@
 //! workload's task sources while they are active, and the nodes at the start. Crashes and
 //! submissions in the scenario's script affect every run but not ρ. Memory and disk are ignored.
 
-use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
+use switchyard_scenario::model::{Model, SourceModel};
+use switchyard_scenario::{NodeSpec, Problem, Scenario};
 use switchyard_text::{Phrase, phrase};
 
 const CALLED_CLASS: Phrase = phrase!(
@@ -21,8 +22,15 @@ const CALLED_CLASS: Phrase = phrase!(
 /// Returns an error if a source lacks `arrivals` or `service` (a list of tasks has no rate), if a
 /// service time has no mean, if there are no sources or no nodes, or if the tasks need no CPU.
 pub fn offered_load(scenario: &Scenario) -> Result<f64, Problem> {
-    let problem = |path: String, message: Phrase| Problem { path, message: message.into() };
-    if scenario.workload.is_empty() {
+    model_load(&Model::from_scenario(scenario))
+}
+
+/// Returns the offered load ρ of a run.
+///
+/// # Errors
+/// Returns an error if the run has no load, as for [`offered_load`].
+pub fn model_load(model: &Model) -> Result<f64, Problem> {
+    if !model.has_sources() {
         return Err(problem(
             "workload".to_owned(),
             phrase!(
@@ -31,34 +39,48 @@ pub fn offered_load(scenario: &Scenario) -> Result<f64, Problem> {
             ),
         ));
     }
-    let source_demand = |(index, source): (usize, &Source)| {
-        let source_problem =
-            |path: &str, message: Phrase| problem(format!("workload.{index}{path}"), message);
-        if source.arrivals.is_none() && source.think.is_none() && source.tasks.is_empty() {
-            return Err(source_problem("", CALLED_CLASS));
-        }
-        let (Some(arrivals), Some(service)) = (&source.arrivals, &source.service) else {
-            return Err(source_problem(
-                "",
-                phrase!(
-                    "the tasks of this source are written out, and only drawn arrivals have a \
-                     rate to change",
-                    "这个来源的任务是逐个列出的，只有随机到达才有可以改变的速率"
-                ),
-            ));
-        };
-        let work = service.mean_micros().ok_or_else(|| {
-            source_problem(
-                ".service",
-                phrase!("work has no mean, so there is no load", "工作量没有平均值，所以没有负载"),
-            )
-        })?;
-        Ok(arrivals.mean_rate() * work / 1e6 * source.cpu.unwrap_or(1.0))
+    load_of_demand(model, model.sources().map(source_demand).sum::<Result<f64, _>>()?)
+}
+
+/// Returns the load that `source` alone offers to all nodes, if it has one.
+pub fn source_load(model: &Model, source: SourceModel) -> Option<f64> {
+    load_of_demand(model, source_demand(source).ok()?).ok()
+}
+
+/// Returns the mean number of processors that the tasks of `source` keep busy.
+fn source_demand(source: SourceModel) -> Result<f64, Problem> {
+    let index = source.index();
+    let source_problem =
+        |path: &str, message: Phrase| problem(format!("workload.{index}{path}"), message);
+    if source.arrivals().is_none() && source.think().is_none() && source.tasks().is_empty() {
+        return Err(source_problem("", CALLED_CLASS));
+    }
+    let (Some(rate), Some(service)) = (source.mean_rate(), source.service()) else {
+        return Err(source_problem(
+            "",
+            phrase!(
+                "the tasks of this source are written out, and only drawn arrivals have a \
+                 rate to change",
+                "这个来源的任务是逐个列出的，只有随机到达才有可以改变的速率"
+            ),
+        ));
     };
-    let demand: f64 =
-        scenario.workload.iter().enumerate().map(source_demand).sum::<Result<f64, _>>()?;
+    let work = service.mean_micros().ok_or_else(|| {
+        source_problem(
+            ".service",
+            phrase!("work has no mean, so there is no load", "工作量没有平均值，所以没有负载"),
+        )
+    })?;
+    Ok(rate * work / 1e6 * source.cpu().unwrap_or(1.0))
+}
+
+fn problem(path: String, message: Phrase) -> Problem {
+    Problem { path, message: message.into() }
+}
+
+fn load_of_demand(model: &Model, demand: f64) -> Result<f64, Problem> {
     let node_capacity = |node: &NodeSpec| f64::from(node.count) * node.cpu * node.speed;
-    let capacity: f64 = scenario.nodes.iter().map(node_capacity).sum();
+    let capacity: f64 = model.nodes().iter().map(node_capacity).sum();
     match (capacity > 0.0, demand > 0.0) {
         (false, _) => Err(problem(
             "nodes".to_owned(),

@@ -6,12 +6,13 @@
 //! leaves more tasks undone at higher loads; a run without one waits for all of its tasks.
 
 use super::curves::{Curves, LaneAtLoad, LoadPoint};
-use super::load::{offered_load, scale_arrivals};
+use super::load::{model_load, scale_arrivals};
 use super::seed_run::progress_of;
 use super::setting::{self, LaneConfig, RaceError, Setting};
 use super::work::WorkCounts;
 use std::ops::RangeInclusive;
 use switchyard_base::clock::Time;
+use switchyard_scenario::model::Model;
 use switchyard_scenario::{Problem, RunConfig, Scenario};
 use switchyard_text::{localise, phrase};
 use switchyard_world::world::World;
@@ -137,7 +138,7 @@ impl Sweep {
     ) -> Result<Self, RaceError> {
         setting::check_seeds(seeds)?;
         let lanes = setting::lane_configs(base, settings)?;
-        let base_load = offered_load(&lanes[0].config.scenario)
+        let base_load = model_load(&Model::new(&lanes[0].config))
             .map_err(|problem| RaceError { lane: String::new(), problem })?;
         let rhos = check_loads(rhos)?;
         let names = lanes.iter().map(|lane| lane.setting.name.clone()).collect();

@@ -159,7 +159,7 @@ impl Session {
         let mut available: Vec<_> = self.history.retired_branches.drain(..).collect();
         available.extend(old.into_iter().map(|branch| (self.run_id, branch)));
         self.run_id = spec.run;
-        self.config = spec.config;
+        self.set_config(spec.config);
         // Claim all unchanged branches first, before any of the others is rebuilt.
         let mut take = |branch_spec: &BranchSpec| {
             let is_unchanged = |(run, branch): &(u32, Branch)| {

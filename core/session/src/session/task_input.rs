@@ -2,7 +2,8 @@
 
 use super::Session;
 use switchyard_base::clock::Duration;
-use switchyard_scenario::{Distribution, Input, Submit};
+use switchyard_scenario::model::ServiceModel;
+use switchyard_scenario::{Input, Submit};
 
 impl Session {
     /// Returns an input that submits one task like those of the first source. If no worker could
@@ -13,12 +14,12 @@ impl Session {
     }
 
     fn typical_submit(&self) -> Option<Input> {
-        let source = self.scenario().workload.first()?;
-        let mean_work = source.service.as_ref().map(Distribution::mean);
+        let source = self.model.sources().next()?;
+        let mean_work = source.service().map(ServiceModel::mean);
         let work =
-            mean_work.or(source.tasks.first().map(|task| task.work)).unwrap_or(Duration::SECOND);
+            mean_work.or(source.tasks().first().map(|task| task.work)).unwrap_or(Duration::SECOND);
         Some(Input::Submit(Submit {
-            class: source.class.clone(),
+            class: source.class().to_owned(),
             count: 1,
             work,
             ..Submit::default()
@@ -27,7 +28,7 @@ impl Session {
 
     /// Returns a write whose letter follows from the number of writes in the script and the inputs.
     fn next_write(&self) -> Option<Input> {
-        let steps = self.scenario().script.iter().chain(self.inputs());
+        let steps = self.model.script().iter().chain(self.inputs());
         let write_count = steps.filter(|step| matches!(step.input, Input::Write(_))).count();
         ('a'..='z').cycle().nth(write_count).map(Input::Write)
     }

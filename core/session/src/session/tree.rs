@@ -191,7 +191,7 @@ impl Session {
         self.run_id = self.next_ids.run;
         self.next_ids.run += 1;
         self.next_ids.branch = self.next_ids.branch.max(1);
-        self.config = Rc::new(config);
+        self.set_config(Rc::new(config));
         self.current = 0;
         self.snapshot = snapshot;
         Ok(())

@@ -132,7 +132,7 @@ impl Session {
     pub fn names(&self) -> ValidNames<'_> {
         let view = self.view();
         let workers = view.workers.into_iter().map(|worker| worker.name);
-        self.scenario()
+        self.model
             .condition_names()
             .with_nodes(workers, view.control.into_iter().map(|node| node.name))
     }

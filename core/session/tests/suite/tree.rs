@@ -37,7 +37,7 @@ fn state(session: &Session) -> State {
         (branch.id, branch.name.as_deref().map(str::to_owned), branch.parent, branch.inputs.len())
     };
     State {
-        title: session.scenario().title.clone(),
+        title: session.config().scenario.title.clone(),
         branch: session.branch(),
         branches: session.branches().iter().map(summarize).collect(),
         view: session.view(),

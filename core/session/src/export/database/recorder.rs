@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq};
 use switchyard_consensus::{DecisionKind, Role};
+use switchyard_scenario::model::Model;
 use switchyard_scenario::{AddedScenarioKeys, Scenario, to_yaml};
 use switchyard_trace::trace::{
     DecisionCandidate, Event, EventKind, Fingerprint, ResilienceEvent, Sink, Site,
@@ -79,8 +80,9 @@ impl RunInputs<'_> {
     /// Returns a batch like [`Self::batch`], including the scenario keys added after 0.1.0.
     pub fn batch_with(&self, additions: &AddedScenarioKeys, progress: &RunStatus) -> Batch {
         let Self { source, overrides, scenario, all_events } = *self;
+        let policies = Model::from_parts(scenario, additions).policy_record();
         let [overrides, policies] =
-            [serde_json::to_string(overrides), serde_json::to_string(&scenario.policies)]
+            [serde_json::to_string(overrides), serde_json::to_string(&policies)]
                 .map(|json| json.expect("both are plain data"));
         let seed = scenario.seed.to_string();
         let version = env!("CARGO_PKG_VERSION");

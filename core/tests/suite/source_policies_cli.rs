@@ -1,0 +1,137 @@
+//! Tests that outputs name the policies that ran, wherever the file sets them.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::TestFolder;
+use serde_json::{Value, json};
+use switchyard::policy::Family;
+use switchyard::scenario::RunConfig;
+use switchyard::subject::PictureKind;
+use switchyard::{admit::Admit, balance::Balance, guard::Guard, queue::Queue, retry::Retry};
+use switchyard_api::scenario::model::{Model, PolicyKey};
+
+const MIXED: &str = "{version: 1, until: 2s, nodes: [{count: 2}], workload: [
+  {class: web, think: 100ms, service: 10ms, calls: db},
+  {class: db, service: 10ms, queue: lifo, binding: late}]}";
+
+/// Returns a scenario with one source. It always has a client, as a source's own policy implies.
+fn scenario(policies: &str, source_keys: &str) -> String {
+    format!(
+        "{{version: 1, until: 3s, nodes: [{{count: 3}}], policies: {{{policies}}}, workload: [{{
+          arrivals: {{poisson: {{rate: 30}}}}, service: {{exponential: {{mean: 100ms}}}},
+          nodes: [w1, w2, w3], {source_keys}}}]}}"
+    )
+}
+
+fn entries<F: Family>() -> Vec<&'static str> {
+    F::TABLE.iter().map(|entry| entry.key).collect()
+}
+
+fn values(key: PolicyKey) -> Vec<&'static str> {
+    match key {
+        PolicyKey::Binding => vec!["early", "late"],
+        PolicyKey::Queue => entries::<Queue>(),
+        PolicyKey::Balance => entries::<Balance>(),
+        PolicyKey::QueueLimit => vec!["0", "2"],
+        PolicyKey::Timeout => vec!["200ms"],
+        PolicyKey::Retry => entries::<Retry>(),
+        PolicyKey::Guard => entries::<Guard>(),
+        PolicyKey::Admit => entries::<Admit>(),
+    }
+}
+
+/// Returns the kind of picture and the output in each format that records policies.
+fn outputs(folder: &TestFolder, text: &str) -> Vec<String> {
+    let config = RunConfig::parse(text).unwrap();
+    let mut outputs = vec![PictureKind::from_model(&Model::new(&config)).key().to_owned()];
+    folder.write("s.yaml", text);
+    for format in ["text", "json", "csv", "openmetrics", "otlp"] {
+        let output = folder.run_ok(&format!("run s.yaml --start 0 --format {format}"));
+        // A note names the path of its setting.
+        outputs.push(output.replace("workload.0.", "policies."));
+    }
+    outputs
+}
+
+#[test]
+fn a_policy_gives_the_same_outputs_globally_and_on_the_only_source() {
+    let folder = TestFolder::new("source-policies");
+    let mut differing = Vec::new();
+    for &key in PolicyKey::ALL {
+        for value in values(key) {
+            let setting = format!("{}: {value}", key.name());
+            // The timeout gives retries and guards failures to act on.
+            let texts = match key {
+                PolicyKey::Timeout => {
+                    [scenario(&format!("client: {{{setting}}}"), ""), scenario("", &setting)]
+                }
+                _ => [
+                    scenario(&setting, "timeout: 400ms"),
+                    scenario("", &format!("timeout: 400ms, {setting}")),
+                ],
+            };
+            let [global, on_source] = texts.map(|text| outputs(&folder, &text));
+            if global != on_source {
+                differing.push(setting);
+            }
+        }
+    }
+    assert!(differing.is_empty(), "{differing:?}");
+}
+
+#[test]
+fn sources_that_differ_are_named_with_their_policies() {
+    let folder = TestFolder::new("mixed-policies");
+    folder.write("s.yaml", MIXED);
+    let text = folder.run_ok("run s.yaml --store runs.db");
+    let expected = "Several queue disciplines on 2 workers
+settings: balance round_robin, seed 0, until 2s
+  web               queue fcfs
+  db                queue lifo, shared queue (late binding)\n";
+    assert!(text.contains(expected), "{text}");
+    assert!(folder.run_ok("run s.yaml --format openmetrics").contains(r#"queue="fcfs,lifo""#));
+
+    let report: Value = serde_json::from_str(&folder.run_ok("run s.yaml --format json")).unwrap();
+    let policies = &report["made_by"]["policies"];
+    assert_eq!(policies["sources"][1], json!({"class": "db", "binding": "late", "queue": "lifo"}));
+
+    let database = rusqlite::Connection::open(folder.0.join("runs.db")).unwrap();
+    let stored: String =
+        database.query_row("SELECT policies FROM runs", [], |row| row.get(0)).unwrap();
+    assert_eq!(serde_json::from_str::<Value>(&stored).unwrap(), *policies);
+}
+
+#[test]
+fn setting_an_overridden_policy_gives_a_note_with_the_path_that_works() {
+    let folder = TestFolder::new("overridden-policies");
+    folder.write("s.yaml", &scenario("", "queue: lifo"));
+    folder
+        .write("plan.yaml", "{version: 1, scenario: s.yaml, seeds: 2, vary: {queue: [fcfs, sjf]}}");
+    let note = "policies.queue: has no effect, because every source sets its own: set workload.0.queue instead";
+    for command in [
+        "run s.yaml --set policies.queue=fcfs",
+        "race s.yaml --policy queue=fcfs,sjf",
+        "sweep plan.yaml",
+    ] {
+        let error = folder.stderr(command);
+        assert_eq!(error.matches(note).count(), 1, "{command}: {error}");
+    }
+
+    folder.write("s.yaml", MIXED);
+    let error = folder.stderr("run s.yaml --set policies.queue=sjf");
+    assert!(error.contains("sources that set their own: workload.1.queue"), "{error}");
+}
+
+#[test]
+fn long_and_chinese_names_stay_whole_and_aligned() {
+    let folder = TestFolder::new("long-names");
+    folder
+        .write("s.yaml", &MIXED.replace("web", "订单").replace("db", "recommendation-service-eu"));
+    let text = folder.run_ok("run s.yaml").replace("订单", "wide");
+    for heading in ["clients  ", "latency with calls", "tier utilisation"] {
+        let lines: Vec<_> = text.lines().skip_while(|line| !line.starts_with(heading)).collect();
+        assert!(lines[2].starts_with("recommendation-service-eu "), "{text}");
+        assert_eq!([lines[1].len(), lines[2].len()], [lines[0].len(); 2], "{text}");
+    }
+}
