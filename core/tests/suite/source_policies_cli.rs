@@ -15,7 +15,8 @@ const MIXED: &str = "{version: 1, until: 2s, nodes: [{count: 2}], workload: [
   {class: web, think: 100ms, service: 10ms, calls: db},
   {class: db, service: 10ms, queue: lifo, binding: late}]}";
 
-/// Returns a scenario with one source. It always has a client, as a source's own policy implies.
+/// Returns a scenario with one source. Its `nodes` make it a tier with a client, as its own
+/// policies would.
 fn scenario(policies: &str, source_keys: &str) -> String {
     format!(
         "{{version: 1, until: 3s, nodes: [{{count: 3}}], policies: {{{policies}}}, workload: [{{
@@ -42,7 +43,7 @@ fn values(key: PolicyKey) -> Vec<&'static str> {
 }
 
 /// Returns the kind of picture and the output in each format that records policies.
-fn outputs(folder: &TestFolder, text: &str) -> Vec<String> {
+fn outputs(folder: &TestFolder, text: &str, key: PolicyKey) -> Vec<String> {
     let config = RunConfig::parse(text).unwrap();
     let mut outputs = vec![PictureKind::from_model(&Model::new(&config)).key().to_owned()];
     folder.write("s.yaml", text);
@@ -50,6 +51,15 @@ fn outputs(folder: &TestFolder, text: &str) -> Vec<String> {
         let output = folder.run_ok(&format!("run s.yaml --start 0 --format {format}"));
         // A note names the path of its setting.
         outputs.push(output.replace("workload.0.", "policies."));
+    }
+
+    // The trace calls a full replica `excluded` under a tier's limit, and `no_room` under the run's.
+    if key == PolicyKey::QueueLimit {
+        let report: Value =
+            serde_json::from_str(&folder.run_ok("run s.yaml --format json")).unwrap();
+        for output in &mut outputs {
+            *output = output.replace(report["fingerprint"].as_str().unwrap(), "");
+        }
     }
     outputs
 }
@@ -71,7 +81,7 @@ fn a_policy_gives_the_same_outputs_globally_and_on_the_only_source() {
                     scenario("", &format!("timeout: 400ms, {setting}")),
                 ],
             };
-            let [global, on_source] = texts.map(|text| outputs(&folder, &text));
+            let [global, on_source] = texts.map(|text| outputs(&folder, &text, key));
             if global != on_source {
                 differing.push(setting);
             }
@@ -88,13 +98,16 @@ fn sources_that_differ_are_named_with_their_policies() {
     let expected = "Several queue disciplines on 2 workers
 settings: balance round_robin, seed 0, until 2s
   web               queue fcfs
-  db                queue lifo, shared queue (late binding)\n";
+  db                queue lifo (above 0), shared queue (late binding)\n";
     assert!(text.contains(expected), "{text}");
     assert!(folder.run_ok("run s.yaml --format openmetrics").contains(r#"queue="fcfs,lifo""#));
 
     let report: Value = serde_json::from_str(&folder.run_ok("run s.yaml --format json")).unwrap();
     let policies = &report["made_by"]["policies"];
-    assert_eq!(policies["sources"][1], json!({"class": "db", "binding": "late", "queue": "lifo"}));
+    assert_eq!(
+        policies["sources"][1],
+        json!({"class": "db", "binding": "late", "queue": {"lifo": {"above": 0}}})
+    );
 
     let database = rusqlite::Connection::open(folder.0.join("runs.db")).unwrap();
     let stored: String =
