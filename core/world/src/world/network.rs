@@ -8,6 +8,7 @@
 //! | `site` | the lookup of sites (network endpoints) by name, and their peers |
 //! | `regions` | the latency between regions |
 //! | `message` | the messages between clients, control nodes and workers |
+//! | `transport` | the parts that sending a message needs |
 //! | `stream` | reliable, ordered delivery like TCP, for all messages except those between control nodes |
 //! | `direct` | calls between workers, each on a connection of its own |
 //! | `datagram` | messages between control nodes: lost ones are not sent again |
@@ -17,6 +18,7 @@ mod link_table;
 mod slots;
 pub(super) mod site;
 pub(super) mod message;
+pub(super) mod transport;
 pub(super) mod stream;
 mod regions;
 mod direct;

@@ -12,9 +12,19 @@
 mod control;
 mod waits;
 
-use super::World;
-use super::clients::source::Task;
+use crate::ledger::TaskRecord;
 use crate::progress::{Cause, Progress, UnfinishedWork};
+use crate::world::World;
+use crate::world::clients::source::{Task, Tasks};
+use crate::world::control::plane::ControlPlane;
+use crate::world::extensions::Extensions;
+use crate::world::network::link::Network;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::scheduler::tiers::Routes;
+use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::Value;
@@ -69,7 +79,36 @@ fn add_to_group(group: &mut Option<Group>, cause: Cause, since: Time, task: Task
     }
 }
 
+/// The parts that show where unfinished tasks are, how many wait, and what they wait for.
+pub(in crate::world) struct WaitExplainer<'a> {
+    pub control_plane: &'a ControlPlane,
+    pub network: &'a Network,
+    pub routes: &'a Routes,
+    pub workers: &'a Workers,
+    pub tasks: &'a Tasks,
+    pub extensions: &'a Extensions,
+    pub active_policies: &'a ActivePolicies,
+    pub stats: &'a Statistics,
+    pub setup: &'a Setup,
+    pub timeline: &'a Timeline,
+}
+
 impl World {
+    pub(in crate::world) fn wait_explainer(&self) -> WaitExplainer<'_> {
+        WaitExplainer {
+            control_plane: &self.control_plane,
+            network: &self.network,
+            routes: &self.routes,
+            workers: &self.workers,
+            tasks: &self.tasks,
+            extensions: &self.extensions,
+            active_policies: &self.active_policies,
+            stats: &self.stats,
+            setup: &self.setup,
+            timeline: &self.timeline,
+        }
+    }
+
     /// Returns the work that is currently unfinished and the reason, with the control plane's
     /// availability metrics.
     #[inline(never)]
@@ -105,17 +144,26 @@ impl World {
 
     fn unfinished(&self) -> Option<UnfinishedWork> {
         let (first, oldest) =
-            self.open_tasks().next().or_else(|| self.tasks.unfinished().next())?;
+            self.tasks.open_tasks(&self.setup).next().or_else(|| self.tasks.unfinished().next())?;
         // Facts about the world, collected once to classify the waits of all tasks.
         let mut survey = LivenessSurvey::new(self);
-        let bound = self.progress_bound(&survey);
+        let bound = self.wait_explainer().progress_bound(&survey);
+        // Once the simulation is quiescent, the clock stops and every wait lasts forever.
+        let is_over = !self.must_decide() && self.can_stop();
         let GroupedWaits { tasks, dependents, blocked, late } =
-            self.group_waits(&mut survey, bound);
-        let fault = late.and_then(|_| self.active_fault());
+            self.wait_explainer().group_waits(&mut survey, bound, is_over);
+        let fault = late.and_then(|_| {
+            self.control_plane.active_fault(
+                &self.network,
+                &self.stats,
+                &self.setup,
+                self.timeline.now,
+            )
+        });
         let stuck =
             late.map(|group| Group { cause: fault.unwrap_or(group.cause), ..group }).or(blocked);
         let Group { cause, since, first, .. } = stuck.unwrap_or_else(|| Group {
-            cause: self.busy_cause(&survey, bound),
+            cause: self.wait_explainer().busy_cause(&survey, bound, |id| self.task_record(id)),
             tasks: 0,
             since: oldest.arrival,
             first,
@@ -126,7 +174,10 @@ impl World {
                 .map_or(0, |group| group.tasks + if survey.is_busy { 0 } else { dependents }),
             since,
             cause,
-            subject: self.subject_of(cause, first).unwrap_or_default(),
+            subject: self
+                .wait_explainer()
+                .subject_of(cause, first, self.task_record(first))
+                .unwrap_or_default(),
             bound,
             // Liveness is violated if no active fault explains the delay.
             broken: late.is_some() && fault.is_none(),
@@ -136,26 +187,33 @@ impl World {
         unfinished.sentence = unfinished.describe(&Time(since.0 / 1_000 * 1_000).to_string());
         Some(unfinished)
     }
+}
 
-    fn open_tasks(&self) -> impl Iterator<Item = (TaskId, &Task)> {
+impl Tasks {
+    fn open_tasks(&self, setup: &Setup) -> impl Iterator<Item = (TaskId, &Task)> {
         // The jobs that periodic tasks release as the run ends belong to the next hyperperiod.
         let is_in_next_hyperperiod = move |task: &Task| {
-            task.arrival == self.end_time()
+            task.arrival == setup.until
                 && task.attributes.period.and(task.attributes.deadline).is_some()
         };
-        self.tasks.unfinished().filter(move |(_, task)| !is_in_next_hyperperiod(task))
+        self.unfinished().filter(move |(_, task)| !is_in_next_hyperperiod(task))
     }
+}
 
-    fn group_waits(&self, survey: &mut LivenessSurvey, bound: Duration) -> GroupedWaits {
-        // Once the simulation is quiescent, the clock stops and every wait lasts forever.
-        let is_over = !self.must_decide() && self.can_stop();
+impl WaitExplainer<'_> {
+    fn group_waits(
+        &self,
+        survey: &mut LivenessSurvey,
+        bound: Duration,
+        is_over: bool,
+    ) -> GroupedWaits {
         let is_overdue = |since: Time| {
             is_over || self.timeline.now.since(since.max(self.stats.counts.last_change_at)) > bound
         };
         let [mut blocked, mut undispatched, mut overdue] = [None; 3];
         let mut tasks = 0;
         let mut dependents = 0;
-        for (id, task) in self.open_tasks() {
+        for (id, task) in self.tasks.open_tasks(self.setup) {
             tasks += 1;
             match survey.wait_of(id, task) {
                 Wait::Blocked(cause, since) => add_to_group(&mut blocked, cause, since, id),
@@ -174,7 +232,7 @@ impl World {
         if is_over
             && self.setup.has_calls
             && dependents == tasks
-            && let Some((first, oldest)) = self.open_tasks().next()
+            && let Some((first, oldest)) = self.tasks.open_tasks(self.setup).next()
         {
             overdue = Some(Group { cause: Cause::Idle, tasks: 0, since: oldest.arrival, first });
         }
@@ -192,15 +250,20 @@ impl World {
     }
 
     /// Returns the reason why tasks are unfinished although none is stuck.
-    fn busy_cause(&self, survey: &LivenessSurvey, bound: Duration) -> Cause {
-        let task_counts = self.tally();
+    fn busy_cause(
+        &self,
+        survey: &LivenessSurvey,
+        bound: Duration,
+        task_record: impl Fn(TaskId) -> Option<TaskRecord>,
+    ) -> Cause {
+        let task_counts = self.stats.tally();
         let Some((_, oldest)) = self.tasks.unfinished().next() else { return Cause::InProgress };
         let is_long = |since: Time| self.timeline.now.since(since) > bound;
         let has_backlog = task_counts.waiting > BACKLOG_RATIO * task_counts.running.max(1);
         let keeps_restarting = |(id, task): (TaskId, &Task)| {
             // The record's `remaining` is the work left to do, as last reported.
             task.attempt >= LIVELOCK_ATTEMPTS
-                && self.task_record(id).is_some_and(|record| record.remaining == record.work)
+                && task_record(id).is_some_and(|record| record.remaining == record.work)
         };
         if is_long(self.stats.last_completion) && self.tasks.unfinished().any(keeps_restarting) {
             Cause::Restarted
@@ -227,20 +290,20 @@ impl World {
     }
 
     /// Returns the name of the worker or service that `cause` refers to, if any.
-    fn subject_of(&self, cause: Cause, task: TaskId) -> Option<String> {
+    fn subject_of(&self, cause: Cause, task: TaskId, record: Option<TaskRecord>) -> Option<String> {
         match cause {
             // A worker is down, and the failure detector misses it or there is no detector.
             Cause::Unnoticed | Cause::Undetected => {
-                Some(self.node_name(self.control_plane.ledger().get(task)?.node?))
+                Some(self.workers.name_of(self.control_plane.ledger().get(task)?.node?))
             }
             Cause::PausedReplica => {
                 let caller =
                     self.extensions.clients()?.connecting_server(task).map(|server| server.node);
-                Some(self.node_name(self.task_record(task)?.node.or(caller)?))
+                Some(self.workers.name_of(record?.node.or(caller)?))
             }
             Cause::NoContainer => self
                 .extensions
-                .serving_nodes(task, &self.tasks, &self.setup)
+                .serving_nodes(task, self.tasks, self.setup)
                 .map(|(service, _)| service.to_owned()),
             _ => None,
         }

@@ -10,6 +10,7 @@ use crate::ledger::Ledger;
 use crate::view::{TaskStatus, VertexProgress, VertexView};
 use crate::world::World;
 use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
 use crate::world::setup::Setup;
 use switchyard_base::clock::Duration;
 use switchyard_base::graph::Graph;
@@ -124,17 +125,6 @@ impl Dependencies {
 }
 
 impl World {
-    /// Returns the number of uncompleted dependencies of `task`, according to the ledger of
-    /// `control`.
-    pub(in crate::world) fn unmet_dependencies(&self, control: ReplicaId, task: TaskId) -> u32 {
-        self.dependencies.count_unmet(
-            &self.control_plane.nodes[control.index()].ledger,
-            task,
-            &self.tasks,
-            &self.setup,
-        )
-    }
-
     /// Rejects `task` if one of its dependencies was rejected, and returns whether it did.
     pub(in crate::world) fn reject_if_dependency_rejected(
         &mut self,
@@ -169,7 +159,13 @@ impl World {
         if self.reject_if_dependency_rejected(control, task, cause, sink) {
             return true;
         }
-        let unfinished = self.unmet_dependencies(control, task);
+        let unfinished = self.control_plane.unmet_dependencies(
+            control,
+            task,
+            &self.tasks,
+            &self.dependencies,
+            &self.setup,
+        );
         if unfinished > 0 {
             self.timeline.emit(
                 sink,
@@ -195,7 +191,14 @@ impl World {
             &self.tasks,
             &self.setup,
         ) {
-            if self.unmet_dependencies(control, dependent) == 0 {
+            if self.control_plane.unmet_dependencies(
+                control,
+                dependent,
+                &self.tasks,
+                &self.dependencies,
+                &self.setup,
+            ) == 0
+            {
                 let kind = EventKind::TaskReleased { task: dependent };
                 let cause = self.timeline.emit(sink, Site::Control(control), cause, kind).or(cause);
                 self.pool_or_dispatch(control, dependent, cause, sink);
@@ -277,6 +280,21 @@ impl World {
             }
         };
         (0..graph.len()).map(progress).collect()
+    }
+}
+
+impl ControlPlane {
+    /// Returns the number of uncompleted dependencies of `task`, according to the ledger of
+    /// `control`.
+    pub fn unmet_dependencies(
+        &self,
+        control: ReplicaId,
+        task: TaskId,
+        tasks: &Tasks,
+        dependencies: &Dependencies,
+        setup: &Setup,
+    ) -> u32 {
+        dependencies.count_unmet(&self.nodes[control.index()].ledger, task, tasks, setup)
     }
 }
 

@@ -416,7 +416,12 @@ impl World {
             // availability.
             MessageBody::Recorded { command: Command::Write { sent, letter: None } } => {
                 let one_way_latency = self.network.mean_latency
-                    + self.region_latency(Site::Control(from), Site::Gateway, || None);
+                    + self.sites().region_latency(
+                        Site::Control(from),
+                        Site::Gateway,
+                        &self.tasks,
+                        || None,
+                    );
                 let now = self.timeline.now;
                 self.control_plane
                     .probe()

@@ -3,7 +3,10 @@
 //! A hashing load balancer sends all tasks with the same key to one node, which may then have the
 //! key's data cached. Such balancers are measured by how often a key moves to a different node.
 
-use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::extensions::Extensions;
+use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{NodeId, TaskId};
@@ -95,22 +98,28 @@ impl KeyTable {
         }
         nodes[index].replace(node).is_some_and(|previous| previous != node)
     }
-}
 
-impl World {
     /// Counts a moved key if task `id` is assigned to a different node than the previous task with
     /// its key. A task class with its own service or nodes is tracked as a separate tier.
-    pub(in crate::world) fn count_key_remapping(&mut self, id: TaskId, node: NodeId) {
-        let Some(task) = self.tasks.get(id) else { return };
+    pub fn count_key_remapping(
+        &mut self,
+        id: TaskId,
+        node: NodeId,
+        tasks: &Tasks,
+        extensions: &Extensions,
+        stats: &mut Statistics,
+        setup: &Setup,
+    ) {
+        let Some(task) = tasks.get(id) else { return };
         // A request is a task that a service's container serves.
-        let tier = if self.extensions.is_request(id, &self.tasks)
-            || self.source_tier(id).is_some_and(|tier| !self.setup.tiers[tier].nodes.is_empty())
+        let tier = if extensions.is_request(id, tasks)
+            || tasks.source_tier(id, setup).is_some_and(|tier| !setup.tiers[tier].nodes.is_empty())
         {
             task.class.index() + 1
         } else {
             0
         };
-        self.stats.counts.keys_moved +=
-            u64::from(self.keys.record_placement(tier, task.attributes.key, node));
+        stats.counts.keys_moved +=
+            u64::from(self.record_placement(tier, task.attributes.key, node));
     }
 }

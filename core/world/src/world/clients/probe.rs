@@ -5,6 +5,7 @@ use crate::ledger::Command;
 use crate::stats::{Distribution, Mean};
 use crate::view::{Failover, ProbeMetrics};
 use crate::world::control::plane::ControlPlane;
+use crate::world::network::link::Network;
 use crate::world::network::message::MessageBody;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
@@ -181,27 +182,6 @@ impl World {
         };
         self.send(Site::Gateway, Site::Control(leader), body, None, sink);
     }
-
-    /// Starts a failover timeline if the fault just injected has left `leader` unhealthy or cut
-    /// off.
-    pub(in crate::world) fn record_leader_fault(&mut self, leader: ReplicaId) {
-        let fault = self.timeline.now;
-        let site = Site::Control(leader);
-        let leader_term = Term(self.current_term(leader));
-        let is_cut = self
-            .network
-            .cuts()
-            .iter()
-            .any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
-        let is_down = !self.control_plane.nodes[leader.index()]
-            .replica
-            .as_ref()
-            .is_some_and(|replica| replica.is_healthy());
-        if let Some(probe) = self.control_plane.probe().filter(|_| is_cut || is_down) {
-            probe.failover =
-                Some(((leader, leader_term), Failover { fault, ..Failover::default() }));
-        }
-    }
 }
 
 impl ControlPlane {
@@ -247,6 +227,24 @@ impl ControlPlane {
         };
         while probe.acknowledged.pop_back_if(|position| lacks(*position)).is_some() {
             probe.lost += 1;
+        }
+    }
+
+    /// Starts a failover timeline if the fault just injected has left `leader` unhealthy or cut
+    /// off.
+    pub fn record_leader_fault(&mut self, leader: ReplicaId, network: &Network, now: Time) {
+        let fault = now;
+        let site = Site::Control(leader);
+        let leader_term = Term(self.current_term(leader));
+        let is_cut =
+            network.cuts().iter().any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
+        let is_down = !self.nodes[leader.index()]
+            .replica
+            .as_ref()
+            .is_some_and(|replica| replica.is_healthy());
+        if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
+            probe.failover =
+                Some(((leader, leader_term), Failover { fault, ..Failover::default() }));
         }
     }
 }

@@ -5,6 +5,7 @@
 //! (open loop). Clients that wait for answers are in the `resilience` module.
 
 use crate::ledger::RETAINED_TASK_RECORDS;
+use crate::world::batch::OptionalBatch;
 use crate::world::clients::archive::TaskArchive;
 use crate::world::clients::flags::TaskFlags;
 use crate::world::clients::keys::TaskKey;
@@ -231,6 +232,13 @@ impl Tasks {
         }
         self.retained.push_back_mut(build())
     }
+
+    /// Returns the display name of a task.
+    pub fn name_of_task(&self, id: TaskId, batch_jobs: &OptionalBatch, setup: &Setup) -> String {
+        let listed = self.get(id).and_then(|task| task.listed_position);
+        let name = listed.and_then(|position| setup.listed_at(position).name.clone());
+        name.or_else(|| batch_jobs.get()?.task_name(id)).unwrap_or_else(|| id.to_string())
+    }
 }
 
 /// The progress and random streams of one workload source.
@@ -397,13 +405,6 @@ impl World {
         let kind = EventKind::TaskArrived { task, class, work, priority };
         // `emit_frequent` is the fast path for events that every task has.
         (task, self.timeline.emit_frequent(sink, Site::Client(class), cause, kind))
-    }
-
-    /// Returns the display name of a task.
-    pub(in crate::world) fn name_of_task(&self, id: TaskId) -> String {
-        let listed = self.tasks.get(id).and_then(|task| task.listed_position);
-        let name = listed.and_then(|position| self.setup.listed_at(position).name.clone());
-        name.or_else(|| self.batch_jobs.get()?.task_name(id)).unwrap_or_else(|| id.to_string())
     }
 }
 

@@ -7,6 +7,7 @@
 
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::world::clients::source::Tasks;
+use crate::world::control::host::ReplicaHost;
 use crate::world::control::node::{Draft, ProposalReason, Replica};
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
@@ -183,8 +184,10 @@ impl World {
             );
         }
     }
+}
 
-    pub(in crate::world) fn on_response(
+impl ReplicaHost<'_> {
+    pub fn on_response(
         &mut self,
         control: ReplicaId,
         response: &Response,

@@ -12,11 +12,12 @@
 //! only those of its own protocol.
 
 use crate::ledger::{Command, Ledger};
-use crate::world::control::host::{Message, Process};
+use crate::world::control::host::{Message, Process, ReplicaHost};
 use crate::world::control::node::{ArmedTimer, ControlNode, HeldEffects};
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::datagram::PacketContent;
 use crate::world::network::link::Network;
+use crate::world::network::transport::Transport;
 use crate::world::statistics::Counts;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
@@ -92,13 +93,9 @@ impl World {
         Process::host_message(Step { world: self, control, cause, sink }, from, message);
     }
 
-    /// Lets the replica of `control` handle a timer that has fired.
-    pub(super) fn step_on_timer(
-        &mut self,
-        control: ReplicaId,
-        timer: AnyTimer,
-        sink: &mut AnySink<'_>,
-    ) {
+    /// Lets the replica of `control` handle the timer in `slot`, which has fired.
+    pub(super) fn step_on_timer(&mut self, control: ReplicaId, slot: u16, sink: &mut AnySink<'_>) {
+        let Some(timer) = self.control_plane.take_fired_timer(control, slot) else { return };
         Process::host_timer(Step { world: self, control, cause: None, sink }, timer);
     }
 
@@ -184,7 +181,7 @@ impl World {
                     }
                 }
                 Effect::SetTimer { timer, min, max } => {
-                    self.set_timer::<P>(control, timer, min, max)
+                    self.replica_host().set_timer::<P>(control, timer, min, max)
                 }
                 Effect::CancelTimer(timer) => self.control_plane.cancel_timer(
                     control,
@@ -202,7 +199,7 @@ impl World {
                 _ => has_deferrable = true,
             }
         }
-        self.check_leadership(control, cause, sink);
+        self.replica_host().check_leadership(control, cause, sink);
         let Some(replica) =
             self.control_plane.nodes[control.index()].replica.as_ref().filter(|_| has_deferrable)
         else {
@@ -220,7 +217,7 @@ impl World {
             let mut held =
                 HeldEffects { due: self.timeline.now, effects: Outbox::without_notes(), cause };
             P::forward_effects(out, &mut held.effects);
-            self.send_early_messages(control, &mut held, sink);
+            self.transport().send_early_messages(control, &mut held, sink);
             return self.control_plane.hold_for_disk(
                 control,
                 held,
@@ -230,37 +227,9 @@ impl World {
             );
         }
         if has_responses {
-            self.handle_responses(control, out, cause, sink);
+            self.replica_host().handle_responses(control, out, cause, sink);
         }
         self.execute_effects(control, out, cause, sink);
-    }
-
-    /// Sends the messages that need not wait for the disk, such as a leader's new entries.
-    #[inline(never)]
-    fn send_early_messages(
-        &mut self,
-        control: ReplicaId,
-        held: &mut HeldEffects,
-        sink: &mut AnySink<'_>,
-    ) {
-        let Some((plane, replica)) = self
-            .control_plane
-            .replicated
-            .as_ref()
-            .zip(self.control_plane.nodes[control.index()].replica.as_ref())
-        else {
-            return;
-        };
-        // A node whose disk has stalled falls silent, so that the others replace it.
-        let [min_election_timeout, _] = plane.params.patience();
-        if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
-            return;
-        }
-        for (to, message) in
-            held.effects.take_early_messages(&replica.disk.storage, replica.applied)
-        {
-            self.send_packet(control, to, PacketContent::Protocol(message), held.cause, sink);
-        }
     }
 
     /// Performs the held effects whose writes have become durable.
@@ -281,27 +250,11 @@ impl World {
             else {
                 break;
             };
-            self.handle_responses(control, &held.effects, held.cause, sink);
+            self.replica_host().handle_responses(control, &held.effects, held.cause, sink);
             self.execute_effects(control, &mut held.effects, held.cause, sink);
         }
         if !was_ready && is_ready(self) {
             self.on_disk_ready(control, sink);
-        }
-    }
-
-    /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a
-    /// proposal's log position is known before its entry is applied.
-    fn handle_responses<P: Protocol>(
-        &mut self,
-        control: ReplicaId,
-        out: &Outbox<P>,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        for effect in out.effects() {
-            if let Effect::Respond(response) = effect {
-                self.on_response(control, response, cause, sink);
-            }
         }
     }
 
@@ -325,7 +278,7 @@ impl World {
                     }
                 }
                 Effect::Send { to, message } => {
-                    self.send_packet(
+                    self.transport().send_packet(
                         control,
                         to,
                         PacketContent::Protocol(P::any_message(message)),
@@ -356,6 +309,54 @@ impl World {
         std::mem::forget(effects);
         if let Some(request) = snapshot {
             self.step_on_request(control, request, cause, sink);
+        }
+    }
+}
+
+impl Transport<'_> {
+    /// Sends the messages that need not wait for the disk, such as a leader's new entries.
+    #[inline(never)]
+    fn send_early_messages(
+        &mut self,
+        control: ReplicaId,
+        held: &mut HeldEffects,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some((plane, replica)) = self
+            .control_plane
+            .replicated
+            .as_ref()
+            .zip(self.control_plane.nodes[control.index()].replica.as_ref())
+        else {
+            return;
+        };
+        // A node whose disk has stalled falls silent, so that the others replace it.
+        let [min_election_timeout, _] = plane.params.patience();
+        if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
+            return;
+        }
+        for (to, message) in
+            held.effects.take_early_messages(&replica.disk.storage, replica.applied)
+        {
+            self.send_packet(control, to, PacketContent::Protocol(message), held.cause, sink);
+        }
+    }
+}
+
+impl ReplicaHost<'_> {
+    /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a
+    /// proposal's log position is known before its entry is applied.
+    fn handle_responses<P: Protocol>(
+        &mut self,
+        control: ReplicaId,
+        out: &Outbox<P>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        for effect in out.effects() {
+            if let Effect::Respond(response) = effect {
+                self.on_response(control, response, cause, sink);
+            }
         }
     }
 

@@ -11,8 +11,11 @@ use crate::world::clients::probe::Probe;
 use crate::world::control::call_gaps::ReorderWindow;
 use crate::world::control::node::{ControlNode, ProposalReason};
 use crate::world::control::plane::ControlPlane;
+use crate::world::network::link::Network;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
+use crate::world::timeline::Timeline;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
@@ -83,7 +86,27 @@ pub(in crate::world) struct ReplicatedPlane {
     pub outboxes: Vec<crate::world::workers::reports::ReportOutbox>,
 }
 
+/// The parts that handle a replica's timers, its responses and its loss of the leadership.
+pub(in crate::world) struct ReplicaHost<'a> {
+    pub control_plane: &'a mut ControlPlane,
+    pub stats: &'a mut Statistics,
+    pub timeline: &'a mut Timeline,
+    pub network: &'a Network,
+    pub setup: &'a Setup,
+}
+
 impl World {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(in crate::world) fn replica_host(&mut self) -> ReplicaHost<'_> {
+        ReplicaHost {
+            control_plane: &mut self.control_plane,
+            stats: &mut self.stats,
+            timeline: &mut self.timeline,
+            network: &self.network,
+            setup: &self.setup,
+        }
+    }
+
     /// Creates the control nodes of a replicated control plane. The workers must already exist.
     pub(in crate::world) fn init_control_nodes(
         &mut self,
@@ -167,7 +190,7 @@ impl World {
             for effect in out.drain() {
                 match effect {
                     Effect::SetTimer { timer, min, max } => {
-                        self.set_timer::<Process>(control, timer, min, max)
+                        self.replica_host().set_timer::<Process>(control, timer, min, max)
                     }
                     Effect::Persist(write) => self
                         .control_plane

@@ -14,12 +14,13 @@ use crate::world::control::plane::ControlPlane;
 use crate::world::control::repair::RepairPacket;
 use crate::world::network::datagram::PacketContent;
 use crate::world::network::link::Envelope;
+use crate::world::network::site::Sites;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_consensus::{ProtocolTimer as _, TimerPurpose};
+use switchyard_consensus::{AnyTimer, ProtocolTimer as _, TimerPurpose};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The maximum number of messages in one node's inbox.
@@ -74,19 +75,6 @@ impl Replica {
 }
 
 impl World {
-    /// Returns whether the inbox of `site`, a participant of the simulated system, is full.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn is_inbox_full(&self, site: Site) -> bool {
-        match site {
-            Site::Control(control) => {
-                let replica = self.control_plane.nodes[control.index()].replica.as_ref();
-                replica.is_some_and(|replica| replica.inbox.len() >= INBOX_MAX)
-            }
-            Site::Worker(node) => self.workers[node].inbox.len() >= INBOX_MAX,
-            Site::Client(_) | Site::Gateway => false,
-        }
-    }
-
     /// Handles or queues `input` at a control node, which must be up and have space in its inbox.
     pub(in crate::world) fn receive(
         &mut self,
@@ -155,7 +143,7 @@ impl World {
             DeferredInput::Timer { index, id } => {
                 let replica = self.control_plane.nodes[control.index()].replica.as_ref();
                 if replica.is_some_and(|replica| replica.is_set(index, id)) {
-                    self.fire_timer(control, index, sink);
+                    self.step_on_timer(control, index, sink);
                 }
             }
         }
@@ -187,20 +175,6 @@ impl World {
         self.control_plane.start_processing_delay(control, &mut self.timeline);
     }
 
-    /// Sets the processing delay of a control node for each message and timer.
-    pub(in crate::world) fn set_processing_delay(
-        &mut self,
-        control: ReplicaId,
-        delay: Duration,
-        sink: &mut AnySink<'_>,
-    ) {
-        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
-        replica.delay = delay;
-        self.timeline.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
-        self.timeline.emit(sink, Site::Control(control), None, EventKind::ReplicaSlowed { delay });
-        self.drain_inbox(control, sink);
-    }
-
     /// Fires a replica's timer that is due, or defers it if the node is slow or not ready. The
     /// expiry of a lease is never deferred.
     #[inline(never)]
@@ -215,7 +189,7 @@ impl World {
         let Some(Some(armed)) = replica.timers.get_mut(index as usize) else { return };
         let purpose = armed.timer.alarm();
         if purpose == TimerPurpose::Expiry {
-            return self.fire_timer(control, index, sink);
+            return self.step_on_timer(control, index, sink);
         }
         if !replica.delay.is_zero() {
             replica.inbox.push_back(DeferredInput::Timer { index, id: armed.id });
@@ -225,17 +199,7 @@ impl World {
             armed.overdue = true;
             return;
         }
-        self.fire_timer(control, index, sink);
-    }
-
-    fn fire_timer(&mut self, control: ReplicaId, slot: u16, sink: &mut AnySink<'_>) {
-        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
-        let Some(armed) = replica.timers.get_mut(slot as usize).and_then(Option::take) else {
-            return;
-        };
-        replica.election_timeouts +=
-            u64::from(armed.timer.alarm() == TimerPurpose::Election && armed.due > armed.set_at);
-        self.step_on_timer(control, armed.timer, sink);
+        self.step_on_timer(control, index, sink);
     }
 
     /// Resumes a paused node: handles its waiting inputs, and then fires the timers that expired in
@@ -276,6 +240,21 @@ impl World {
     }
 }
 
+impl Sites<'_> {
+    /// Returns whether the inbox of `site`, a participant of the simulated system, is full.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn is_inbox_full(&self, site: Site) -> bool {
+        match site {
+            Site::Control(control) => {
+                let replica = self.control_plane.nodes[control.index()].replica.as_ref();
+                replica.is_some_and(|replica| replica.inbox.len() >= INBOX_MAX)
+            }
+            Site::Worker(node) => self.workers[node].inbox.len() >= INBOX_MAX,
+            Site::Client(_) | Site::Gateway => false,
+        }
+    }
+}
+
 impl ControlPlane {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn handles_input_at_once(&self, control: ReplicaId) -> bool {
@@ -308,5 +287,28 @@ impl ControlPlane {
             replica.is_up()
                 || (replica.repairing.is_some() && matches!(content, PacketContent::Repair(_)))
         })
+    }
+
+    /// Sets the processing delay of a control node for each message and timer.
+    pub fn set_processing_delay(
+        &mut self,
+        control: ReplicaId,
+        delay: Duration,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(replica) = &mut self.nodes[control.index()].replica else { return };
+        replica.delay = delay;
+        timeline.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
+        timeline.emit(sink, Site::Control(control), None, EventKind::ReplicaSlowed { delay });
+    }
+
+    /// Removes the protocol timer in `slot` as it fires, and counts it if it is an election timeout.
+    pub(super) fn take_fired_timer(&mut self, control: ReplicaId, slot: u16) -> Option<AnyTimer> {
+        let replica = self.nodes[control.index()].replica.as_mut()?;
+        let armed = replica.timers.get_mut(slot as usize)?.take()?;
+        replica.election_timeouts +=
+            u64::from(armed.timer.alarm() == TimerPurpose::Election && armed.due > armed.set_at);
+        Some(armed.timer)
     }
 }

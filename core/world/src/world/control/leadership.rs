@@ -14,6 +14,7 @@
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::TaskStatus;
 use crate::world::World;
+use crate::world::control::host::ReplicaHost;
 use crate::world::control::lapsed_primary::LapsedPrimary;
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
@@ -31,73 +32,6 @@ use switchyard_trace::trace::{
 };
 
 impl World {
-    /// Makes a serving node step down if it is no longer the leader of the term in which it began
-    /// to serve.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn check_leadership(
-        &mut self,
-        control: ReplicaId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let node = &mut self.control_plane.nodes[control.index()];
-        let Some(replica) = &mut node.replica else { return };
-        if node.serving && !replica.leads_in(replica.serving_term) {
-            self.step_down(control, cause, sink);
-        } else if replica.not_serving.is_some() && !replica.is_primary(control) {
-            replica.not_serving = None;
-        }
-    }
-
-    /// Stops the node's dispatcher and drops its drafts, the commands that the log has not accepted
-    /// yet.
-    #[cold]
-    pub(in crate::world) fn step_down(
-        &mut self,
-        control: ReplicaId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        if !std::mem::take(&mut self.control_plane.nodes[control.index()].serving) {
-            return;
-        }
-        self.control_plane.update_availability(
-            &self.network,
-            &mut self.stats.counts,
-            self.timeline.now,
-        );
-        self.control_plane.dispatcher_mut(control).cancel_liveness_timers(&mut self.timeline);
-        self.timeline
-            .event_queue
-            .cancel(self.control_plane.dispatcher(control).priority_boost_timer);
-        let idle = Dispatcher::placeholder(&self.setup);
-        let has_leases = self.control_plane.protocol_has_leases();
-        let node = &mut self.control_plane.nodes[control.index()];
-        let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
-        let Some(replica) = &mut node.replica else { return };
-        let has_lease_lapsed = has_leases && replica.is_primary(control);
-        let choices = LapsedPrimary::policy_choices(&node.ledger);
-        let term = replica.serving_term;
-        let last_index = replica.last_index();
-        replica.not_serving = has_lease_lapsed.then(|| {
-            Box::new(LapsedPrimary {
-                dispatcher,
-                choices,
-                term,
-                since: self.timeline.now,
-                last_index,
-            })
-        });
-        replica.drafts.remove_while(|_| true);
-        replica.next_unproposed = replica.next_draft;
-        self.timeline.emit(
-            sink,
-            Site::Control(control),
-            cause,
-            EventKind::LeftOffice { term: term.0 },
-        );
-    }
-
     /// Makes a leader start serving, now that it has applied everything that its predecessors may
     /// have recorded.
     #[cold]
@@ -180,7 +114,13 @@ impl World {
         }
         self.control_plane.nodes[control.index()].resume_serving(self.timeline.now);
         for node in self.workers.ids() {
-            self.arm_liveness_timer(control, node);
+            self.control_plane.arm_liveness_timer(
+                control,
+                node,
+                &self.extensions,
+                &self.active_policies,
+                &mut self.timeline,
+            );
         }
         // Restore the containers' reservations first, because early binding immediately assigns
         // waiting tasks to the remaining capacity.
@@ -192,7 +132,7 @@ impl World {
         for (task, record) in open {
             match (record.status, record.node) {
                 (Some(TaskStatus::Assigned), Some(node)) => {
-                    self.restore_assignment(control, task, node)
+                    self.routing().restore_assignment(control, task, node)
                 }
                 _ => self.dispatch_returned(control, task, RequeueReason::NodeLost, cause, sink),
             }
@@ -461,6 +401,70 @@ impl World {
         if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
             self.propose(control, command, context, sink);
         }
+    }
+}
+
+impl ReplicaHost<'_> {
+    /// Makes a serving node step down if it is no longer the leader of the term in which it began
+    /// to serve.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn check_leadership(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let node = &mut self.control_plane.nodes[control.index()];
+        let Some(replica) = &mut node.replica else { return };
+        if node.serving && !replica.leads_in(replica.serving_term) {
+            self.step_down(control, cause, sink);
+        } else if replica.not_serving.is_some() && !replica.is_primary(control) {
+            replica.not_serving = None;
+        }
+    }
+
+    /// Stops the node's dispatcher and drops its drafts, the commands that the log has not accepted
+    /// yet.
+    #[cold]
+    pub fn step_down(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if !std::mem::take(&mut self.control_plane.nodes[control.index()].serving) {
+            return;
+        }
+        self.control_plane.update_availability(
+            self.network,
+            &mut self.stats.counts,
+            self.timeline.now,
+        );
+        self.control_plane.dispatcher_mut(control).cancel_liveness_timers(self.timeline);
+        self.timeline
+            .event_queue
+            .cancel(self.control_plane.dispatcher(control).priority_boost_timer);
+        let idle = Dispatcher::placeholder(self.setup);
+        let has_leases = self.control_plane.protocol_has_leases();
+        let node = &mut self.control_plane.nodes[control.index()];
+        let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
+        let Some(replica) = &mut node.replica else { return };
+        let has_lease_lapsed = has_leases && replica.is_primary(control);
+        let choices = LapsedPrimary::policy_choices(&node.ledger);
+        let term = replica.serving_term;
+        let last_index = replica.last_index();
+        replica.not_serving = has_lease_lapsed.then(|| {
+            Box::new(LapsedPrimary {
+                dispatcher,
+                choices,
+                term,
+                since: self.timeline.now,
+                last_index,
+            })
+        });
+        replica.drafts.remove_while(|_| true);
+        replica.next_unproposed = replica.next_draft;
+        self.timeline.emit(
+            sink,
+            Site::Control(control),
+            cause,
+            EventKind::LeftOffice { term: term.0 },
+        );
     }
 }
 

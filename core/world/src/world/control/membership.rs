@@ -4,6 +4,8 @@
 
 use crate::world::control::node::Replica;
 use crate::world::control::plane::ControlPlane;
+use crate::world::network::site::Sites;
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
@@ -20,11 +22,100 @@ use switchyard_trace::trace::{AnySink, EventKind, Site};
 const OPERATOR_INTERVAL: Duration = Duration::from_millis(100);
 
 impl World {
-    /// Checks whether a membership `input` would be accepted. Returns `None` for any other input.
-    pub(in crate::world) fn check_membership_input(
-        &self,
+    /// Handles a membership `input`. Returns `false` for any other input.
+    pub(in crate::world) fn on_membership_input(
+        &mut self,
         input: &Input,
-    ) -> Option<Result<(), String>> {
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let change = |change: fn(ReplicaId) -> Change, name: &str| {
+            self.sites().member_id_by_name(name).map(change)
+        };
+        let change = match input {
+            Input::SetReplicas { voters, way: method } => {
+                let goal: ReplicaSet = voters
+                    .iter()
+                    .filter_map(|name| control_index(name).ok())
+                    .map(ReplicaId)
+                    .collect();
+                self.ensure_control_nodes(
+                    goal.iter().last().map_or(0, |last| last.index() + 1),
+                    sink,
+                );
+                self.control_plane.set_target_voters(goal, *method, &mut self.timeline);
+                return true;
+            }
+            Input::AddLearner(name) => change(Change::AddLearner, name),
+            Input::Promote(name) => change(Change::AddVoter, name),
+            Input::RemoveMember(name) => change(Change::Remove, name),
+            _ => return false,
+        };
+        let (Ok(change), Some(leader)) = (change, self.control_plane.leader()) else { return true };
+        if let Change::AddLearner(new) = change {
+            self.ensure_control_nodes(new.index() + 1, sink);
+        }
+        if let Some(plane) = &mut self.control_plane.replicated {
+            // A manual step cancels the operator's change, which would undo it.
+            plane.target_voters = None;
+        }
+        let request = Request::Change(RequestId(0), change);
+        self.step_on_request(leader, request, None, sink);
+        true
+    }
+
+    /// Creates and starts control nodes until there are `count` of them.
+    fn ensure_control_nodes(&mut self, count: usize, sink: &mut AnySink<'_>) {
+        for index in self.control_plane.nodes.len()..count {
+            let control = ReplicaId(index as u8);
+            self.control_plane.add_node(self.setup.control_region, &self.setup);
+            let cause =
+                self.timeline.emit(sink, Site::Control(control), None, EventKind::ReplicaAdded);
+            self.boot_replica(control, cause, sink);
+        }
+    }
+
+    /// Runs the operator, which asks the leader for the next step towards the target membership.
+    #[inline(never)]
+    pub(in crate::world) fn run_membership_operator(&mut self, sink: &mut AnySink<'_>) {
+        let Some((goal, method)) =
+            self.control_plane.replicated.as_ref().and_then(|plane| plane.target_voters)
+        else {
+            return;
+        };
+        let leader = self
+            .control_plane
+            .leader()
+            .filter(|leader| self.control_plane.nodes[leader.index()].serving);
+        let is_healthy = |replica: &&Replica| replica.is_healthy();
+        let replica = leader
+            .and_then(|leader| self.control_plane.nodes[leader.index()].replica.as_deref())
+            .filter(is_healthy);
+        let members = replica
+            .and_then(|replica| replica.process.as_ref())
+            .map(|process| process.view().membership);
+        if let (Some(leader), Some(members)) = (leader, members) {
+            if members.voters == goal && !members.is_joint() && members.learners.is_empty() {
+                if let Some(plane) = &mut self.control_plane.replicated {
+                    plane.target_voters = None;
+                }
+                return;
+            }
+            if let Some(change) = next_step(goal, method, &members) {
+                let request = Request::Change(RequestId(0), change);
+                self.step_on_request(leader, request, None, sink);
+            }
+        }
+        self.timeline.event_queue.push(
+            self.timeline.now + OPERATOR_INTERVAL,
+            EventRank::Timer,
+            Timer::MembershipOperator,
+        );
+    }
+}
+
+impl Sites<'_> {
+    /// Checks whether a membership `input` would be accepted. Returns `None` for any other input.
+    pub fn check_membership_input(&self, input: &Input) -> Option<Result<(), String>> {
         let require = |name: &str, condition: fn(&Membership, ReplicaId) -> bool, error: Phrase| {
             let id = self.member_id_by_name(name)?;
             let members = self
@@ -75,112 +166,9 @@ impl World {
         })
     }
 
-    /// Handles a membership `input`. Returns `false` for any other input.
-    pub(in crate::world) fn on_membership_input(
-        &mut self,
-        input: &Input,
-        sink: &mut AnySink<'_>,
-    ) -> bool {
-        let change =
-            |change: fn(ReplicaId) -> Change, name: &str| self.member_id_by_name(name).map(change);
-        let change = match input {
-            Input::SetReplicas { voters, way: method } => {
-                return self.set_replicas(voters, *method, sink);
-            }
-            Input::AddLearner(name) => change(Change::AddLearner, name),
-            Input::Promote(name) => change(Change::AddVoter, name),
-            Input::RemoveMember(name) => change(Change::Remove, name),
-            _ => return false,
-        };
-        let (Ok(change), Some(leader)) = (change, self.control_plane.leader()) else { return true };
-        if let Change::AddLearner(new) = change {
-            self.ensure_control_nodes(new.index() + 1, sink);
-        }
-        if let Some(plane) = &mut self.control_plane.replicated {
-            // A manual step cancels the operator's change, which would undo it.
-            plane.target_voters = None;
-        }
-        let request = Request::Change(RequestId(0), change);
-        self.step_on_request(leader, request, None, sink);
-        true
-    }
-
     /// Returns the ID of the control node called `name`, whether or not the node exists yet.
     fn member_id_by_name(&self, name: &str) -> Result<ReplicaId, String> {
         self.control_by_name(name).map_or_else(|| control_index(name).map(ReplicaId), Ok)
-    }
-
-    /// Creates and starts control nodes until there are `count` of them.
-    fn ensure_control_nodes(&mut self, count: usize, sink: &mut AnySink<'_>) {
-        for index in self.control_plane.nodes.len()..count {
-            let control = ReplicaId(index as u8);
-            self.control_plane.add_node(self.setup.control_region, &self.setup);
-            let cause =
-                self.timeline.emit(sink, Site::Control(control), None, EventKind::ReplicaAdded);
-            self.boot_replica(control, cause, sink);
-        }
-    }
-
-    /// Creates the `voters` that do not exist yet, and starts the operator that changes the
-    /// membership to them.
-    fn set_replicas(
-        &mut self,
-        voters: &[String],
-        method: MembershipMethod,
-        sink: &mut AnySink<'_>,
-    ) -> bool {
-        let goal: ReplicaSet =
-            voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
-        self.ensure_control_nodes(goal.iter().last().map_or(0, |last| last.index() + 1), sink);
-        if let Some(plane) = &mut self.control_plane.replicated {
-            let idle = plane.target_voters.replace((goal, method)).is_none();
-            if idle {
-                self.timeline.event_queue.push(
-                    self.timeline.now,
-                    EventRank::Timer,
-                    Timer::MembershipOperator,
-                );
-            }
-        }
-        true
-    }
-
-    /// Runs the operator, which asks the leader for the next step towards the target membership.
-    #[inline(never)]
-    pub(in crate::world) fn run_membership_operator(&mut self, sink: &mut AnySink<'_>) {
-        let Some((goal, method)) =
-            self.control_plane.replicated.as_ref().and_then(|plane| plane.target_voters)
-        else {
-            return;
-        };
-        let leader = self
-            .control_plane
-            .leader()
-            .filter(|leader| self.control_plane.nodes[leader.index()].serving);
-        let is_healthy = |replica: &&Replica| replica.is_healthy();
-        let replica = leader
-            .and_then(|leader| self.control_plane.nodes[leader.index()].replica.as_deref())
-            .filter(is_healthy);
-        let members = replica
-            .and_then(|replica| replica.process.as_ref())
-            .map(|process| process.view().membership);
-        if let (Some(leader), Some(members)) = (leader, members) {
-            if members.voters == goal && !members.is_joint() && members.learners.is_empty() {
-                if let Some(plane) = &mut self.control_plane.replicated {
-                    plane.target_voters = None;
-                }
-                return;
-            }
-            if let Some(change) = next_step(goal, method, &members) {
-                let request = Request::Change(RequestId(0), change);
-                self.step_on_request(leader, request, None, sink);
-            }
-        }
-        self.timeline.event_queue.push(
-            self.timeline.now + OPERATOR_INTERVAL,
-            EventRank::Timer,
-            Timer::MembershipOperator,
-        );
     }
 }
 
@@ -189,6 +177,25 @@ impl ControlPlane {
     pub fn leader_membership(&self) -> Option<Membership> {
         let replica = self.nodes[self.leader()?.index()].replica.as_ref()?;
         replica.process.as_ref().map(|process| process.view().membership)
+    }
+
+    /// Starts the operator that changes the voters to `goal`, whose nodes must exist.
+    fn set_target_voters(
+        &mut self,
+        goal: ReplicaSet,
+        method: MembershipMethod,
+        timeline: &mut Timeline,
+    ) {
+        if let Some(plane) = &mut self.replicated {
+            let idle = plane.target_voters.replace((goal, method)).is_none();
+            if idle {
+                timeline.event_queue.push(
+                    timeline.now,
+                    EventRank::Timer,
+                    Timer::MembershipOperator,
+                );
+            }
+        }
     }
 }
 

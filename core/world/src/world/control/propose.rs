@@ -127,7 +127,14 @@ impl World {
                 if let Some(task_state) = self.tasks.get_mut(task) {
                     task_state.attempt = attempt;
                     if task_state.attributes.key != TaskKey::Unique {
-                        self.count_key_remapping(task, node);
+                        self.keys.count_key_remapping(
+                            task,
+                            node,
+                            &self.tasks,
+                            &self.extensions,
+                            &mut self.stats,
+                            &self.setup,
+                        );
                     }
                 }
                 match context.decision_reason {
@@ -236,7 +243,7 @@ impl World {
             }
             Command::Finish { task, node, .. } => {
                 let response = self.tasks.response_time(task, self.timeline.now);
-                self.release_assignment(control, node, task, response);
+                self.routing().release_assignment(control, node, task, response);
                 // The central queue needs no periodic priority boost once the last task has ended.
                 self.control_plane.nodes[control.index()]
                     .cancel_central_boost_if_idle(&mut self.timeline);
@@ -247,7 +254,7 @@ impl World {
                 }
             }
             Command::Return { task, node, .. } => {
-                self.release_assignment(control, node, task, None);
+                self.routing().release_assignment(control, node, task, None);
                 self.dispatch_returned(
                     control,
                     task,
@@ -268,7 +275,7 @@ impl World {
             Command::NodeUp { node } => self.on_node_up_committed(control, node, cause, sink),
             Command::RemoveNode { node } => self.remove_node(control, node, cause, sink),
             Command::SetPolicy { family, choice } => {
-                self.apply_policy_to_dispatcher(control, family, choice)
+                self.queueing().apply_policy_to_dispatcher(control, family, choice)
             }
         }
     }
@@ -390,7 +397,7 @@ impl World {
         if let Some(task) = self.tasks.get_mut(task) {
             task.io_until = Time::ZERO; // the task starts over
         }
-        self.release_assignment(control, node, task, None);
+        self.routing().release_assignment(control, node, task, None);
         self.dispatch_returned(control, task, reason, cause, sink);
     }
 

@@ -133,7 +133,7 @@ impl World {
         for peer in
             (0..self.control_plane.nodes.len() as u8).map(ReplicaId).filter(|peer| *peer != control)
         {
-            self.send_packet(
+            self.transport().send_packet(
                 control,
                 peer,
                 PacketContent::Repair(Box::new(RepairPacket { entry_id, answer: None })),
@@ -164,7 +164,7 @@ impl World {
         let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let Some(answer) = answer else {
             if let answer @ Some(_) = replica.answer(entry_id) {
-                self.send_packet(
+                self.transport().send_packet(
                     control,
                     from,
                     PacketContent::Repair(Box::new(RepairPacket { entry_id, answer })),

@@ -1,6 +1,11 @@
 //! The metrics and the event of a task that ends, whether a command or a replica has ended it.
 
 use crate::world::World;
+use crate::world::clients::dependencies::Dependencies;
+use crate::world::clients::source::Tasks;
+use crate::world::scheduler::job_pool::JobPool;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_consensus::{Index, Term};
@@ -54,7 +59,14 @@ impl World {
         if late {
             self.tasks.archive.late.insert(id);
         }
-        self.record_end_for_waiters(id, Some(node));
+        self.dependencies.record_end_for_waiters(
+            id,
+            Some(node),
+            &self.tasks,
+            self.job_pool.as_mut(),
+            &self.setup,
+            &mut self.timeline,
+        );
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
         self.timeline.emit_frequent(sink, site, cause, kind)
     }
@@ -83,19 +95,36 @@ impl World {
         self.tasks.archive.rejected.insert(id);
 
         self.record(move |recorder, world| recorder.on_task_ended(world, id, Some(Failure::Shed)));
-        self.record_end_for_waiters(id, None);
+        self.dependencies.record_end_for_waiters(
+            id,
+            None,
+            &self.tasks,
+            self.job_pool.as_mut(),
+            &self.setup,
+            &mut self.timeline,
+        );
         self.stats.counts.cancelled +=
             u64::from(self.tasks.is_cancelled(id) || self.batch_jobs.is_cancelled(id));
         self.timeline.emit(sink, site, cause, EventKind::TaskRejected { task: id, reason })
     }
+}
 
+impl Dependencies {
     /// Records the end of a task for those that wait for its output or its memory. `done_on` is
     /// `None` for a rejected task.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn record_end_for_waiters(&mut self, id: TaskId, done_on: Option<NodeId>) {
-        self.dependencies.record_vertex_end(id, done_on, &self.tasks, &self.setup);
-        if let Some(pool) = &mut self.job_pool {
-            pool.release(id, &mut self.timeline);
+    fn record_end_for_waiters(
+        &mut self,
+        id: TaskId,
+        done_on: Option<NodeId>,
+        tasks: &Tasks,
+        job_pool: Option<&mut JobPool>,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        self.record_vertex_end(id, done_on, tasks, setup);
+        if let Some(pool) = job_pool {
+            pool.release(id, timeline);
         }
     }
 }

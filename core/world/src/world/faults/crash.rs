@@ -1,7 +1,11 @@
 //! Faults of the control plane and the network: crashes, pauses, partitions and forced timeouts.
 
 use crate::world::World;
+use crate::world::control::host::ReplicaHost;
 use crate::world::control::node::Replica;
+use crate::world::network::link::Network;
+use crate::world::network::site::Sites;
+use crate::world::network::transport::Transport;
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{ReplicaId, Seq};
@@ -11,9 +15,118 @@ use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
+    /// Handles an `input` about the control plane or the network. Returns `false` for any other
+    /// input.
+    pub(in crate::world) fn on_outage_input(
+        &mut self,
+        input: &Input,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        match input {
+            Input::Crash(name) => self
+                .with_control(name, |world, node| world.replica_host().crash_replica(node, sink)),
+            Input::Restart(name) => {
+                self.with_control(name, |world, node| world.restart_replica(node, sink))
+            }
+            Input::Pause(name) => self.with_control(name, |world, node| {
+                world.control_plane.update_replica(node, |replica| replica.paused = true);
+                world.timeline.emit(sink, Site::Control(node), None, EventKind::ReplicaPaused);
+            }),
+            Input::Resume(name) => self.with_control(name, |world, node| {
+                world.control_plane.update_replica(node, |replica| replica.paused = false);
+                world.timeline.emit(sink, Site::Control(node), None, EventKind::ReplicaResumed);
+                world.catch_up_after_pause(node, sink);
+            }),
+            Input::Slow(Slow { node, delay, .. }) => self.with_control(node, |world, node| {
+                world.control_plane.set_processing_delay(
+                    node,
+                    delay.unwrap_or_default(),
+                    &mut world.timeline,
+                    sink,
+                );
+                world.drain_inbox(node, sink);
+            }),
+            Input::Timeout(name) => self.with_control(name, |world, node| {
+                world.step_on_request(node, Request::Campaign, None, sink);
+            }),
+            Input::Transfer(name) => self.with_control(name, |world, to| {
+                let Some(leader) = world.control_plane.leader() else { return };
+                let request = Request::Transfer { id: RequestId(0), to };
+                world.step_on_request(leader, request, None, sink);
+            }),
+            Input::Partition(groups) => self.transport().partition(groups, sink),
+            Input::Cut(DirectedLink { from, to }) => {
+                let ends = self
+                    .sites()
+                    .site_by_name(from)
+                    .and_then(|from| Ok((from, self.sites().site_by_name(to)?)));
+                if let Ok((from, to)) = ends {
+                    let cut_links = u32::from(self.network.cut(from, to));
+                    self.timeline.emit(sink, from, None, EventKind::NetworkCut { ways: cut_links });
+                }
+                true
+            }
+            Input::Heal(_) => {
+                self.timeline.periodic_timers -= self.network.heal();
+                self.timeline.emit(sink, Site::Gateway, None, EventKind::NetworkHealed);
+                true
+            }
+            _ => false,
+        }
+    }
+
+    fn restart_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        if self.control_plane.nodes[control.index()]
+            .replica
+            .as_ref()
+            .is_some_and(|replica| replica.disk.corrupted_entries.is_empty())
+        {
+            self.start_replica(control, None, sink)
+        } else {
+            self.restart_corrupted(control, sink)
+        }
+    }
+
+    /// Starts a node from a disk that it considers intact.
+    pub(in crate::world) fn start_replica(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.control_plane.update_replica(control, |replica| replica.halted = false);
+        let cause =
+            self.timeline.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
+        self.boot_replica(control, cause, sink);
+        self.control_plane.update_availability(
+            &self.network,
+            &mut self.stats.counts,
+            self.timeline.now,
+        );
+    }
+
+    /// Runs `action` on the control node called `name`. Returns whether there is one.
+    pub(in crate::world) fn with_control(
+        &mut self,
+        name: &str,
+        action: impl FnOnce(&mut Self, ReplicaId),
+    ) -> bool {
+        let found = self.sites().control_by_name(name);
+        if let Some(node) = found {
+            action(self, node);
+        }
+        found.is_some()
+    }
+}
+
+impl Sites<'_> {
     /// Checks whether an `input` about the control plane or the network would be accepted. Returns
     /// `None` for any other input.
-    pub(in crate::world) fn check_outage_input(&self, input: &Input) -> Option<Result<(), String>> {
+    pub fn check_outage_input(
+        &self,
+        input: &Input,
+        network: &Network,
+    ) -> Option<Result<(), String>> {
         let replica = |name: &str| {
             self.control_by_name(name)
                 .and_then(|id| Some((id, self.control_plane.nodes[id.index()].replica.as_deref()?)))
@@ -75,65 +188,12 @@ impl World {
             Input::Cut(DirectedLink { from, to }) => {
                 Some(self.site_by_name(from).and_then(|_| self.site_by_name(to)).map(drop))
             }
-            Input::Heal(_) => Some(if self.network.is_fault_free() {
+            Input::Heal(_) => Some(if network.is_fault_free() {
                 Err(localise!("nothing is cut", "网络没有切断"))
             } else {
                 Ok(())
             }),
             _ => None,
-        }
-    }
-
-    /// Handles an `input` about the control plane or the network. Returns `false` for any other
-    /// input.
-    pub(in crate::world) fn on_outage_input(
-        &mut self,
-        input: &Input,
-        sink: &mut AnySink<'_>,
-    ) -> bool {
-        match input {
-            Input::Crash(name) => {
-                self.with_control(name, |world, node| world.crash_replica(node, sink))
-            }
-            Input::Restart(name) => {
-                self.with_control(name, |world, node| world.restart_replica(node, sink))
-            }
-            Input::Pause(name) => self.with_control(name, |world, node| {
-                world.control_plane.update_replica(node, |replica| replica.paused = true);
-                world.timeline.emit(sink, Site::Control(node), None, EventKind::ReplicaPaused);
-            }),
-            Input::Resume(name) => self.with_control(name, |world, node| {
-                world.control_plane.update_replica(node, |replica| replica.paused = false);
-                world.timeline.emit(sink, Site::Control(node), None, EventKind::ReplicaResumed);
-                world.catch_up_after_pause(node, sink);
-            }),
-            Input::Slow(Slow { node, delay, .. }) => self.with_control(node, |world, node| {
-                world.set_processing_delay(node, delay.unwrap_or_default(), sink);
-            }),
-            Input::Timeout(name) => self.with_control(name, |world, node| {
-                world.step_on_request(node, Request::Campaign, None, sink);
-            }),
-            Input::Transfer(name) => self.with_control(name, |world, to| {
-                let Some(leader) = world.control_plane.leader() else { return };
-                let request = Request::Transfer { id: RequestId(0), to };
-                world.step_on_request(leader, request, None, sink);
-            }),
-            Input::Partition(groups) => self.partition(groups, sink),
-            Input::Cut(DirectedLink { from, to }) => {
-                let ends =
-                    self.site_by_name(from).and_then(|from| Ok((from, self.site_by_name(to)?)));
-                if let Ok((from, to)) = ends {
-                    let cut_links = u32::from(self.network.cut(from, to));
-                    self.timeline.emit(sink, from, None, EventKind::NetworkCut { ways: cut_links });
-                }
-                true
-            }
-            Input::Heal(_) => {
-                self.timeline.periodic_timers -= self.network.heal();
-                self.timeline.emit(sink, Site::Gateway, None, EventKind::NetworkHealed);
-                true
-            }
-            _ => false,
         }
     }
 
@@ -155,16 +215,44 @@ impl World {
         }
     }
 
+    /// Returns whether `name` is the keyword `role` for control nodes, rather than the name of a
+    /// worker.
+    fn is_role(&self, name: &str, role: &str) -> bool {
+        name == role && self.control_plane.is_replicated() && !self.workers.contains_name(name)
+    }
+
+    /// Returns the control node that `name` refers to, either directly or by its role as leader or
+    /// follower.
+    pub fn control_by_name(&self, name: &str) -> Option<ReplicaId> {
+        if name == LEADER {
+            return self.control_plane.leader();
+        }
+        if self.is_role(name, FOLLOWER) {
+            let leader = self.control_plane.leader()?.0;
+            let count = self.control_plane.nodes.len() as u8;
+            let mut next = (1..count).map(|step| ReplicaId((leader + step) % count));
+            return next.find(|id| self.is_reachable(Site::Control(*id)));
+        }
+        let named = |replica: &Replica| &*replica.name == name;
+        let index = self
+            .control_plane
+            .nodes
+            .iter()
+            .position(|node| node.replica.as_deref().is_some_and(named));
+        index.map(|index| ReplicaId(index as u8))
+    }
+}
+
+impl Transport<'_> {
     /// Cuts every link between sites in different `groups`.
     fn partition(&mut self, groups: &[Vec<String>], sink: &mut AnySink<'_>) -> bool {
-        let sites = groups
-            .iter()
-            .map(|group| group.iter().filter_map(|name| self.site_by_name(name).ok()).collect());
+        let sites = groups.iter().map(|group| {
+            group.iter().filter_map(|name| self.sites().site_by_name(name).ok()).collect()
+        });
         let mut sites: Vec<Vec<Site>> = sites.collect();
-        if let Some(index) = groups
-            .iter()
-            .position(|group| group.iter().any(|name| self.is_role(name, OTHER_CONTROL_NODES)))
-        {
+        if let Some(index) = groups.iter().position(|group| {
+            group.iter().any(|name| self.sites().is_role(name, OTHER_CONTROL_NODES))
+        }) {
             let named = sites.concat();
             let controls =
                 (0..self.control_plane.nodes.len() as u8).map(ReplicaId).map(Site::Control);
@@ -186,9 +274,11 @@ impl World {
         self.timeline.emit(sink, Site::Gateway, None, EventKind::NetworkCut { ways: cut_links });
         true
     }
+}
 
+impl ReplicaHost<'_> {
     fn crash_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        self.control_plane.stop_repair(control, &mut self.timeline);
+        self.control_plane.stop_repair(control, self.timeline);
         let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let lost = replica.pending_write_count();
         let timers = std::mem::take(&mut replica.timers);
@@ -224,75 +314,5 @@ impl World {
             cause = self.timeline.emit(sink, Site::Control(control), cause, kind).or(cause);
         }
         self.step_down(control, cause, sink);
-    }
-
-    fn restart_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        if self.control_plane.nodes[control.index()]
-            .replica
-            .as_ref()
-            .is_some_and(|replica| replica.disk.corrupted_entries.is_empty())
-        {
-            self.start_replica(control, None, sink)
-        } else {
-            self.restart_corrupted(control, sink)
-        }
-    }
-
-    /// Starts a node from a disk that it considers intact.
-    pub(in crate::world) fn start_replica(
-        &mut self,
-        control: ReplicaId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        self.control_plane.update_replica(control, |replica| replica.halted = false);
-        let cause =
-            self.timeline.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
-        self.boot_replica(control, cause, sink);
-        self.control_plane.update_availability(
-            &self.network,
-            &mut self.stats.counts,
-            self.timeline.now,
-        );
-    }
-
-    /// Returns whether `name` is the keyword `role` for control nodes, rather than the name of a
-    /// worker.
-    fn is_role(&self, name: &str, role: &str) -> bool {
-        name == role && self.control_plane.is_replicated() && !self.workers.contains_name(name)
-    }
-
-    /// Returns the control node that `name` refers to, either directly or by its role as leader or
-    /// follower.
-    pub(in crate::world) fn control_by_name(&self, name: &str) -> Option<ReplicaId> {
-        if name == LEADER {
-            return self.control_plane.leader();
-        }
-        if self.is_role(name, FOLLOWER) {
-            let leader = self.control_plane.leader()?.0;
-            let count = self.control_plane.nodes.len() as u8;
-            let mut next = (1..count).map(|step| ReplicaId((leader + step) % count));
-            return next.find(|id| self.is_reachable(Site::Control(*id)));
-        }
-        let named = |replica: &Replica| &*replica.name == name;
-        let index = self
-            .control_plane
-            .nodes
-            .iter()
-            .position(|node| node.replica.as_deref().is_some_and(named));
-        index.map(|index| ReplicaId(index as u8))
-    }
-
-    /// Runs `action` on the control node called `name`. Returns whether there is one.
-    pub(in crate::world) fn with_control(
-        &mut self,
-        name: &str,
-        action: impl FnOnce(&mut Self, ReplicaId),
-    ) -> bool {
-        let found = self.control_by_name(name);
-        if let Some(node) = found {
-            action(self, node);
-        }
-        found.is_some()
     }
 }

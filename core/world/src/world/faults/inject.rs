@@ -1,13 +1,17 @@
 //! Fine-grained fault injection: messages in flight, singly or by link; timers, clocks, disks and
 //! reads of a replicated control plane.
 
-use crate::ledger::{Command, Ledger};
-use crate::world::network::link::LinkImpairment;
+use crate::world::control::plane::ControlPlane;
+use crate::world::network::site::Sites;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::timeline::Timeline;
+
+use crate::world::network::link::{LinkImpairment, Network};
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::EventRank;
-use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::ids::Seq;
 use switchyard_consensus::{
     ProtocolParams as _, ProtocolTimer as _, Reads, Request, RequestId, TimerPurpose,
 };
@@ -19,100 +23,20 @@ use switchyard_trace::trace::{AnySink, EventKind, Site};
 pub(in crate::world) const FIRST_READ_ID: u64 = 1 << 48;
 
 impl World {
-    pub(in crate::world) fn check_injection(&self, input: &Input) -> Option<Result<(), String>> {
-        let require_exists = |name: &str| match self.control_by_name(name) {
-            Some(_) => Ok(()),
-            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
-        };
-        let require_healthy = |name: &str| match self
-            .control_by_name(name)
-            .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref())
-        {
-            Some(replica) if replica.is_healthy() => Ok(()),
-            Some(_) => Err(localise!("{name} is down or paused", "{name} 已宕机或暂停")),
-            None => require_exists(name),
-        };
-        let require_disk = |name: &str, full: bool, error: Phrase| {
-            let replica = self
-                .control_by_name(name)
-                .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
-            match replica {
-                Some(replica) if replica.disk.full == full => Ok(()),
-                Some(_) => Err(localise!("the disk of {name} {error}", "{name} 的磁盘{error}")),
-                None => require_exists(name),
-            }
-        };
-        let require_replicated = || {
-            if self.control_plane.is_replicated() {
-                Ok(())
-            } else {
-                Err(localise!("there are no control nodes", "没有控制节点"))
-            }
-        };
-        match input {
-            Input::Isolate(name) => Some(self.site_by_name(name).map(drop)),
-            Input::Impair(Impair { from, to, .. }) => Some(self.links_between(from, to).map(drop)),
-            Input::Drift { node, rate } if !(0.1..=10.0).contains(rate) => Some(Err(localise!(
-                "a rate of {rate} for {node}: expected 0.1 to 10",
-                "{node} 的时钟速率 {rate}：应为 0.1 到 10"
-            ))),
-            Input::LyingDisk { node, writes } => Some(self.check_lying_disk(node, *writes)),
-            Input::CorruptDisk { node, back: from_end } => {
-                Some(self.check_corruption(node, *from_end))
-            }
-            Input::CorruptResults(name) => Some(self.check_has_intact_result(name)),
-            Input::Drift { node, .. } | Input::SlowDisk { node, .. } => Some(require_exists(node)),
-            Input::FillDisk(name) => {
-                Some(require_disk(name, false, phrase!("is full already", "已经写满")))
-            }
-            Input::FreeDisk(name) => {
-                Some(require_disk(name, true, phrase!("is not full", "没有写满")))
-            }
-            Input::Snapshot(name) | Input::Read(name) => Some(require_healthy(name)),
-            Input::ReadAs { node, way: ControlReadMode::Lease }
-                if !self.control_plane.protocol_has_leases() =>
-            {
-                Some(require_healthy(node).and(Err(localise!(
-                    "there are no leases: set reads: lease on the control plane",
-                    "没有租约可用：控制平面应设为 reads: lease"
-                ))))
-            }
-            Input::ReadAs { node, .. } => Some(require_healthy(node)),
-            Input::SplitVote(_)
-            | Input::AlignTimers(_)
-            | Input::SpreadTimers(_)
-            | Input::Write(_) => Some(require_replicated()),
-            _ if let Some(Intervention::FlushCache(name)) = input.intervention() => {
-                Some(self.flush_targets(name).map(drop))
-            }
-            _ if let Some(Intervention::MendLink(first, second)) = input.intervention() => {
-                Some(self.find_cut_link(first, second).map(drop))
-            }
-            _ if let Some(message) = input.target_message() => {
-                Some(if self.is_in_flight(Seq(message)) {
-                    Ok(())
-                } else {
-                    Err(localise!(
-                        "no message that was sent as #{message} is on its way",
-                        "没有编号为 #{message} 的在途消息"
-                    ))
-                })
-            }
-            _ => None,
-        }
-    }
-
     /// Handles a fault injection `input`. Returns `false` for any other input.
     pub(in crate::world) fn on_injection(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         match input {
             Input::Isolate(name) => {
-                if let Ok(site) = self.site_by_name(name) {
-                    self.isolate(site, sink);
+                if let Ok(site) = self.sites().site_by_name(name) {
+                    let peers = self.sites().peers_of(site, &self.active_policies);
+                    self.network.isolate(site, &peers, &mut self.timeline, sink);
                 }
                 true
             }
             Input::Impair(Impair { from, to, loss, duplicate, delay }) => {
-                for (from, to) in self.links_between(from, to).unwrap_or_default() {
+                for (from, to) in
+                    self.sites().links_between(from, to, &self.active_policies).unwrap_or_default()
+                {
                     self.network.impair(LinkImpairment {
                         from,
                         to,
@@ -176,27 +100,34 @@ impl World {
                 let request = Request::Snapshot { index, state, bytes };
                 world.step_on_request(node, request, None, sink);
             }),
-            Input::Read(name) => {
-                self.with_control(name, |world, node| world.read_at(node, Request::Read, sink))
-            }
+            Input::Read(name) => self.with_control(name, |world, node| {
+                if let Some(id) = world.control_plane.begin_read() {
+                    world.step_on_request(node, Request::Read(id), None, sink);
+                }
+            }),
             Input::ReadAs { node, way: method } => self.with_control(node, |world, node| {
                 let reads = match method {
                     ControlReadMode::Stale => Reads::Local,
                     ControlReadMode::ReadIndex => Reads::ReadIndex,
                     ControlReadMode::Lease => Reads::Lease,
                 };
-                world.read_at(node, |id| Request::ReadAs(id, reads), sink);
+                if let Some(id) = world.control_plane.begin_read() {
+                    world.step_on_request(node, Request::ReadAs(id, reads), None, sink);
+                }
             }),
             Input::Write(label) => {
                 // The probe is a test client that writes to the control plane.
                 self.send_probe_write(Some(*label), sink);
                 true
             }
-            Input::SplitVote(_) => self.set_election_timers(|world, _| world.timeline.now),
+            Input::SplitVote(_) => {
+                self.control_plane.set_election_timers(&mut self.timeline, |now, _| now)
+            }
             Input::AlignTimers(_) => {
                 let latest =
                     self.control_plane.election_timers().into_iter().map(|(_, due)| due).max();
-                self.set_election_timers(|world, _| latest.unwrap_or(world.timeline.now))
+                self.control_plane
+                    .set_election_timers(&mut self.timeline, |now, _| latest.unwrap_or(now))
             }
             Input::SpreadTimers(_) => {
                 // `patience` is the range of the election timeout.
@@ -206,8 +137,8 @@ impl World {
                     return true;
                 };
                 let step = Duration(max.0 / 2);
-                self.set_election_timers(|world, index| {
-                    world.timeline.now + min + Duration(step.0 * index as u64)
+                self.control_plane.set_election_timers(&mut self.timeline, |now, index| {
+                    now + min + Duration(step.0 * index as u64)
                 })
             }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
@@ -219,18 +150,95 @@ impl World {
             _ => false,
         }
     }
+}
 
-    /// Issues a client's read of the ledger at the control node `node`.
-    fn read_at(
-        &mut self,
-        node: ReplicaId,
-        request: impl FnOnce(RequestId) -> Request<Command, Arc<Ledger>>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let Some(plane) = &mut self.control_plane.replicated else { return };
-        let id = RequestId(FIRST_READ_ID + plane.read_indices.len() as u64);
-        plane.read_indices.push(plane.last_applied);
-        self.step_on_request(node, request(id), None, sink);
+impl Sites<'_> {
+    pub fn check_injection(
+        &self,
+        input: &Input,
+        network: &Network,
+        active_policies: &ActivePolicies,
+    ) -> Option<Result<(), String>> {
+        let require_exists = |name: &str| match self.control_by_name(name) {
+            Some(_) => Ok(()),
+            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
+        };
+        let require_healthy = |name: &str| match self
+            .control_by_name(name)
+            .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref())
+        {
+            Some(replica) if replica.is_healthy() => Ok(()),
+            Some(_) => Err(localise!("{name} is down or paused", "{name} 已宕机或暂停")),
+            None => require_exists(name),
+        };
+        let require_disk = |name: &str, full: bool, error: Phrase| {
+            let replica = self
+                .control_by_name(name)
+                .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
+            match replica {
+                Some(replica) if replica.disk.full == full => Ok(()),
+                Some(_) => Err(localise!("the disk of {name} {error}", "{name} 的磁盘{error}")),
+                None => require_exists(name),
+            }
+        };
+        let require_replicated = || {
+            if self.control_plane.is_replicated() {
+                Ok(())
+            } else {
+                Err(localise!("there are no control nodes", "没有控制节点"))
+            }
+        };
+        match input {
+            Input::Isolate(name) => Some(self.site_by_name(name).map(drop)),
+            Input::Impair(Impair { from, to, .. }) => {
+                Some(self.links_between(from, to, active_policies).map(drop))
+            }
+            Input::Drift { node, rate } if !(0.1..=10.0).contains(rate) => Some(Err(localise!(
+                "a rate of {rate} for {node}: expected 0.1 to 10",
+                "{node} 的时钟速率 {rate}：应为 0.1 到 10"
+            ))),
+            Input::LyingDisk { node, writes } => Some(self.check_lying_disk(node, *writes)),
+            Input::CorruptDisk { node, back: from_end } => {
+                Some(self.check_corruption(node, *from_end))
+            }
+            Input::CorruptResults(name) => Some(self.check_has_intact_result(name)),
+            Input::Drift { node, .. } | Input::SlowDisk { node, .. } => Some(require_exists(node)),
+            Input::FillDisk(name) => {
+                Some(require_disk(name, false, phrase!("is full already", "已经写满")))
+            }
+            Input::FreeDisk(name) => {
+                Some(require_disk(name, true, phrase!("is not full", "没有写满")))
+            }
+            Input::Snapshot(name) | Input::Read(name) => Some(require_healthy(name)),
+            Input::ReadAs { node, way: ControlReadMode::Lease }
+                if !self.control_plane.protocol_has_leases() =>
+            {
+                Some(require_healthy(node).and(Err(localise!(
+                    "there are no leases: set reads: lease on the control plane",
+                    "没有租约可用：控制平面应设为 reads: lease"
+                ))))
+            }
+            Input::ReadAs { node, .. } => Some(require_healthy(node)),
+            Input::SplitVote(_)
+            | Input::AlignTimers(_)
+            | Input::SpreadTimers(_)
+            | Input::Write(_) => Some(require_replicated()),
+
+            _ if let Some(Intervention::MendLink(first, second)) = input.intervention() => {
+                Some(self.find_cut_link(first, second, network).map(drop))
+            }
+            _ if let Some(message) = input.target_message() => {
+                Some(if network.is_in_flight(Seq(message), self.control_plane) {
+                    Ok(())
+                } else {
+                    Err(localise!(
+                        "no message that was sent as #{message} is on its way",
+                        "没有编号为 #{message} 的在途消息"
+                    ))
+                })
+            }
+            _ => None,
+        }
     }
 
     fn check_lying_disk(&self, name: &str, writes: u32) -> Result<(), String> {
@@ -263,24 +271,27 @@ impl World {
             Some(Some(_)) => Ok(()),
         }
     }
+}
 
-    /// Cuts the links in both directions between `site` and all its peers.
-    fn isolate(&mut self, site: Site, sink: &mut AnySink<'_>) {
-        let mut cut_links = 0;
-        for other in self.peers_of(site) {
-            cut_links +=
-                u32::from(self.network.cut(site, other)) + u32::from(self.network.cut(other, site));
-        }
-        // `ways` counts each direction of a link separately.
-        self.timeline.emit(sink, site, None, EventKind::NetworkCut { ways: cut_links });
+impl ControlPlane {
+    /// Records the start of a client's read of the ledger, and returns the ID of its request.
+    fn begin_read(&mut self) -> Option<RequestId> {
+        let plane = self.replicated.as_mut()?;
+        let id = RequestId(FIRST_READ_ID + plane.read_indices.len() as u64);
+        plane.read_indices.push(plane.last_applied);
+        Some(id)
     }
 
     /// Reschedules every pending election timer to the time that `due` returns for its index among
     /// those timers.
-    fn set_election_timers(&mut self, due: impl Fn(&Self, usize) -> Time) -> bool {
-        for (index, (control, _)) in self.control_plane.election_timers().into_iter().enumerate() {
-            let due = due(self, index).max(self.timeline.now);
-            let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else {
+    fn set_election_timers(
+        &mut self,
+        timeline: &mut Timeline,
+        due: impl Fn(Time, usize) -> Time,
+    ) -> bool {
+        for (index, (control, _)) in self.election_timers().into_iter().enumerate() {
+            let due = due(timeline.now, index).max(timeline.now);
+            let Some(replica) = &mut self.nodes[control.index()].replica else {
                 continue;
             };
             for (slot, armed) in replica.timers.iter_mut().enumerate() {
@@ -290,9 +301,9 @@ impl World {
                 else {
                     continue;
                 };
-                self.timeline.event_queue.cancel(armed.id);
+                timeline.event_queue.cancel(armed.id);
                 armed.due = due;
-                armed.id = self.timeline.event_queue.set_timer(
+                armed.id = timeline.event_queue.set_timer(
                     due,
                     EventRank::Timer,
                     Timer::Replica { control, index: slot as u16 },
@@ -300,5 +311,23 @@ impl World {
             }
         }
         true
+    }
+}
+
+impl Network {
+    /// Cuts the links in both directions between `site` and all its peers.
+    fn isolate(
+        &mut self,
+        site: Site,
+        peers: &[Site],
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let mut cut_links = 0;
+        for &other in peers {
+            cut_links += u32::from(self.cut(site, other)) + u32::from(self.cut(other, site));
+        }
+        // `ways` counts each direction of a link separately.
+        timeline.emit(sink, site, None, EventKind::NetworkCut { ways: cut_links });
     }
 }

@@ -3,14 +3,17 @@
 use crate::ledger::Command;
 use crate::world::World;
 use crate::world::network::message::MessageBody;
-use crate::world::scheduler::policies::PolicyChoice;
+use crate::world::scheduler::policies::{ActivePolicies, PolicyChoice};
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
 use crate::world::workers::reports::ReportOutbox;
 use crate::world::workers::server::ServerId;
+use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use std::sync::Arc;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, Speed};
 use switchyard_consensus::ProtocolParams as _;
-use switchyard_scenario::{Input, NodeSpec, Slow, Submit};
+use switchyard_scenario::{Input, Intervention, NodeSpec, Slow, Submit};
 use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
@@ -40,8 +43,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Result<(), String> {
-        if self.has_selector(input) {
+        if self.sites().has_selector(input) {
             let results = self
+                .sites()
                 .expand_selector(input)?
                 .into_iter()
                 .map(|expanded| self.try_input(&expanded, cause, sink));
@@ -73,7 +77,7 @@ impl World {
         // clocks or disks. Each handler returns whether the input was its kind.
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
-                self.record_leader_fault(leader);
+                self.control_plane.record_leader_fault(leader, &self.network, self.timeline.now);
             }
             self.control_plane.update_availability(
                 &self.network,
@@ -85,25 +89,34 @@ impl World {
         if self.on_service_input(input, sink) || self.on_membership_input(input, sink) {
             return;
         }
+        let worker = |name| self.workers.node_by_name(name);
         match input {
-            Input::Crash(name) => {
-                self.with_node(name, |world, node| world.crash(node, cause, sink))
+            Input::Crash(name) if let Ok(node) = worker(name) => self.crash(node, cause, sink),
+            Input::Restart(name) if let Ok(node) = worker(name) => self.restart(node, cause, sink),
+            Input::Pause(name) if let Ok(node) = worker(name) => {
+                let cause = self.workers.pause(
+                    node,
+                    cause,
+                    &self.active_policies,
+                    &self.setup,
+                    &mut self.timeline,
+                    sink,
+                );
+                self.on_health_changed(node, cause, sink);
             }
-            Input::Restart(name) => {
-                self.with_node(name, |world, node| world.restart(node, cause, sink))
+            Input::Resume(name) if let Ok(node) = worker(name) => self.resume(node, cause, sink),
+            Input::Slow(Slow { node, factor, .. }) if let Ok(node) = worker(node) => {
+                self.workers.slow(
+                    node,
+                    factor.unwrap_or(1.0),
+                    &self.active_policies,
+                    &self.setup,
+                    &mut self.timeline,
+                    sink,
+                )
             }
-            Input::Pause(name) => {
-                self.with_node(name, |world, node| world.pause(node, cause, sink))
-            }
-            Input::Resume(name) => {
-                self.with_node(name, |world, node| world.resume(node, cause, sink))
-            }
-            Input::Slow(Slow { node, factor, .. }) => {
-                let factor = factor.unwrap_or(1.0);
-                self.with_node(node, |world, node| world.slow(node, factor, sink));
-            }
-            Input::RemoveNode(name) => {
-                self.with_node(name, |world, node| world.remove(node, cause, sink))
+            Input::RemoveNode(name) if let Ok(node) = worker(name) => {
+                self.remove(node, cause, sink)
             }
             Input::AddNode(spec) => {
                 for copy in 0..spec.count {
@@ -139,8 +152,8 @@ impl World {
     }
 
     pub(in crate::world) fn check_input(&self, input: &Input) -> Result<(), String> {
-        if self.has_selector(input) {
-            return self.check_selected(input);
+        if self.sites().has_selector(input) {
+            return self.sites().check_selected(input, |expanded| self.check_input(expanded));
         }
         if let Some(plane) = &self.control_plane.replicated {
             input.check_supported(plane.params.abilities())?;
@@ -148,7 +161,13 @@ impl World {
         if input.resilience_key().is_some() {
             return self.check_resilience_input(input);
         }
-        let verdict = self.check_outage_input(input).or_else(|| self.check_injection(input));
+        if let Some(Intervention::FlushCache(name)) = input.intervention() {
+            return self.flush_targets(name).map(drop);
+        }
+        let verdict = self
+            .sites()
+            .check_outage_input(input, &self.network)
+            .or_else(|| self.sites().check_injection(input, &self.network, &self.active_policies));
         let verdict = verdict
             .or_else(|| {
                 self.services.check_input(
@@ -158,7 +177,7 @@ impl World {
                     &self.setup,
                 )
             })
-            .or_else(|| self.check_membership_input(input));
+            .or_else(|| self.sites().check_membership_input(input));
         if let Some(verdict) = verdict {
             return verdict;
         }
@@ -218,7 +237,7 @@ impl World {
                     None => Ok(()),
                 }
             }
-            Input::Submit(submit) => self.check_submit(submit),
+            Input::Submit(submit) => self.workers.check_submit(submit, &self.setup),
             Input::SetQueue(policy) if *policy == self.active_policies.policies.queue => {
                 Err(localise!("this queue discipline is already in use", "这个排队规则已在使用"))
             }
@@ -237,40 +256,6 @@ impl World {
                 Err(localise!("this predictor is already in use", "这个预测算法已在使用"))
             }
             _ => Ok(()),
-        }
-    }
-
-    fn check_submit(&self, submit: &Submit) -> Result<(), String> {
-        let class = self
-            .setup
-            .class_by_name(&submit.class)
-            .ok_or_else(|| localise!("there is no class {:?}", "没有类别“{}”", submit.class))?;
-        if submit.count == 0 || submit.count > SUBMIT_MAX {
-            return Err(localise!(
-                "{} tasks: expected 1 to {SUBMIT_MAX}",
-                "{} 个任务：应为 1 到 {SUBMIT_MAX} 个",
-                submit.count
-            ));
-        }
-        let attributes = self
-            .setup
-            .task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));
-        // `host_server` runs the tasks outside containers, and has the worker's whole capacity.
-        let fits = |worker: &Worker| {
-            !worker.removed && worker.host_server.capacity.fits(&attributes.demand)
-        };
-        if !self.workers.iter().any(fits) {
-            return Err(localise!(
-                "no node is large enough for such a task",
-                "没有节点放得下这样的任务"
-            ));
-        }
-        Ok(())
-    }
-
-    fn with_node(&mut self, name: &str, action: impl FnOnce(&mut Self, NodeId)) {
-        if let Ok(node) = self.workers.node_by_name(name) {
-            action(self, node);
         }
     }
 
@@ -317,9 +302,23 @@ impl World {
             // Joining emits no event, so apply the command directly to the ledger (the control
             // plane's state) instead of going through `propose` and all its side effects.
             self.control_plane.nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
-            self.add_node(ReplicaId(0), node);
+            self.control_plane.register_worker(
+                ReplicaId(0),
+                node,
+                &self.workers,
+                &self.extensions,
+                &self.active_policies,
+                &mut self.timeline,
+            );
         }
-        self.add_to_tiers(node, spec);
+        self.routes.add_to_tiers(
+            node,
+            spec,
+            &mut self.control_plane,
+            &self.workers,
+            &self.setup,
+            &mut self.timeline,
+        );
         Ok(node)
     }
 
@@ -354,14 +353,6 @@ impl World {
         self.workers.start_heartbeats(node, &self.active_policies, &mut self.timeline);
     }
 
-    fn pause(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.workers.suspend_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
-        self.workers[node].paused = true;
-        let cause =
-            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodePaused { node });
-        self.on_health_changed(node, cause, sink);
-    }
-
     fn resume(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let worker = &mut self.workers[node];
         worker.paused = false;
@@ -375,27 +366,6 @@ impl World {
         }
         self.workers.start_heartbeats(node, &self.active_policies, &mut self.timeline);
         self.workers.request_scheduling(node);
-    }
-
-    fn slow(&mut self, node: NodeId, factor: f64, sink: &mut AnySink<'_>) {
-        self.workers.suspend_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
-        let worker = &mut self.workers[node];
-        let speed = Speed(((f64::from(worker.nominal_speed.0) * factor + 0.5) as u32).max(1));
-        worker.speed = speed;
-        if worker.is_healthy() {
-            self.workers.resume_worker(
-                node,
-                &self.active_policies,
-                &self.setup,
-                &mut self.timeline,
-            );
-        }
-        self.timeline.emit(
-            sink,
-            Site::Worker(node),
-            None,
-            EventKind::NodeSlowed { node, speed: speed.0 },
-        );
     }
 
     fn remove(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
@@ -424,6 +394,73 @@ impl World {
         for _ in 0..submit.count {
             self.handle_arrival(source as u16, (class, submit.work, attributes), None, sink);
         }
+    }
+}
+
+impl Workers {
+    fn check_submit(&self, submit: &Submit, setup: &Setup) -> Result<(), String> {
+        let class = setup
+            .class_by_name(&submit.class)
+            .ok_or_else(|| localise!("there is no class {:?}", "没有类别“{}”", submit.class))?;
+        if submit.count == 0 || submit.count > SUBMIT_MAX {
+            return Err(localise!(
+                "{} tasks: expected 1 to {SUBMIT_MAX}",
+                "{} 个任务：应为 1 到 {SUBMIT_MAX} 个",
+                submit.count
+            ));
+        }
+        let attributes =
+            setup.task_attributes(submit.declared_attributes(), setup.class_attributes(class));
+        // `host_server` runs the tasks outside containers, and has the worker's whole capacity.
+        let fits = |worker: &Worker| {
+            !worker.removed && worker.host_server.capacity.fits(&attributes.demand)
+        };
+        if !self.iter().any(fits) {
+            return Err(localise!(
+                "no node is large enough for such a task",
+                "没有节点放得下这样的任务"
+            ));
+        }
+        Ok(())
+    }
+
+    /// Pauses a worker, and returns the event that reports it.
+    fn pause(
+        &mut self,
+        node: NodeId,
+        cause: Option<Seq>,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        self.suspend_worker(node, active_policies, setup, timeline);
+        self[node].paused = true;
+        timeline.emit(sink, Site::Worker(node), cause, EventKind::NodePaused { node })
+    }
+
+    fn slow(
+        &mut self,
+        node: NodeId,
+        factor: f64,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.suspend_worker(node, active_policies, setup, timeline);
+        let worker = &mut self[node];
+        let speed = Speed(((f64::from(worker.nominal_speed.0) * factor + 0.5) as u32).max(1));
+        worker.speed = speed;
+        if worker.is_healthy() {
+            self.resume_worker(node, active_policies, setup, timeline);
+        }
+        timeline.emit(
+            sink,
+            Site::Worker(node),
+            None,
+            EventKind::NodeSlowed { node, speed: speed.0 },
+        );
     }
 }
 

@@ -1,5 +1,12 @@
 //! Interventions: delaying a message, mending one link, and cancelling the scripted faults.
 
+use crate::world::control::plane::ControlPlane;
+use crate::world::faults::schedule::Inputs;
+use crate::world::network::link::Network;
+use crate::world::network::site::Sites;
+use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Intervention, Step};
@@ -12,7 +19,7 @@ impl World {
         let mut faults = Vec::new();
         for (index, step) in self.inputs.script[..self.setup.script_steps].iter().enumerate() {
             let is_pending = self.timeline.now < step.at && step.at <= self.setup.until;
-            if is_pending && step.input.is_fault() && !self.is_cancelled(index) {
+            if is_pending && step.input.is_fault() && !self.inputs.is_cancelled(index) {
                 faults.push(step);
             }
         }
@@ -24,24 +31,44 @@ impl World {
         match intervention {
             Intervention::DelayMessage { message, by } => {
                 self.network.delay_message(Seq(message), by, &mut self.timeline);
-                self.delay_packet(Seq(message), by);
+                self.control_plane.delay_packet(
+                    Seq(message),
+                    by,
+                    &mut self.network,
+                    &mut self.timeline,
+                );
             }
             Intervention::MendLink(first, second) => {
-                if let Ok(ends) = self.find_cut_link(first, second) {
-                    self.mend_link(ends, sink);
+                if let Ok(ends) = self.sites().find_cut_link(first, second, &self.network) {
+                    self.network.mend_link(
+                        ends,
+                        &mut self.control_plane,
+                        &mut self.stats,
+                        &mut self.timeline,
+                        sink,
+                    );
                 }
             }
             Intervention::FlushCache(name) => self.flush_caches(name),
-            Intervention::CancelFaults => self.cancel_faults(),
+            Intervention::CancelFaults => {
+                self.inputs.cancel_faults(&self.setup, &mut self.timeline)
+            }
             _ => {}
         }
     }
+}
 
+impl Sites<'_> {
     /// Returns the named ends of a link that is cut in at least one direction.
-    pub(super) fn find_cut_link(&self, first: &str, second: &str) -> Result<[Site; 2], String> {
+    pub(super) fn find_cut_link(
+        &self,
+        first: &str,
+        second: &str,
+        network: &Network,
+    ) -> Result<[Site; 2], String> {
         let from = self.site_by_name(first)?;
         let to = self.site_by_name(second)?;
-        if self.network.is_cut(from, to) || self.network.is_cut(to, from) {
+        if network.is_cut(from, to) || network.is_cut(to, from) {
             Ok([from, to])
         } else {
             Err(localise!(
@@ -50,33 +77,40 @@ impl World {
             ))
         }
     }
+}
 
-    fn mend_link(&mut self, [first, second]: [Site; 2], sink: &mut AnySink<'_>) {
-        self.timeline.periodic_timers -= self.network.mend(first, second);
-        let kind = match self.network.cuts().len() as u32 {
+impl Network {
+    fn mend_link(
+        &mut self,
+        [first, second]: [Site; 2],
+        control_plane: &mut ControlPlane,
+        stats: &mut Statistics,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        timeline.periodic_timers -= self.mend(first, second);
+        let kind = match self.cuts().len() as u32 {
             0 => EventKind::NetworkHealed,
             ways => EventKind::NetworkCut { ways },
         };
-        self.timeline.emit(sink, Site::Gateway, None, kind);
-        self.control_plane.update_availability(
-            &self.network,
-            &mut self.stats.counts,
-            self.timeline.now,
-        );
+        timeline.emit(sink, Site::Gateway, None, kind);
+        control_plane.update_availability(self, &mut stats.counts, timeline.now);
     }
+}
 
-    fn cancel_faults(&mut self) {
-        let now = self.timeline.now;
-        let script = &self.inputs.script;
+impl Inputs {
+    fn cancel_faults(&mut self, setup: &Setup, timeline: &mut Timeline) {
+        let now = timeline.now;
+        let script = &self.script;
         let is_this_step = |step: &Step| {
             step.at == now && step.input.intervention() == Some(Intervention::CancelFaults)
         };
         // The step of an alarm is not in the script, and counts as following it.
         let position = script.iter().rposition(is_this_step).unwrap_or(script.len());
-        self.inputs.cancelling_step = self.inputs.cancelling_step.max(Some(position));
-        for (index, step) in script[..self.setup.script_steps].iter().enumerate() {
+        self.cancelling_step = self.cancelling_step.max(Some(position));
+        for (index, step) in script[..setup.script_steps].iter().enumerate() {
             if step.at > now && step.input.is_fault_or_repair() && self.is_cancelled(index) {
-                self.timeline.event_queue.remove_matching(Timer::ScriptStep(index as u32));
+                timeline.event_queue.remove_matching(Timer::ScriptStep(index as u32));
             }
         }
     }
@@ -84,7 +118,7 @@ impl World {
     /// Returns whether a cancellation covers the scripted or random fault at `index`. Steps listed
     /// after the cancellation stay, because in a saved run they are the user's later actions.
     fn is_cancelled(&self, index: usize) -> bool {
-        let is_random = index >= self.inputs.scenario_steps;
-        self.inputs.cancelling_step.is_some_and(|position| is_random || index < position)
+        let is_random = index >= self.scenario_steps;
+        self.cancelling_step.is_some_and(|position| is_random || index < position)
     }
 }

@@ -5,11 +5,18 @@
 use crate::world::World;
 use crate::world::control::node::Replica;
 use crate::world::control::plane::ControlPlane;
+use crate::world::network::site::Sites;
 use crate::world::setup::Setup;
 use switchyard_scenario::{Input, Selector};
 use switchyard_text::localise;
 
 impl World {
+    pub(in crate::world) fn selected_workers(&self, text: &str) -> impl Iterator<Item = String> {
+        self.sites().selected_workers(text)
+    }
+}
+
+impl Sites<'_> {
     /// Returns whether `input` names nodes by a selector.
     pub(super) fn has_selector(&self, input: &Input) -> bool {
         match input {
@@ -49,10 +56,14 @@ impl World {
     /// Checks an input with a selector, which is accepted if it is valid for at least one node: a
     /// zone can crash although one of its nodes is already down.
     #[inline(never)]
-    pub(super) fn check_selected(&self, input: &Input) -> Result<(), String> {
+    pub(super) fn check_selected(
+        &self,
+        input: &Input,
+        check: impl Fn(&Input) -> Result<(), String>,
+    ) -> Result<(), String> {
         let mut verdict = Ok(());
         for expanded in self.expand_selector(input)? {
-            verdict = self.check_input(&expanded);
+            verdict = check(&expanded);
             if verdict.is_ok() {
                 break;
             }
@@ -68,13 +79,13 @@ impl World {
             || self.workers.iter().any(|worker| {
                 selector.matches(&worker.attributes.group, &worker.attributes.labels)
             })
-            || self.control_plane.selected_control_nodes(selector, &self.setup).next().is_some();
+            || self.control_plane.selected_control_nodes(selector, self.setup).next().is_some();
         is_known.then_some(selector)
     }
 
     /// Returns the names of the workers in service that `text` selects. The name of a worker is not
     /// a selector.
-    pub(in crate::world) fn selected_workers(&self, text: &str) -> impl Iterator<Item = String> {
+    pub fn selected_workers(self, text: &str) -> impl Iterator<Item = String> {
         self.selector(text).into_iter().flat_map(move |selector| {
             self.workers
                 .iter()
@@ -94,7 +105,7 @@ impl World {
         // workers.
         let controls = self
             .control_plane
-            .selected_control_nodes(selector, &self.setup)
+            .selected_control_nodes(selector, self.setup)
             .filter(|_| input.applies_to_any_node());
         let names: Vec<_> = self.selected_workers(text).chain(controls).collect();
         match (names.is_empty(), selector) {

@@ -16,6 +16,7 @@ use crate::world::control::repair::RepairPacket;
 use crate::world::network::link::{LINK_MESSAGES_MAX, Network};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::slots::{Slots, VacantSlot};
+use crate::world::network::transport::Transport;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
@@ -103,10 +104,71 @@ struct Route {
 }
 
 impl World {
+    /// Delivers or drops the packet in `slot` at its arrival time.
+    #[inline(never)]
+    pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
+        let Some(Packet {
+            from,
+            to,
+            link_index,
+            content,
+            kind: message_kind,
+            sent_seq,
+            drop_reason,
+            ..
+        }) = self
+            .control_plane
+            .replicated
+            .as_mut()
+            .and_then(|plane| plane.packets.slots.remove(slot))
+        else {
+            return;
+        };
+        let site = Site::Control(to);
+        let message = sent_seq.unwrap_or_default();
+        let link = self.network.link(link_index);
+        link.in_flight_count -= 1;
+        let reason = if drop_reason.is_some() {
+            drop_reason
+        } else if link.is_cut {
+            Some(DropReason::Cut)
+        } else if !self.control_plane.accepts_packet(to, &content) {
+            Some(DropReason::ReceiverDown)
+        } else if self.sites().is_inbox_full(site) {
+            Some(DropReason::Full)
+        } else {
+            None
+        };
+        if let Some(reason) = reason {
+            self.timeline.emit(
+                sink,
+                site,
+                sent_seq,
+                EventKind::MessageDropped { message, what: message_kind, reason },
+            );
+            return;
+        }
+        let cause = self.timeline.emit_frequent(
+            sink,
+            site,
+            sent_seq,
+            EventKind::MessageDelivered { message, what: message_kind },
+        );
+        match content {
+            PacketContent::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
+            PacketContent::Repair(repair) if self.sites().is_reachable(site) => {
+                self.receive(to, DeferredInput::Repair { from, repair, cause }, sink)
+            }
+            PacketContent::Repair(repair) => self.on_repair(to, from, *repair, cause, sink),
+        }
+    }
+}
+
+impl Transport<'_> {
     /// Sends a packet between two control nodes. The function is inlined because callers know the
     /// protocol, which lets the compiler remove most of [`PacketContent::kind`].
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn send_packet(
+    pub fn send_packet(
         &mut self,
         from: ReplicaId,
         to: ReplicaId,
@@ -150,12 +212,9 @@ impl World {
         // A duplicate is scheduled before the original.
         let sent = self.timeline.now;
         let first_due = duplicate_due.unwrap_or(due);
-        let Some(vacancy) = self.control_plane.schedule_packet(
-            link_index,
-            first_due,
-            &mut self.network,
-            &mut self.timeline,
-        ) else {
+        let Some(vacancy) =
+            self.control_plane.schedule_packet(link_index, first_due, self.network, self.timeline)
+        else {
             return;
         };
         let slot = vacancy.fill(Packet {
@@ -170,7 +229,7 @@ impl World {
             drop_reason,
         });
         if duplicate_due.is_some() {
-            self.control_plane.repeat_packet(slot, due, &mut self.network, &mut self.timeline);
+            self.control_plane.repeat_packet(slot, due, self.network, self.timeline);
         }
     }
 
@@ -182,7 +241,7 @@ impl World {
         let from = Site::Control(from);
         let to = Site::Control(to);
         let link_key = LinkKey::new(from, to);
-        let region_latency = self.region_latency(from, to, || None);
+        let region_latency = self.sites().region_latency(from, to, self.tasks, || None);
         let plane = self.control_plane.replicated.as_mut()?;
         let rng = &mut plane.packets.rng;
         // Common random numbers give a message the same draws in runs that are compared.
@@ -221,100 +280,12 @@ impl World {
             duplicate_due,
         })
     }
+}
 
+impl Network {
     /// Returns whether the packet or stream message that event `sent_seq` sent is still in flight.
-    pub(in crate::world) fn is_in_flight(&self, sent_seq: Seq) -> bool {
-        self.packet(sent_seq).is_some() || self.network.message(sent_seq).is_some()
-    }
-
-    /// Returns the packet in flight that event `sent_seq` sent.
-    pub(in crate::world) fn packet(&self, sent_seq: Seq) -> Option<&Packet> {
-        let plane = self.control_plane.replicated.as_ref()?;
-        plane.packets.iter().find(|packet| packet.sent_seq == Some(sent_seq))
-    }
-
-    /// Postpones the packet that event `sent_seq` sent, unless it is held. On an ordered link, the
-    /// later packets wait for it.
-    pub(in crate::world) fn delay_packet(&mut self, sent_seq: Seq, delay: Duration) {
-        let packet = self.packet(sent_seq).filter(|packet| packet.due != Time::NEVER);
-        let Some(&Packet { link_index, due, .. }) = packet else { return };
-        let Some(plane) = &mut self.control_plane.replicated else { return };
-        let due = due + delay;
-        let is_ordered = plane.packets.is_ordered;
-        let mut delayed = Vec::new();
-        for (slot, packet) in plane.packets.slots.iter_mut() {
-            let seq = packet.sent_seq.unwrap_or_default();
-            let is_behind = is_ordered && packet.link_index == link_index && seq > sent_seq;
-            if (seq == sent_seq || is_behind) && packet.due <= due {
-                packet.due = due;
-                delayed.push((seq.0, slot));
-            }
-        }
-        sort_by_key(&mut delayed, |key| *key);
-        for (_, slot) in delayed {
-            self.timeline.reschedule_arrival(Timer::Packet(slot), due);
-        }
-        let link = self.network.link(link_index);
-        link.due = link.due.max(due);
-    }
-
-    /// Delivers or drops the packet in `slot` at its arrival time.
-    #[inline(never)]
-    pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some(Packet {
-            from,
-            to,
-            link_index,
-            content,
-            kind: message_kind,
-            sent_seq,
-            drop_reason,
-            ..
-        }) = self
-            .control_plane
-            .replicated
-            .as_mut()
-            .and_then(|plane| plane.packets.slots.remove(slot))
-        else {
-            return;
-        };
-        let site = Site::Control(to);
-        let message = sent_seq.unwrap_or_default();
-        let link = self.network.link(link_index);
-        link.in_flight_count -= 1;
-        let reason = if drop_reason.is_some() {
-            drop_reason
-        } else if link.is_cut {
-            Some(DropReason::Cut)
-        } else if !self.control_plane.accepts_packet(to, &content) {
-            Some(DropReason::ReceiverDown)
-        } else if self.is_inbox_full(site) {
-            Some(DropReason::Full)
-        } else {
-            None
-        };
-        if let Some(reason) = reason {
-            self.timeline.emit(
-                sink,
-                site,
-                sent_seq,
-                EventKind::MessageDropped { message, what: message_kind, reason },
-            );
-            return;
-        }
-        let cause = self.timeline.emit_frequent(
-            sink,
-            site,
-            sent_seq,
-            EventKind::MessageDelivered { message, what: message_kind },
-        );
-        match content {
-            PacketContent::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
-            PacketContent::Repair(repair) if self.is_reachable(site) => {
-                self.receive(to, DeferredInput::Repair { from, repair, cause }, sink)
-            }
-            PacketContent::Repair(repair) => self.on_repair(to, from, *repair, cause, sink),
-        }
+    pub fn is_in_flight(&self, sent_seq: Seq, control_plane: &ControlPlane) -> bool {
+        control_plane.packet(sent_seq).is_some() || self.message(sent_seq).is_some()
     }
 }
 
@@ -375,5 +346,42 @@ impl ControlPlane {
             packet.drop_reason = packet.drop_reason.filter(|reason| *reason != DropReason::Lost);
             timeline.event_queue.push(timeline.now, EventRank::Arrival, Timer::Packet(slot));
         }
+    }
+
+    /// Returns the packet in flight that event `sent_seq` sent.
+    pub fn packet(&self, sent_seq: Seq) -> Option<&Packet> {
+        let plane = self.replicated.as_ref()?;
+        plane.packets.iter().find(|packet| packet.sent_seq == Some(sent_seq))
+    }
+
+    /// Postpones the packet that event `sent_seq` sent, unless it is held. On an ordered link, the
+    /// later packets wait for it.
+    pub fn delay_packet(
+        &mut self,
+        sent_seq: Seq,
+        delay: Duration,
+        network: &mut Network,
+        timeline: &mut Timeline,
+    ) {
+        let packet = self.packet(sent_seq).filter(|packet| packet.due != Time::NEVER);
+        let Some(&Packet { link_index, due, .. }) = packet else { return };
+        let Some(plane) = &mut self.replicated else { return };
+        let due = due + delay;
+        let is_ordered = plane.packets.is_ordered;
+        let mut delayed = Vec::new();
+        for (slot, packet) in plane.packets.slots.iter_mut() {
+            let seq = packet.sent_seq.unwrap_or_default();
+            let is_behind = is_ordered && packet.link_index == link_index && seq > sent_seq;
+            if (seq == sent_seq || is_behind) && packet.due <= due {
+                packet.due = due;
+                delayed.push((seq.0, slot));
+            }
+        }
+        sort_by_key(&mut delayed, |key| *key);
+        for (_, slot) in delayed {
+            timeline.reschedule_arrival(Timer::Packet(slot), due);
+        }
+        let link = network.link(link_index);
+        link.due = link.due.max(due);
     }
 }

@@ -7,6 +7,8 @@ use super::link::Envelope;
 use super::link_table::LinkKey;
 use super::message::MessageBody;
 use crate::world::World;
+use crate::world::extensions::Extensions;
+use crate::world::network::transport::Transport;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_trace::trace::{AnySink, Site};
@@ -27,7 +29,7 @@ impl World {
         if sender == receiver || self.network.is_instant(envelope.from, envelope.to) {
             self.on_direct_message(receiver, &envelope, sink)
         } else {
-            self.send_on_own_connection(&envelope, sink)
+            self.transport().send_on_own_connection(&envelope, sink)
         }
     }
 
@@ -41,17 +43,20 @@ impl World {
     ) {
         self.on_direct_message(node, envelope, sink)
     }
+}
 
+impl Extensions {
     /// Returns whether `envelope` belongs to a call for which the caller no longer waits.
     pub(super) fn is_connection_closed(&self, envelope: &Envelope) -> bool {
         matches!((envelope.from, envelope.to), (Site::Worker(_), Site::Worker(_)))
             && self
-                .extensions
                 .clients()
                 .zip(envelope.body.task())
                 .is_some_and(|(clients, task)| !clients.is_awaited(task))
     }
+}
 
+impl Transport<'_> {
     #[inline(never)]
     fn send_on_own_connection(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let Envelope { from, to, .. } = *envelope;

@@ -1,14 +1,33 @@
 //! Sites (network endpoints): lookup by name, and the peers of each.
 
 use crate::world::World;
+use crate::world::control::plane::ControlPlane;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::setup::Setup;
+use crate::world::workers::table::Workers;
 use switchyard_base::ids::{ClassId, ReplicaId};
 use switchyard_scenario::{ALL_PEERS, CLIENT_PREFIX, GATEWAY, SINGLE_CONTROL_NODE};
 use switchyard_text::localise;
 use switchyard_trace::trace::Site;
 
+/// The sites of a run, for looking up their names, regions and states.
+#[derive(Clone, Copy)]
+pub(in crate::world) struct Sites<'a> {
+    pub control_plane: &'a ControlPlane,
+    pub workers: &'a Workers,
+    pub setup: &'a Setup,
+}
+
 impl World {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(in crate::world) fn sites(&self) -> Sites<'_> {
+        Sites { control_plane: &self.control_plane, workers: &self.workers, setup: &self.setup }
+    }
+}
+
+impl Sites<'_> {
     /// Returns the control node, worker, client or gateway called `name`.
-    pub(in crate::world) fn site_by_name(&self, name: &str) -> Result<Site, String> {
+    pub fn site_by_name(&self, name: &str) -> Result<Site, String> {
         if let Some(control) = self.control_by_name(name) {
             return Ok(Site::Control(control));
         }
@@ -35,28 +54,29 @@ impl World {
 
     /// Returns the directed links between the sites named `from` and `to`. One of the names may be
     /// the wildcard [`ALL_PEERS`].
-    pub(in crate::world) fn links_between(
+    pub fn links_between(
         &self,
         from: &str,
         to: &str,
+        active_policies: &ActivePolicies,
     ) -> Result<Vec<(Site, Site)>, String> {
         match (from, to) {
             (ALL_PEERS, ALL_PEERS) => Err(localise!(
                 "only one end of a link can be all: name a node at the other",
                 "至少应写明一端，不能两端都是 all"
             )),
-            (ALL_PEERS, to) => self
-                .site_by_name(to)
-                .map(|to| self.peers_of(to).into_iter().map(|from| (from, to)).collect()),
-            (from, ALL_PEERS) => self
-                .site_by_name(from)
-                .map(|from| self.peers_of(from).into_iter().map(|to| (from, to)).collect()),
+            (ALL_PEERS, to) => self.site_by_name(to).map(|to| {
+                self.peers_of(to, active_policies).into_iter().map(|from| (from, to)).collect()
+            }),
+            (from, ALL_PEERS) => self.site_by_name(from).map(|from| {
+                self.peers_of(from, active_policies).into_iter().map(|to| (from, to)).collect()
+            }),
             (from, to) => Ok(vec![(self.site_by_name(from)?, self.site_by_name(to)?)]),
         }
     }
 
     /// Returns the sites with which `site` exchanges messages.
-    pub(in crate::world) fn peers_of(&self, site: Site) -> Vec<Site> {
+    pub fn peers_of(&self, site: Site, active_policies: &ActivePolicies) -> Vec<Site> {
         let controls = (0..self.control_plane.nodes.len() as u8).map(ReplicaId).map(Site::Control);
         let workers = self.workers.ids().map(Site::Worker);
         let clients = (0..self.setup.classes.len() as u16).map(ClassId).map(Site::Client);
@@ -69,7 +89,7 @@ impl World {
                 .chain(workers)
                 .collect(),
             Site::Worker(_)
-                if self.setup.has_calls || self.active_policies.uses_membership_protocol() =>
+                if self.setup.has_calls || active_policies.uses_membership_protocol() =>
             {
                 controls.chain(workers.filter(|other| *other != site)).collect()
             }

@@ -14,6 +14,8 @@ use crate::world::clients::gateway::REQUEST_WINDOW;
 use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link, Network};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::message::MessageBody;
+use crate::world::network::site::Sites;
+use crate::world::network::transport::Transport;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
@@ -59,95 +61,8 @@ impl World {
         if self.network.is_instant(from, to) {
             self.deliver(&envelope, sink)
         } else {
-            self.send_over_link(&envelope, LinkKey::new(from, to), sink)
+            self.transport().send_over_link(&envelope, LinkKey::new(from, to), sink)
         }
-    }
-
-    fn send_over_link(&mut self, envelope: &Envelope, link_key: LinkKey, sink: &mut AnySink<'_>) {
-        let link_index = self.network.link_index(link_key);
-        self.transmit(envelope, link_key, link_index, sink);
-    }
-
-    /// Puts a message on the link with `link_index`. `link_key` selects the random stream.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn transmit(
-        &mut self,
-        envelope: &Envelope,
-        link_key: LinkKey,
-        link_index: u32,
-        sink: &mut AnySink<'_>,
-    ) {
-        let Envelope { from, to, ref body, .. } = *envelope;
-        let transit = self.network.draw_transit(link_key, self.timeline.now)
-            + self.region_latency(from, to, || body.task());
-        let &mut Link { due, in_flight_count, is_dead, impairment: ref impaired, .. } =
-            self.network.link(link_index);
-        let Impairment { transit, losses: drops_before_delivery, retry_delay, duplicate_delay } =
-            if impaired.is_some() || self.network.is_lossy() {
-                self.network.draw_impairment(link_index, transit, !body.is_heartbeat())
-            } else {
-                Impairment {
-                    transit,
-                    losses: 0,
-                    retry_delay: Duration::ZERO,
-                    duplicate_delay: None,
-                }
-            };
-        // The message also waits for those sent before it on this connection.
-        let soonest = self.timeline.now + transit;
-        let arrives = (soonest + retry_delay).max(due);
-        if in_flight_count >= LINK_MESSAGES_MAX
-            && body.is_resent_by_sender(self.control_plane.is_replicated())
-            && !self.gateway_link_has_capacity(envelope, in_flight_count)
-        {
-            return self.timeline.emit_overflow(envelope, arrives, sink);
-        }
-        // Messages that are due at the same time arrive in order of transmission, so a later
-        // message would overtake a retransmitted one. The extra microsecond prevents that.
-        self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
-        // Clients in different regions share the link, so their distance must not hold up others.
-        let (transit, soonest, arrives) = if self.setup.region_latencies.len() > 1 {
-            let distance = self.latency_to_client(envelope);
-            (transit + distance, soonest + distance, arrives + distance)
-        } else {
-            (transit, soonest, arrives)
-        };
-        let due = arrival_of(soonest, arrives, drops_before_delivery);
-        // Housekeeping messages count among the `periodic_timers`, which do not keep a run going. A
-        // dead link drops every message.
-        let is_housekeeping = body.is_heartbeat() || is_dead;
-        let cause = self.timeline.emit_sent(envelope, due, sink);
-        let slot = self.network.vacant_slot(link_index).fill(InFlight {
-            envelope: Envelope { cause, ..*envelope },
-            link_index,
-            sent: self.timeline.now,
-            due,
-            transit,
-            final_arrival: arrives,
-            drops_before_delivery,
-            drop_reason: None,
-            awaits_resend: false,
-            is_housekeeping,
-        });
-        self.timeline.schedule_message(slot, due, is_housekeeping);
-        if let Some(delay) = duplicate_delay {
-            self.network.duplicate(slot, delay, &mut self.timeline);
-        }
-    }
-
-    /// Returns whether the link leads to or from the gateway and accepts a message beyond
-    /// `in_flight_count`. As long as such a link delivers, it holds a whole request window plus the
-    /// repeats that a slow round trip causes.
-    #[cold]
-    fn gateway_link_has_capacity(
-        &self,
-        &Envelope { from, to, .. }: &Envelope,
-        in_flight_count: u32,
-    ) -> bool {
-        let delivers = !self.network.is_dead(from, to) && !self.is_inbox_full(to);
-        (from == Site::Gateway || to == Site::Gateway)
-            && delivers
-            && (in_flight_count as usize) < GATEWAY_LINK_MESSAGES_MAX
     }
 
     /// Delivers or drops the message in `slot` at its arrival time.
@@ -168,9 +83,9 @@ impl World {
             Some(DropReason::Cut)
         } else if link.is_dead {
             Some(DropReason::Lost)
-        } else if !self.is_reachable(to) {
+        } else if !self.sites().is_reachable(to) {
             Some(DropReason::ReceiverDown)
-        } else if self.is_inbox_full(to) {
+        } else if self.sites().is_inbox_full(to) {
             Some(DropReason::Full)
         } else {
             None
@@ -225,13 +140,13 @@ impl World {
         self.timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         let envelope = flight.envelope;
         let from = envelope.from;
-        if self.is_connection_closed(&envelope) {
+        if self.extensions.is_connection_closed(&envelope) {
             self.network.remove_message(slot);
             return self.on_undeliverable(&envelope, sink);
         }
         // A control node that is down does not retransmit. The next leader sends whatever is still
         // needed.
-        if matches!(from, Site::Control(_)) && !self.is_reachable(from) {
+        if matches!(from, Site::Control(_)) && !self.sites().is_reachable(from) {
             self.network.remove_message(slot);
             return;
         }
@@ -306,9 +221,85 @@ impl World {
             (Site::Client(_), _) => {}
         }
     }
+}
 
+impl Transport<'_> {
+    fn send_over_link(&mut self, envelope: &Envelope, link_key: LinkKey, sink: &mut AnySink<'_>) {
+        let link_index = self.network.link_index(link_key);
+        self.transmit(envelope, link_key, link_index, sink);
+    }
+
+    /// Puts a message on the link with `link_index`. `link_key` selects the random stream.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn transmit(
+        &mut self,
+        envelope: &Envelope,
+        link_key: LinkKey,
+        link_index: u32,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Envelope { from, to, ref body, .. } = *envelope;
+        let transit = self.network.draw_transit(link_key, self.timeline.now)
+            + self.sites().region_latency(from, to, self.tasks, || body.task());
+        let &mut Link { due, in_flight_count, is_dead, impairment: ref impaired, .. } =
+            self.network.link(link_index);
+        let Impairment { transit, losses: drops_before_delivery, retry_delay, duplicate_delay } =
+            if impaired.is_some() || self.network.is_lossy() {
+                self.network.draw_impairment(link_index, transit, !body.is_heartbeat())
+            } else {
+                Impairment {
+                    transit,
+                    losses: 0,
+                    retry_delay: Duration::ZERO,
+                    duplicate_delay: None,
+                }
+            };
+        // The message also waits for those sent before it on this connection.
+        let soonest = self.timeline.now + transit;
+        let arrives = (soonest + retry_delay).max(due);
+        if in_flight_count >= LINK_MESSAGES_MAX
+            && body.is_resent_by_sender(self.control_plane.is_replicated())
+            && !self.network.gateway_link_has_capacity(envelope, in_flight_count, self.sites())
+        {
+            return self.timeline.emit_overflow(envelope, arrives, sink);
+        }
+        // Messages that are due at the same time arrive in order of transmission, so a later
+        // message would overtake a retransmitted one. The extra microsecond prevents that.
+        self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
+        // Clients in different regions share the link, so their distance must not hold up others.
+        let (transit, soonest, arrives) = if self.setup.region_latencies.len() > 1 {
+            let distance = self.sites().latency_to_client(envelope, self.tasks);
+            (transit + distance, soonest + distance, arrives + distance)
+        } else {
+            (transit, soonest, arrives)
+        };
+        let due = arrival_of(soonest, arrives, drops_before_delivery);
+        // Housekeeping messages count among the `periodic_timers`, which do not keep a run going. A
+        // dead link drops every message.
+        let is_housekeeping = body.is_heartbeat() || is_dead;
+        let cause = self.timeline.emit_sent(envelope, due, sink);
+        let slot = self.network.vacant_slot(link_index).fill(InFlight {
+            envelope: Envelope { cause, ..*envelope },
+            link_index,
+            sent: self.timeline.now,
+            due,
+            transit,
+            final_arrival: arrives,
+            drops_before_delivery,
+            drop_reason: None,
+            awaits_resend: false,
+            is_housekeeping,
+        });
+        self.timeline.schedule_message(slot, due, is_housekeeping);
+        if let Some(delay) = duplicate_delay {
+            self.network.duplicate(slot, delay, self.timeline);
+        }
+    }
+}
+
+impl Sites<'_> {
     #[inline]
-    pub(in crate::world) fn is_reachable(&self, site: Site) -> bool {
+    pub fn is_reachable(&self, site: Site) -> bool {
         match site {
             Site::Control(control) => self.control_plane.nodes[control.index()]
                 .replica
@@ -435,6 +426,22 @@ impl Network {
             timeline.event_queue.push(timeline.now, EventRank::Arrival, Timer::Deliver(slot));
         }
         true
+    }
+
+    /// Returns whether the link leads to or from the gateway and accepts a message beyond
+    /// `in_flight_count`. As long as such a link delivers, it holds a whole request window plus the
+    /// repeats that a slow round trip causes.
+    #[cold]
+    fn gateway_link_has_capacity(
+        &self,
+        &Envelope { from, to, .. }: &Envelope,
+        in_flight_count: u32,
+        sites: Sites<'_>,
+    ) -> bool {
+        let delivers = !self.is_dead(from, to) && !sites.is_inbox_full(to);
+        (from == Site::Gateway || to == Site::Gateway)
+            && delivers
+            && (in_flight_count as usize) < GATEWAY_LINK_MESSAGES_MAX
     }
 }
 

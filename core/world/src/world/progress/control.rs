@@ -1,11 +1,11 @@
 //! Liveness of the control plane: whether it can commit, and which fault or setting prevents it.
 
 use crate::progress::Cause;
-use crate::world::World;
 use crate::world::control::node::Replica;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::link::Network;
-use crate::world::statistics::Counts;
+use crate::world::setup::Setup;
+use crate::world::statistics::{Counts, Statistics};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Protocol as _, ProtocolParams as _, ReplicaSet, quorum};
@@ -16,61 +16,6 @@ const DISRUPTIVE_LOSS_RATE: f64 = 0.1;
 
 /// The rate of a clock without drift, in thousandths.
 const NOMINAL_CLOCK_RATE: u32 = 1_000;
-
-impl World {
-    /// Returns an ongoing fault, or a setting under which the protocol does not guarantee progress.
-    pub(super) fn active_fault(&self) -> Option<Cause> {
-        let is_cut = !self.network.is_fault_free();
-        let Some(plane) = &self.control_plane.replicated else {
-            return is_cut.then_some(Cause::Partition);
-        };
-        let any_replica = |predicate: &dyn Fn(&Replica) -> bool| {
-            !self.control_plane.replicas_matching(&|_, replica| predicate(replica)).is_empty()
-        };
-        let can_commit = self.stats.counts.can_commit.is_on();
-        // Elections end only where a round trip with its writes is much shorter than the timeouts
-        // (Raft, section 5.6).
-        let is_slow = |replica: &Replica| {
-            // `held_effects` are the replica's outputs that wait for a disk write.
-            let write_time = replica
-                .held_effects
-                .back()
-                .map_or(Duration::ZERO, |held| held.due.since(self.timeline.now))
-                .max(replica.disk.sync_time);
-            let round_trip = self
-                .setup
-                .longest_round_trip()
-                .0
-                .saturating_add(2 * (write_time.0 + replica.delay.0));
-            let [min_election_timeout, _] = plane.params.patience();
-            // A round trip is too slow above two thirds of the shortest timeout.
-            round_trip.saturating_mul(3) > min_election_timeout.0 * 2
-                || replica.clock_rate != NOMINAL_CLOCK_RATE
-        };
-        // Primary-backup replication waits for all peers' acknowledgements instead of a majority's.
-        if plane.params.waits_for_all()
-            && !can_commit
-            && any_replica(&|replica| !replica.is_healthy())
-        {
-            Some(Cause::NoPrimary)
-        } else if any_replica(&|replica| self.control_plane.is_blocked_by_disk(replica)) {
-            Some(Cause::DiskFull)
-        } else if !can_commit
-            && !plane.params.waits_for_all()
-            && self.control_plane.has_deaf_leader(&self.network)
-        {
-            Some(Cause::DeafLeader)
-        } else if is_cut {
-            Some(Cause::Partition)
-        } else if self.stats.violation.is_some() || plane.protocol.mistake.is_some() {
-            // Safety has been violated, or the protocol runs with an injected bug (`mistake`).
-            Some(Cause::Unsafe)
-        } else {
-            (any_replica(&is_slow) || self.setup.loss >= DISRUPTIVE_LOSS_RATE)
-                .then_some(Cause::TooSlow)
-        }
-    }
-}
 
 impl ControlPlane {
     fn replicas_matching(&self, predicate: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
@@ -155,6 +100,58 @@ impl ControlPlane {
         } else {
             (!quorum::is_quorum(&members, up.difference(plane.recovering)))
                 .then_some(Cause::LogLost)
+        }
+    }
+
+    /// Returns an ongoing fault, or a setting under which the protocol does not guarantee progress.
+    pub(super) fn active_fault(
+        &self,
+        network: &Network,
+        stats: &Statistics,
+        setup: &Setup,
+        now: Time,
+    ) -> Option<Cause> {
+        let is_cut = !network.is_fault_free();
+        let Some(plane) = &self.replicated else {
+            return is_cut.then_some(Cause::Partition);
+        };
+        let any_replica = |predicate: &dyn Fn(&Replica) -> bool| {
+            !self.replicas_matching(&|_, replica| predicate(replica)).is_empty()
+        };
+        let can_commit = stats.counts.can_commit.is_on();
+        // Elections end only where a round trip with its writes is much shorter than the timeouts
+        // (Raft, section 5.6).
+        let is_slow = |replica: &Replica| {
+            // `held_effects` are the replica's outputs that wait for a disk write.
+            let write_time = replica
+                .held_effects
+                .back()
+                .map_or(Duration::ZERO, |held| held.due.since(now))
+                .max(replica.disk.sync_time);
+            let round_trip =
+                setup.longest_round_trip().0.saturating_add(2 * (write_time.0 + replica.delay.0));
+            let [min_election_timeout, _] = plane.params.patience();
+            // A round trip is too slow above two thirds of the shortest timeout.
+            round_trip.saturating_mul(3) > min_election_timeout.0 * 2
+                || replica.clock_rate != NOMINAL_CLOCK_RATE
+        };
+        // Primary-backup replication waits for all peers' acknowledgements instead of a majority's.
+        if plane.params.waits_for_all()
+            && !can_commit
+            && any_replica(&|replica| !replica.is_healthy())
+        {
+            Some(Cause::NoPrimary)
+        } else if any_replica(&|replica| self.is_blocked_by_disk(replica)) {
+            Some(Cause::DiskFull)
+        } else if !can_commit && !plane.params.waits_for_all() && self.has_deaf_leader(network) {
+            Some(Cause::DeafLeader)
+        } else if is_cut {
+            Some(Cause::Partition)
+        } else if stats.violation.is_some() || plane.protocol.mistake.is_some() {
+            // Safety has been violated, or the protocol runs with an injected bug (`mistake`).
+            Some(Cause::Unsafe)
+        } else {
+            (any_replica(&is_slow) || setup.loss >= DISRUPTIVE_LOSS_RATE).then_some(Cause::TooSlow)
         }
     }
 }

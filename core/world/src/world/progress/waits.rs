@@ -7,8 +7,12 @@ use crate::progress::Cause;
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::clients::source::Task;
+use crate::world::control::plane::ControlPlane;
+use crate::world::progress::WaitExplainer;
 use crate::world::resilience::stalls::StallAnalysis;
+use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::workers::server::{Server, ServerId};
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId};
 
@@ -68,7 +72,7 @@ pub(super) struct LivenessSurvey<'a> {
     lost_quorum: Option<Cause>,
     /// The reason why no batch job can start although the cluster is idle.
     gang_obstacle: Option<Cause>,
-    /// The last result of [`World::placing_obstacle`] over all workers, cached for tasks of the
+    /// The last result of [`WaitExplainer::placing_obstacle`] over all workers, cached for tasks of the
     /// same class and demand.
     cached_obstacle: Option<((ClassId, Resources), Option<Cause>)>,
 }
@@ -102,7 +106,9 @@ impl<'a> LivenessSurvey<'a> {
             .any(|(member, worker)| member.suspected && worker.is_healthy());
         Self {
             world,
-            locations: world.locate_tasks(stalls.as_ref()),
+            locations: world
+                .wait_explainer()
+                .locate_tasks(stalls.as_ref(), |task| world.task_record(task)?.node),
             stalls,
             is_busy,
             has_held_workers: world
@@ -285,23 +291,31 @@ impl<'a> LivenessSurvey<'a> {
             &world.tasks,
             &world.keys,
         ) {
-            let cause = world.placing_obstacle(id, demand, &mut holders.iter().copied());
+            let cause =
+                world.wait_explainer().placing_obstacle(id, demand, &mut holders.iter().copied());
             return cause
                 .map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });
         }
         let cache_key = (task.class, *demand);
         let entry =
             self.cached_obstacle.filter(|(key, _)| *key == cache_key).unwrap_or_else(|| {
-                (cache_key, world.placing_obstacle(id, demand, &mut world.workers.ids()))
+                (
+                    cache_key,
+                    world.wait_explainer().placing_obstacle(id, demand, &mut world.workers.ids()),
+                )
             });
         let (_, obstacle) = *self.cached_obstacle.insert(entry);
         obstacle
     }
 }
 
-impl World {
+impl WaitExplainer<'_> {
     /// Returns the location of each retained task, oldest first.
-    fn locate_tasks(&self, stalls: Option<&StallAnalysis>) -> Vec<TaskLocation> {
+    fn locate_tasks(
+        &self,
+        stalls: Option<&StallAnalysis>,
+        assigned_node: impl Fn(TaskId) -> Option<NodeId>,
+    ) -> Vec<TaskLocation> {
         let mut locations = vec![TaskLocation::Nowhere; self.tasks.len()];
         let mut set_location = |task: TaskId, location| {
             let index = task.0.wrapping_sub(self.tasks.first_id().0);
@@ -314,7 +328,7 @@ impl World {
         }
         for node in self.workers.ids() {
             let mut set_if_assigned = |task, location| {
-                if self.task_record(task).is_some_and(|record| record.node == Some(node)) {
+                if assigned_node(task) == Some(node) {
                     set_location(task, location);
                 }
             };
@@ -324,7 +338,7 @@ impl World {
             }
             for id in self.workers.server_ids(node) {
                 let server = &self.workers[id];
-                let location = self.location_on(id, stalls);
+                let location = self.workers.location_on(id, stalls);
                 server.find(|item| {
                     set_if_assigned(item.task, location);
                     false
@@ -337,20 +351,6 @@ impl World {
         locations
     }
 
-    /// Returns the location of the tasks that have work left on server `id`.
-    fn location_on(&self, id: ServerId, stalls: Option<&StallAnalysis>) -> TaskLocation {
-        let server = &self.workers[id];
-        if server.is_suspended {
-            TaskLocation::Hung
-        } else if server.is_only_held() {
-            let held_since = server.holders().map(|holder| holder.item.queued).max();
-            let is_blocked = stalls.is_some_and(|stalls| stalls.is_blocked(id));
-            TaskLocation::BehindCalls { blocked_since: held_since.filter(|_| is_blocked) }
-        } else {
-            TaskLocation::Server { advances: server.has_scheduled_task_event() }
-        }
-    }
-
     /// Returns the reason why none of `candidates` can take `task`, or `None` if one can. It uses
     /// the workers' actual health, so that a false suspicion by the dispatcher does not excuse a
     /// stall.
@@ -361,19 +361,26 @@ impl World {
         candidates: &mut dyn Iterator<Item = NodeId>,
     ) -> Option<Cause> {
         let serving =
-            self.extensions.serving_nodes(task, &self.tasks, &self.setup).map(|(_, nodes)| nodes);
+            self.extensions.serving_nodes(task, self.tasks, self.setup).map(|(_, nodes)| nodes);
         let mut cause = Cause::NoWorker;
         for node in candidates {
             let Some(worker) = self.workers.get(node) else { continue };
             let is_cordoned = serving.is_none() && self.control_plane.ledger().node(node).cordoned;
-            if !worker.is_healthy() || is_cordoned || self.is_excluded(task, node) {
+            if !worker.is_healthy()
+                || is_cordoned
+                || self.routes.is_excluded(task, node, self.tasks, self.extensions, self.setup)
+            {
                 continue;
             }
             cause = match &serving {
                 Some(nodes) if nodes.contains(&node) => return None,
                 Some(_) => Cause::NoContainer,
-                _ if worker.fits_beside_containers(&worker.host_server, demand, &self.setup)
-                    && self.dispatcher_sees_capacity(node, demand) =>
+                _ if worker.fits_beside_containers(&worker.host_server, demand, self.setup)
+                    && self.control_plane.dispatcher_sees_capacity(
+                        node,
+                        demand,
+                        self.active_policies,
+                    ) =>
                 {
                     return None;
                 }
@@ -382,14 +389,35 @@ impl World {
         }
         Some(cause)
     }
+}
 
+impl Workers {
+    /// Returns the location of the tasks that have work left on server `id`.
+    fn location_on(&self, id: ServerId, stalls: Option<&StallAnalysis>) -> TaskLocation {
+        let server = &self[id];
+        if server.is_suspended {
+            TaskLocation::Hung
+        } else if server.is_only_held() {
+            let held_since = server.holders().map(|holder| holder.item.queued).max();
+            let is_blocked = stalls.is_some_and(|stalls| stalls.is_blocked(id));
+            TaskLocation::BehindCalls { blocked_since: held_since.filter(|_| is_blocked) }
+        } else {
+            TaskLocation::Server { advances: server.has_scheduled_task_event() }
+        }
+    }
+}
+
+impl ControlPlane {
     /// Returns whether the dispatcher sees enough free capacity for `demand` on `node`. Early
     /// binding needs the whole demand in addition to the containers, even under processor sharing.
-    fn dispatcher_sees_capacity(&self, node: NodeId, demand: &Resources) -> bool {
-        let state = self
-            .control_plane
-            .acting_dispatcher()
-            .and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
-        self.active_policies.is_late_binding() || state.is_none_or(|state| state.free.fits(demand))
+    fn dispatcher_sees_capacity(
+        &self,
+        node: NodeId,
+        demand: &Resources,
+        active_policies: &ActivePolicies,
+    ) -> bool {
+        let state =
+            self.acting_dispatcher().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
+        active_policies.is_late_binding() || state.is_none_or(|state| state.free.fits(demand))
     }
 }

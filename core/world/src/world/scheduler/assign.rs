@@ -7,6 +7,7 @@ use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
+use crate::world::scheduler::route::Routing;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
 use switchyard_policies::balance::NodeState;
@@ -30,7 +31,7 @@ impl World {
         ) else {
             return;
         };
-        if self.needs_route(control, &item) {
+        if self.routes.needs_route(control, &item, &self.control_plane, &self.extensions) {
             return self.bind_on_route(control, &item, cause, sink);
         }
         let dispatcher = self.control_plane.dispatcher_mut(control);
@@ -66,17 +67,24 @@ impl World {
                 return;
             }
             // An earlier proposal may have been lost with its leader.
-            self.release_route(control, item.task, None, None);
+            self.control_plane.release_route(
+                control,
+                item.task,
+                None,
+                None,
+                &mut self.routes,
+                &mut self.timeline,
+            );
         }
-        let group = self.group_of(item.task);
+        let group = self.routes.group_of_id(item.task, &self.tasks, &self.setup);
         if let Some(queue) = self.routes.groups[group].queue {
             return self.enqueue_shared(queue, Some(control), *item, cause, sink);
         }
-        let route = self.find_route(control, group, item);
+        let route = self.routing().find_route(control, group, item);
         if !route.has_eligible {
             return self.reject_or_park(control, item, route.are_queues_full, cause, sink);
         }
-        if let Some(pick) = self.pick_on_route(control, item, &route, sink) {
+        if let Some(pick) = self.routing().pick_on_route(control, item, &route, sink) {
             self.follow_route(Some(control), item, &route, &pick, cause, sink);
         }
     }
@@ -109,9 +117,15 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if self.extensions.is_active() {
-            self.avoid_hosts(control, item.task, None);
+            self.control_plane.avoid_hosts(
+                control,
+                item.task,
+                None,
+                &mut self.tasks,
+                &self.extensions,
+            );
         }
-        if let Some(pick) = self.pick(control, item, None, sink) {
+        if let Some(pick) = self.routing().pick(control, item, None, sink) {
             self.propose_assignment(control, item, pick.id, pick.rule, cause, sink);
         }
     }
@@ -231,10 +245,26 @@ impl World {
         );
     }
 
+    /// Undoes an assignment that the ledger refused because `node` has gone meanwhile. The task
+    /// waits again.
+    pub(in crate::world) fn undo_assignment(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.routing().release_assignment(control, node, task, None);
+        self.dispatch_returned(control, task, RequeueReason::NodeLost, cause, sink);
+    }
+}
+
+impl Routing<'_> {
     /// Releases the reservation of a task that left `node`. `response` is its response time, or
     /// `None` if it did not finish there.
-    #[inline]
-    pub(in crate::world) fn release_assignment(
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn release_assignment(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -273,7 +303,14 @@ impl World {
         }
         // A request that waited for its calls may have been released before.
         let is_routed = dispatcher.router.assignments.is_used()
-            && (self.release_route(control, task, None, response) || self.routes.has_lists);
+            && (self.control_plane.release_route(
+                control,
+                task,
+                None,
+                response,
+                self.routes,
+                self.timeline,
+            ) || self.routes.has_lists);
         if !is_routed {
             self.control_plane.dispatcher_mut(control).balancer.for_set(0).finished(
                 self.timeline.now,
@@ -288,15 +325,10 @@ impl World {
     }
 
     /// Restores the reservation of a task that a new leader finds assigned to `node`.
-    pub(in crate::world) fn restore_assignment(
-        &mut self,
-        control: ReplicaId,
-        task: TaskId,
-        node: NodeId,
-    ) {
+    pub fn restore_assignment(&mut self, control: ReplicaId, task: TaskId, node: NodeId) {
         let Some(item) = self.control_plane.nodes[control.index()].queue_item(
             task,
-            &self.tasks,
+            self.tasks,
             self.timeline.now,
         ) else {
             return;
@@ -304,7 +336,7 @@ impl World {
         // The data plane has kept its loads.
         if !self.active_policies.is_late_binding()
             && self.control_plane.data_plane.is_none()
-            && self.needs_route(control, &item)
+            && self.routes.needs_route(control, &item, self.control_plane, self.extensions)
         {
             self.restore_route(control, &item, node);
         }
@@ -332,19 +364,5 @@ impl World {
                 self.timeline.now,
             );
         }
-    }
-
-    /// Undoes an assignment that the ledger refused because `node` has gone meanwhile. The task
-    /// waits again.
-    pub(in crate::world) fn undo_assignment(
-        &mut self,
-        control: ReplicaId,
-        task: TaskId,
-        node: NodeId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        self.release_assignment(control, node, task, None);
-        self.dispatch_returned(control, task, RequeueReason::NodeLost, cause, sink);
     }
 }

@@ -7,12 +7,18 @@
 
 use crate::ledger::{Command, ContainerCommand, Ledger};
 use crate::world::World;
+use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::balancers::BalancerRngs;
 use crate::world::scheduler::candidates::Router;
 use crate::world::scheduler::dispatcher::Dispatcher;
-use crate::world::scheduler::policies::PolicyChoice;
+use crate::world::scheduler::policies::{ActivePolicies, PolicyChoice};
 use crate::world::scheduler::route::CALLERS;
+use crate::world::scheduler::tiers::Routes;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
+use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, TaskId};
 use switchyard_base::rng::Rng;
 
@@ -69,33 +75,119 @@ impl ControlPlane {
         let ledger = self.replicated.as_ref().map_or(&self.nodes[0].ledger, |plane| &plane.ledger);
         Some((self.data_plane.as_deref_mut()?, ledger))
     }
-}
 
-impl World {
-    /// Returns whether the run has calls or shared queues.
-    #[inline]
-    pub(super) fn has_direct_routes(&self) -> bool {
-        self.setup.has_calls || !self.routes.queues.is_empty()
-    }
-
-    pub(super) fn init_data_plane(&mut self) {
-        if !self.has_direct_routes()
-            || !(self.control_plane.is_replicated() || self.active_policies.is_late_binding())
+    pub(super) fn init_data_plane(
+        &mut self,
+        routes: &Routes,
+        workers: &Workers,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        now: Time,
+    ) {
+        if !routes.has_direct_routes(setup)
+            || !(self.is_replicated() || active_policies.is_late_binding())
         {
             return;
         }
-        let rng = BalancerRngs::new(
-            Rng::stream(self.setup.seed, "balance/calls"),
-            self.setup.classes.len(),
-        );
-        self.control_plane.data_plane =
-            Some(Box::new(Dispatcher { rng, ..Dispatcher::placeholder(&self.setup) }));
-        self.workers.ids().for_each(|node| self.mirror_node(node));
-        for container in 0..self.control_plane.ledger().containers().next_id().0 {
-            self.mirror_container(ContainerId(container));
+        let rng = BalancerRngs::new(Rng::stream(setup.seed, "balance/calls"), setup.classes.len());
+        self.data_plane = Some(Box::new(Dispatcher { rng, ..Dispatcher::placeholder(setup) }));
+        workers.ids().for_each(|node| self.mirror_node(node, workers, now));
+        for container in 0..self.ledger().containers().next_id().0 {
+            self.mirror_container(ContainerId(container), setup);
         }
     }
 
+    /// Copies the committed state of `node` to the data plane.
+    pub(super) fn mirror_node(&mut self, node: NodeId, workers: &Workers, now: Time) {
+        let Some((dispatcher, ledger)) = self.data_plane_and_ledger() else { return };
+        let record = ledger.node(node);
+        // `boot` counts the worker's starts, and is 0 until it has joined.
+        if record.boot > 0 {
+            let free = dispatcher
+                .nodes
+                .get(node.index())
+                .filter(|state| state.name == workers[node].name)
+                .map(|state| state.free);
+            dispatcher.join(node, &workers[node], &record, now);
+            if let Some(free) = free {
+                dispatcher.nodes[node.index()].free = free;
+            }
+        }
+    }
+
+    fn mirror_container(&mut self, container: ContainerId, setup: &Setup) {
+        if let Some((dispatcher, ledger)) = self.data_plane_and_ledger() {
+            dispatcher.sync_reservation(container, ledger, setup);
+        }
+    }
+
+    #[inline(never)]
+    fn mirror_task(
+        &mut self,
+        task: TaskId,
+        command: &Command,
+        routes: &mut Routes,
+        tasks: &Tasks,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        let Command::Assign { node, .. } = *command else {
+            let response = tasks
+                .response_time(task, timeline.now)
+                .filter(|_| matches!(command, Command::Finish { .. }));
+            self.release_route(CALLERS, task, None, response, routes, timeline);
+            return;
+        };
+        // A task from the central queue has taken no route, but calls must see its load.
+        if let Some(assigned) = tasks.get(task).filter(|_| active_policies.is_late_binding()) {
+            let router = &mut self.routing_mut(CALLERS).router;
+            router.add_load(task, (node, None), assigned.backlog_work, assigned.reserved, None);
+        }
+    }
+
+    #[inline(never)]
+    fn mirror_cluster(
+        &mut self,
+        command: &Command,
+        routes: &mut Routes,
+        workers: &Workers,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        match *command {
+            Command::Join { node, .. }
+            | Command::NodeDown { node, .. }
+            | Command::NodeUp { node }
+            | Command::RemoveNode { node }
+            | Command::Container(ContainerCommand::Cordon { node, .. }) => {
+                self.mirror_node(node, workers, timeline.now)
+            }
+            Command::Container(change) => change
+                .container()
+                .into_iter()
+                .for_each(|container| self.mirror_container(container, setup)),
+            Command::SetPolicy { choice, .. } => {
+                match (active_policies.choices.get(usize::from(choice)), &mut self.data_plane) {
+                    (Some(PolicyChoice::Queue(policy)), _) => {
+                        routes.queues.set_discipline(policy, choice, setup, timeline.now)
+                    }
+                    (Some(PolicyChoice::Balance(policy)), Some(dispatcher)) => {
+                        dispatcher.set_balancer(policy)
+                    }
+                    (Some(PolicyChoice::Predict(policy)), Some(dispatcher)) => {
+                        dispatcher.set_predictor(policy)
+                    }
+                    _ => {}
+                }
+            }
+            _ => {}
+        }
+        routes.queues.wake_all(timeline);
+    }
+}
+
+impl World {
     /// Updates the data plane for a command that is applied for the first time.
     #[inline]
     pub(in crate::world) fn update_data_plane(&mut self, command: &Command) {
@@ -107,10 +199,24 @@ impl World {
             | Command::Requeue { task, .. }
             | Command::Reject { task } => {
                 if self.control_plane.data_plane.is_some() {
-                    self.mirror_task(task, command);
+                    self.control_plane.mirror_task(
+                        task,
+                        command,
+                        &mut self.routes,
+                        &self.tasks,
+                        &self.active_policies,
+                        &mut self.timeline,
+                    );
                 }
             }
-            _ => self.mirror_cluster(command),
+            _ => self.control_plane.mirror_cluster(
+                command,
+                &mut self.routes,
+                &self.workers,
+                &self.active_policies,
+                &self.setup,
+                &mut self.timeline,
+            ),
         }
     }
 
@@ -125,84 +231,12 @@ impl World {
         }
         self.routes.queues.wake_all(&mut self.timeline);
     }
+}
 
-    /// Copies the committed state of `node` to the data plane.
-    pub(super) fn mirror_node(&mut self, node: NodeId) {
-        let Some((dispatcher, ledger)) = self.control_plane.data_plane_and_ledger() else { return };
-        let record = ledger.node(node);
-        // `boot` counts the worker's starts, and is 0 until it has joined.
-        if record.boot > 0 {
-            let free = dispatcher
-                .nodes
-                .get(node.index())
-                .filter(|state| state.name == self.workers[node].name)
-                .map(|state| state.free);
-            dispatcher.join(node, &self.workers[node], &record, self.timeline.now);
-            if let Some(free) = free {
-                dispatcher.nodes[node.index()].free = free;
-            }
-        }
-    }
-
-    fn mirror_container(&mut self, container: ContainerId) {
-        if let Some((dispatcher, ledger)) = self.control_plane.data_plane_and_ledger() {
-            dispatcher.sync_reservation(container, ledger, &self.setup);
-        }
-    }
-
-    #[inline(never)]
-    fn mirror_task(&mut self, task: TaskId, command: &Command) {
-        let Command::Assign { node, .. } = *command else {
-            let response = self
-                .tasks
-                .response_time(task, self.timeline.now)
-                .filter(|_| matches!(command, Command::Finish { .. }));
-            self.release_route(CALLERS, task, None, response);
-            return;
-        };
-        // A task from the central queue has taken no route, but calls must see its load.
-        if let Some(assigned) =
-            self.tasks.get(task).filter(|_| self.active_policies.is_late_binding())
-        {
-            let router = &mut self.control_plane.routing_mut(CALLERS).router;
-            router.add_load(task, (node, None), assigned.backlog_work, assigned.reserved, None);
-        }
-    }
-
-    #[inline(never)]
-    fn mirror_cluster(&mut self, command: &Command) {
-        match *command {
-            Command::Join { node, .. }
-            | Command::NodeDown { node, .. }
-            | Command::NodeUp { node }
-            | Command::RemoveNode { node }
-            | Command::Container(ContainerCommand::Cordon { node, .. }) => self.mirror_node(node),
-            Command::Container(change) => change
-                .container()
-                .into_iter()
-                .for_each(|container| self.mirror_container(container)),
-            Command::SetPolicy { choice, .. } => {
-                match (
-                    self.active_policies.choices.get(usize::from(choice)),
-                    &mut self.control_plane.data_plane,
-                ) {
-                    (Some(PolicyChoice::Queue(policy)), _) => self.routes.queues.set_discipline(
-                        policy,
-                        choice,
-                        &self.setup,
-                        self.timeline.now,
-                    ),
-                    (Some(PolicyChoice::Balance(policy)), Some(dispatcher)) => {
-                        dispatcher.set_balancer(policy)
-                    }
-                    (Some(PolicyChoice::Predict(policy)), Some(dispatcher)) => {
-                        dispatcher.set_predictor(policy)
-                    }
-                    _ => {}
-                }
-            }
-            _ => {}
-        }
-        self.routes.queues.wake_all(&mut self.timeline);
+impl Routes {
+    /// Returns whether the run has calls or shared queues.
+    #[inline]
+    pub(super) fn has_direct_routes(&self, setup: &Setup) -> bool {
+        setup.has_calls || !self.queues.is_empty()
     }
 }

@@ -5,10 +5,14 @@
 //! When it is heard from again, that is recorded too, and its stale attempts are recalled.
 
 use crate::ledger::{Command, NodeRecord};
+use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
+use crate::world::extensions::Extensions;
 use crate::world::scheduler::dispatcher::{Dispatcher, NodeLiveness};
 use crate::world::scheduler::nodes::combine_resources;
+use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
@@ -131,44 +135,31 @@ impl World {
         self.services.cancel_evictions(node);
         self.recall_orphaned_attempts(control, node, cause, sink);
         self.recall_containers(control, node, cause, sink);
-        self.arm_liveness_timer(control, node);
+        self.control_plane.arm_liveness_timer(
+            control,
+            node,
+            &self.extensions,
+            &self.active_policies,
+            &mut self.timeline,
+        );
     }
 
-    /// Returns the time at which `node` will have been silent for too long, or `None` if heartbeats
-    /// are not monitored.
     pub(in crate::world) fn liveness_deadline(
         &self,
         control: ReplicaId,
         node: NodeId,
     ) -> Option<Time> {
-        if self.active_policies.policies.detector.is_some() {
-            return self
-                .extensions
-                .detection()?
-                .monitor_deadline(node, self.control_plane.dispatcher(control));
-        }
-        Some(
-            self.control_plane.dispatcher(control).liveness.get(node.index())?.last_heard
-                + self.active_policies.heartbeat_policy()?.timeout,
-        )
+        self.control_plane.liveness_deadline(control, node, &self.extensions, &self.active_policies)
     }
 
-    /// Sets a timer to check `node` at its heartbeat deadline, unless it is already suspected or
-    /// removed.
     pub(in crate::world) fn arm_liveness_timer(&mut self, control: ReplicaId, node: NodeId) {
-        if let Some(deadline) = self.liveness_deadline(control, node) {
-            let member = &mut self.control_plane.dispatcher_mut(control).liveness[node.index()];
-            if member.suspected || member.removed {
-                return;
-            }
-            let at = deadline.max(self.timeline.now);
-            member.liveness_timer = self.timeline.event_queue.set_timer(
-                at,
-                EventRank::Timer,
-                Timer::LivenessCheck { control, node },
-            );
-            self.timeline.periodic_timers += 1;
-        }
+        self.control_plane.arm_liveness_timer(
+            control,
+            node,
+            &self.extensions,
+            &self.active_policies,
+            &mut self.timeline,
+        )
     }
 
     pub(in crate::world) fn on_liveness_timer(
@@ -178,7 +169,14 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         self.timeline.periodic_timers -= 1;
-        let Some(deadline) = self.liveness_deadline(control, node) else { return };
+        let Some(deadline) = self.control_plane.liveness_deadline(
+            control,
+            node,
+            &self.extensions,
+            &self.active_policies,
+        ) else {
+            return;
+        };
         let Some(member) = self.control_plane.dispatcher(control).liveness.get(node.index()) else {
             return;
         };
@@ -194,12 +192,24 @@ impl World {
             let member = &mut self.control_plane.dispatcher_mut(control).liveness[node.index()];
             member.last_heard = self.timeline.now;
             member.monitor = None;
-            return self.arm_liveness_timer(control, node);
+            return self.control_plane.arm_liveness_timer(
+                control,
+                node,
+                &self.extensions,
+                &self.active_policies,
+                &mut self.timeline,
+            );
         }
         let member = &self.control_plane.dispatcher(control).liveness[node.index()];
         let silence = self.timeline.now.since(member.last_heard);
         if self.timeline.now < deadline {
-            return self.arm_liveness_timer(control, node);
+            return self.control_plane.arm_liveness_timer(
+                control,
+                node,
+                &self.extensions,
+                &self.active_policies,
+                &mut self.timeline,
+            );
         }
         self.propose(
             control,
@@ -263,17 +273,16 @@ impl World {
             self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
             self.displace_containers(control, node, DisplacementReason::NodeRestarted, cause, sink);
         } else {
-            self.add_node(control, node);
+            self.control_plane.register_worker(
+                control,
+                node,
+                &self.workers,
+                &self.extensions,
+                &self.active_policies,
+                &mut self.timeline,
+            );
             self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
         }
-    }
-
-    /// Puts a node that joined into the dispatcher's table.
-    pub(in crate::world) fn add_node(&mut self, control: ReplicaId, node: NodeId) {
-        let control_node = &mut self.control_plane.nodes[control.index()];
-        let record = control_node.ledger.node(node);
-        control_node.dispatcher.join(node, &self.workers[node], &record, self.timeline.now);
-        self.arm_liveness_timer(control, node);
     }
 
     /// Returns whether the ledger has the real state of every node, or no heartbeats are monitored.
@@ -288,5 +297,66 @@ impl World {
         };
         self.active_policies.heartbeat_policy().is_none()
             || (0..).zip(self.workers.iter()).all(is_accurate)
+    }
+}
+
+impl ControlPlane {
+    /// Returns the time at which `node` will have been silent for too long, or `None` if heartbeats
+    /// are not monitored.
+    pub fn liveness_deadline(
+        &self,
+        control: ReplicaId,
+        node: NodeId,
+        extensions: &Extensions,
+        active_policies: &ActivePolicies,
+    ) -> Option<Time> {
+        if active_policies.policies.detector.is_some() {
+            return extensions.detection()?.monitor_deadline(node, self.dispatcher(control));
+        }
+        Some(
+            self.dispatcher(control).liveness.get(node.index())?.last_heard
+                + active_policies.heartbeat_policy()?.timeout,
+        )
+    }
+
+    /// Sets a timer to check `node` at its heartbeat deadline, unless it is already suspected or
+    /// removed.
+    pub fn arm_liveness_timer(
+        &mut self,
+        control: ReplicaId,
+        node: NodeId,
+        extensions: &Extensions,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        if let Some(deadline) = self.liveness_deadline(control, node, extensions, active_policies) {
+            let member = &mut self.dispatcher_mut(control).liveness[node.index()];
+            if member.suspected || member.removed {
+                return;
+            }
+            let at = deadline.max(timeline.now);
+            member.liveness_timer = timeline.event_queue.set_timer(
+                at,
+                EventRank::Timer,
+                Timer::LivenessCheck { control, node },
+            );
+            timeline.periodic_timers += 1;
+        }
+    }
+
+    /// Puts a node that joined into the dispatcher's table.
+    pub fn register_worker(
+        &mut self,
+        control: ReplicaId,
+        node: NodeId,
+        workers: &Workers,
+        extensions: &Extensions,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        let control_node = &mut self.nodes[control.index()];
+        let record = control_node.ledger.node(node);
+        control_node.dispatcher.join(node, &workers[node], &record, timeline.now);
+        self.arm_liveness_timer(control, node, extensions, active_policies, timeline);
     }
 }

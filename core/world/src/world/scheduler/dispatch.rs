@@ -9,12 +9,39 @@
 use crate::world::World;
 use crate::world::clients::source::Tasks;
 use crate::world::control::node::ControlNode;
+use crate::world::control::plane::ControlPlane;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ReplicaId, Seq, TaskId};
 use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_trace::trace::{AnySink, EventKind, RejectReason, RequeueReason, Site};
 
+/// The parts that fill and reorder a dispatcher's central queue.
+pub(in crate::world) struct Queueing<'a> {
+    pub control_plane: &'a mut ControlPlane,
+    pub tasks: &'a mut Tasks,
+    pub timeline: &'a mut Timeline,
+    pub workers: &'a Workers,
+    pub active_policies: &'a ActivePolicies,
+    pub setup: &'a Setup,
+}
+
 impl World {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(in crate::world) fn queueing(&mut self) -> Queueing<'_> {
+        Queueing {
+            control_plane: &mut self.control_plane,
+            tasks: &mut self.tasks,
+            timeline: &mut self.timeline,
+            workers: &self.workers,
+            active_policies: &self.active_policies,
+            setup: &self.setup,
+        }
+    }
+
     /// Handles a task whose submission was just recorded. `control` is the control node that
     /// dispatches, and `cause` the trace event that led here.
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -58,7 +85,7 @@ impl World {
         {
             return self.reject(control, task, RejectReason::QueueFull, cause, sink);
         }
-        self.enqueue_central(control, task, EnqueueReason::Arrived, cause, sink);
+        self.queueing().enqueue_central(control, task, EnqueueReason::Arrived, cause, sink);
     }
 
     /// Queues a requeued task again, or assigns it to another node.
@@ -77,7 +104,13 @@ impl World {
         // was not recorded yet.
         if !self.dependencies.is_empty()
             && (self.reject_if_dependency_rejected(control, task, cause, sink)
-                || self.unmet_dependencies(control, task) > 0)
+                || self.control_plane.unmet_dependencies(
+                    control,
+                    task,
+                    &self.tasks,
+                    &self.dependencies,
+                    &self.setup,
+                ) > 0)
         {
             return;
         }
@@ -101,51 +134,7 @@ impl World {
             RequeueReason::SliceOver => EnqueueReason::Expired,
             _ => EnqueueReason::Arrived,
         };
-        self.enqueue_central(control, task, enqueue_reason, cause, sink);
-    }
-
-    #[inline]
-    pub(in crate::world) fn enqueue_central(
-        &mut self,
-        control: ReplicaId,
-        task: TaskId,
-        reason: EnqueueReason,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        if reason == EnqueueReason::Arrived
-            && let Some(task) = self.tasks.get_mut(task)
-        {
-            // Reset the state that the queue discipline keeps for the task.
-            task.queue_mark = 0;
-            task.unspent_slice = Duration::ZERO;
-        }
-        // Estimate the task's work, if this is its first dispatch.
-        self.control_plane.dispatcher(control).predict(task, &mut self.tasks);
-        let Some(mut item) = self.control_plane.nodes[control.index()].queue_item(
-            task,
-            &self.tasks,
-            self.timeline.now,
-        ) else {
-            return;
-        };
-        self.active_policies.pass_burst_to_discipline(&mut item, &self.tasks, &self.setup);
-        let dispatcher = self.control_plane.dispatcher_mut(control);
-        dispatcher.central_queue.enqueue(self.timeline.now, item, reason);
-        dispatcher.needs_decision = true;
-        self.control_plane
-            .dispatcher_mut(control)
-            .schedule_central_boost(control, &mut self.timeline);
-        let dispatcher = self.control_plane.dispatcher(control);
-        if sink.is_enabled {
-            let length = dispatcher.central_queue.len() as u32;
-            self.timeline.emit_frequent(
-                sink,
-                Site::Control(control),
-                cause,
-                EventKind::TaskQueued { task, length },
-            );
-        }
+        self.queueing().enqueue_central(control, task, enqueue_reason, cause, sink);
     }
 
     /// Runs the container orchestrator if it is due. Then dispatches as many tasks as possible
@@ -173,25 +162,9 @@ impl World {
             self.place_all(control, sink)
         }
         if self.control_plane.dispatcher(control).queue_limit == Some(0) {
-            self.reject_waiting(control, sink);
-        }
-    }
-
-    /// Rejects the new tasks that found no node, unless a preemption is in progress. This
-    /// implements a central queue with a limit of 0.
-    #[cold]
-    fn reject_waiting(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let dispatcher = self.control_plane.dispatcher_mut(control);
-        let mut new_tasks = Vec::new();
-        if dispatcher.recalled.is_empty() && !dispatcher.recall_awaits_assignment {
-            dispatcher
-                .central_queue
-                .for_each(&mut |item| new_tasks.extend((item.attempt == 0).then_some(item.task)));
-        }
-        new_tasks.retain(|task| dispatcher.central_queue.remove(*task).is_some());
-        dispatcher.needs_decision |= !new_tasks.is_empty();
-        for task in new_tasks {
-            self.reject(control, task, RejectReason::QueueFull, None, sink);
+            for task in self.control_plane.take_new_tasks(control) {
+                self.reject(control, task, RejectReason::QueueFull, None, sink);
+            }
         }
     }
 
@@ -215,6 +188,70 @@ impl World {
             let Some(item) = dispatcher.central_queue.dequeue(now) else { return };
             self.assign(control, &item, None, sink);
         }
+    }
+}
+
+impl Queueing<'_> {
+    #[inline]
+    pub fn enqueue_central(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        reason: EnqueueReason,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if reason == EnqueueReason::Arrived
+            && let Some(task) = self.tasks.get_mut(task)
+        {
+            // Reset the state that the queue discipline keeps for the task.
+            task.queue_mark = 0;
+            task.unspent_slice = Duration::ZERO;
+        }
+        // Estimate the task's work, if this is its first dispatch.
+        self.control_plane.dispatcher(control).predict(task, self.tasks);
+        let Some(mut item) = self.control_plane.nodes[control.index()].queue_item(
+            task,
+            self.tasks,
+            self.timeline.now,
+        ) else {
+            return;
+        };
+        self.active_policies.pass_burst_to_discipline(&mut item, self.tasks, self.setup);
+        let dispatcher = self.control_plane.dispatcher_mut(control);
+        dispatcher.central_queue.enqueue(self.timeline.now, item, reason);
+        dispatcher.needs_decision = true;
+        self.control_plane.dispatcher_mut(control).schedule_central_boost(control, self.timeline);
+        let dispatcher = self.control_plane.dispatcher(control);
+        if sink.is_enabled {
+            let length = dispatcher.central_queue.len() as u32;
+            self.timeline.emit_frequent(
+                sink,
+                Site::Control(control),
+                cause,
+                EventKind::TaskQueued { task, length },
+            );
+        }
+    }
+}
+
+impl ControlPlane {
+    /// Dequeues the new tasks that found no node, unless a preemption is in progress. This
+    /// implements a central queue with a limit of 0.
+    #[cold]
+    fn take_new_tasks(&mut self, control: ReplicaId) -> Vec<TaskId> {
+        let dispatcher = self.dispatcher_mut(control);
+        let mut new_tasks = Vec::new();
+        if dispatcher.recalled.is_empty() && !dispatcher.recall_awaits_assignment {
+            dispatcher.central_queue.for_each(&mut |item| {
+                if item.attempt == 0 {
+                    new_tasks.push(item.task);
+                }
+            });
+        }
+        new_tasks.retain(|task| dispatcher.central_queue.remove(*task).is_some());
+        dispatcher.needs_decision |= !new_tasks.is_empty();
+        new_tasks
     }
 }
 

@@ -1,6 +1,8 @@
 //! Long-term scheduling: under `multiprogramming`, a recorded task waits in the job pool until
 //! memory has room for it, and only then is dispatched.
 
+use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::event_queue::{EventRank, TimerId};
@@ -67,6 +69,23 @@ impl JobPool {
         self.admission_timer =
             timeline.event_queue.set_timer(timeline.now, EventRank::Arrival, Timer::AdmitFromPool);
     }
+
+    #[cold]
+    fn add(
+        &mut self,
+        task: TaskId,
+        control_plane: &ControlPlane,
+        tasks: &mut Tasks,
+        timeline: &mut Timeline,
+    ) {
+        let now = timeline.now;
+        control_plane.dispatcher(CONTROL).predict(task, tasks);
+        let item = control_plane.nodes[CONTROL.index()].queue_item(task, tasks, now);
+        if let Some(item) = item {
+            self.waiting.enqueue(now, item, EnqueueReason::Arrived);
+            self.request_admission(timeline);
+        }
+    }
 }
 
 impl World {
@@ -79,8 +98,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.job_pool.is_some() {
-            self.add_to_pool(task);
+        if let Some(pool) = &mut self.job_pool {
+            pool.add(task, &self.control_plane, &mut self.tasks, &mut self.timeline);
         } else {
             self.dispatch_ready(control, task, cause, sink);
         }
@@ -96,17 +115,6 @@ impl World {
         {
             pool.in_memory.push(item.task);
             self.dispatch_ready(CONTROL, item.task, None, sink);
-        }
-    }
-
-    #[cold]
-    fn add_to_pool(&mut self, task: TaskId) {
-        let now = self.timeline.now;
-        self.control_plane.dispatcher(CONTROL).predict(task, &mut self.tasks);
-        let item = self.control_plane.nodes[CONTROL.index()].queue_item(task, &self.tasks, now);
-        if let (Some(pool), Some(item)) = (&mut self.job_pool, item) {
-            pool.waiting.enqueue(now, item, EnqueueReason::Arrived);
-            pool.request_admission(&mut self.timeline);
         }
     }
 }

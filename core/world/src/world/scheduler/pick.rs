@@ -1,11 +1,14 @@
 //! The balancer's choice among the eligible candidates of a task.
 
-use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
+use crate::world::extensions::Extensions;
 use crate::world::scheduler::candidates::CandidateList;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::placement::policy_request;
-use crate::world::scheduler::route::{Host, Route};
-use crate::world::scheduler::tiers::TierGroup;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::scheduler::route::{Host, Route, Routing};
+use crate::world::scheduler::tiers::{Routes, TierGroup};
 use crate::world::setup::Setup;
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_base::policy::CUSTOM_INDEX;
@@ -29,7 +32,7 @@ pub(super) struct Pick {
     pub rule: Rule,
 }
 
-impl World {
+impl Routing<'_> {
     #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn pick_on_route(
         &mut self,
@@ -40,33 +43,29 @@ impl World {
     ) -> Option<Pick> {
         if route.is_sole
             && self.setup.has_calls
-            && let Some(pick) = self.pick_sole(route.group)
+            && let Some(pick) = self.routes.pick_sole(
+                route.group,
+                self.extensions,
+                self.active_policies,
+                self.setup,
+            )
         {
             return Some(pick);
         }
-        self.avoid_hosts(control, item.task, Some(route.group));
-        if !self.has_direct_routes()
+        self.control_plane.avoid_hosts(
+            control,
+            item.task,
+            Some(route.group),
+            self.tasks,
+            self.extensions,
+        );
+        if !self.routes.has_direct_routes(self.setup)
             && let Some(list) =
                 self.control_plane.routing_mut(control).router.lists.get_mut(route.group)
         {
             list.prepare_explanation();
         }
         self.pick(control, item, Some(route), sink)
-    }
-
-    /// Picks the only candidate of `group`, unless the balancer has to see the task. Nothing is
-    /// compared, so the event lists no candidates.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    fn pick_sole(&self, group: usize) -> Option<Pick> {
-        let index = self.routes.groups[group]
-            .balance(&self.setup)
-            .unwrap_or(&self.active_policies.policies.balance)
-            .index();
-        if !LEAST_LOADED.contains(&index) || self.extensions.resilience()?.healing.has_rules() {
-            return None;
-        }
-        let id = NodeId(0);
-        Some(Pick { id, balancer_id: id, rule: Rule::Balance(index as u8) })
     }
 
     /// Lets the balancer choose among the eligible candidates of `route`, or among the eligible
@@ -80,8 +79,8 @@ impl World {
         sink: &AnySink<'_>,
     ) -> Option<Pick> {
         let Route { set, is_restricted, .. } = route.copied().unwrap_or_default();
-        let setup = &self.setup;
-        let request = policy_request(&self.keys, &self.tasks, setup, item);
+        let setup = self.setup;
+        let request = policy_request(self.keys, self.tasks, setup, item);
         let Dispatcher { balancer, rng, nodes, router, .. } =
             self.control_plane.choosing_mut(control, route.is_some());
         let mut cx = Context {
@@ -98,7 +97,7 @@ impl World {
             .extensions
             .resilience_mut()
             .filter(|_| tier_policy.is_none())
-            .and_then(|state| state.healing.canary_for(item.task, setup.seed, &mut self.tasks));
+            .and_then(|state| state.healing.canary_for(item.task, setup.seed, self.tasks));
         let is_canary = canary.is_some();
         let (balancers, index) = canary.unwrap_or((
             balancer,
@@ -141,43 +140,78 @@ impl World {
         }
         Some(Pick { id, balancer_id: id, rule })
     }
+}
 
+impl Routes {
+    /// Picks the only candidate of `group`, unless the balancer has to see the task. Nothing is
+    /// compared, so the event lists no candidates.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    fn pick_sole(
+        &self,
+        group: usize,
+        extensions: &Extensions,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+    ) -> Option<Pick> {
+        let index =
+            self.groups[group].balance(setup).unwrap_or(&active_policies.policies.balance).index();
+        if !LEAST_LOADED.contains(&index) || extensions.resilience()?.healing.has_rules() {
+            return None;
+        }
+        let id = NodeId(0);
+        Some(Pick { id, balancer_id: id, rule: Rule::Balance(index as u8) })
+    }
+}
+
+impl ControlPlane {
     /// Rules out the hosts that have a copy of `task`, that it has just failed on or that it is
     /// migrating from: among the candidates of `group`, or else among the dispatcher's nodes.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn avoid_hosts(&mut self, control: ReplicaId, task: TaskId, group: Option<usize>) {
-        if self
-            .extensions
+    pub(super) fn avoid_hosts(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        group: Option<usize>,
+        tasks: &mut Tasks,
+        extensions: &Extensions,
+    ) {
+        if extensions
             .clients()
-            .is_some_and(|clients| clients.has_repeated_attempts || !self.tasks.flags.is_empty())
+            .is_some_and(|clients| clients.has_repeated_attempts || !tasks.flags.is_empty())
         {
-            self.avoid_related_hosts(control, task, group);
+            self.avoid_related_hosts(control, task, group, tasks, extensions);
         }
     }
 
     #[inline(never)]
-    fn avoid_related_hosts(&mut self, control: ReplicaId, task: TaskId, group: Option<usize>) {
-        let Some(clients) = self.extensions.clients() else { return };
+    fn avoid_related_hosts(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        group: Option<usize>,
+        tasks: &mut Tasks,
+        extensions: &Extensions,
+    ) {
+        let Some(clients) = extensions.clients() else { return };
         let related = clients.related_attempts(task);
-        if related.is_none() && self.tasks.flags.is_empty() {
+        if related.is_none() && tasks.flags.is_empty() {
             return;
         }
         let (copies, failed_host) = related.unwrap_or_default();
-        let ledger = &self.control_plane.nodes[control.index()].ledger;
+        let ledger = &self.nodes[control.index()].ledger;
         let mut hosts = Vec::new();
         for copy in copies.iter().filter(|copy| **copy != task) {
-            hosts.extend(self.host_according_to(ledger, *copy));
+            let recorded = || Some((ledger.get(*copy)?.node?, tasks.get(*copy)?.container));
+            hosts.extend(clients.call_host(*copy).or_else(recorded));
         }
         hosts.extend(failed_host);
         if let Some(node) =
-            self.tasks.flags.get_mut(&task).and_then(|flags| flags.migration_source.take())
+            tasks.flags.get_mut(&task).and_then(|flags| flags.migration_source.take())
         {
             hosts.push((node, None));
         }
         for host in hosts {
-            self.control_plane
-                .choosing_mut(control, group.is_some())
-                .avoid(group.unwrap_or(0), host);
+            self.choosing_mut(control, group.is_some()).avoid(group.unwrap_or(0), host);
         }
     }
 }

@@ -5,6 +5,7 @@
 
 use crate::ledger::Command;
 use crate::world::World;
+use crate::world::scheduler::dispatch::Queueing;
 use crate::world::setup::{Setup, TierSetup};
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
@@ -211,17 +212,6 @@ impl World {
         cause
     }
 
-    /// Builds the queue of a server on an existing worker.
-    pub(in crate::world) fn build_server_queue(
-        &self,
-        id: ServerId,
-        tier: Option<usize>,
-        boot_count: u32,
-    ) -> Box<dyn QueueDiscipline> {
-        let stream = self.workers[id.node].queue_rng_stream;
-        self.active_policies.build_local_queue(id, tier, boot_count, stream, &self.setup)
-    }
-
     /// Switches all servers to a new queue discipline, except those of tiers with their own. A
     /// switch to or from processor sharing preempts all running tasks.
     fn switch_queue_discipline(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
@@ -241,12 +231,24 @@ impl World {
             }
             let is_sharing = self.active_policies.shares_processors(tier_setup);
             if is_sharing != self.workers[id].processor_share.is_some() {
-                self.release_held_cores(id);
+                self.workers.release_held_cores(
+                    id,
+                    &mut self.control_plane,
+                    &mut self.routes,
+                    &self.tasks,
+                    &mut self.timeline,
+                );
                 self.preempt_all(id, rule, sink);
                 self.workers[id].set_sharing(is_sharing, self.timeline.now);
             }
             if !self.active_policies.is_late_binding() && self.workers[id].fixed_rule.is_none() {
-                let queue = self.build_server_queue(id, tier, self.workers[id.node].boot_count);
+                let queue = self.workers.build_server_queue(
+                    id,
+                    tier,
+                    self.workers[id.node].boot_count,
+                    &self.active_policies,
+                    &self.setup,
+                );
                 move_queue(&mut self.workers[id].queue, queue, self.timeline.now);
                 self.workers[id].clear_discipline_state();
                 // Restart the timer of a feedback queue's periodic priority boost.
@@ -256,13 +258,20 @@ impl World {
                 ));
                 self.workers.schedule_boost(id, &mut self.timeline);
             }
-            self.restart_slices(id);
+            self.workers.restart_slices(
+                id,
+                &self.batch_jobs,
+                &self.active_policies,
+                &mut self.timeline,
+            );
             self.workers.request_scheduling(id.node);
         }
     }
+}
 
+impl Queueing<'_> {
     /// Applies a recorded policy change to the dispatcher of `control`.
-    pub(in crate::world) fn apply_policy_to_dispatcher(
+    pub fn apply_policy_to_dispatcher(
         &mut self,
         control: ReplicaId,
         family: PolicyFamily,
@@ -283,7 +292,7 @@ impl World {
                 dispatcher.set_queue(policy, rng, self.timeline.now);
                 self.control_plane
                     .dispatcher_mut(control)
-                    .schedule_central_boost(control, &mut self.timeline);
+                    .schedule_central_boost(control, self.timeline);
             }
             Some(PolicyChoice::Predict(policy)) => dispatcher.set_predictor(policy),
             None => {}
@@ -308,6 +317,19 @@ impl Workers {
         } else {
             &*self[id].queue
         }
+    }
+
+    /// Builds the queue of a server on an existing worker.
+    pub fn build_server_queue(
+        &self,
+        id: ServerId,
+        tier: Option<usize>,
+        boot_count: u32,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+    ) -> Box<dyn QueueDiscipline> {
+        let stream = self[id.node].queue_rng_stream;
+        active_policies.build_local_queue(id, tier, boot_count, stream, setup)
     }
 }
 

@@ -4,7 +4,9 @@
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::node::ControlNode;
+use crate::world::control::plane::ControlPlane;
 use crate::world::network::message::MessageBody;
+use crate::world::scheduler::dispatch::Queueing;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
@@ -49,16 +51,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if !self.control_plane.dispatcher(replica_id).dispatched.is_empty() {
-            self.recall_reclaimed(replica_id, sink);
+            self.recall_all(replica_id, &self.control_plane.tasks_to_reclaim(replica_id), sink);
         }
-    }
-
-    #[inline(never)]
-    fn recall_reclaimed(&mut self, replica_id: ReplicaId, sink: &mut AnySink<'_>) {
-        let Dispatcher { central_queue, recalled, .. } = self.control_plane.dispatcher(replica_id);
-        let victims =
-            central_queue.reclaimed().iter().filter(|victim| !recalled.contains(&victim.item.task));
-        self.recall_all(replica_id, &victims.copied().collect::<Vec<_>>(), sink);
     }
 
     /// Recalls all `victims` together, or none of them until all their assignments are recorded in
@@ -133,10 +127,21 @@ impl ControlNode {
     }
 }
 
-impl World {
+impl ControlPlane {
+    /// Returns the tasks that the central queue reclaims, and that have not been recalled yet.
+    #[inline(never)]
+    fn tasks_to_reclaim(&self, replica_id: ReplicaId) -> Vec<PlacedTask> {
+        let Dispatcher { central_queue, recalled, .. } = self.dispatcher(replica_id);
+        let victims =
+            central_queue.reclaimed().iter().filter(|victim| !recalled.contains(&victim.item.task));
+        victims.copied().collect()
+    }
+}
+
+impl Queueing<'_> {
     /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the
     /// new one inspects running tasks.
-    pub(in crate::world) fn rebuild_dispatched_list(&mut self, replica_id: ReplicaId) {
+    pub fn rebuild_dispatched_list(&mut self, replica_id: ReplicaId) {
         self.control_plane.dispatcher_mut(replica_id).dispatched.clear();
         self.control_plane.dispatcher_mut(replica_id).recalled.clear();
         if !self.active_policies.is_late_binding()
@@ -150,7 +155,7 @@ impl World {
             let assigned_tasks = assigned_tasks.filter_map(|(task, _)| {
                 self.control_plane.nodes[replica_id.index()].queue_item(
                     task,
-                    &self.tasks,
+                    self.tasks,
                     self.timeline.now,
                 )
             });

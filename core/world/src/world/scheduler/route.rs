@@ -5,11 +5,20 @@
 //! counts as load on the chosen replica until it is released.
 
 use crate::world::World;
-use crate::world::clients::keys::TaskKey;
+use crate::world::batch::OptionalBatch;
+use crate::world::clients::keys::{KeyTable, TaskKey};
+use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
+use crate::world::extensions::Extensions;
 use crate::world::scheduler::candidates::{CandidateList, ListInputs, Settled};
 use crate::world::scheduler::loads::Choice;
 use crate::world::scheduler::nodes::Eligibility;
 use crate::world::scheduler::pick::Pick;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::scheduler::tiers::Routes;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq, TaskId};
@@ -40,7 +49,37 @@ pub(super) struct Route {
     reserved: Resources,
 }
 
+/// The parts that find a task's candidates, pick one, and account for the load on it.
+pub(in crate::world) struct Routing<'a> {
+    pub control_plane: &'a mut ControlPlane,
+    pub routes: &'a mut Routes,
+    pub tasks: &'a mut Tasks,
+    pub batch_jobs: &'a mut OptionalBatch,
+    pub extensions: &'a mut Extensions,
+    pub timeline: &'a mut Timeline,
+    pub workers: &'a Workers,
+    pub keys: &'a KeyTable,
+    pub active_policies: &'a ActivePolicies,
+    pub setup: &'a Setup,
+}
+
 impl World {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(in crate::world) fn routing(&mut self) -> Routing<'_> {
+        Routing {
+            control_plane: &mut self.control_plane,
+            routes: &mut self.routes,
+            tasks: &mut self.tasks,
+            batch_jobs: &mut self.batch_jobs,
+            extensions: &mut self.extensions,
+            timeline: &mut self.timeline,
+            workers: &self.workers,
+            keys: &self.keys,
+            active_policies: &self.active_policies,
+            setup: &self.setup,
+        }
+    }
+
     /// Sends the call `task`, of which `remaining` is left to do, to a replica or to the shared
     /// queue of its tier, or refuses it.
     pub(in crate::world) fn route_call(
@@ -57,7 +96,7 @@ impl World {
         if let Some(queue) = self.routes.groups[group].queue {
             return self.enqueue_shared(queue, None, item, cause, sink);
         }
-        let route = self.find_route(CALLERS, group, &item);
+        let route = self.routing().find_route(CALLERS, group, &item);
         if !route.has_eligible {
             let failure = if route.are_queues_full {
                 Failure::Shed
@@ -66,13 +105,11 @@ impl World {
             };
             return self.refuse_call(task, failure, cause, sink);
         }
-        if let Some(pick) = self.pick_on_route(CALLERS, &item, &route, sink) {
+        if let Some(pick) = self.routing().pick_on_route(CALLERS, &item, &route, sink) {
             self.follow_route(None, &item, &route, &pick, cause, sink);
         }
     }
 
-    /// Takes `task` off the load of its replica on `node`, if it still counts there. `response` is
-    /// its response time, or `None` if it did not finish its work.
     #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn release_load(
         &mut self,
@@ -80,16 +117,14 @@ impl World {
         node: NodeId,
         response: Option<Duration>,
     ) {
-        if self.release_route(CALLERS, task, Some(node), response) {
-            self.control_plane.retry_parked();
-            let dispatcher = self.control_plane.routing_mut(CALLERS);
-            if dispatcher.makes_predictions
-                && response.is_some()
-                && self.tasks.get(task).is_some_and(|task| task.is_call)
-            {
-                dispatcher.train_predictor(task, &self.tasks);
-            }
-        }
+        self.control_plane.release_load(
+            task,
+            node,
+            response,
+            &mut self.routes,
+            &self.tasks,
+            &mut self.timeline,
+        )
     }
 
     /// Returns the number of tasks that load `node` according to routing, or `None` if the
@@ -106,182 +141,6 @@ impl World {
             || self.routed_load(node).is_some_and(|load| load > 0)
     }
 
-    /// Returns whether `item` needs more than a choice among all nodes.
-    #[inline]
-    pub(super) fn needs_route(&self, control: ReplicaId, item: &Item) -> bool {
-        !self.control_plane.dispatcher(control).min_capacity.fits(&item.demand)
-            || self.extensions.is_active()
-                && (self.routes.has_lists || self.extensions.shards().is_some())
-    }
-
-    /// Brings the candidates of `group` up to date, and returns their list if the run has lists.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn update_candidates(
-        &mut self,
-        control: ReplicaId,
-        group: usize,
-    ) -> Option<&mut CandidateList> {
-        let dispatcher = self.control_plane.routing_mut(control);
-        self.extensions.exclude_barred_workers(dispatcher);
-        let tiers = &self.routes.groups[group];
-        let endpoints =
-            tiers.service.and_then(|service| self.extensions.service_endpoints(service));
-        let versions = [
-            dispatcher.node_changes.version(),
-            endpoints.map_or(0, |endpoints| endpoints.changes.version()),
-        ];
-        if dispatcher
-            .router
-            .lists
-            .get(group)
-            .map_or(self.routes.has_lists, |list| list.versions != versions)
-        {
-            let settings = tiers.configured_tier.map(|tier| &self.setup.tiers[tier]);
-            let inputs = ListInputs { group: tiers, settings, endpoints, workers: &self.workers };
-            dispatcher.update_list(group, &inputs, versions);
-        }
-        dispatcher.router.lists.get_mut(group)
-    }
-
-    /// Marks the candidates of `group` that are eligible for `item`.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn find_route(&mut self, control: ReplicaId, group: usize, item: &Item) -> Route {
-        if let Some(list) = self.update_candidates(control, group)
-            && let Some(settled) = &list.settled
-            && settled.demand == item.demand
-            && list.table.keep_eligibility()
-        {
-            let is_restricted = settled.is_restricted;
-            let is_sole = list.table.len() == 1;
-            return Route {
-                group,
-                set: self.routes.whole_set(group),
-                is_restricted,
-                has_eligible: true,
-                is_sole,
-                ..Route::default()
-            };
-        }
-        self.check_candidates(control, group, item)
-    }
-
-    #[inline(never)]
-    fn check_candidates(&mut self, control: ReplicaId, group: usize, item: &Item) -> Route {
-        let rule = self.eligibility_in(group, &item.demand);
-        let tiers = &self.routes.groups[group];
-        let mut route = Route {
-            group,
-            is_restricted: tiers.service.is_some() || tiers.nodes.is_some(),
-            reserved: match tiers.queue {
-                Some(_) if rule.threads.is_some() => rule.required.without_cpu(),
-                Some(_) => rule.required,
-                None => Resources::default(),
-            },
-            ..Route::default()
-        };
-        let has_local_limit = rule.queue_limit.is_some() && tiers.queue.is_none();
-        // Under late binding, one balancer serves tasks of all sizes.
-        let ignores_size = tiers.queue.is_some();
-        let holders = self.extensions.shards().and_then(|_| {
-            let ledger = self.control_plane.routing_ledger(control);
-            self.extensions.readable_replicas(item.task, ledger, &self.tasks, &self.keys)
-        });
-        let dispatcher = self.control_plane.routing_mut(control);
-        let mut min_capacity = Some(dispatcher.min_capacity);
-        if let Some(list) = dispatcher.router.lists.get_mut(group) {
-            list.settled = None;
-            min_capacity = list.min_capacity;
-        }
-        if holders.is_some()
-            || !ignores_size && min_capacity.is_some_and(|bound| !bound.fits(&item.demand))
-        {
-            return self.narrow_route(control, route, rule, &item.demand, holders.as_deref());
-        }
-        let table = dispatcher.table_mut(group);
-        route.has_eligible = table.mark_eligible(rule);
-        route.are_queues_full = !route.has_eligible
-            && has_local_limit
-            && table.iter().any(|state| rule.without_limit().admits(state));
-        let varies = has_local_limit || tiers.queue.is_some() || self.extensions.shards().is_some();
-        if route.has_eligible
-            && !varies
-            && let Some(list) = dispatcher.router.lists.get_mut(group)
-        {
-            list.settled = Some(Settled {
-                demand: item.demand,
-                is_restricted: route.is_restricted,
-                counts: list.table.eligibility_counts(),
-            });
-        }
-        route.set = self.routes.whole_set(group);
-        route
-    }
-
-    /// Returns the conditions that a candidate of `group` must meet to take a task with `demand`.
-    #[inline]
-    fn eligibility_in(&self, group: usize, demand: &Resources) -> Eligibility {
-        let group = &self.routes.groups[group];
-        let settings = group.configured_tier.map(|tier| &self.setup.tiers[tier]);
-        let threads = settings.and_then(|tier| tier.threads);
-        let rule = Eligibility { required: *demand, queue_limit: None, threads, shares_cpu: false };
-        match group.queue {
-            None => {
-                let limit = settings.and_then(|tier| tier.queue_limit);
-                Eligibility {
-                    queue_limit: limit.or(self.active_policies.policies.queue_limit),
-                    ..rule
-                }
-            }
-            Some(_) if threads.is_some() => Eligibility { queue_limit: Some(0), ..rule },
-            Some(queue) if self.routes.queues.get(queue).shares() => {
-                Eligibility { required: demand.without_cpu(), shares_cpu: true, ..rule }
-            }
-            Some(_) => rule,
-        }
-    }
-
-    /// Completes `route` for a task that only suits the candidates that are large enough for
-    /// `demand` and, if it reads a shard, are on one of the `holders`.
-    #[inline(never)]
-    fn narrow_route(
-        &mut self,
-        control: ReplicaId,
-        mut route: Route,
-        rule: Eligibility,
-        demand: &Resources,
-        holders: Option<&[NodeId]>,
-    ) -> Route {
-        let dispatcher = self.control_plane.routing_mut(control);
-        let (table, candidates) = match dispatcher.router.lists.get_mut(route.group) {
-            Some(list) => (&mut list.table, &list.candidates[..]),
-            None => (&mut dispatcher.nodes, &[][..]),
-        };
-        let mut suitable = Vec::new();
-        let mut is_narrowed = false;
-        let mut has_capacity = false;
-        for state in table.iter_mut() {
-            let (node, _) = candidates
-                .get(state.id.index())
-                .map_or((state.id, None), |candidate| candidate.host);
-            let is_suitable = state.capacity.fits(demand)
-                && holders.is_none_or(|holders| holders.contains(&node));
-            suitable.extend((is_suitable && !state.removed).then_some(node));
-            is_narrowed |= !is_suitable && !state.removed;
-            has_capacity |= is_suitable && rule.without_limit().admits(state);
-            state.eligible = is_suitable && rule.admits(state);
-            route.has_eligible |= state.eligible;
-        }
-        route.are_queues_full = has_capacity && !route.has_eligible;
-        let set = if is_narrowed && !suitable.is_empty() {
-            self.routes.narrowed_set(route.group, suitable)
-        } else {
-            None
-        };
-        route.is_restricted |= set.is_some();
-        route.set = set.unwrap_or_else(|| self.routes.whole_set(route.group));
-        route
-    }
-
     /// Adds a task to the load of the picked replica and sends it there: through the ledger of
     /// `leader`, or directly for a call, which has none.
     #[cfg_attr(inline_request_paths, inline(always))]
@@ -295,7 +154,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let control = leader.unwrap_or(CALLERS);
-        let ((node, container), among) = self.record_pick(control, item, route, pick, sink);
+        let ((node, container), among) =
+            self.routing().record_pick(control, item, route, pick, sink);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
         task.container = container;
         if leader.is_some() {
@@ -317,9 +177,280 @@ impl World {
         task.dispatched_at = self.timeline.now;
         task.queue_mark = item.mark;
         if task.attributes.key != TaskKey::Unique {
-            self.count_key_remapping(item.task, node);
+            self.keys.count_key_remapping(
+                item.task,
+                node,
+                &self.tasks,
+                &self.extensions,
+                &mut self.stats,
+                &self.setup,
+            );
         }
         self.send_call(item, node, DecisionReason { rule: pick.rule, among }, cause, sink);
+    }
+}
+
+impl ControlPlane {
+    /// Takes `task` off the load of its replica on `node`, if it still counts there. `response` is
+    /// its response time, or `None` if it did not finish its work.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub fn release_load(
+        &mut self,
+        task: TaskId,
+        node: NodeId,
+        response: Option<Duration>,
+        routes: &mut Routes,
+        tasks: &Tasks,
+        timeline: &mut Timeline,
+    ) {
+        if self.release_route(CALLERS, task, Some(node), response, routes, timeline) {
+            self.retry_parked();
+            let dispatcher = self.routing_mut(CALLERS);
+            if dispatcher.makes_predictions
+                && response.is_some()
+                && tasks.get(task).is_some_and(|task| task.is_call)
+            {
+                dispatcher.train_predictor(task, tasks);
+            }
+        }
+    }
+
+    /// Brings the candidates of `group` up to date, and returns their list if the run has lists.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn update_candidates(
+        &mut self,
+        control: ReplicaId,
+        group: usize,
+        routes: &Routes,
+        workers: &Workers,
+        extensions: &Extensions,
+        setup: &Setup,
+    ) -> Option<&mut CandidateList> {
+        let dispatcher = self.routing_mut(control);
+        extensions.exclude_barred_workers(dispatcher);
+        let tiers = &routes.groups[group];
+        let endpoints = tiers.service.and_then(|service| extensions.service_endpoints(service));
+        let versions = [
+            dispatcher.node_changes.version(),
+            endpoints.map_or(0, |endpoints| endpoints.changes.version()),
+        ];
+        if dispatcher
+            .router
+            .lists
+            .get(group)
+            .map_or(routes.has_lists, |list| list.versions != versions)
+        {
+            let settings = tiers.configured_tier.map(|tier| &setup.tiers[tier]);
+            let inputs = ListInputs { group: tiers, settings, endpoints, workers };
+            dispatcher.update_list(group, &inputs, versions);
+        }
+        dispatcher.router.lists.get_mut(group)
+    }
+
+    /// Completes `route` for a task that only suits the candidates that are large enough for
+    /// `demand` and, if it reads a shard, are on one of the `holders`.
+    #[inline(never)]
+    fn narrow_route(
+        &mut self,
+        control: ReplicaId,
+        mut route: Route,
+        rule: Eligibility,
+        demand: &Resources,
+        holders: Option<&[NodeId]>,
+        routes: &mut Routes,
+    ) -> Route {
+        let dispatcher = self.routing_mut(control);
+        let (table, candidates) = match dispatcher.router.lists.get_mut(route.group) {
+            Some(list) => (&mut list.table, &list.candidates[..]),
+            None => (&mut dispatcher.nodes, &[][..]),
+        };
+        let mut suitable = Vec::new();
+        let mut is_narrowed = false;
+        let mut has_capacity = false;
+        for state in table.iter_mut() {
+            let (node, _) = candidates
+                .get(state.id.index())
+                .map_or((state.id, None), |candidate| candidate.host);
+            let is_suitable = state.capacity.fits(demand)
+                && holders.is_none_or(|holders| holders.contains(&node));
+            suitable.extend((is_suitable && !state.removed).then_some(node));
+            is_narrowed |= !is_suitable && !state.removed;
+            has_capacity |= is_suitable && rule.without_limit().admits(state);
+            state.eligible = is_suitable && rule.admits(state);
+            route.has_eligible |= state.eligible;
+        }
+        route.are_queues_full = has_capacity && !route.has_eligible;
+        let set = if is_narrowed && !suitable.is_empty() {
+            routes.narrowed_set(route.group, suitable)
+        } else {
+            None
+        };
+        route.is_restricted |= set.is_some();
+        route.set = set.unwrap_or_else(|| routes.whole_set(route.group));
+        route
+    }
+
+    /// Takes `task` off the load of its replica and notifies the balancer. Returns `false` if the
+    /// task loads no replica, or none on the given `node`.
+    #[inline(never)]
+    pub(super) fn release_route(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        node: Option<NodeId>,
+        response: Option<Duration>,
+        routes: &mut Routes,
+        timeline: &mut Timeline,
+    ) -> bool {
+        let dispatcher = self.routing_mut(control);
+        let Some(assignment) = dispatcher.router.assignments.remove(task, node) else {
+            return false;
+        };
+        let load = dispatcher.router.subtract_load(&assignment);
+        if !routes.queues.is_empty() {
+            for queue in load.listings.iter().filter_map(|(group, _)| routes.groups[*group].queue) {
+                routes.queues.wake(queue, timeline);
+            }
+        }
+        if let Some(Choice { set, candidate }) = assignment.choice {
+            let now = timeline.now;
+            match dispatcher.router.tier_balancers.get_mut(set) {
+                Some(Some(balancer)) => balancer.finished(now, candidate, task, response),
+                _ => dispatcher.balancer.for_set(set).finished(now, candidate, task, response),
+            }
+        }
+        true
+    }
+}
+
+impl Routes {
+    /// Returns whether `item` needs more than a choice among all nodes.
+    #[inline]
+    pub(super) fn needs_route(
+        &self,
+        control: ReplicaId,
+        item: &Item,
+        control_plane: &ControlPlane,
+        extensions: &Extensions,
+    ) -> bool {
+        !control_plane.dispatcher(control).min_capacity.fits(&item.demand)
+            || extensions.is_active() && (self.has_lists || extensions.shards().is_some())
+    }
+
+    /// Returns the conditions that a candidate of `group` must meet to take a task with `demand`.
+    #[inline]
+    fn eligibility_in(
+        &self,
+        group: usize,
+        demand: &Resources,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+    ) -> Eligibility {
+        let group = &self.groups[group];
+        let settings = group.configured_tier.map(|tier| &setup.tiers[tier]);
+        let threads = settings.and_then(|tier| tier.threads);
+        let rule = Eligibility { required: *demand, queue_limit: None, threads, shares_cpu: false };
+        match group.queue {
+            None => {
+                let limit = settings.and_then(|tier| tier.queue_limit);
+                Eligibility { queue_limit: limit.or(active_policies.policies.queue_limit), ..rule }
+            }
+            Some(_) if threads.is_some() => Eligibility { queue_limit: Some(0), ..rule },
+            Some(queue) if self.queues.get(queue).shares() => {
+                Eligibility { required: demand.without_cpu(), shares_cpu: true, ..rule }
+            }
+            Some(_) => rule,
+        }
+    }
+}
+
+impl Routing<'_> {
+    /// Marks the candidates of `group` that are eligible for `item`.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn find_route(&mut self, control: ReplicaId, group: usize, item: &Item) -> Route {
+        if let Some(list) = self.control_plane.update_candidates(
+            control,
+            group,
+            self.routes,
+            self.workers,
+            self.extensions,
+            self.setup,
+        ) && let Some(settled) = &list.settled
+            && settled.demand == item.demand
+            && list.table.keep_eligibility()
+        {
+            let is_restricted = settled.is_restricted;
+            let is_sole = list.table.len() == 1;
+            return Route {
+                group,
+                set: self.routes.whole_set(group),
+                is_restricted,
+                has_eligible: true,
+                is_sole,
+                ..Route::default()
+            };
+        }
+        self.check_candidates(control, group, item)
+    }
+
+    #[inline(never)]
+    fn check_candidates(&mut self, control: ReplicaId, group: usize, item: &Item) -> Route {
+        let rule =
+            self.routes.eligibility_in(group, &item.demand, self.active_policies, self.setup);
+        let tiers = &self.routes.groups[group];
+        let mut route = Route {
+            group,
+            is_restricted: tiers.service.is_some() || tiers.nodes.is_some(),
+            reserved: match tiers.queue {
+                Some(_) if rule.threads.is_some() => rule.required.without_cpu(),
+                Some(_) => rule.required,
+                None => Resources::default(),
+            },
+            ..Route::default()
+        };
+        let has_local_limit = rule.queue_limit.is_some() && tiers.queue.is_none();
+        // Under late binding, one balancer serves tasks of all sizes.
+        let ignores_size = tiers.queue.is_some();
+        let holders = self.extensions.shards().and_then(|_| {
+            let ledger = self.control_plane.routing_ledger(control);
+            self.extensions.readable_replicas(item.task, ledger, self.tasks, self.keys)
+        });
+        let dispatcher = self.control_plane.routing_mut(control);
+        let mut min_capacity = Some(dispatcher.min_capacity);
+        if let Some(list) = dispatcher.router.lists.get_mut(group) {
+            list.settled = None;
+            min_capacity = list.min_capacity;
+        }
+        if holders.is_some()
+            || !ignores_size && min_capacity.is_some_and(|bound| !bound.fits(&item.demand))
+        {
+            return self.control_plane.narrow_route(
+                control,
+                route,
+                rule,
+                &item.demand,
+                holders.as_deref(),
+                self.routes,
+            );
+        }
+        let table = dispatcher.table_mut(group);
+        route.has_eligible = table.mark_eligible(rule);
+        route.are_queues_full = !route.has_eligible
+            && has_local_limit
+            && table.iter().any(|state| rule.without_limit().admits(state));
+        let varies = has_local_limit || tiers.queue.is_some() || self.extensions.shards().is_some();
+        if route.has_eligible
+            && !varies
+            && let Some(list) = dispatcher.router.lists.get_mut(group)
+        {
+            list.settled = Some(Settled {
+                demand: item.demand,
+                is_restricted: route.is_restricted,
+                counts: list.table.eligibility_counts(),
+            });
+        }
+        route.set = self.routes.whole_set(group);
+        route
     }
 
     /// Explains `pick` and adds its load. Returns its host and the number of candidates.
@@ -332,7 +463,7 @@ impl World {
         pick: &Pick,
         sink: &AnySink<'_>,
     ) -> (Host, u32) {
-        let is_within_tier = self.has_direct_routes();
+        let is_within_tier = self.routes.has_direct_routes(self.setup);
         let dispatcher = self.control_plane.routing_mut(control);
         let list = dispatcher.router.lists.get(route.group);
         let ((node, container), slot) = list.map_or(((pick.id, None), None), |list| {
@@ -350,9 +481,9 @@ impl World {
                 pick.id,
                 &item.demand,
                 dispatcher,
-                &self.extensions,
+                self.extensions,
             ),
-            None => decisions.explain_nodes(node, &item.demand, dispatcher, &self.extensions),
+            None => decisions.explain_nodes(node, &item.demand, dispatcher, self.extensions),
         };
         let router = &mut dispatcher.router;
         let choice = Some(Choice { set: route.set, candidate: pick.balancer_id });
@@ -363,7 +494,11 @@ impl World {
     /// Restores the load of a task that a new leader finds assigned to `node`.
     pub(super) fn restore_route(&mut self, control: ReplicaId, item: &Item, node: NodeId) {
         let container = self.tasks.get(item.task).and_then(|task| task.container);
-        let route = self.find_route(control, self.group_of(item.task), item);
+        let route = self.find_route(
+            control,
+            self.routes.group_of_id(item.task, self.tasks, self.setup),
+            item,
+        );
         let dispatcher = self.control_plane.dispatcher_mut(control);
         let sees_all_nodes =
             self.routes.groups[route.group].shows_all_nodes_to(dispatcher.balancer.policy.index());
@@ -379,37 +514,5 @@ impl World {
         let (candidate, slot) = listed.unwrap_or((node, None));
         let choice = Some(Choice { set, candidate });
         router.add_load(item.task, (node, slot), item.remaining, route.reserved, choice);
-    }
-
-    /// Takes `task` off the load of its replica and notifies the balancer. Returns `false` if the
-    /// task loads no replica, or none on the given `node`.
-    #[inline(never)]
-    pub(super) fn release_route(
-        &mut self,
-        control: ReplicaId,
-        task: TaskId,
-        node: Option<NodeId>,
-        response: Option<Duration>,
-    ) -> bool {
-        let dispatcher = self.control_plane.routing_mut(control);
-        let Some(assignment) = dispatcher.router.assignments.remove(task, node) else {
-            return false;
-        };
-        let load = dispatcher.router.subtract_load(&assignment);
-        if !self.routes.queues.is_empty() {
-            for queue in
-                load.listings.iter().filter_map(|(group, _)| self.routes.groups[*group].queue)
-            {
-                self.routes.queues.wake(queue, &mut self.timeline);
-            }
-        }
-        if let Some(Choice { set, candidate }) = assignment.choice {
-            let now = self.timeline.now;
-            match dispatcher.router.tier_balancers.get_mut(set) {
-                Some(Some(balancer)) => balancer.finished(now, candidate, task, response),
-                _ => dispatcher.balancer.for_set(set).finished(now, candidate, task, response),
-            }
-        }
-        true
     }
 }

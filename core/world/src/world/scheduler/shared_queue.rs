@@ -6,10 +6,13 @@
 //! instant.
 
 use crate::view::TaskStatus;
+use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::dispatcher::pass_cluster;
 use crate::world::scheduler::policies::{build_queue, move_queue};
 use crate::world::scheduler::preempt::victims;
 use crate::world::scheduler::route::{CALLERS, Host};
+use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::agent::Phase;
@@ -141,30 +144,19 @@ impl SharedQueues {
 }
 
 impl World {
-    /// Returns the shared queue of the tier of `task` with its number, wherever the task is now.
     #[cfg_attr(inline_request_paths, inline(always))]
     pub(in crate::world) fn shared_queue_of(
         &self,
         task: TaskId,
     ) -> Option<(usize, &dyn QueueDiscipline)> {
-        if self.routes.queues.is_empty() {
-            return None;
-        }
-        let number = self.routes.groups[self.group_of(task)].queue?;
-        Some((number, self.routes.queues.get(number)))
-    }
-
-    pub(in crate::world) fn shared_queue_mut(
-        &mut self,
-        tier: usize,
-    ) -> Option<&mut Box<dyn QueueDiscipline>> {
-        let number = self.routes.groups[self.routes.group_of_tier[tier]].queue?;
-        Some(&mut self.routes.queues.all[number].discipline)
+        self.routes.shared_queue_of(task, &self.tasks, &self.setup)
     }
 
     /// Takes `task` out of its shared queue. Returns whether it was waiting there.
     pub(in crate::world) fn withdraw_from_shared_queue(&mut self, task: TaskId) -> bool {
-        let Some((number, _)) = self.shared_queue_of(task) else { return false };
+        let Some((number, _)) = self.routes.shared_queue_of(task, &self.tasks, &self.setup) else {
+            return false;
+        };
         let was_queued = self
             .tasks
             .get_mut(task)
@@ -185,7 +177,7 @@ impl World {
     ) -> bool {
         let was_queued =
             self.tasks.drop_reason(task).is_some() && self.withdraw_from_shared_queue(task);
-        if was_queued && let Some(leader) = self.leader_for(task) {
+        if was_queued && let Some(leader) = self.control_plane.leader_for(task) {
             self.reject_if_dropped(leader, task, sink);
         }
         was_queued
@@ -283,8 +275,22 @@ impl World {
         let queue = &self.routes.queues.all[number];
         if queue.discipline.watches() {
             let group = self.routes.group_of_tier[queue.tier];
-            self.update_candidates(CALLERS, group);
-            let running = self.running_from(group);
+            self.control_plane.update_candidates(
+                CALLERS,
+                group,
+                &self.routes,
+                &self.workers,
+                &self.extensions,
+                &self.setup,
+            );
+            let running = self.routes.running_from(
+                group,
+                &self.control_plane,
+                &self.workers,
+                &self.tasks,
+                &self.setup,
+                self.timeline.now,
+            );
             pass_cluster(
                 &mut *self.routes.queues.all[number].discipline,
                 self.control_plane.routing_mut(CALLERS).table_mut(group),
@@ -293,18 +299,19 @@ impl World {
             );
         }
         let head = *self.routes.queues.all[number].discipline.peek(now)?;
-        let route = self.find_route(CALLERS, self.group_of(head.task), &head);
+        let group = self.routes.group_of_id(head.task, &self.tasks, &self.setup);
+        let route = self.routing().find_route(CALLERS, group, &head);
         if !route.has_eligible {
             self.preempt_for(number, route.group, &head, sink);
             return None;
         }
         let is_call = self.tasks.get(head.task)?.is_call;
-        let leader = if is_call { None } else { self.leader_for(head.task) };
+        let leader = if is_call { None } else { self.control_plane.leader_for(head.task) };
         if !is_call && leader.is_none() {
             // The request stays in the ledger, where the next leader finds it.
             return self.withdraw_from_shared_queue(head.task).then_some(());
         }
-        let pick = self.pick_on_route(leader.unwrap_or(CALLERS), &head, &route, sink)?;
+        let pick = self.routing().pick_on_route(leader.unwrap_or(CALLERS), &head, &route, sink)?;
         let host @ (node, _) = self.control_plane.routing(CALLERS).host_of(route.group, pick.id);
         if !self.workers.is_alive(host) {
             // The container has died since the list was updated.
@@ -318,21 +325,11 @@ impl World {
         Some(())
     }
 
-    /// Returns the control node that can assign or reject the waiting outermost request `task`.
-    fn leader_for(&self, task: TaskId) -> Option<ReplicaId> {
-        let plane = &self.control_plane;
-        let serving = (0..plane.nodes.len() as u8)
-            .map(ReplicaId)
-            .filter(|control| !plane.is_replicated() || plane.nodes[control.index()].serving);
-        let leader = serving.max_by_key(|control| plane.serving_term(*control))?;
-        (plane.ledger().get(task)?.status == Some(TaskStatus::Waiting)).then_some(leader)
-    }
-
     /// Refuses a task for which its queue has no room.
     fn shed(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.tasks.get(task).is_some_and(|task| task.is_call) {
             self.refuse_call(task, Failure::Shed, cause, sink);
-        } else if let Some(leader) = self.leader_for(task) {
+        } else if let Some(leader) = self.control_plane.leader_for(task) {
             self.reject(leader, task, RejectReason::QueueFull, cause, sink);
         }
     }
@@ -347,7 +344,14 @@ impl World {
         {
             return;
         }
-        let running = self.running_from(group);
+        let running = self.routes.running_from(
+            group,
+            &self.control_plane,
+            &self.workers,
+            &self.tasks,
+            &self.setup,
+            self.timeline.now,
+        );
         let table = &self.control_plane.routing(CALLERS).router.lists[group].table;
         for index in victims(&*queue.discipline, &running, table, head, self.timeline.now) {
             let PlacedTask { item, node: id, .. } = running[index];
@@ -356,29 +360,70 @@ impl World {
             self.on_recall(node, item.task, item.attempt, None, sink);
         }
     }
+}
+
+impl Routes {
+    /// Returns the shared queue of the tier of `task` with its number, wherever the task is now.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub fn shared_queue_of(
+        &self,
+        task: TaskId,
+        tasks: &Tasks,
+        setup: &Setup,
+    ) -> Option<(usize, &dyn QueueDiscipline)> {
+        if self.queues.is_empty() {
+            return None;
+        }
+        let number = self.groups[self.group_of_id(task, tasks, setup)].queue?;
+        Some((number, self.queues.get(number)))
+    }
+
+    pub fn shared_queue_mut(&mut self, tier: usize) -> Option<&mut Box<dyn QueueDiscipline>> {
+        let number = self.groups[self.group_of_tier[tier]].queue?;
+        Some(&mut self.queues.all[number].discipline)
+    }
 
     /// Returns the working tasks of `group`, each with the ID of its candidate in place of a node.
-    fn running_from(&self, group: usize) -> Vec<PlacedTask> {
+    fn running_from(
+        &self,
+        group: usize,
+        control_plane: &ControlPlane,
+        workers: &Workers,
+        tasks: &Tasks,
+        setup: &Setup,
+        now: Time,
+    ) -> Vec<PlacedTask> {
         let mut placed = Vec::new();
-        let router = &self.control_plane.routing(CALLERS).router;
+        let router = &control_plane.routing(CALLERS).router;
         for (id, candidate) in (0..).map(NodeId).zip(&router.lists[group].candidates) {
             let (node, _) = candidate.host;
-            for (_, running) in self.workers[node].running() {
+            for (_, running) in workers[node].running() {
                 let task = running.item.task;
                 let is_load = router
                     .assignments
                     .get(task)
                     .is_some_and(|load| (load.node, Some(load.slot)) == (node, candidate.slot));
-                if is_load && self.group_of(task) == group {
+                if is_load && self.group_of_id(task, tasks, setup) == group {
                     placed.push(PlacedTask {
                         item: running.item,
                         node: id,
-                        since: running.since.min(self.timeline.now),
+                        since: running.since.min(now),
                     });
                 }
             }
         }
         placed
+    }
+}
+
+impl ControlPlane {
+    /// Returns the control node that can assign or reject the waiting outermost request `task`.
+    fn leader_for(&self, task: TaskId) -> Option<ReplicaId> {
+        let serving = (0..self.nodes.len() as u8)
+            .map(ReplicaId)
+            .filter(|control| !self.is_replicated() || self.nodes[control.index()].serving);
+        let leader = serving.max_by_key(|control| self.serving_term(*control))?;
+        (self.ledger().get(task)?.status == Some(TaskStatus::Waiting)).then_some(leader)
     }
 }
 

@@ -2,7 +2,11 @@
 //! many requests wait.
 
 use crate::world::World;
+use crate::world::progress::WaitExplainer;
+use crate::world::scheduler::tiers::Routes;
+use crate::world::setup::Setup;
 use crate::world::workers::replica::ContainerServer;
+use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ServiceId, TaskId};
@@ -23,7 +27,7 @@ impl World {
     /// Returns a failure if no worker would accept a connection for `task`. A shared queue always
     /// accepts one.
     pub(in crate::world) fn connect_failure(&mut self, task: TaskId) -> Option<Failure> {
-        let group = self.group_of(task);
+        let group = self.routes.group_of_id(task, &self.tasks, &self.setup);
         let group = &mut self.routes.groups[group];
         if group.queue.is_some() {
             return None;
@@ -46,14 +50,14 @@ impl World {
     /// Returns the number of tasks that wait for the servers that could run `task`.
     pub(in crate::world) fn backlog(&mut self, task: TaskId) -> u32 {
         if self.routes.has_lists {
-            self.recount_backlogs();
+            self.routes.recount_backlogs(&mut self.workers, &self.setup);
         }
         // The tally counts a call as waiting even before it is admitted.
         let is_new_call =
             self.tasks.get(task).is_some_and(|task| task.is_call && task.attempt == 0);
-        self.backlog_in(
-            self.group_of(task),
-            self.source_tier(task),
+        self.wait_explainer().backlog_in(
+            self.routes.group_of_id(task, &self.tasks, &self.setup),
+            self.tasks.source_tier(task, &self.setup),
             &self.routes.backlogs.sums,
             is_new_call.into(),
         )
@@ -62,9 +66,11 @@ impl World {
     /// Returns the backlog that the next request of `source` would find.
     pub(in crate::world) fn backlog_of(&self, source: usize) -> u32 {
         let tier = self.setup.sources[source].tier;
-        self.backlog_in(self.routes.group_of_tier[tier], Some(tier), &[], 0)
+        self.wait_explainer().backlog_in(self.routes.group_of_tier[tier], Some(tier), &[], 0)
     }
+}
 
+impl WaitExplainer<'_> {
     /// Returns the backlog of a group. Without current `sums`, the workers are counted.
     /// `unadmitted` tasks of the tally are left out.
     fn backlog_in(
@@ -101,10 +107,13 @@ impl World {
             group.configured_tier.is_some() || !self.setup.tiers[*tier].nodes.is_empty()
         }) {
             return sum(self.setup.services.len() + number, &|| {
-                self.tier_nodes(tier).map(|node| waiting_count(&self.workers[node], tier)).sum()
+                self.routes
+                    .tier_nodes(tier, self.workers)
+                    .map(|node| waiting_count(&self.workers[node], tier))
+                    .sum()
             });
         }
-        let waiting = (self.tally().waiting as u32).saturating_sub(unadmitted);
+        let waiting = (self.stats.tally().waiting as u32).saturating_sub(unadmitted);
         if self.stats.flow.blocked() == 0 && !self.extensions.is_elastic() {
             return waiting;
         }
@@ -117,15 +126,17 @@ impl World {
             .sum();
         waiting.saturating_sub(in_io as u32 + requests)
     }
+}
 
-    fn recount_backlogs(&mut self) {
+impl Routes {
+    fn recount_backlogs(&mut self, workers: &mut Workers, setup: &Setup) {
         // Tiers change their members only when a worker joins.
-        if self.routes.backlogs.terms.len() < self.workers.len() {
-            self.reset_backlogs();
+        if self.backlogs.terms.len() < workers.len() {
+            self.reset_backlogs(workers, setup);
         }
-        let BacklogCounts { sums, terms, tiers } = &mut self.routes.backlogs;
-        while let Some(node) = self.workers.pop_uncounted() {
-            let worker = &self.workers[node];
+        let BacklogCounts { sums, terms, tiers } = &mut self.backlogs;
+        while let Some(node) = workers.pop_uncounted() {
+            let worker = &workers[node];
             let terms = &mut terms[node.index()];
             terms.iter().for_each(|(index, term)| sums[*index] -= term);
             terms.clear();
@@ -134,7 +145,7 @@ impl World {
             }
             for &tier in &tiers[node.index()] {
                 terms.push((
-                    self.setup.services.len() + self.routes.group_of_tier[tier],
+                    setup.services.len() + self.group_of_tier[tier],
                     waiting_count(worker, tier),
                 ));
             }
@@ -143,23 +154,23 @@ impl World {
     }
 
     #[cold]
-    fn reset_backlogs(&mut self) {
-        let mut tiers = vec![Vec::new(); self.workers.len()];
+    fn reset_backlogs(&mut self, workers: &mut Workers, setup: &Setup) {
+        let mut tiers = vec![Vec::new(); workers.len()];
         let mut is_pending: Vec<_> =
-            self.routes.groups.iter().map(|group| group.service.is_none()).collect();
-        for (tier, group) in self.routes.group_of_tier.iter().enumerate() {
+            self.groups.iter().map(|group| group.service.is_none()).collect();
+        for (tier, group) in self.group_of_tier.iter().enumerate() {
             if std::mem::take(&mut is_pending[*group]) {
-                self.tier_nodes(tier).for_each(|node| tiers[node.index()].push(tier));
+                self.tier_nodes(tier, workers).for_each(|node| tiers[node.index()].push(tier));
             }
         }
-        self.routes.backlogs = BacklogCounts {
-            sums: vec![0; self.setup.services.len() + is_pending.len()],
+        self.backlogs = BacklogCounts {
+            sums: vec![0; setup.services.len() + is_pending.len()],
             terms: vec![Vec::new(); tiers.len()],
             tiers,
         };
-        for node in self.workers.ids() {
-            self.workers[node].is_counted = true;
-            self.workers.mark_uncounted(node);
+        for node in workers.ids() {
+            workers[node].is_counted = true;
+            workers.mark_uncounted(node);
         }
     }
 }

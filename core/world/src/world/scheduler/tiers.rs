@@ -4,11 +4,15 @@
 //! queue. A tier with settings of its own is a group by itself.
 
 use crate::world::World;
-use crate::world::clients::source::Task;
+use crate::world::clients::source::{Task, Tasks};
+use crate::world::control::plane::ControlPlane;
+use crate::world::extensions::Extensions;
 use crate::world::scheduler::route::Host;
 use crate::world::scheduler::shared_queue::SharedQueues;
 use crate::world::scheduler::tier_status::BacklogCounts;
 use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{NodeId, ServiceId, TaskId};
@@ -136,6 +140,96 @@ impl Routes {
         self.groups.push(group);
         self.groups.len() - 1
     }
+
+    /// Finds a group with all of its service's containers for each class that a service serves.
+    fn group_served_classes(&mut self, extensions: &Extensions, setup: &Setup) {
+        self.group_of_class = vec![0; setup.classes.len()];
+        for endpoints in extensions.all_endpoints() {
+            let service = Some(endpoints.service);
+            let existing = self
+                .groups
+                .iter()
+                .position(|group| group.service == service && group.nodes.is_none());
+            let group = existing
+                .unwrap_or_else(|| self.add_group(TierGroup { service, ..TierGroup::default() }));
+            endpoints.classes.iter().for_each(|class| self.group_of_class[class.index()] = group);
+        }
+    }
+
+    /// Adds a worker that joins during the run to the tiers that select it. Tiers that do not
+    /// select it leave a group that gains it.
+    pub fn add_to_tiers(
+        &mut self,
+        node: NodeId,
+        spec: &NodeSpec,
+        control_plane: &mut ControlPlane,
+        workers: &Workers,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        if !self.has_lists {
+            return;
+        }
+        let replaced = self.replaced_node;
+        let inherits = |group: usize| replaced.is_some_and(|old| self.groups[group].contains(old));
+        let tiers = setup.tiers.iter().zip(&self.group_of_tier);
+        let mut joins: Vec<_> =
+            tiers.map(|(tier, group)| tier.nodes.is_empty() || inherits(*group)).collect();
+        for key in NodeIndex::keys_of(&workers[node].name, spec) {
+            for tier in self.tiers_by_selector.get(&key).into_iter().flatten() {
+                joins[usize::from(*tier)] = true;
+            }
+        }
+        let mut grows: Vec<_> = self.groups.iter().map(|group| group.nodes.is_none()).collect();
+        self.group_of_tier.iter().zip(&joins).for_each(|(group, joins)| grows[*group] |= joins);
+        let mut remainders = vec![None; grows.len()];
+        for tier in (0..joins.len()).filter(|tier| !joins[*tier]) {
+            let group = self.group_of_tier[tier];
+            if grows[group] {
+                self.group_of_tier[tier] = *remainders[group].get_or_insert_with(|| {
+                    let mut remainder = self.groups[group].clone();
+                    remainder.nodes.get_or_insert_with(|| (0..node.0).map(NodeId).collect());
+                    remainder.forget_sets();
+                    self.add_group(remainder)
+                });
+            }
+        }
+        for (group, _) in self.groups.iter_mut().zip(grows).filter(|(_, grows)| *grows) {
+            let Some(nodes) = &mut group.nodes else { continue };
+            nodes.push(node);
+            if replaced.is_some() {
+                group.forget_sets();
+            }
+        }
+        control_plane.mirror_node(node, workers, timeline.now);
+        self.queues.wake_all(timeline);
+    }
+
+    /// Returns the group among whose candidates `task` is routed.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn group_of_id(&self, task: TaskId, tasks: &Tasks, setup: &Setup) -> usize {
+        let Some(task) = tasks.get(task) else { return 0 };
+        self.group_of(task, setup)
+    }
+
+    /// Returns the members of `tier`, including those that are down or removed.
+    pub fn tier_nodes(&self, tier: usize, workers: &Workers) -> impl Iterator<Item = NodeId> {
+        let group = &self.groups[self.group_of_tier[tier]];
+        (0..group.member_count(workers.len())).map(|rank| group.member(rank))
+    }
+
+    /// Returns whether `node` is ejected, a spare, or not in the tier of `task`.
+    pub fn is_excluded(
+        &self,
+        task: TaskId,
+        node: NodeId,
+        tasks: &Tasks,
+        extensions: &Extensions,
+        setup: &Setup,
+    ) -> bool {
+        !self.groups[self.group_of_id(task, tasks, setup)].contains(node)
+            || extensions.is_ejected_or_spare(node)
+    }
 }
 
 impl World {
@@ -181,82 +275,16 @@ impl World {
             });
             routes.group_of_tier.push(group);
         }
-        self.group_served_classes();
+        self.routes.group_served_classes(&self.extensions, &self.setup);
         self.routes.has_lists =
             has_selectors || self.setup.has_calls || self.routes.groups.len() > 1;
-        self.init_data_plane();
-    }
-
-    /// Finds a group with all of its service's containers for each class that a service serves.
-    fn group_served_classes(&mut self) {
-        let routes = &mut self.routes;
-        routes.group_of_class = vec![0; self.setup.classes.len()];
-        for endpoints in self.extensions.all_endpoints() {
-            let service = Some(endpoints.service);
-            let existing = routes
-                .groups
-                .iter()
-                .position(|group| group.service == service && group.nodes.is_none());
-            let group = existing
-                .unwrap_or_else(|| routes.add_group(TierGroup { service, ..TierGroup::default() }));
-            endpoints.classes.iter().for_each(|class| routes.group_of_class[class.index()] = group);
-        }
-    }
-
-    /// Adds a worker that joins during the run to the tiers that select it. Tiers that do not
-    /// select it leave a group that gains it.
-    pub(in crate::world) fn add_to_tiers(&mut self, node: NodeId, spec: &NodeSpec) {
-        let Self { routes, setup, workers, .. } = self;
-        if !routes.has_lists {
-            return;
-        }
-        let replaced = routes.replaced_node;
-        let inherits =
-            |group: usize| replaced.is_some_and(|old| routes.groups[group].contains(old));
-        let tiers = setup.tiers.iter().zip(&routes.group_of_tier);
-        let mut joins: Vec<_> =
-            tiers.map(|(tier, group)| tier.nodes.is_empty() || inherits(*group)).collect();
-        for key in NodeIndex::keys_of(&workers[node].name, spec) {
-            for tier in routes.tiers_by_selector.get(&key).into_iter().flatten() {
-                joins[usize::from(*tier)] = true;
-            }
-        }
-        let mut grows: Vec<_> = routes.groups.iter().map(|group| group.nodes.is_none()).collect();
-        routes.group_of_tier.iter().zip(&joins).for_each(|(group, joins)| grows[*group] |= joins);
-        let mut remainders = vec![None; grows.len()];
-        for tier in (0..joins.len()).filter(|tier| !joins[*tier]) {
-            let group = routes.group_of_tier[tier];
-            if grows[group] {
-                routes.group_of_tier[tier] = *remainders[group].get_or_insert_with(|| {
-                    let mut remainder = routes.groups[group].clone();
-                    remainder.nodes.get_or_insert_with(|| (0..node.0).map(NodeId).collect());
-                    remainder.forget_sets();
-                    routes.add_group(remainder)
-                });
-            }
-        }
-        for (group, _) in routes.groups.iter_mut().zip(grows).filter(|(_, grows)| *grows) {
-            let Some(nodes) = &mut group.nodes else { continue };
-            nodes.push(node);
-            if replaced.is_some() {
-                group.forget_sets();
-            }
-        }
-        self.mirror_node(node);
-        self.routes.queues.wake_all(&mut self.timeline);
-    }
-
-    /// Returns the group among whose candidates `task` is routed.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn group_of(&self, task: TaskId) -> usize {
-        let Some(task) = self.tasks.get(task) else { return 0 };
-        self.routes.group_of(task, &self.setup)
-    }
-
-    /// Returns the members of `tier`, including those that are down or removed.
-    pub(in crate::world) fn tier_nodes(&self, tier: usize) -> impl Iterator<Item = NodeId> {
-        let group = &self.routes.groups[self.routes.group_of_tier[tier]];
-        (0..group.member_count(self.workers.len())).map(|rank| group.member(rank))
+        self.control_plane.init_data_plane(
+            &self.routes,
+            &self.workers,
+            &self.active_policies,
+            &self.setup,
+            self.timeline.now,
+        );
     }
 
     /// Returns the ready containers of `tier`, or its nodes in service if it has no containers.
@@ -277,22 +305,23 @@ impl World {
                 .map(|entry| ((entry.node, entry.container), entry.is_ready))
                 .collect(),
             None => self
-                .tier_nodes(tier)
+                .routes
+                .tier_nodes(tier, &self.workers)
                 .filter(|node| !self.workers[*node].removed)
                 .map(|node| ((node, None), true))
                 .collect(),
         }
     }
 
-    /// Returns the tier of `task`, if a client has sent it.
     pub(in crate::world) fn source_tier(&self, task: TaskId) -> Option<usize> {
-        Some(self.setup.sources[usize::from(self.tasks.get(task)?.source?)].tier)
+        self.tasks.source_tier(task, &self.setup)
     }
+}
 
-    /// Returns whether `node` is ejected, a spare, or not in the tier of `task`.
-    pub(in crate::world) fn is_excluded(&self, task: TaskId, node: NodeId) -> bool {
-        !self.routes.groups[self.group_of(task)].contains(node)
-            || self.extensions.is_ejected_or_spare(node)
+impl Tasks {
+    /// Returns the tier of `task`, if a client has sent it.
+    pub fn source_tier(&self, task: TaskId, setup: &Setup) -> Option<usize> {
+        Some(setup.sources[usize::from(self.get(task)?.source?)].tier)
     }
 }
 

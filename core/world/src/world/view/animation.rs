@@ -3,8 +3,11 @@
 
 use crate::view::{MAX_ITEMS_SHOWN, MessageView, TimerView};
 use crate::world::World;
+use crate::world::clients::source::Tasks;
 use crate::world::control::host::Process;
-use crate::world::network::link::InFlight;
+use crate::world::control::plane::ControlPlane;
+use crate::world::network::link::{InFlight, Network};
+use crate::world::network::site::Sites;
 use crate::world::view::control::{lease_view, timer_view};
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_base::order::sort_by_key;
@@ -16,7 +19,7 @@ impl World {
     pub fn messages(&self) -> impl Iterator<Item = MessageView> {
         let on_the_wire = self.network.in_flight().filter(|flight| !flight.awaits_resend);
         on_the_wire
-            .map(|flight| self.message_view(flight))
+            .map(|flight| self.network.message_view(flight, self.sites(), &self.tasks))
             .chain(self.control_plane.consensus_message_views(&self.network))
     }
 
@@ -41,43 +44,36 @@ impl World {
 
     /// Returns the term of a control node, whether up or down, or 0 if it has none.
     pub fn current_term(&self, id: ReplicaId) -> u64 {
-        let replica =
-            self.control_plane.nodes.get(id.index()).and_then(|node| node.replica.as_deref());
-        let term_on_disk =
-            replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
-        term_on_disk.max(
-            self.control_plane
-                .nodes
-                .get(id.index())
-                .map_or(0, |_| self.control_plane.term_of(id).0),
-        )
+        self.control_plane.current_term(id)
     }
 
     /// Returns the ordinal of a control node's leadership period (term, view or ballot round),
     /// counted from 1. The ballots of one round count as one period.
     pub fn period_ordinal(&self, id: ReplicaId) -> u64 {
-        self.control_plane
-            .replicated
-            .as_ref()
-            .map_or(0, |plane| plane.protocol.numbering.ordinal(Term(self.current_term(id))))
+        self.control_plane.replicated.as_ref().map_or(0, |plane| {
+            plane.protocol.numbering.ordinal(Term(self.control_plane.current_term(id)))
+        })
     }
+}
 
-    /// Returns the oldest messages in flight, as many as a view shows.
-    pub(in crate::world) fn oldest_messages(&self) -> Vec<MessageView> {
-        let mut views: Vec<_> = self.messages().collect();
-        sort_by_key(&mut views, |message| (message.id.0, 0));
-        // A view lists four times as many messages as tasks of one queue.
-        views.truncate(MAX_ITEMS_SHOWN * 4);
-        views
+impl ControlPlane {
+    /// Returns the term of a control node, whether up or down, or 0 if it has none.
+    pub fn current_term(&self, id: ReplicaId) -> u64 {
+        let replica = self.nodes.get(id.index()).and_then(|node| node.replica.as_deref());
+        let term_on_disk =
+            replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
+        term_on_disk.max(self.nodes.get(id.index()).map_or(0, |_| self.term_of(id).0))
     }
+}
 
-    fn message_view(&self, flight: &InFlight) -> MessageView {
+impl Network {
+    fn message_view(&self, flight: &InFlight, sites: Sites<'_>, tasks: &Tasks) -> MessageView {
         let envelope = &flight.envelope;
-        let link_drops_everything = self.network.is_dead(envelope.from, envelope.to);
+        let link_drops_everything = self.is_dead(envelope.from, envelope.to);
         let lost = flight.drops_before_delivery > 0
             || flight.drop_reason.is_some()
             || link_drops_everything
-            || !self.is_reachable(envelope.to);
+            || !sites.is_reachable(envelope.to);
         let task = envelope.body.task();
         MessageView {
             id: envelope.cause.unwrap_or_default(),
@@ -86,10 +82,21 @@ impl World {
             sent: flight.sent,
             due: flight.due,
             what: envelope.body.kind(),
-            task: task.and_then(|task| Some((task, self.tasks.class_of(task)?))),
+            task: task.and_then(|task| Some((task, tasks.class_of(task)?))),
             lost,
             // Whether the message grants or refuses a request, if it answers one.
             granted: envelope.body.is_granted(),
         }
     }
+}
+
+/// Returns the oldest messages in flight, as many as a view shows.
+pub(in crate::world) fn oldest_messages(
+    messages: impl Iterator<Item = MessageView>,
+) -> Vec<MessageView> {
+    let mut views: Vec<_> = messages.collect();
+    sort_by_key(&mut views, |message| (message.id.0, 0));
+    // A view lists four times as many messages as tasks of one queue.
+    views.truncate(MAX_ITEMS_SHOWN * 4);
+    views
 }

@@ -3,6 +3,8 @@
 use crate::ledger::Command;
 use crate::view::{Backlog, BacklogState, BacklogTask};
 use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
 use switchyard_base::ids::{ReplicaId, TaskId};
 use switchyard_trace::trace::Site;
 
@@ -19,7 +21,7 @@ impl World {
             let Command::Submit { task, .. } = *command else { return None };
             let state = if plane.ledger.is_recorded(command) {
                 BacklogState::Committed
-            } else if self.is_with_leader(task) {
+            } else if self.control_plane.is_with_leader(task, &self.tasks) {
                 BacklogState::NotCommitted
             } else if reaches_leader {
                 BacklogState::OnItsWay
@@ -31,14 +33,14 @@ impl World {
         let (count, commands) = plane.gateway.submissions();
         Backlog { count, tasks: commands.take(max_tasks).filter_map(task_view).collect() }
     }
+}
 
+impl ControlPlane {
     /// Returns whether the leader that last received `task` still serves in the same term.
-    fn is_with_leader(&self, task: TaskId) -> bool {
-        let proposal = self.tasks.get(task).and_then(|task| task.last_proposal);
+    fn is_with_leader(&self, task: TaskId, tasks: &Tasks) -> bool {
+        let proposal = tasks.get(task).and_then(|task| task.last_proposal);
         let Some((term, _)) = proposal else { return false };
-        let mut nodes = self.control_plane.nodes.iter().zip(0..);
-        nodes.any(|(node, id)| {
-            node.serving && self.control_plane.serving_term(ReplicaId(id)) == term
-        })
+        let mut nodes = self.nodes.iter().zip(0..);
+        nodes.any(|(node, id)| node.serving && self.serving_term(ReplicaId(id)) == term)
     }
 }

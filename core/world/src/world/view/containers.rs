@@ -5,66 +5,15 @@ use crate::ledger::{ContainerRecord, Ledger};
 use crate::view::{
     ContainerCounts, ContainerStatus, ContainerView, DependencyView, DrainBlockerView, ServiceView,
 };
-use crate::world::World;
 use crate::world::containers::orchestrate::ContainerCensus;
 use crate::world::containers::services::Services;
 use crate::world::control::plane::ControlPlane;
 use crate::world::faults::input::to_scenario_units;
 use crate::world::setup::Setup;
 use crate::world::workers::agent::{HostedContainer, Phase};
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, ServiceId};
-
-impl World {
-    pub(in crate::world) fn container_views(&self) -> Vec<ContainerView> {
-        let containers = self.control_plane.ledger().containers().iter();
-        containers.map(|(container, record)| self.container_view(container, record)).collect()
-    }
-
-    fn container_view(&self, id: ContainerId, record: &ContainerRecord) -> ContainerView {
-        // The worker's own state of the container.
-        let hosted = record.node.and_then(|node| {
-            let hosted = self.workers[node].agent.hosted.iter();
-            hosted.clone().find(|hosted| hosted.id == id && hosted.attempt == record.attempt)
-        });
-        let is_waiting = |hosted: &&HostedContainer| {
-            matches!(hosted.phase, Phase::Pulling | Phase::BackingOff | Phase::Terminating(_))
-        };
-        // Views show the dispatcher of the serving leader, or else that of the first control node.
-        let orchestrator = &self.control_plane.shown_dispatcher().orchestrator;
-        ContainerView {
-            id,
-            name: self.replica_name(record.service, record.replica),
-            service: record.service,
-            version: record.version,
-            image: self.services.image_name(record.service, record.version),
-            status: if record.lost { ContainerStatus::Lost } else { record.status },
-            node: record.node,
-            attempt: record.attempt,
-            restarts: record.restarts,
-            since: self
-                .services
-                .container_info
-                .get(id.index())
-                .map_or(Time::ZERO, |info| info.since),
-            due: hosted
-                .filter(is_waiting)
-                .map(|hosted| hosted.due)
-                .filter(|due| *due != Time::NEVER),
-            failed_checks: hosted.map_or(0, |hosted| hosted.run.failed_checks()),
-            stop: record.stop,
-            // The reasons why the container is pending, each with the number of nodes that it ruled
-            // out.
-            ruled_out: match record.status {
-                ContainerStatus::Pending => {
-                    orchestrator.unplaced.get(&id).cloned().unwrap_or_default()
-                }
-                _ => Vec::new(),
-            },
-            demand: to_scenario_units(&self.setup.services[record.service.index()].demand),
-        }
-    }
-}
 
 impl Services {
     fn image_name(&self, service: ServiceId, version: u16) -> String {
@@ -128,6 +77,76 @@ impl Services {
             displaced: self.displaced,
             evicted: self.evicted,
             blocked: control_plane.shown_dispatcher().orchestrator.drain_blockers.len() as u64,
+        }
+    }
+
+    pub fn container_views(
+        &self,
+        control_plane: &ControlPlane,
+        workers: &Workers,
+        setup: &Setup,
+        replica_name: impl Fn(&ContainerRecord) -> String,
+    ) -> Vec<ContainerView> {
+        let containers = control_plane.ledger().containers().iter();
+        containers
+            .map(|(container, record)| {
+                self.container_view(
+                    container,
+                    record,
+                    replica_name(record),
+                    control_plane,
+                    workers,
+                    setup,
+                )
+            })
+            .collect()
+    }
+
+    fn container_view(
+        &self,
+        id: ContainerId,
+        record: &ContainerRecord,
+        name: String,
+        control_plane: &ControlPlane,
+        workers: &Workers,
+        setup: &Setup,
+    ) -> ContainerView {
+        // The worker's own state of the container.
+        let hosted = record.node.and_then(|node| {
+            let hosted = workers[node].agent.hosted.iter();
+            hosted.clone().find(|hosted| hosted.id == id && hosted.attempt == record.attempt)
+        });
+        let is_waiting = |hosted: &&HostedContainer| {
+            matches!(hosted.phase, Phase::Pulling | Phase::BackingOff | Phase::Terminating(_))
+        };
+        // Views show the dispatcher of the serving leader, or else that of the first control node.
+        let orchestrator = &control_plane.shown_dispatcher().orchestrator;
+        ContainerView {
+            id,
+            name,
+            service: record.service,
+            version: record.version,
+            image: self.image_name(record.service, record.version),
+            status: if record.lost { ContainerStatus::Lost } else { record.status },
+            node: record.node,
+            attempt: record.attempt,
+            restarts: record.restarts,
+            since: self.container_info.get(id.index()).map_or(Time::ZERO, |info| info.since),
+            due: hosted
+                .filter(is_waiting)
+                .map(|hosted| hosted.due)
+                .filter(|due| *due != Time::NEVER),
+            failed_checks: hosted.map_or(0, |hosted| hosted.run.failed_checks()),
+            stop: record.stop,
+            // The reasons why the container is pending, each with the number of nodes that it ruled
+            // out.
+            ruled_out: match record.status {
+                ContainerStatus::Pending => {
+                    orchestrator.unplaced.get(&id).cloned().unwrap_or_default()
+                }
+                _ => Vec::new(),
+            },
+            demand: to_scenario_units(&setup.services[record.service.index()].demand),
         }
     }
 }

@@ -5,8 +5,15 @@ use crate::expect::sampled_metric;
 use crate::ledger::Ledger;
 use crate::view::TaskStatus;
 use crate::world::World;
+use crate::world::batch::OptionalBatch;
+use crate::world::clients::source::Tasks;
 use crate::world::control::node::Replica;
+use crate::world::control::plane::ControlPlane;
+use crate::world::extensions::Extensions;
+use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
 use crate::world::workers::worker::Worker;
+use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_consensus::{Protocol as _, Role, Status};
 use switchyard_trace::predicate::{Facts, NodeGauge, NodeGroup, NodeState, TaskState};
@@ -82,7 +89,7 @@ impl Facts for World {
     }
 
     fn task(&self, name: &str, state: TaskState) -> Option<bool> {
-        let id = self.task_named(name)?;
+        let id = self.tasks.task_named(name, &self.batch_jobs, &self.setup)?;
         let Some(task) = self.tasks.get(id) else {
             // The task ended so long ago that it is no longer stored.
             let archive = &self.tasks.archive;
@@ -133,55 +140,70 @@ impl Facts for World {
             "clients.degraded" => self.extensions.degraded_answers().map(|(count, _)| count as f64),
             "clients.degraded_share" => self.extensions.degraded_answers()?.1,
             _ if let Some(path) = name.strip_prefix("layers.") => self.layer_metric(path),
-            _ if let Some(value) = self.statistic(name) => value,
+            _ if let Some(value) = self.stats.statistic(
+                name,
+                &self.control_plane,
+                &self.extensions,
+                &self.setup,
+                self.timeline.now,
+            ) =>
+            {
+                value
+            }
             name => sampled_metric(&self.view(), name),
         }
     }
 }
 
-impl World {
+impl Statistics {
     /// Returns the value of a statistic that views lack. The outer `Option` is `None` for any other
     /// metric.
-    fn statistic(&self, name: &str) -> Option<Option<f64>> {
+    fn statistic(
+        &self,
+        name: &str,
+        control_plane: &ControlPlane,
+        extensions: &Extensions,
+        setup: &Setup,
+        now: Time,
+    ) -> Option<Option<f64>> {
         let (group, statistic) = name.rsplit_once('.')?;
         Some(match group.rsplit_once('.')? {
-            ("requests", "latency") => {
-                self.extensions.request_latency(statistic, &self.setup, self.timeline.now)
-            }
+            ("requests", "latency") => extensions.request_latency(statistic, setup, now),
             // The probe is a client that writes to the control plane at a fixed interval.
-            ("probe", "latency") => self
-                .control_plane
+            ("probe", "latency") => control_plane
                 .replicated
                 .as_ref()
                 .and_then(|plane| plane.probe.as_ref()?.latencies.statistic(statistic, 0)),
-            ("control", "failover") => self.control_plane.failovers().and_then(|failovers| {
-                failovers.durations(self.timeline.now).statistic(statistic, 0)
-            }),
+            ("control", "failover") => control_plane
+                .failovers()
+                .and_then(|failovers| failovers.durations(now).statistic(statistic, 0)),
             _ if statistic != "p999" => return None,
-            ("clients", "latency") => self.extensions.answered_latency(statistic),
-            ("all", field) => self.stats.all_classes().statistic(field, statistic),
-            (class, field) => self.stats.by_class
-                [self.setup.class_by_name(class.strip_prefix("classes.")?)?.index()]
+            ("clients", "latency") => extensions.answered_latency(statistic),
+            ("all", field) => self.all_classes().statistic(field, statistic),
+            (class, field) => self.by_class
+                [setup.class_by_name(class.strip_prefix("classes.")?)?.index()]
             .statistic(field, statistic),
         })
     }
+}
 
+impl Tasks {
     /// Returns the task called `name`, if it has arrived.
-    fn task_named(&self, name: &str) -> Option<TaskId> {
+    fn task_named(&self, name: &str, batch_jobs: &OptionalBatch, setup: &Setup) -> Option<TaskId> {
         let numbered =
             name.strip_prefix('T').and_then(|number| number.parse::<u32>().ok()?.checked_sub(1));
-        let archive = &self.tasks.archive;
+        let archive = &self.archive;
         // A task with an explicit name cannot be referred to by its number.
         if let Some(id) = numbered.map(TaskId)
-            && id < self.tasks.next_id()
+            && id < self.next_id()
             && archive.named.contains(id) != Some(true)
         {
             return Some(id);
         }
 
-        let mut positions = self.setup.tasks_named(name).iter();
+        let mut positions = setup.tasks_named(name).iter();
         let listed = positions.find_map(|position| archive.named_id(*position));
-        listed.or_else(|| self.batch_jobs.get()?.task_named(name))
+        listed.or_else(|| batch_jobs.get()?.task_named(name))
     }
 }
 

@@ -12,7 +12,9 @@ impl World {
     /// Returns the first [`VIEW_LOG_TERMS_MAX`] log entries that the message `id` carries between
     /// control nodes. The entries of a Zab proposal have the counters of their zxids as indices.
     pub fn message_entries(&self, id: Seq) -> Vec<EntryView> {
-        let Some(Packet { content: PacketContent::Protocol(message), .. }) = self.packet(id) else {
+        let Some(Packet { content: PacketContent::Protocol(message), .. }) =
+            self.control_plane.packet(id)
+        else {
             return Vec::new();
         };
         let Some((first, entries)) = message.entries() else { return Vec::new() };
@@ -23,7 +25,7 @@ impl World {
     /// Returns the fields of the message `id`, apart from its entries and its task.
     pub fn message_fields(&self, id: Seq) -> Vec<(&'static str, Datum)> {
         if let Some(Packet { from, content: PacketContent::Protocol(message), .. }) =
-            self.packet(id)
+            self.control_plane.packet(id)
         {
             return message.fields(*from);
         }

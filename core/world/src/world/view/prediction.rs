@@ -5,6 +5,7 @@ use crate::view::{Delivery, MessageView, Prediction};
 use crate::world::World;
 use crate::world::control::inbox::DeferredInput;
 use crate::world::control::node::Replica;
+use crate::world::control::plane::ControlPlane;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 use switchyard_consensus::{Protocol as _, ReplicaView};
@@ -54,14 +55,14 @@ impl World {
                 break arrival.map_err(Delivery::Dropped)?;
             }
             if self.next_time() >= Some(message.due) {
-                before = self.replica_view_at(message.to);
+                before = self.control_plane.replica_view_at(message.to);
             }
             step(self, &mut effects)?;
         };
         if matches!(message.to, Site::Worker(node) if self.workers[node].paused) {
             return Err(Delivery::Queued);
         }
-        while let Some(replica) = self.replica_at(message.to)
+        while let Some(replica) = self.control_plane.replica_at(message.to)
             && replica.inbox.iter().any(|input| arrival_of(input) == Some(arrival))
         {
             if !replica.is_ready() {
@@ -70,7 +71,7 @@ impl World {
             step(self, &mut effects)?;
         }
         // A slow node may crash before it gets to the message.
-        if before.is_some() && !self.is_reachable(message.to) {
+        if before.is_some() && !self.sites().is_reachable(message.to) {
             return Err(Delivery::Dropped(DropReason::ReceiverDown));
         }
         while self.must_decide() {
@@ -79,13 +80,15 @@ impl World {
         let replies =
             self.messages().filter(|sent| sent.to == message.from && effects.contains(sent.id));
         let reply = replies.min_by_key(|sent| sent.id);
-        let after = self.replica_view_at(message.to);
+        let after = self.control_plane.replica_view_at(message.to);
         Ok(Prediction { delivery: Delivery::Handled, events: effects.events, reply, before, after })
     }
+}
 
+impl ControlPlane {
     fn replica_at(&self, site: Site) -> Option<&Replica> {
         let Site::Control(id) = site else { return None };
-        self.control_plane.nodes.get(id.index())?.replica.as_deref()
+        self.nodes.get(id.index())?.replica.as_deref()
     }
 
     fn replica_view_at(&self, site: Site) -> Option<ReplicaView> {

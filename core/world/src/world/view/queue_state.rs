@@ -21,8 +21,10 @@ impl World {
                 if self.active_policies.is_late_binding() { central } else { &*server.queue };
             let mut record_key = |item: &Item| {
                 if let Some(index) = tasks.iter().position(|task| *task == item.task) {
-                    let discipline =
-                        self.shared_queue_of(item.task).map_or(discipline, |(_, queue)| queue);
+                    let discipline = self
+                        .routes
+                        .shared_queue_of(item.task, &self.tasks, &self.setup)
+                        .map_or(discipline, |(_, queue)| queue);
                     missing -= usize::from(
                         keys[index].replace(discipline.key(self.timeline.now, item)).is_none(),
                     );
@@ -47,7 +49,7 @@ impl World {
     pub fn time_slice(&self, node: NodeId, task: TaskId) -> Option<[Duration; 2]> {
         let (server, running) = self.workers.running_on(node, task)?;
         let left = running.slice.map(|_| server.unspent_slice(running, self.timeline.now))?;
-        let discipline = match self.shared_queue_of(task) {
+        let discipline = match self.routes.shared_queue_of(task, &self.tasks, &self.setup) {
             Some((_, queue)) => queue,
             None if self.active_policies.is_late_binding() => &*self.active_policies.discipline,
             None => &*server.queue,

@@ -7,17 +7,45 @@ use crate::view::{
     TaskDetail, TaskStatus, TaskView, View, WorkerView,
 };
 use crate::world::World;
+use crate::world::batch::OptionalBatch;
 use crate::world::clients::keys::TaskKey;
-use crate::world::clients::source::Task;
+use crate::world::clients::source::{Task, Tasks};
+use crate::world::control::plane::ControlPlane;
 use crate::world::faults::input::to_scenario_units;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::scripts::with_view_budget;
+use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
+use crate::world::timeline::Timeline;
+use crate::world::view::animation::oldest_messages;
+use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
 use switchyard_base::order::{sort_by_key, unsigned_key};
 use switchyard_policies::queue::{Item, QueueDiscipline};
 
+/// The parts that describe queued and running tasks for display.
+pub(in crate::world) struct QueueViewer<'a> {
+    pub tasks: &'a Tasks,
+    pub batch_jobs: &'a OptionalBatch,
+    pub active_policies: &'a ActivePolicies,
+    pub setup: &'a Setup,
+    pub timeline: &'a Timeline,
+}
+
 impl World {
+    pub(in crate::world) fn queue_viewer(&self) -> QueueViewer<'_> {
+        QueueViewer {
+            tasks: &self.tasks,
+            batch_jobs: &self.batch_jobs,
+            active_policies: &self.active_policies,
+            setup: &self.setup,
+            timeline: &self.timeline,
+        }
+    }
+
     /// Returns a snapshot of the world's current state.
     pub fn view(&self) -> View {
         View {
@@ -30,7 +58,7 @@ impl World {
             balance_policy: PolicyView::from_policy(&self.active_policies.policies.balance),
             place_policy: PolicyView::from_policy(&self.active_policies.policies.place),
             predict_policy: PolicyView::from_policy(&self.active_policies.policies.predict),
-            classes: self.class_views(),
+            classes: self.stats.class_views(&self.overdue_tasks(), &self.setup),
             control: self.control_plane.node_views(&self.setup),
             // The safety violation, if any.
             broken: self.stats.violation,
@@ -47,14 +75,29 @@ impl World {
             // Sorting a queue may run a user's script, whose operations the budget limits.
             central: with_view_budget(|| self.central_view()),
             workers: with_view_budget(|| {
-                self.workers.ids().map(|node| self.worker_view(node)).collect()
+                self.workers
+                    .ids()
+                    .map(|node| {
+                        self.queue_viewer().worker_view(
+                            node,
+                            &self.control_plane,
+                            &self.routes,
+                            &self.workers,
+                        )
+                    })
+                    .collect()
             }),
             // The ledger is the control plane's replicated state.
             services: self.services.views(self.control_plane.ledger(), &self.setup),
-            containers: self.container_views(),
+            containers: self.services.container_views(
+                &self.control_plane,
+                &self.workers,
+                &self.setup,
+                |record| self.replica_name(record.service, record.replica),
+            ),
             container_tally: self.services.container_tally(&self.control_plane),
             protected: self.control_plane.drain_blocker_views(),
-            messages: self.oldest_messages(),
+            messages: oldest_messages(self.messages()),
             tally: self.tally(),
             metrics: self.metrics(),
         }
@@ -185,20 +228,20 @@ impl World {
         let remaining = record.map_or(task.work, |record| record.remaining);
         let item = begun.unwrap_or_else(|| task.to_queue_item(id, remaining, attempt));
         Some(TaskDetail {
-            task: self.task_view(&item)?,
+            task: self.queue_viewer().task_view(&item)?,
             key: (task.attributes.key != TaskKey::Unique)
                 .then(|| self.keys.key(id, task.attributes.key).to_string()),
             status,
             node: record.and_then(|record| record.node),
             first_run: task.first_run,
-            blocked: self.blocked_until(id),
+            blocked: self.workers.blocked_until(id, &self.control_plane),
             completed: task.ended_at.filter(|_| status == TaskStatus::Completed),
         })
     }
 
     /// Returns a task's name.
     pub fn task_name(&self, task: TaskId) -> String {
-        self.name_of_task(task)
+        self.tasks.name_of_task(task, &self.batch_jobs, &self.setup)
     }
 
     /// Returns a node's name.
@@ -216,29 +259,13 @@ impl World {
         self.tasks.class_of(task)
     }
 
-    fn class_views(&self) -> Vec<ClassView> {
-        let overdue = self.overdue_tasks();
-        let views = self.setup.classes.iter().zip(&self.stats.by_class).enumerate();
-        views
-            .map(|(index, (name, stats))| ClassView {
-                id: ClassId(index as u16),
-                name: name.clone(),
-                metrics: stats.summary_with_overdue(
-                    overdue
-                        .iter()
-                        .filter(|(class, _)| class.index() == index)
-                        .map(|(_, lateness)| *lateness),
-                ),
-            })
-            .collect()
-    }
-
     /// Returns the tasks that wait for a node, including those in the shared queues of tiers and
     /// the parked ones, for which no node is eligible.
     fn central_view(&self) -> QueueView {
-        let mut view = self.queue_view(&*self.control_plane.shown_dispatcher().central_queue);
+        let mut view =
+            self.queue_viewer().queue_view(&*self.control_plane.shown_dispatcher().central_queue);
         for queue in self.routes.queues.iter() {
-            self.append_queue(&mut view, queue);
+            self.queue_viewer().append_queue(&mut view, queue);
         }
         let parked = self
             .control_plane
@@ -261,14 +288,33 @@ impl World {
         }
         view
     }
+}
 
+impl Statistics {
+    fn class_views(&self, overdue: &[(ClassId, Duration)], setup: &Setup) -> Vec<ClassView> {
+        let views = setup.classes.iter().zip(&self.by_class).enumerate();
+        views
+            .map(|(index, (name, stats))| ClassView {
+                id: ClassId(index as u16),
+                name: name.clone(),
+                metrics: stats.summary_with_overdue(
+                    overdue
+                        .iter()
+                        .filter(|(class, _)| class.index() == index)
+                        .map(|(_, lateness)| *lateness),
+                ),
+            })
+            .collect()
+    }
+}
+
+impl Workers {
     /// Returns the end time of a task's current I/O, if any.
-    fn blocked_until(&self, task: TaskId) -> Option<Time> {
-        let on_workers = self.workers.iter().flat_map(Worker::blocked);
+    fn blocked_until(&self, task: TaskId, control_plane: &ControlPlane) -> Option<Time> {
+        let on_workers = self.iter().flat_map(Worker::blocked);
         let local =
             on_workers.filter(|blocked| blocked.item.task == task).map(|blocked| blocked.until);
-        let central = self
-            .control_plane
+        let central = control_plane
             .shown_dispatcher()
             .blocked
             .iter()
@@ -277,6 +323,33 @@ impl World {
         local.chain(central).next()
     }
 
+    /// Returns the limit of a worker's queue, unless it has several queues or several limits.
+    fn shown_queue_limit(
+        &self,
+        node: NodeId,
+        routes: &Routes,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+    ) -> Option<u32> {
+        let default = active_policies.policies.queue_limit;
+        let tiers = setup.tiers.iter().enumerate().filter(|(tier, _)| {
+            routes.selected_nodes(*tier).is_none_or(|nodes| nodes.binary_search(&node).is_ok())
+        });
+        let worker = &self[node];
+        let has_one_queue = worker.replicas.len() < 2
+            && (worker.tier_servers.is_empty() || tiers.clone().count() == 1);
+        let mut limits =
+            tiers.map(|(_, tier)| tier.queue_limit.or(default).filter(|_| !tier.has_shared_queue));
+        let limit = limits.next().unwrap_or(default);
+        limit.filter(|_| {
+            has_one_queue
+                && !active_policies.is_late_binding()
+                && limits.all(|other| other == limit)
+        })
+    }
+}
+
+impl QueueViewer<'_> {
     fn queue_view(&self, queue: &dyn QueueDiscipline) -> QueueView {
         let mut items = Vec::new();
         let tier_policies = self.setup.tiers.iter().filter_map(|tier| tier.queue.as_ref());
@@ -306,27 +379,14 @@ impl World {
         view.tasks.extend(self.queue_view(queue).tasks.into_iter().take(free_slots));
     }
 
-    /// Returns the limit of a worker's queue, unless it has several queues or several limits.
-    fn shown_queue_limit(&self, node: NodeId) -> Option<u32> {
-        let default = self.active_policies.policies.queue_limit;
-        let tiers = self.setup.tiers.iter().enumerate().filter(|(tier, _)| {
-            self.routes.selected_nodes(*tier).is_none_or(|nodes| nodes.binary_search(&node).is_ok())
-        });
-        let worker = &self.workers[node];
-        let has_one_queue = worker.replicas.len() < 2
-            && (worker.tier_servers.is_empty() || tiers.clone().count() == 1);
-        let mut limits =
-            tiers.map(|(_, tier)| tier.queue_limit.or(default).filter(|_| !tier.has_shared_queue));
-        let limit = limits.next().unwrap_or(default);
-        limit.filter(|_| {
-            has_one_queue
-                && !self.active_policies.is_late_binding()
-                && limits.all(|other| other == limit)
-        })
-    }
-
-    fn worker_view(&self, node: NodeId) -> WorkerView {
-        let worker = &self.workers[node];
+    fn worker_view(
+        &self,
+        node: NodeId,
+        control_plane: &ControlPlane,
+        routes: &Routes,
+        workers: &Workers,
+    ) -> WorkerView {
+        let worker = &workers[node];
         let running =
             worker.current_items(self.timeline.now).filter_map(|item| self.task_view(&item));
         let mut running: Vec<_> = running.take(MAX_ITEMS_SHOWN).collect();
@@ -342,14 +402,13 @@ impl World {
         queue.length = worker.waiting_count();
         let tasks_in_inbox = worker.unread_orders().filter_map(|item| self.task_view(item));
         queue.tasks.extend(tasks_in_inbox.take(MAX_ITEMS_SHOWN - queue.tasks.len()));
-        queue.limit = self.shown_queue_limit(node);
+        queue.limit = workers.shown_queue_limit(node, routes, self.active_policies, self.setup);
         let blocked = worker.blocked();
         queue.blocked = blocked_views(
             blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))),
         );
-        let outbox =
-            self.control_plane.replicated.as_ref().map(|plane| &plane.outboxes[node.index()]);
-        let results = self.control_plane.stored_results(node);
+        let outbox = control_plane.replicated.as_ref().map(|plane| &plane.outboxes[node.index()]);
+        let results = control_plane.stored_results(node);
         WorkerView {
             id: node,
             name: worker.name.to_string(),
@@ -361,8 +420,8 @@ impl World {
             unacknowledged: outbox.map_or(0, |outbox| outbox.unacked.len() as u32),
             results: results.len() as u32,
             results_corrupted: results.iter().filter(|result| result.corrupted).count() as u32,
-            suspected: self.control_plane.ledger().node(node).down,
-            cordoned: self.control_plane.ledger().node(node).cordoned,
+            suspected: control_plane.ledger().node(node).down,
+            cordoned: control_plane.ledger().node(node).cordoned,
             taints: worker.attributes.taints.iter().map(ToString::to_string).collect(),
             speed: f64::from(worker.speed.0) / 1_000.0,
             nominal_speed: f64::from(worker.nominal_speed.0) / 1_000.0,
@@ -382,7 +441,7 @@ impl World {
         let task = self.tasks.get(item.task)?;
         Some(TaskView {
             id: item.task,
-            name: self.name_of_task(item.task),
+            name: self.tasks.name_of_task(item.task, self.batch_jobs, self.setup),
             class: task.class,
             tenant: item.tenant,
             priority: item.priority,

@@ -1,8 +1,12 @@
 //! The arrival of a task at a worker: the choice of its server, where it starts or is queued.
 
 use crate::world::World;
-use crate::world::scheduler::policies::FCFS_RULE;
+use crate::world::clients::source::Tasks;
+use crate::world::scheduler::policies::{ActivePolicies, FCFS_RULE};
+use crate::world::scheduler::tiers::Routes;
+use crate::world::setup::Setup;
 use crate::world::workers::server::ServerId;
+use crate::world::workers::table::Workers;
 use crate::world::workers::tier::CORE;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::queue::{EnqueueReason, Item};
@@ -37,9 +41,16 @@ impl World {
     ) {
         let id =
             if self.extensions.is_elastic() && self.extensions.is_request(item.task, &self.tasks) {
-                self.replica_for(node, item.task)
+                self.runner().replica_for(node, item.task)
             } else {
-                Some(self.node_server_for(node, item.task))
+                Some(self.workers.node_server_for(
+                    node,
+                    item.task,
+                    &self.tasks,
+                    &self.active_policies,
+                    &self.setup,
+                    self.timeline.now,
+                ))
             };
         let Some(id) = id else {
             self.workers[node].refused_requests.push(item);
@@ -65,11 +76,26 @@ impl World {
     ) {
         let node = id.node;
         let server = &self.workers[id];
-        if let Some(rule) = self.rule_of_direct_start(id, item)
+        let rule = if self.active_policies.is_late_binding() {
+            // The central queue has already chosen the task.
+            Some(Rule::Order)
+        } else if self.extensions.is_active() {
+            self.workers.rule_of_direct_start(
+                id,
+                item,
+                &self.routes,
+                &self.tasks,
+                &self.active_policies,
+                &self.setup,
+            )
+        } else {
+            None
+        };
+        if let Some(rule) = rule
             && !server.is_suspended
             && server.has_capacity(&item.demand)
             && server.queue.is_empty()
-            && !self.is_crowded_out(id, item)
+            && !self.workers.is_crowded_out(id, item, &self.setup)
         {
             let item = Item { queued: self.timeline.now, ..*item };
             return self.start_task(id, &item, DecisionReason { rule, among: 1 }, cause, sink);
@@ -79,7 +105,8 @@ impl World {
         {
             return self.begin_io(id, *item, cause, sink);
         }
-        self.enqueue_local(id, Item { queued: self.timeline.now, ..*item }, EnqueueReason::Arrived);
+        let queued = Item { queued: self.timeline.now, ..*item };
+        self.runner().enqueue_local(id, queued, EnqueueReason::Arrived);
         // Some disciplines periodically boost the priority of their tasks.
         self.workers.schedule_boost(id, &mut self.timeline);
         if sink.is_enabled {
@@ -93,28 +120,34 @@ impl World {
         }
         self.workers.request_scheduling(node);
     }
+}
 
-    /// Returns the rule by which a task may skip the empty queue of its server, if any.
+impl Workers {
+    /// Returns the rule by which a task may skip the empty queue of its server under early
+    /// binding, if any.
     #[cfg_attr(inline_request_paths, inline(always))]
-    fn rule_of_direct_start(&self, id: ServerId, item: &Item) -> Option<Rule> {
-        // The central or a shared queue has already chosen the task.
-        if self.active_policies.is_late_binding() {
-            return Some(Rule::Order);
-        }
-        if !self.extensions.is_active()
-            || self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup)
-        {
+    fn rule_of_direct_start(
+        &self,
+        id: ServerId,
+        item: &Item,
+        routes: &Routes,
+        tasks: &Tasks,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+    ) -> Option<Rule> {
+        if tasks.has_leading_or_trailing_io(item, item.left.get(), setup) {
             return None;
         }
-        if self.shared_queue_of(item.task).is_some() {
+        // A shared queue has already chosen the task.
+        if routes.shared_queue_of(item.task, tasks, setup).is_some() {
             return Some(Rule::Order);
         }
         // Under FCFS, only a container could go first. Runs without calls still use the queue,
         // because its event is part of their released fingerprints.
-        let hosted = &self.workers[id.node].agent.hosted;
-        let is_first = self.setup.has_calls
-            && self.active_policies.rule_of(&self.workers[id]) == FCFS_RULE
-            && (hosted.is_empty() || hosted.summary(&self.setup).first_waiting.is_none());
+        let hosted = &self[id.node].agent.hosted;
+        let is_first = setup.has_calls
+            && active_policies.rule_of(&self[id]) == FCFS_RULE
+            && (hosted.is_empty() || hosted.summary(setup).first_waiting.is_none());
         is_first.then_some(FCFS_RULE)
     }
 }

@@ -3,7 +3,12 @@
 //! Such a request counts as running, but has no timer, uses no CPU and is never preempted.
 
 use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
 use crate::world::network::message::ReturnReason;
+use crate::world::scheduler::tiers::Routes;
+use crate::world::statistics::Statistics;
+use crate::world::timeline::Timeline;
 use crate::world::workers::server::{RunningTask, Server, ServerId, set_work_left};
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
@@ -84,7 +89,13 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if let Some(AwaitingTask { item, start_event, .. }) = self.take_awaiting(id, task) {
+        if let Some(AwaitingTask { item, start_event, .. }) = self.workers.take_awaiting(
+            id,
+            task,
+            &mut self.tasks,
+            &mut self.stats,
+            self.timeline.now,
+        ) {
             self.finish_request(id, task, item.attempt, cause.or(start_event), sink);
         }
     }
@@ -129,22 +140,6 @@ impl World {
         self.await_calls(id, item, source, false, cause, sink);
     }
 
-    /// Removes `task` from those that wait for calls, frees what it holds, and ends its run.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn take_awaiting(&mut self, id: ServerId, task: TaskId) -> Option<AwaitingTask> {
-        let index = self.workers[id].awaiting.position(task)?;
-        self.tasks.end_run(task, &mut self.stats.flow, self.timeline.now);
-        Some(self.workers.remove_awaiting(id, index, self.timeline.now))
-    }
-
-    /// Frees the cores that waiting tasks hold, because the server turns to processor sharing.
-    pub(in crate::world) fn release_held_cores(&mut self, id: ServerId) {
-        for index in (0..self.workers[id].awaiting.len()).rev() {
-            let awaiting = self.workers.remove_awaiting(id, index, self.timeline.now);
-            self.add_awaiting(id, AwaitingTask { hold: Hold::Nothing, ..awaiting });
-        }
-    }
-
     /// Lets a task that has just released its resources wait, and begins its calls. `had_cores`
     /// says whether it had cores of its own.
     #[cfg_attr(inline_request_paths, inline(always))]
@@ -167,7 +162,14 @@ impl World {
         };
         let item = Item { queued: self.timeline.now, ..*item };
         let awaiting = AwaitingTask { item, hold, start_event, tier: source.tier };
-        self.add_awaiting(id, awaiting);
+        self.workers.add_awaiting(
+            id,
+            awaiting,
+            &mut self.control_plane,
+            &mut self.routes,
+            &self.tasks,
+            &mut self.timeline,
+        );
         // A worker that was wrongly declared dead may still have an earlier attempt.
         if item.attempt > 1
             && let Some(&first) = self.workers[id].awaiting_task(item.task)
@@ -181,21 +183,6 @@ impl World {
             self.workers.offer_free_capacity(id.node);
         }
         self.continue_attempt(item.task, start_event, sink);
-    }
-
-    #[cfg_attr(inline_request_paths, inline(always))]
-    fn add_awaiting(&mut self, id: ServerId, awaiting: AwaitingTask) {
-        let AwaitingTask { item, hold, .. } = &awaiting;
-        let server = &mut self.workers[id];
-        server.begin_hold(item, *hold);
-        server.awaiting.push(awaiting);
-        if *hold == Hold::Nothing {
-            self.release_load(
-                item.task,
-                id.node,
-                self.tasks.response_time(item.task, self.timeline.now),
-            );
-        }
     }
 
     #[cfg_attr(inline_request_paths, inline(always))]
@@ -236,5 +223,68 @@ impl Workers {
         let awaiting = self[id].awaiting.swap_remove(index);
         self.end_hold(id, awaiting.tier, &awaiting.item, awaiting.hold, now);
         awaiting
+    }
+
+    /// Removes `task` from those that wait for calls, frees what it holds, and ends its run.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn take_awaiting(
+        &mut self,
+        id: ServerId,
+        task: TaskId,
+        tasks: &mut Tasks,
+        stats: &mut Statistics,
+        now: Time,
+    ) -> Option<AwaitingTask> {
+        let index = self[id].awaiting.position(task)?;
+        tasks.end_run(task, &mut stats.flow, now);
+        Some(self.remove_awaiting(id, index, now))
+    }
+
+    /// Frees the cores that waiting tasks hold, because the server turns to processor sharing.
+    pub fn release_held_cores(
+        &mut self,
+        id: ServerId,
+        control_plane: &mut ControlPlane,
+        routes: &mut Routes,
+        tasks: &Tasks,
+        timeline: &mut Timeline,
+    ) {
+        for index in (0..self[id].awaiting.len()).rev() {
+            let awaiting = self.remove_awaiting(id, index, timeline.now);
+            self.add_awaiting(
+                id,
+                AwaitingTask { hold: Hold::Nothing, ..awaiting },
+                control_plane,
+                routes,
+                tasks,
+                timeline,
+            );
+        }
+    }
+
+    #[cfg_attr(inline_request_paths, inline(always))]
+    fn add_awaiting(
+        &mut self,
+        id: ServerId,
+        awaiting: AwaitingTask,
+        control_plane: &mut ControlPlane,
+        routes: &mut Routes,
+        tasks: &Tasks,
+        timeline: &mut Timeline,
+    ) {
+        let AwaitingTask { item, hold, .. } = &awaiting;
+        let server = &mut self[id];
+        server.begin_hold(item, *hold);
+        server.awaiting.push(awaiting);
+        if *hold == Hold::Nothing {
+            control_plane.release_load(
+                item.task,
+                id.node,
+                tasks.response_time(item.task, timeline.now),
+                routes,
+                tasks,
+                timeline,
+            );
+        }
     }
 }

@@ -6,6 +6,7 @@
 use crate::world::World;
 use crate::world::setup::Setup;
 use crate::world::workers::io::pass_burst_end;
+use crate::world::workers::run::TaskRunner;
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
@@ -14,37 +15,6 @@ use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_trace::trace::AnySink;
 
 impl World {
-    /// Puts a task into the queue of a server.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn enqueue_local(
-        &mut self,
-        id: ServerId,
-        mut item: Item,
-        reason: EnqueueReason,
-    ) {
-        // Some queue disciplines need to know where the task's current CPU burst ends.
-        let server = &self.workers[id];
-        if id.slot == 0 || server.fixed_rule.is_none() {
-            self.active_policies.pass_burst_to_discipline(&mut item, &self.tasks, &self.setup);
-        } else if server.queue.tracks_bursts() {
-            pass_burst_end(&*server.queue, &mut item, &self.tasks, &self.setup);
-        }
-        let lacks_capacity = self.is_crowded_out(id, &item);
-        self.workers[id.node].must_recheck_fit |= lacks_capacity;
-        self.workers.mark_uncounted(id.node);
-        self.workers[id].queue.enqueue(self.timeline.now, item, reason);
-    }
-
-    /// Returns whether `item` is a task outside containers that does not fit beside them.
-    /// That happens if a container was placed while the order to run the task was in flight.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn is_crowded_out(&self, id: ServerId, item: &Item) -> bool {
-        let worker = &self.workers[id.node];
-        !worker.agent.hosted.is_empty()
-            && self.workers.replica_at(id).is_none()
-            && !worker.fits_beside_containers(&self.workers[id], &item.demand, &self.setup)
-    }
-
     /// Sends back the requests that found no container, and the tasks that no longer fit.
     #[inline(never)]
     pub(in crate::world) fn recheck_fit(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
@@ -69,6 +39,24 @@ impl World {
     }
 }
 
+impl TaskRunner<'_> {
+    /// Puts a task into the queue of a server.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn enqueue_local(&mut self, id: ServerId, mut item: Item, reason: EnqueueReason) {
+        // Some queue disciplines need to know where the task's current CPU burst ends.
+        let server = &self.workers[id];
+        if id.slot == 0 || server.fixed_rule.is_none() {
+            self.active_policies.pass_burst_to_discipline(&mut item, self.tasks, self.setup);
+        } else if server.queue.tracks_bursts() {
+            pass_burst_end(&*server.queue, &mut item, self.tasks, self.setup);
+        }
+        let lacks_capacity = self.workers.is_crowded_out(id, &item, self.setup);
+        self.workers[id.node].must_recheck_fit |= lacks_capacity;
+        self.workers.mark_uncounted(id.node);
+        self.workers[id].queue.enqueue(self.timeline.now, item, reason);
+    }
+}
+
 impl Worker {
     /// Returns whether `demand` fits on `server` once the other tasks, and the containers that
     /// were told to stop (`ExitReason::Told`), have ended.
@@ -90,5 +78,15 @@ impl Workers {
     pub fn request_fit_check(&mut self, node: NodeId) {
         self[node].must_recheck_fit = true;
         self.request_scheduling(node);
+    }
+
+    /// Returns whether `item` is a task outside containers that does not fit beside them.
+    /// That happens if a container was placed while the order to run the task was in flight.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn is_crowded_out(&self, id: ServerId, item: &Item, setup: &Setup) -> bool {
+        let worker = &self[id.node];
+        !worker.agent.hosted.is_empty()
+            && self.replica_at(id).is_none()
+            && !worker.fits_beside_containers(&self[id], &item.demand, setup)
     }
 }

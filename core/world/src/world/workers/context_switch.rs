@@ -5,9 +5,9 @@
 //!
 //! A server is a queue on a worker, with the processors that serve it.
 
-use crate::world::World;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::timeline::Timeline;
+use crate::world::workers::run::TaskRunner;
 use crate::world::workers::server::{RunningTask, Server, ServerId};
 use crate::world::workers::table::Workers;
 use switchyard_base::ids::{Seq, TaskId};
@@ -39,7 +39,7 @@ impl Server {
     }
 }
 
-impl World {
+impl TaskRunner<'_> {
     #[cold]
     pub(super) fn end_context_switch(
         &mut self,

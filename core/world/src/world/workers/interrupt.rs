@@ -2,6 +2,7 @@
 //! A server is a queue with its processors.
 
 use crate::world::World;
+use crate::world::batch::OptionalBatch;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
@@ -25,7 +26,7 @@ impl World {
         }
         self.workers[node].queue_rng_stream = self.active_policies.choices.len();
         let tasks: usize =
-            self.workers.server_ids(node).map(|id| self.discard_server_tasks(id)).sum();
+            self.workers.server_ids(node).map(|id| self.runner().discard_server_tasks(id)).sum();
         let worker = &mut self.workers[node];
         worker.replicas.clear();
         worker.replica_index = ReplicaIndex::default();
@@ -42,21 +43,6 @@ impl World {
             plane.outboxes[node.index()].clear_volatile();
         }
         (tasks + self.workers.lose_containers(node, &mut self.timeline)) as u32
-    }
-
-    /// Gives the running tasks new time slices after a change of discipline.
-    pub(in crate::world) fn restart_slices(&mut self, id: ServerId) {
-        self.workers.suspend_server(id, &mut self.timeline);
-        for index in 0..self.workers[id].running.len() {
-            // `unspent` is the unused part of the task's time slice.
-            let item = Item { unspent: Duration::ZERO, ..self.workers[id].running[index].item };
-            self.workers[id].running[index].slice = self
-                .workers
-                .discipline_of(id, &self.active_policies)
-                .slice(&item)
-                .filter(|_| !self.batch_jobs.contains(item.task));
-        }
-        self.workers.resume_server(id, &self.active_policies, &mut self.timeline);
     }
 }
 
@@ -135,5 +121,25 @@ impl Workers {
             running.since = running.since.max(timeline.now);
             self.arm_run_timer(id, index, active_policies, timeline);
         }
+    }
+
+    /// Gives the running tasks new time slices after a change of discipline.
+    pub fn restart_slices(
+        &mut self,
+        id: ServerId,
+        batch_jobs: &OptionalBatch,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        self.suspend_server(id, timeline);
+        for index in 0..self[id].running.len() {
+            // `unspent` is the unused part of the task's time slice.
+            let item = Item { unspent: Duration::ZERO, ..self[id].running[index].item };
+            self[id].running[index].slice = self
+                .discipline_of(id, active_policies)
+                .slice(&item)
+                .filter(|_| !batch_jobs.contains(item.task));
+        }
+        self.resume_server(id, active_policies, timeline);
     }
 }

@@ -101,7 +101,13 @@ impl World {
         index: usize,
         sink: &mut AnySink<'_>,
     ) {
-        let (mut item, start_event) = self.deschedule(id, index);
+        let (mut item, start_event) = self.workers.deschedule(
+            id,
+            index,
+            &mut self.tasks,
+            &mut self.stats,
+            &mut self.timeline,
+        );
         if let Some(task_state) =
             self.tasks.get(item.task).filter(|_| self.waits_centrally(id, item.task))
         {
@@ -146,8 +152,15 @@ impl World {
             self.workers[id].blocked.push(BlockedTask { item, until, cause });
             if self.workers[id].threads.is_some() {
                 self.workers[id].begin_hold(&item, Hold::Thread);
-            } else if self.shared_queue_of(task).is_some() {
-                self.release_load(task, id.node, None);
+            } else if self.routes.shared_queue_of(task, &self.tasks, &self.setup).is_some() {
+                self.control_plane.release_load(
+                    task,
+                    id.node,
+                    None,
+                    &mut self.routes,
+                    &self.tasks,
+                    &mut self.timeline,
+                );
             }
         }
         self.workers.request_scheduling(id.node);
@@ -188,7 +201,9 @@ impl World {
         }
         let due = |blocked: &BlockedTask| blocked.item.task == task && blocked.until <= now;
         let Some((id, index)) =
-            self.find_in_servers(node, task, |server| server.blocked.iter().position(due))
+            self.workers.find_in_servers(node, task, &self.tasks, &self.setup, |server| {
+                server.blocked.iter().position(due)
+            })
         else {
             return;
         };
@@ -213,7 +228,7 @@ impl World {
         // A task that began with an I/O is new to the queue.
         let reason =
             if item.done.is_zero() { EnqueueReason::Arrived } else { EnqueueReason::Unblocked };
-        self.enqueue_local(id, Item { queued: now, ..item }, reason);
+        self.runner().enqueue_local(id, Item { queued: now, ..item }, reason);
         // A multilevel feedback queue boosts all priorities periodically.
         self.workers.schedule_boost(id, &mut self.timeline);
         self.workers.request_scheduling(node);
@@ -229,7 +244,7 @@ impl World {
     ) {
         if !self.try_decline_task(id, item, sink) {
             self.workers[id].reserve_for(item, self.timeline.now);
-            self.begin_run(
+            self.runner().begin_run(
                 id,
                 item,
                 None,
@@ -270,7 +285,7 @@ impl World {
             None,
             EventKind::TaskUnblocked { task },
         );
-        self.enqueue_central(control, task, EnqueueReason::Unblocked, cause, sink);
+        self.queueing().enqueue_central(control, task, EnqueueReason::Unblocked, cause, sink);
     }
 }
 

@@ -6,6 +6,8 @@
 
 use crate::stats::Gauge;
 use crate::world::World;
+use crate::world::extensions::Extensions;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::{Setup, TierSetup, to_thousandths};
 use crate::world::workers::server::{FULL_SPEED, RunningTask, Server, ServerId};
 use crate::world::workers::table::Workers;
@@ -61,8 +63,11 @@ pub(super) struct CpuClock {
 impl World {
     /// Returns the usage of each tier until `at`, assuming no state change before then.
     pub(in crate::world) fn tier_usage(&self, at: Time) -> Vec<TierUsage> {
-        let mut usages: Vec<_> =
-            (0..self.setup.tiers.len()).map(|tier| self.tier_capacity(tier, at)).collect();
+        let mut usages: Vec<_> = (0..self.setup.tiers.len())
+            .map(|tier| {
+                self.workers.tier_capacity(tier, at, &self.routes, &self.extensions, &self.setup)
+            })
+            .collect();
         for (usage, meter) in usages.iter_mut().zip(&self.workers.tier_meters) {
             usage.cpu.busy_time = meter.cpu_time / f64::from(CORE);
             if let Some(threads) = &mut usage.threads {
@@ -75,39 +80,18 @@ impl World {
         usages
     }
 
-    /// Returns the capacities of a tier, with nothing in use.
-    fn tier_capacity(&self, index: usize, at: Time) -> TierUsage {
-        let tier = &self.setup.tiers[index];
-        let threads_for = thread_limit(tier, &self.setup);
-        let mut usage = TierUsage::default();
-        let mut add_replicas = |cpu: u32, count: u32, time: f64| {
-            let add = |usage: &mut Usage, amount: f64| {
-                usage.capacity += amount * f64::from(count);
-                usage.capacity_time += amount * time;
-            };
-            add(&mut usage.replicas, 1.0);
-            add(&mut usage.cpu, cores(cpu));
-            if let Some(threads) = threads_for(cpu) {
-                add(usage.threads.get_or_insert_default(), threads.into());
-            }
-        };
-        if let Some((cpu, ready)) = self.containers_of(tier) {
-            add_replicas(cpu, ready.count, ready.integral(at));
-        } else {
-            for worker in self.tier_nodes(index).map(|node| &self.workers[node]) {
-                let time = worker.lifetime(at).0 as f64;
-                add_replicas(worker.host_server.capacity.cpu, (!worker.removed).into(), time);
-            }
-        }
-        usage
-    }
-
-    /// Returns the CPU of each container that serves `tier`, and the number of ready ones.
     pub(in crate::world) fn containers_of(&self, tier: &TierSetup) -> Option<(u32, Gauge)> {
-        let service = &self.setup.services[tier.service?.index()];
-        let class = self.setup.sources[usize::from(*tier.sources.first()?)].class;
+        self.extensions.containers_of(tier, &self.setup)
+    }
+}
+
+impl Extensions {
+    /// Returns the CPU of each container that serves `tier`, and the number of ready ones.
+    pub fn containers_of(&self, tier: &TierSetup, setup: &Setup) -> Option<(u32, Gauge)> {
+        let service = &setup.services[tier.service?.index()];
+        let class = setup.sources[usize::from(*tier.sources.first()?)].class;
         let cpu = service.spec.limits.cpu.map_or(service.demand.cpu, to_thousandths);
-        Some((cpu, self.extensions.class_endpoints(class)?.ready_count))
+        Some((cpu, self.class_endpoints(class)?.ready_count))
     }
 }
 
@@ -128,6 +112,40 @@ impl Workers {
     #[inline]
     pub(super) fn meter_thread(&mut self, tier: usize, since: Time, now: Time) {
         self.tier_meters[tier].thread_time += micros_between(since, now);
+    }
+
+    /// Returns the capacities of a tier, with nothing in use.
+    fn tier_capacity(
+        &self,
+        index: usize,
+        at: Time,
+        routes: &Routes,
+        extensions: &Extensions,
+        setup: &Setup,
+    ) -> TierUsage {
+        let tier = &setup.tiers[index];
+        let threads_for = thread_limit(tier, setup);
+        let mut usage = TierUsage::default();
+        let mut add_replicas = |cpu: u32, count: u32, time: f64| {
+            let add = |usage: &mut Usage, amount: f64| {
+                usage.capacity += amount * f64::from(count);
+                usage.capacity_time += amount * time;
+            };
+            add(&mut usage.replicas, 1.0);
+            add(&mut usage.cpu, cores(cpu));
+            if let Some(threads) = threads_for(cpu) {
+                add(usage.threads.get_or_insert_default(), threads.into());
+            }
+        };
+        if let Some((cpu, ready)) = extensions.containers_of(tier, setup) {
+            add_replicas(cpu, ready.count, ready.integral(at));
+        } else {
+            for worker in routes.tier_nodes(index, self).map(|node| &self[node]) {
+                let time = worker.lifetime(at).0 as f64;
+                add_replicas(worker.host_server.capacity.cpu, (!worker.removed).into(), time);
+            }
+        }
+        usage
     }
 }
 

@@ -8,6 +8,7 @@ use crate::world::network::message::ReturnReason;
 use crate::world::timeline::Timeline;
 use crate::world::workers::agent::HostedContainer;
 use crate::world::workers::cpu_shares::CpuAccount;
+use crate::world::workers::run::TaskRunner;
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
@@ -131,55 +132,6 @@ impl Worker {
 }
 
 impl World {
-    /// Returns the server for a request, creating it if needed. It belongs to the container that
-    /// the dispatcher chose or, if that has ended, to another of the same service.
-    #[inline(never)]
-    pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
-        // The containers that serve the task's class.
-        let endpoints = self.extensions.task_endpoints(task, &self.tasks)?;
-        let chosen = self.tasks.get(task)?.container;
-        let worker = &self.workers[node];
-        let service = endpoints.service;
-        // The worker's agent runs its containers, which it lists in `hosted`.
-        let serves = |hosted: &&HostedContainer| {
-            hosted.service == service && hosted.is_listening(self.timeline.now)
-        };
-        let chosen =
-            chosen.and_then(|container| worker.agent.hosted.by_id(container)).filter(serves);
-        let hosted = chosen.or_else(|| worker.agent.hosted.iter().find(serves))?;
-        if let Some(id) = self.workers.server_of(node, hosted.id) {
-            return Some(id);
-        }
-        let id = ServerId { node, slot: worker.vacant_slot() };
-        let tier = self.setup.tiers.iter().position(|tier| tier.service == Some(service));
-        let mut capacity = endpoints.capacity_on(&worker.host_server.capacity);
-        // Without a limit, threads may use the node's idle cores.
-        if tier.is_some_and(|tier| self.setup.tiers[tier].threads.is_some())
-            && self.setup.services[service.index()].spec.limits.cpu.is_none()
-        {
-            capacity.cpu = capacity.cpu.max(worker.host_server.capacity.cpu);
-        }
-        let mut server = self.new_server(id, capacity, tier);
-        server.is_suspended = hosted.run.hung;
-        let state = if hosted.run.hung { ServingState::Hung } else { ServingState::Serving };
-        let [busy, cpu] = [Gauge::default(); 2];
-        let replica = ContainerServer {
-            container: hosted.id,
-            service,
-            state,
-            server,
-            account: CpuAccount::default(),
-            needs_scheduling: false,
-            busy,
-            cpu,
-        };
-        self.workers[node].install_replica(id.slot, replica, &mut self.timeline);
-        if let Some(clients) = self.extensions.clients_mut() {
-            clients.caches.flush(node, &|slot, _| slot == id.slot);
-        }
-        Some(id)
-    }
-
     /// Returns the requests that found no container to the dispatcher.
     pub(super) fn return_refused_requests(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &mut self.workers[node];
@@ -241,6 +193,64 @@ impl World {
         if let Some(clients) = self.extensions.clients_mut() {
             clients.wake_callers(&mut self.timeline);
         }
+    }
+}
+
+impl TaskRunner<'_> {
+    /// Returns the server for a request, creating it if needed. It belongs to the container that
+    /// the dispatcher chose or, if that has ended, to another of the same service.
+    #[inline(never)]
+    pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
+        // The containers that serve the task's class.
+        let endpoints = self.extensions.task_endpoints(task, self.tasks)?;
+        let chosen = self.tasks.get(task)?.container;
+        let worker = &self.workers[node];
+        let service = endpoints.service;
+        // The worker's agent runs its containers, which it lists in `hosted`.
+        let serves = |hosted: &&HostedContainer| {
+            hosted.service == service && hosted.is_listening(self.timeline.now)
+        };
+        let chosen =
+            chosen.and_then(|container| worker.agent.hosted.by_id(container)).filter(serves);
+        let hosted = chosen.or_else(|| worker.agent.hosted.iter().find(serves))?;
+        if let Some(id) = self.workers.server_of(node, hosted.id) {
+            return Some(id);
+        }
+        let id = ServerId { node, slot: worker.vacant_slot() };
+        let tier = self.setup.tiers.iter().position(|tier| tier.service == Some(service));
+        let mut capacity = endpoints.capacity_on(&worker.host_server.capacity);
+        // Without a limit, threads may use the node's idle cores.
+        if tier.is_some_and(|tier| self.setup.tiers[tier].threads.is_some())
+            && self.setup.services[service.index()].spec.limits.cpu.is_none()
+        {
+            capacity.cpu = capacity.cpu.max(worker.host_server.capacity.cpu);
+        }
+        let mut server = self.workers.new_server(
+            id,
+            capacity,
+            tier,
+            self.active_policies,
+            self.setup,
+            self.timeline.now,
+        );
+        server.is_suspended = hosted.run.hung;
+        let state = if hosted.run.hung { ServingState::Hung } else { ServingState::Serving };
+        let [busy, cpu] = [Gauge::default(); 2];
+        let replica = ContainerServer {
+            container: hosted.id,
+            service,
+            state,
+            server,
+            account: CpuAccount::default(),
+            needs_scheduling: false,
+            busy,
+            cpu,
+        };
+        self.workers[node].install_replica(id.slot, replica, self.timeline);
+        if let Some(clients) = self.extensions.clients_mut() {
+            clients.caches.flush(node, &|slot, _| slot == id.slot);
+        }
+        Some(id)
     }
 }
 

@@ -476,10 +476,10 @@ impl World {
             return false;
         }
         // A server is one of the worker's task queues, with the processors that serve it.
-        match self.find_attempt(node, task, None) {
+        match self.workers.find_attempt(node, task, None, &self.tasks, &self.setup) {
             Some((_, held)) if held.attempt >= attempt => false,
             Some((id, _)) => {
-                self.drop_attempt(id, task, cause, sink);
+                self.runner().drop_attempt(id, task, cause, sink);
                 true
             }
             None => true,

@@ -8,6 +8,7 @@
 use crate::world::World;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::message::MessageBody;
+use crate::world::network::site::Sites;
 use crate::world::timeline::Timeline;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_scenario::ChecksumPolicy;
@@ -23,22 +24,6 @@ pub(in crate::world) struct StoredResult {
 }
 
 impl World {
-    pub(in crate::world) fn check_has_intact_result(&self, name: &str) -> Result<(), String> {
-        if self
-            .control_plane
-            .stored_results(self.workers.node_by_name(name)?)
-            .iter()
-            .all(|result| result.corrupted)
-        {
-            Err(localise!(
-                "the disk of {name} has no intact result",
-                "{name} 的磁盘上没有完好的结果"
-            ))
-        } else {
-            Ok(())
-        }
-    }
-
     /// Reports the results on the disk of a worker that is starting. `cause` is the trace event
     /// that led here.
     #[inline(never)]
@@ -70,6 +55,24 @@ impl World {
                     sink,
                 );
             }
+        }
+    }
+}
+
+impl Sites<'_> {
+    pub fn check_has_intact_result(&self, name: &str) -> Result<(), String> {
+        if self
+            .control_plane
+            .stored_results(self.workers.node_by_name(name)?)
+            .iter()
+            .all(|result| result.corrupted)
+        {
+            Err(localise!(
+                "the disk of {name} has no intact result",
+                "{name} 的磁盘上没有完好的结果"
+            ))
+        } else {
+            Ok(())
         }
     }
 }

@@ -5,8 +5,14 @@
 //! whichever comes first. Any change to its rate of progress (its worker freezes or slows down, or
 //! the discipline changes) accounts for the work done so far and sets the timer again.
 
+use crate::world::batch::OptionalBatch;
+use crate::world::clients::dependencies::Dependencies;
+use crate::world::clients::source::Tasks;
+use crate::world::extensions::Extensions;
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
 use crate::world::timeline::Timeline;
 use crate::world::workers::meters::RunMeter;
 use crate::world::workers::server::{RunningTask, ServerId};
@@ -21,7 +27,35 @@ use switchyard_trace::trace::{
     AnySink, CandidateVerdict, DecisionCandidate, DecisionReason, EventKind, Rule, Site,
 };
 
+/// The parts that queue, start and drop tasks on a server, without reporting to the control plane.
+pub(in crate::world) struct TaskRunner<'a> {
+    pub workers: &'a mut Workers,
+    pub tasks: &'a mut Tasks,
+    pub batch_jobs: &'a mut OptionalBatch,
+    pub extensions: &'a mut Extensions,
+    pub stats: &'a mut Statistics,
+    pub timeline: &'a mut Timeline,
+    pub dependencies: &'a Dependencies,
+    pub active_policies: &'a ActivePolicies,
+    pub setup: &'a Setup,
+}
+
 impl World {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(in crate::world) fn runner(&mut self) -> TaskRunner<'_> {
+        TaskRunner {
+            workers: &mut self.workers,
+            tasks: &mut self.tasks,
+            batch_jobs: &mut self.batch_jobs,
+            extensions: &mut self.extensions,
+            stats: &mut self.stats,
+            timeline: &mut self.timeline,
+            dependencies: &self.dependencies,
+            active_policies: &self.active_policies,
+            setup: &self.setup,
+        }
+    }
+
     /// Lets a worker start whatever it can start now.
     #[inline]
     pub(in crate::world) fn schedule_worker(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
@@ -174,7 +208,14 @@ impl World {
             {
                 return;
             }
-            tier_timing = self.tier_timing(id, item);
+            tier_timing = self.workers.tier_timing(
+                id,
+                item,
+                &self.routes,
+                &self.tasks,
+                &self.active_policies,
+                &self.setup,
+            );
         }
         let now = self.timeline.now;
         let is_batch_task = self.batch_jobs.contains(item.task);
@@ -205,73 +246,7 @@ impl World {
                 &mut self.timeline,
             );
         }
-        self.begin_run(id, item, slice, decision, cause, sink);
-    }
-
-    /// Begins the execution of a task that already holds its processors.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn begin_run(
-        &mut self,
-        id: ServerId,
-        item: &Item,
-        slice: Option<Duration>,
-        decision: DecisionReason,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let now = self.timeline.now;
-        let node = id.node;
-        let mut input_fetch_time = if self.dependencies.is_empty() {
-            Duration::ZERO
-        } else {
-            self.dependencies.time_to_fetch(item.task, node, &self.tasks, &self.setup)
-        };
-        let mut work_left_at_io = Duration::ZERO;
-        let mut source = None;
-        // `stats.flow` tracks the numbers of waiting and running tasks, and `item.left` is the
-        // task's remaining work.
-        if let Some(task) = self.tasks.get_mut(item.task) {
-            self.stats.leave_backlog(task, now);
-            task.begin_run(&mut self.stats.flow, now);
-            source = task.source;
-            work_left_at_io =
-                task.attributes.io.work_left_at_next_io(&self.setup, task.work, item.left.get());
-        }
-        let kind = EventKind::TaskStarted {
-            task: item.task,
-            node,
-            attempt: item.attempt,
-            remaining: item.left.get(),
-            why: decision,
-        };
-        let start_event = self.timeline.emit_frequent(sink, Site::Worker(node), cause, kind);
-        if self.batch_jobs.contains(item.task) {
-            input_fetch_time = self.batch_jobs.expect_jobs_mut().fetch_input(
-                item.task,
-                node,
-                start_event,
-                &self.setup,
-                &mut self.timeline,
-                sink,
-            );
-        }
-        let server = &mut self.workers[id];
-        // Under processor sharing, the task is done when the server's cumulative service reaches
-        // this.
-        let service_goal = server.served_target(item.left.get() + input_fetch_time, now);
-        let mut meter = None;
-        if let Some(source) = source {
-            meter = Some(server.start_meter(source, &self.setup, now));
-        }
-        let index = server.running.len();
-        server.add_running(RunningTask {
-            work_left_at_next_io: work_left_at_io,
-            service_goal,
-            meter,
-            start_event,
-            ..RunningTask::new(item, slice, now, now + input_fetch_time)
-        });
-        self.workers.arm_run_timer(id, index, &self.active_policies, &mut self.timeline);
+        self.runner().begin_run(id, item, slice, decision, cause, sink);
     }
 
     /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of
@@ -299,7 +274,9 @@ impl World {
         attempt: u8,
         sink: &mut AnySink<'_>,
     ) {
-        let due = self.find_in_servers(node, task, |server| server.index_of_due(task, attempt));
+        let due = self.workers.find_in_servers(node, task, &self.tasks, &self.setup, |server| {
+            server.index_of_due(task, attempt)
+        });
         if let Some((id, index)) = due {
             self.on_run_due(id, index, sink);
         }
@@ -311,7 +288,7 @@ impl World {
         let server = &self.workers[id];
         let running = &server.running[index];
         if server.context_switch_index(&running.item).is_some() {
-            return self.end_context_switch(id, index, sink);
+            return self.runner().end_context_switch(id, index, sink);
         }
         match server.remaining_work(running, now) {
             Duration::ZERO
@@ -344,8 +321,10 @@ impl World {
         // Without network latency, a server may inspect the central queue directly.
         let queue: &mut dyn QueueDiscipline = if is_central {
             &mut *self.control_plane.nodes[0].dispatcher.central_queue
-        } else if let Some(queue) =
-            self.source_tier(item.task).and_then(|tier| self.shared_queue_mut(tier))
+        } else if let Some(queue) = self
+            .tasks
+            .source_tier(item.task, &self.setup)
+            .and_then(|tier| self.routes.shared_queue_mut(tier))
         {
             &mut **queue
         } else {
@@ -420,6 +399,74 @@ impl World {
             self.send_report(id.node, report, cause, sink);
         }
         self.workers.offer_free_capacity(id.node);
+    }
+}
+
+impl TaskRunner<'_> {
+    /// Begins the execution of a task that already holds its processors.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn begin_run(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        slice: Option<Duration>,
+        decision: DecisionReason,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let now = self.timeline.now;
+        let node = id.node;
+        let mut input_fetch_time = if self.dependencies.is_empty() {
+            Duration::ZERO
+        } else {
+            self.dependencies.time_to_fetch(item.task, node, self.tasks, self.setup)
+        };
+        let mut work_left_at_io = Duration::ZERO;
+        let mut source = None;
+        // `stats.flow` tracks the numbers of waiting and running tasks, and `item.left` is the
+        // task's remaining work.
+        if let Some(task) = self.tasks.get_mut(item.task) {
+            self.stats.leave_backlog(task, now);
+            task.begin_run(&mut self.stats.flow, now);
+            source = task.source;
+            work_left_at_io =
+                task.attributes.io.work_left_at_next_io(self.setup, task.work, item.left.get());
+        }
+        let kind = EventKind::TaskStarted {
+            task: item.task,
+            node,
+            attempt: item.attempt,
+            remaining: item.left.get(),
+            why: decision,
+        };
+        let start_event = self.timeline.emit_frequent(sink, Site::Worker(node), cause, kind);
+        if self.batch_jobs.contains(item.task) {
+            input_fetch_time = self.batch_jobs.expect_jobs_mut().fetch_input(
+                item.task,
+                node,
+                start_event,
+                self.setup,
+                self.timeline,
+                sink,
+            );
+        }
+        let server = &mut self.workers[id];
+        // Under processor sharing, the task is done when the server's cumulative service reaches
+        // this.
+        let service_goal = server.served_target(item.left.get() + input_fetch_time, now);
+        let mut meter = None;
+        if let Some(source) = source {
+            meter = Some(server.start_meter(source, self.setup, now));
+        }
+        let index = server.running.len();
+        server.add_running(RunningTask {
+            work_left_at_next_io: work_left_at_io,
+            service_goal,
+            meter,
+            start_event,
+            ..RunningTask::new(item, slice, now, now + input_fetch_time)
+        });
+        self.workers.arm_run_timer(id, index, self.active_policies, self.timeline);
     }
 }
 

@@ -1,8 +1,14 @@
 //! Taking tasks off a server before their end: preemptions, recalls and losses.
 
 use crate::world::World;
+use crate::world::clients::source::Tasks;
 use crate::world::network::message::{MessageBody, ReturnReason};
+use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
+use crate::world::timeline::Timeline;
+use crate::world::workers::run::TaskRunner;
 use crate::world::workers::server::{Server, ServerId};
+use crate::world::workers::table::Workers;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
@@ -17,7 +23,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if let Some((id, item)) = self.find_attempt(node, task, Some(attempt)) {
+        if let Some((id, item)) =
+            self.workers.find_attempt(node, task, Some(attempt), &self.tasks, &self.setup)
+        {
             self.withdraw(id, &item, ReturnReason::Recalled, cause, sink);
         }
     }
@@ -32,7 +40,9 @@ impl World {
             Some(index) => Some((server.running[index].item, server.running[index].start_event)),
             None => server.awaiting_task(task).map(|task| (task.item, task.start_event)),
         };
-        self.find_in_servers(node, task, started).map(|(id, (item, start))| (id, item, start))
+        self.workers
+            .find_in_servers(node, task, &self.tasks, &self.setup, started)
+            .map(|(id, (item, start))| (id, item, start))
     }
 
     /// Takes the attempt `item` off its server, whatever it does there, and sends it back.
@@ -51,11 +61,22 @@ impl World {
         let item = if let Some(index) = server.blocked_index(task, Some(attempt)) {
             Some(self.workers.take_blocked(id, index, self.timeline.now).item)
         } else if server.awaiting_task(task).is_some_and(|task| task.item.attempt == attempt)
-            && let Some(awaiting) = self.take_awaiting(id, task)
+            && let Some(awaiting) = self.workers.take_awaiting(
+                id,
+                task,
+                &mut self.tasks,
+                &mut self.stats,
+                self.timeline.now,
+            )
         {
             self.stats.counts.preempted += u64::from(reason == ReturnReason::Recalled);
-            cause =
-                self.emit_ordered_stop(id, &awaiting.item, cause.or(awaiting.start_event), sink);
+            cause = self.workers.emit_ordered_stop(
+                id,
+                &awaiting.item,
+                cause.or(awaiting.start_event),
+                &mut self.timeline,
+                sink,
+            );
             Some(awaiting.item)
         } else {
             self.workers.mark_uncounted(id.node);
@@ -79,7 +100,13 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let now = self.timeline.now;
-        let (mut item, start_event) = self.deschedule(id, index);
+        let (mut item, start_event) = self.workers.deschedule(
+            id,
+            index,
+            &mut self.tasks,
+            &mut self.stats,
+            &mut self.timeline,
+        );
         if self.batch_jobs.is_some() {
             item = self.roll_back_task(id.node, item, cause.or(start_event), sink);
         }
@@ -101,7 +128,7 @@ impl World {
         let cause = self.timeline.emit(sink, Site::Worker(id.node), cause, kind);
         if rule == Rule::Order
             || self.waits_centrally(id, task)
-            || self.shared_queue_of(task).is_some()
+            || self.routes.shared_queue_of(task, &self.tasks, &self.setup).is_some()
         {
             if let Some(task_state) =
                 self.tasks.get_mut(task).filter(|task_state| task_state.attempt == attempt)
@@ -113,7 +140,7 @@ impl World {
             item.queued = now;
             let reason =
                 if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
-            self.enqueue_local(id, item, reason);
+            self.runner().enqueue_local(id, item, reason);
         }
         self.workers.request_scheduling(id.node);
     }
@@ -145,9 +172,11 @@ impl World {
             sink,
         );
     }
+}
 
+impl TaskRunner<'_> {
     /// Discards an outdated attempt at `task` without notifying the dispatcher.
-    pub(in crate::world) fn drop_attempt(
+    pub fn drop_attempt(
         &mut self,
         id: ServerId,
         task: TaskId,
@@ -159,55 +188,75 @@ impl World {
         while let Some(index) = self.workers[id].blocked_index(task, None) {
             self.workers.take_blocked(id, index, self.timeline.now);
         }
-        if let Some(awaiting) = self.take_awaiting(id, task) {
-            self.emit_ordered_stop(id, &awaiting.item, cause, sink);
+        if let Some(awaiting) =
+            self.workers.take_awaiting(id, task, self.tasks, self.stats, self.timeline.now)
+        {
+            self.workers.emit_ordered_stop(id, &awaiting.item, cause, self.timeline, sink);
         }
         if let Some(index) = self.workers[id].running_index(task, None) {
-            let (item, _) = self.deschedule(id, index);
-            self.emit_ordered_stop(id, &item, cause, sink);
+            let (item, _) =
+                self.workers.deschedule(id, index, self.tasks, self.stats, self.timeline);
+            self.workers.emit_ordered_stop(id, &item, cause, self.timeline, sink);
         }
     }
 
     /// Discards all tasks of a server. Returns their number.
     pub(super) fn discard_server_tasks(&mut self, id: ServerId) -> usize {
-        let queue = self.build_server_queue(
+        let queue = self.workers.build_server_queue(
             id,
             self.workers[id].tier,
             self.workers[id.node].boot_count + 1,
+            self.active_policies,
+            self.setup,
         );
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.timeline.now);
         let lost = server.in_progress() + std::mem::replace(&mut server.queue, queue).len();
         for index in (0..server.running.len()).rev() {
-            self.deschedule(id, index);
+            self.workers.deschedule(id, index, self.tasks, self.stats, self.timeline);
         }
         while !self.workers[id].blocked.is_empty() {
             self.workers.take_blocked(id, 0, self.timeline.now);
         }
         while let Some(awaiting) = self.workers[id].awaiting.last() {
-            self.take_awaiting(id, awaiting.item.task);
+            self.workers.take_awaiting(
+                id,
+                awaiting.item.task,
+                self.tasks,
+                self.stats,
+                self.timeline.now,
+            );
         }
-        self.workers.cancel_boost_if_idle(id, &mut self.timeline);
+        self.workers.cancel_boost_if_idle(id, self.timeline);
         lost
     }
+}
 
+impl Workers {
     /// Takes a running task off its processor. Returns its up-to-date item and its start event.
-    pub(super) fn deschedule(&mut self, id: ServerId, index: usize) -> (Item, Option<Seq>) {
-        let now = self.timeline.now;
-        self.workers.end_metered_run(id, index, now);
-        let server = &mut self.workers[id];
+    pub(super) fn deschedule(
+        &mut self,
+        id: ServerId,
+        index: usize,
+        tasks: &mut Tasks,
+        stats: &mut Statistics,
+        timeline: &mut Timeline,
+    ) -> (Item, Option<Seq>) {
+        let now = timeline.now;
+        self.end_metered_run(id, index, now);
+        let server = &mut self[id];
         let running = &server.running[index];
         let item = Item {
             unspent: server.unspent_slice(running, now),
             ..server.current_item(running, now)
         };
         let start_event = running.start_event;
-        self.timeline.event_queue.cancel(running.timer);
+        timeline.event_queue.cancel(running.timer);
         server.release_running(index, now);
         if server.take_context_switch(&item).is_none() {
-            self.tasks.end_run(item.task, &mut self.stats.flow, now);
+            tasks.end_run(item.task, &mut stats.flow, now);
         }
-        self.workers.arm_sharing_timer(id, &mut self.timeline);
+        self.arm_sharing_timer(id, timeline);
         (item, start_event)
     }
 
@@ -217,13 +266,15 @@ impl World {
         node: NodeId,
         task: TaskId,
         attempt: Option<u32>,
+        tasks: &Tasks,
+        setup: &Setup,
     ) -> Option<(ServerId, Item)> {
-        self.search_order(node, task).find_map(|id| {
+        self.search_order(node, task, tasks, setup).find_map(|id| {
             // A mutable access would make the worker schedule an idle replica.
-            if !self.workers[id].has_tasks() {
+            if !self[id].has_tasks() {
                 return None;
             }
-            Some((id, self.workers[id].find_attempt(task, attempt)?))
+            Some((id, self[id].find_attempt(task, attempt)?))
         })
     }
 
@@ -233,16 +284,23 @@ impl World {
         &self,
         node: NodeId,
         task: TaskId,
+        tasks: &Tasks,
+        setup: &Setup,
         find: impl Fn(&Server) -> Option<T>,
     ) -> Option<(ServerId, T)> {
-        self.search_order(node, task).find_map(|id| Some((id, find(&self.workers[id])?)))
+        self.search_order(node, task, tasks, setup).find_map(|id| Some((id, find(&self[id])?)))
     }
 
     /// Returns the servers of `node`, beginning with the one that most likely has `task`.
-    fn search_order(&self, node: NodeId, task: TaskId) -> impl Iterator<Item = ServerId> + use<> {
-        let expected = self.expected_server(node, task);
-        std::iter::once(expected)
-            .chain(self.workers.server_ids(node).filter(move |id| *id != expected))
+    fn search_order(
+        &self,
+        node: NodeId,
+        task: TaskId,
+        tasks: &Tasks,
+        setup: &Setup,
+    ) -> impl Iterator<Item = ServerId> + use<> {
+        let expected = self.expected_server(node, task, tasks, setup);
+        std::iter::once(expected).chain(self.server_ids(node).filter(move |id| *id != expected))
     }
 
     /// Emits the end of a run that no discipline decided, and lets the worker use what it frees.
@@ -251,6 +309,7 @@ impl World {
         id: ServerId,
         item: &Item,
         cause: Option<Seq>,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         let kind = EventKind::TaskPreempted {
@@ -261,7 +320,7 @@ impl World {
             by: None,
             why: DecisionReason { rule: Rule::Order, among: 0 },
         };
-        self.workers.request_scheduling(id.node);
-        self.timeline.emit(sink, Site::Worker(id.node), cause, kind)
+        self.request_scheduling(id.node);
+        timeline.emit(sink, Site::Worker(id.node), cause, kind)
     }
 }

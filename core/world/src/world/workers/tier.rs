@@ -5,13 +5,15 @@
 //! with a limit on the requests in progress. Its discipline only orders the wait for a thread.
 
 use crate::world::World;
-use crate::world::scheduler::policies::local_policy;
+use crate::world::clients::source::Tasks;
+use crate::world::scheduler::policies::{ActivePolicies, local_policy};
 use crate::world::scheduler::route::Host;
-use crate::world::setup::TierSetup;
+use crate::world::scheduler::tiers::Routes;
+use crate::world::setup::{Setup, TierSetup};
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
-use switchyard_base::clock::Duration;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TaskId};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, Rule};
@@ -85,37 +87,59 @@ impl Workers {
         };
         server.unwrap_or(ServerId::of_worker(node))
     }
-}
 
-impl World {
     /// Returns the server to which the latest attempt at `task` belongs on `node`. That is the host
     /// server if the task's own does not exist, or accepts no more requests.
-    pub(in crate::world) fn expected_server(&self, node: NodeId, task: TaskId) -> ServerId {
-        let container = self.tasks.get(task).and_then(|task| task.container);
-        self.workers.server_at((node, container), self.source_tier(task))
+    pub fn expected_server(
+        &self,
+        node: NodeId,
+        task: TaskId,
+        tasks: &Tasks,
+        setup: &Setup,
+    ) -> ServerId {
+        let container = tasks.get(task).and_then(|task| task.container);
+        self.server_at((node, container), tasks.source_tier(task, setup))
     }
 
     /// Returns the server for a task outside containers, creating it if needed.
-    pub(super) fn node_server_for(&mut self, node: NodeId, task: TaskId) -> ServerId {
-        self.node_server_of(node, self.source_tier(task))
+    pub(super) fn node_server_for(
+        &mut self,
+        node: NodeId,
+        task: TaskId,
+        tasks: &Tasks,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        now: Time,
+    ) -> ServerId {
+        self.node_server_of(node, tasks.source_tier(task, setup), active_policies, setup, now)
     }
 
     /// Returns the server of `tier` outside containers, creating it if needed.
-    pub(in crate::world) fn node_server_of(
+    pub fn node_server_of(
         &mut self,
         node: NodeId,
         tier: Option<usize>,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        now: Time,
     ) -> ServerId {
-        let tier = tier.filter(|tier| has_own_servers(&self.setup.tiers[*tier]));
+        let tier = tier.filter(|tier| has_own_servers(&setup.tiers[*tier]));
         let Some(tier) = tier else { return ServerId::of_worker(node) };
-        let worker = &self.workers[node];
+        let worker = &self[node];
         if let Some(index) = worker.tier_server_index(tier) {
             return ServerId::of_tier(node, index);
         }
         let id = ServerId::of_tier(node, worker.tier_servers.len());
-        let mut server = self.new_server(id, worker.host_server.capacity, Some(tier));
+        let mut server = self.new_server(
+            id,
+            worker.host_server.capacity,
+            Some(tier),
+            active_policies,
+            setup,
+            now,
+        );
         take_free_space(&mut server);
-        self.workers[node].tier_servers.push(server);
+        self[node].tier_servers.push(server);
         id
     }
 
@@ -125,24 +149,35 @@ impl World {
         id: ServerId,
         capacity: Resources,
         tier: Option<usize>,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        now: Time,
     ) -> Server {
-        let worker = &self.workers[id.node];
-        let queue = self.build_server_queue(id, tier, worker.boot_count);
-        let tier_setup = tier.map(|tier| &self.setup.tiers[tier]);
-        let mut server = Server::new(capacity, worker.speed, queue, self.timeline.now);
+        let worker = &self[id.node];
+        let queue = self.build_server_queue(id, tier, worker.boot_count, active_policies, setup);
+        let tier_setup = tier.map(|tier| &setup.tiers[tier]);
+        let mut server = Server::new(capacity, worker.speed, queue, now);
         server.tier = tier;
         server.threads = tier_setup.and_then(|tier| tier.threads);
         server.fixed_rule =
             tier_setup.and_then(local_policy).map(|policy| Rule::Queue(policy.index() as u8));
-        server.set_sharing(self.active_policies.shares_processors(tier_setup), self.timeline.now);
+        server.set_sharing(active_policies.shares_processors(tier_setup), now);
         server
     }
 
     /// Returns the timing of a task whose tier does not leave it to the scenario's discipline.
     #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn tier_timing(&self, id: ServerId, item: &Item) -> Option<Timing> {
-        let server = &self.workers[id];
-        let discipline = match self.shared_queue_of(item.task) {
+    pub(super) fn tier_timing(
+        &self,
+        id: ServerId,
+        item: &Item,
+        routes: &Routes,
+        tasks: &Tasks,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+    ) -> Option<Timing> {
+        let server = &self[id];
+        let discipline = match routes.shared_queue_of(item.task, tasks, setup) {
             Some((_, queue)) => queue,
             None if server.follows_tier() => &*server.queue,
             None => return None,
@@ -150,8 +185,28 @@ impl World {
         if server.processor_share.is_some() {
             return Some(Timing::default());
         }
-        let switch_cost = self.active_policies.switch_cost_under(discipline);
+        let switch_cost = active_policies.switch_cost_under(discipline);
         Some(Timing { slice: discipline.slice(item), switch_cost })
+    }
+}
+
+impl World {
+    pub(in crate::world) fn expected_server(&self, node: NodeId, task: TaskId) -> ServerId {
+        self.workers.expected_server(node, task, &self.tasks, &self.setup)
+    }
+
+    pub(in crate::world) fn node_server_of(
+        &mut self,
+        node: NodeId,
+        tier: Option<usize>,
+    ) -> ServerId {
+        self.workers.node_server_of(
+            node,
+            tier,
+            &self.active_policies,
+            &self.setup,
+            self.timeline.now,
+        )
     }
 
     /// Returns whether `task` goes back to the central queue when it leaves its processor.
