@@ -47,9 +47,13 @@ impl fmt::Display for ExpectationResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Bounds { min, max } = self.bounds;
         let is_condition = Predicate::parse(&self.name).is_ok();
-        let metric =
-            metrics::label_and_unit(&canonical_metric_key(&self.name)).filter(|_| !is_condition);
+        let metric = if is_condition {
+            None
+        } else {
+            metrics::label_and_unit(&canonical_metric_key(&self.name))
+        };
         let (label, unit) = metric.unwrap_or_else(|| (self.name.clone(), Unit::Number));
+
         let format = |value: f64, decimals| {
             if is_condition && (value == 0.0 || value == 1.0) {
                 (value == 1.0).to_string()
@@ -59,10 +63,12 @@ impl fmt::Display for ExpectationResult {
                 unit.format(value, decimals)
             }
         };
+
         // Rounding must not make a miss look like a hit.
         let decimals = if self.is_met() { 3 } else { 6 };
         let value =
             self.value.map_or_else(|| "no value".to_owned(), |value| format(value, decimals));
+
         write!(f, "{label}: {value}, expected ")?;
         match (min.map(|min| format(min, 6)), max.map(|max| format(max, 6))) {
             (Some(min), Some(max)) if min == max => f.write_str(&min),
@@ -92,14 +98,15 @@ pub fn check_expectations(
 /// Returns the [`expectation_value`] of a metric or condition, or `None` for a statistic without
 /// samples.
 pub fn measured_value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
-    expectation_value(view, facts, name)
-        .filter(|_| !has_no_samples(view, &canonical_metric_key(name)))
+    let value = expectation_value(view, facts, name)?;
+    if has_no_samples(view, &canonical_metric_key(name)) { None } else { Some(value) }
 }
 
 /// Returns the value of the metric whose released (serialised) name is `key`, or `None` for a
 /// statistic without samples.
 pub(crate) fn sampled_metric(view: &View, key: &str) -> Option<f64> {
-    metric_value(view, key).filter(|_| !has_no_samples(view, key))
+    let value = metric_value(view, key)?;
+    if has_no_samples(view, key) { None } else { Some(value) }
 }
 
 /// Returns whether `key` names a statistic whose population is empty. A view reports 0 for such a
@@ -110,6 +117,7 @@ fn has_no_samples(view: &View, key: &str) -> bool {
         .iter()
         .any(|suffix| key.ends_with(&format!(".{suffix}")));
     let has_value = |value: f64| metric_value(view, key) == Some(value);
+
     // `clients.calm` is the time since the last outage.
     let population = match key {
         "makespan" | "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
@@ -135,6 +143,7 @@ fn has_no_samples(view: &View, key: &str) -> bool {
         _ if is_statistic => key.rsplitn(3, '.').last().map(|group| format!("{group}.tasks")),
         _ => None,
     };
+
     population.is_some_and(|count| metric_value(view, &count) == Some(0.0))
 }
 
@@ -159,6 +168,7 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
     let key = canonical_metric_key(name);
     let name = key.as_str();
     let (first, rest) = name.split_once('.').unwrap_or((name, ""));
+
     match first {
         // A tally is a set of counters, here those of tasks.
         "tally" => number_at_path(&view.tally, rest),

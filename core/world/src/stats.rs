@@ -243,7 +243,9 @@ impl ClassStats {
         overdue: impl Iterator<Item = Duration>,
     ) -> TaskSummary {
         let mut with_overdue = self.deadlines;
-        overdue.for_each(|lateness| with_overdue.record(lateness.0 as i64));
+        for lateness in overdue {
+            with_overdue.record(lateness.0 as i64);
+        }
         self.summarise(with_overdue)
     }
 
@@ -284,7 +286,9 @@ impl ClassStats {
             self.max[field_index],
             unit_of(field_index),
         );
-        self.recent.iter().for_each(|sample| distribution.add(sample.fields()[field_index]));
+        for sample in &self.recent {
+            distribution.add(sample.fields()[field_index]);
+        }
         distribution
     }
 
@@ -292,7 +296,9 @@ impl ClassStats {
     fn fairness(&self) -> f64 {
         let mut all =
             Self { sums: self.sums, slowdown_squares: self.slowdown_squares, ..Self::default() };
-        self.recent.iter().for_each(|sample| all.add(sample));
+        for sample in &self.recent {
+            all.add(sample);
+        }
         let total = all.sums[SLOWDOWN] as f64;
         if all.slowdown_squares > 0.0 {
             total * total / (self.tasks as f64 * all.slowdown_squares)

@@ -48,6 +48,7 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
     let rates = &faults.random;
     let pick_one =
         |names: &[String], rng: &mut Rng| names[rng.below(names.len() as u64) as usize].clone();
+
     if !controls.is_empty() {
         builder.draw("crash", rates.crash, |rng| {
             let name = pick_one(controls, rng);
@@ -108,6 +109,7 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
             (Input::Transfer(pick_one(controls, rng)), None)
         });
     }
+
     if controls.len() > 1 {
         builder.draw("partition", rates.partition, |rng| {
             (Input::Partition(random_partition(controls, rng)), Some(Input::Heal(All::All)))
@@ -134,6 +136,7 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
             (Input::Cut(link), Some(Input::Heal(All::All)))
         });
     }
+
     let nodes: Vec<_> = controls.iter().chain(workers).cloned().collect();
     if !nodes.is_empty() {
         builder.draw("isolate", rates.isolate, |rng| {
@@ -146,6 +149,7 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
             (Input::Crash(name.clone()), Some(Input::Restart(name)))
         });
     }
+
     builder.heal_all(controls, workers)
 }
 
@@ -211,6 +215,7 @@ impl FaultScriptBuilder<'_> {
             self.steps.push(Step { at, input: Input::Resume(name.clone()) });
             self.steps.push(Step { at, input: Input::Restart(name.clone()) });
         }
+
         for node in controls {
             self.steps.push(Step { at, input: Input::FreeDisk(node.clone()) });
             self.steps.push(Step {
@@ -219,6 +224,7 @@ impl FaultScriptBuilder<'_> {
             });
             self.steps.push(Step { at, input: Input::Drift { node: node.clone(), rate: 1.0 } });
         }
+
         if self.faults.random.slow > 0.0 {
             for node in controls {
                 let no_delay = Slow::control(node.clone(), Duration::ZERO);
@@ -236,6 +242,7 @@ impl FaultScriptBuilder<'_> {
                 Input::SetReplicas { voters: controls.to_vec(), way: MembershipMethod::Joint };
             self.steps.push(Step { at, input: restore_voters });
         }
+
         switchyard_base::order::sort_by_key(&mut self.steps, |step| (step.at.0, 0));
         self.steps
     }

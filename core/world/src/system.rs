@@ -100,7 +100,9 @@ impl SystemHistory {
     pub fn merged(&self, range: Range<usize>) -> Window {
         let mut parts = self.windows.iter().take(range.end).skip(range.start).rev();
         let mut merged = Window::clone(parts.next().unwrap_or(&self.initial));
-        parts.for_each(|earlier| merged.prepend(earlier));
+        for earlier in parts {
+            merged.prepend(earlier);
+        }
         merged
     }
 

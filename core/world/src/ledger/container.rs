@@ -54,7 +54,7 @@ impl ContainerRecord {
     /// Returns the node whose resources the container holds, or `None` if it is pending or has
     /// ended.
     pub fn occupied_node(&self) -> Option<NodeId> {
-        self.node.filter(|_| !self.status.is_terminal())
+        if self.status.is_terminal() { None } else { self.node }
     }
 }
 
@@ -217,6 +217,7 @@ impl Containers {
         if container.0 != self.created || self.down {
             return Outcome::Ignored;
         }
+
         record.opened = true;
         self.created += 1;
         let status = ContainerStatus::Pending;
@@ -266,9 +267,11 @@ impl Containers {
             }
             ReportOrder::News => {}
         }
+
         let Some(record) = self.records.get_mut(&container) else { return Outcome::Ignored };
         record.next_serial = report.serial + 1;
         record.restarts = report.restarts;
+
         let ended = report.status == ContainerStatus::Pending || report.status.is_terminal();
         match record.stop {
             Some(_) if ended => self.finish_stop(container),
@@ -352,12 +355,13 @@ impl Containers {
         if self.down != up {
             return Outcome::Ignored;
         }
+
         self.down = !up;
         if self.down {
-            self.services.iter_mut().for_each(|service| {
+            for service in &mut self.services {
                 service.opened = false;
                 service.failed = false;
-            });
+            }
         }
         Outcome::Applied { attempt: 0 }
     }
@@ -413,6 +417,7 @@ impl Ledger {
         {
             return Outcome::Ignored;
         }
+
         let containers = &mut self.containers;
         match *change {
             ContainerCommand::Create { container, service, replica, version } => {

@@ -170,7 +170,9 @@ impl Eq for Records {}
 impl Hash for Records {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.len().hash(state);
-        self.iter().for_each(|(_, record)| record.hash(state));
+        for (_, record) in self.iter() {
+            record.hash(state);
+        }
         self.forgotten.hash(state);
     }
 }
@@ -182,7 +184,9 @@ mod tests {
     /// Returns `count` records, each with its task ID as its `attempt`.
     fn numbered(count: u32) -> Records {
         let mut records = Records::default();
-        (0..count).for_each(|attempt| records.push(TaskRecord { attempt, ..UNRECORDED_TASK }));
+        for attempt in 0..count {
+            records.push(TaskRecord { attempt, ..UNRECORDED_TASK });
+        }
         records
     }
 

@@ -27,7 +27,9 @@ impl ShardMap {
 
     #[inline(never)]
     pub(super) fn vacate(&mut self, node: NodeId) {
-        self.slots.iter_mut().filter(|slot| **slot == node).for_each(|slot| *slot = Self::VACANT);
+        for slot in self.slots.iter_mut().filter(|slot| **slot == node) {
+            *slot = Self::VACANT;
+        }
     }
 
     pub(super) fn snapshot_bytes(&self) -> u64 {

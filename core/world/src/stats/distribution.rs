@@ -51,7 +51,10 @@ impl Distribution {
     /// Adds the samples of `other`.
     pub fn merge(&mut self, other: &Self) {
         if other.histogram.total == 0 {
-            return other.exact.iter().for_each(|sample| self.add(*sample));
+            for sample in &other.exact {
+                self.add(*sample);
+            }
+            return;
         }
         self.move_to_histogram();
         self.histogram.merge(&other.histogram);
@@ -119,7 +122,9 @@ impl Distribution {
 
     #[cold]
     fn move_to_histogram(&mut self) {
-        std::mem::take(&mut self.exact).into_iter().for_each(|sample| self.histogram.add(sample));
+        for sample in std::mem::take(&mut self.exact) {
+            self.histogram.add(sample);
+        }
     }
 
     /// Returns a function that maps a rank, counted from 1, to the value at that rank.
@@ -140,7 +145,9 @@ mod tests {
 
     fn of_millis(samples: std::ops::Range<u64>) -> Distribution {
         let mut distribution = Distribution::default();
-        samples.for_each(|millis| distribution.record(Duration::from_millis(millis)));
+        for millis in samples {
+            distribution.record(Duration::from_millis(millis));
+        }
         distribution
     }
 

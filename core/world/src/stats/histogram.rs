@@ -17,7 +17,9 @@ impl Histogram {
         self.total += values.len() as u64;
         self.counts.resize(self.counts.len().max(Self::bucket(max) + 1), 0);
         let counts = &mut self.counts[..];
-        values.for_each(|value| counts[Self::bucket(value)] += 1);
+        for value in values {
+            counts[Self::bucket(value)] += 1;
+        }
     }
 
     /// Counts one value.

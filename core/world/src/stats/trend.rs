@@ -40,7 +40,9 @@ impl TrendBuilder {
     pub fn build_until(&self, now: Time) -> Trend {
         let mut copy = self.clone();
         let complete = copy.extend_to(now);
-        copy.trend.lines.iter_mut().for_each(|line| line.truncate(complete));
+        for line in &mut copy.trend.lines {
+            line.truncate(complete);
+        }
         copy.trend
     }
 
@@ -56,7 +58,9 @@ impl TrendBuilder {
             }
         }
         let bucket = (now.0 / width.0) as usize;
-        lines.iter_mut().for_each(|line| line.resize(bucket + 1, 0.0));
+        for line in lines.iter_mut() {
+            line.resize(bucket + 1, 0.0);
+        }
         let start = bucket as u64 * width.0;
         self.last_bucket = start..start.saturating_add(width.0);
         bucket
@@ -70,7 +74,9 @@ mod tests {
     #[test]
     fn nothing_is_lost_when_buckets_are_joined() {
         let mut counts = TrendBuilder::new(1, Duration(1), |a, b| a + b);
-        (0..1_000).for_each(|now| counts.add(Time(now), 0, 1.0));
+        for now in 0..1_000 {
+            counts.add(Time(now), 0, 1.0);
+        }
         assert_eq!(
             counts.build_until(Time(1_000)),
             Trend { width: Duration(8), lines: vec![vec![8.0; 125]] }

@@ -126,15 +126,22 @@ impl TierWindow {
         if all.len() <= REPLICAS_MAX {
             return;
         }
+
         let mut is_kept = vec![false; all.len()];
         let unhealthy = (0..all.len()).filter(|index| all[*index].health != Health::Up);
-        unhealthy.take(REPLICAS_MAX / 10).for_each(|index| is_kept[index] = true);
+        for index in unhealthy.take(REPLICAS_MAX / 10) {
+            is_kept[index] = true;
+        }
+
         let mut others: Vec<usize> = (0..all.len()).filter(|index| !is_kept[*index]).collect();
         sort_by_key(&mut others, |index| {
             (all[*index].load.cpu().to_bits(), all[*index].load.queued)
         });
         let count = REPLICAS_MAX - (all.len() - others.len());
-        (0..count).for_each(|rank| is_kept[others[rank * (others.len() - 1) / (count - 1)]] = true);
+        for rank in 0..count {
+            is_kept[others[rank * (others.len() - 1) / (count - 1)]] = true;
+        }
+
         let mut is_kept = is_kept.into_iter();
         self.replicas.retain(|_| is_kept.next() == Some(true));
         self.replicas.shrink_to_fit();

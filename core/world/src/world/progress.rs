@@ -148,10 +148,12 @@ impl World {
         // Facts about the world, collected once to classify the waits of all tasks.
         let mut survey = LivenessSurvey::new(self);
         let bound = self.wait_explainer().progress_bound(&survey);
+
         // Once the simulation is quiescent, the clock stops and every wait lasts forever.
         let is_over = !self.must_decide() && self.can_stop();
         let GroupedWaits { tasks, dependents, blocked, late } =
             self.wait_explainer().group_waits(&mut survey, bound, is_over);
+
         let fault = late.and_then(|_| {
             self.control_plane.active_fault(
                 &self.network,
@@ -168,6 +170,7 @@ impl World {
             since: oldest.arrival,
             first,
         });
+
         let mut unfinished = UnfinishedWork {
             tasks,
             stuck: stuck
@@ -210,6 +213,7 @@ impl WaitExplainer<'_> {
         let is_overdue = |since: Time| {
             is_over || self.timeline.now.since(since.max(self.stats.counts.last_change_at)) > bound
         };
+
         let [mut blocked, mut undispatched, mut overdue] = [None; 3];
         let mut tasks = 0;
         let mut dependents = 0;
@@ -228,6 +232,7 @@ impl WaitExplainer<'_> {
                 _ => {}
             }
         }
+
         // Nothing is left to end the calls or to free the connections that all tasks wait for.
         if is_over
             && self.setup.has_calls
@@ -236,6 +241,7 @@ impl WaitExplainer<'_> {
         {
             overdue = Some(Group { cause: Cause::Idle, tasks: 0, since: oldest.arrival, first });
         }
+
         // A task that fits nowhere holds up the queue behind it.
         if let Some(blocked) = &mut blocked {
             blocked.tasks += undispatched.take().map_or(0, |undispatched| undispatched.tasks);
@@ -265,6 +271,7 @@ impl WaitExplainer<'_> {
             task.attempt >= LIVELOCK_ATTEMPTS
                 && task_record(id).is_some_and(|record| record.remaining == record.work)
         };
+
         if is_long(self.stats.last_completion) && self.tasks.unfinished().any(keeps_restarting) {
             Cause::Restarted
         } else if task_counts.running == 0 && task_counts.waiting > 0 && survey.has_false_alarm {

@@ -194,6 +194,7 @@ impl Setup {
                 .as_ref()
                 .map_or(Duration::ZERO, |batch| batch.locality_wait),
         };
+
         setup.read_regions(scenario);
         for class in scenario.classes() {
             setup.class_indices.insert(class.to_owned(), setup.classes.len());
@@ -203,6 +204,7 @@ impl Setup {
             setup.add_source(source, additions.source(index), &tiers)?;
         }
         setup.tiers = tiers.tiers;
+
         if setup.graph.is_some() {
             setup.vertices = setup.vertex_sources();
             let predictor = scenario.policies.predict.build();
@@ -217,6 +219,7 @@ impl Setup {
             let fetch = |vertex| setup.transfer_time(setup.listed_task(vertex).1.output);
             setup.vertex_fetch_time = (0..setup.vertices.len()).map(fetch).collect();
         }
+
         setup.pass_names_to_scripts();
         Ok(setup)
     }

@@ -210,7 +210,9 @@ impl Statistics {
 
     pub fn all_classes(&self) -> ClassStats {
         let mut all = ClassStats::default();
-        self.by_class.iter().for_each(|class| all.merge(class));
+        for class in &self.by_class {
+            all.merge(class);
+        }
         all
     }
 

@@ -49,6 +49,7 @@ fn containers_of_a_lost_node_are_replaced_after_their_delay() {
                 "{NODE_LOSS_SCENARIO}{control}until: {until}s\nscript: [{{at: 60s, crash: w1}}]\n"
             )
         };
+
         let (world, trace) = run(&text(300));
         let view = world.view();
         assert_eq!(
@@ -62,6 +63,7 @@ fn containers_of_a_lost_node_are_replaced_after_their_delay() {
             view.containers.iter().filter(|container| container.status == ContainerStatus::Lost);
         assert_eq!(lost.count(), 2);
         let down = event_times(&trace, |kind| matches!(kind, EventKind::NodeDown { .. }))[0];
+
         let (world, trace) = run(&text(500));
         let view = world.view();
         assert_eq!(
@@ -91,6 +93,7 @@ fn containers_stay_on_a_node_that_returns_before_eviction() {
             let (world, trace) =
                 run(&format!("{NODE_LOSS_SCENARIO}{control}until: 900s\nscript: [{script}]\n"));
             let view = world.view();
+
             assert_eq!(
                 view.services.iter().map(|service| service.ready).collect::<Vec<_>>(),
                 [3, 1],
@@ -105,6 +108,7 @@ fn containers_stay_on_a_node_that_returns_before_eviction() {
                     .len(),
                 starts
             );
+
             let placements = container_nodes(&view);
             assert_eq!(
                 ["web-1", "web-2", "web-3", "bare-1"].map(|name| placements[name]),
@@ -239,6 +243,7 @@ fn initially_placed_containers_keep_running() {
              - {{name: agent, kind: daemon, placed_on: [b]}}\n\
              - {{name: job, kind: job, work: 20s, placed_on: [a], depends_on: {{web: healthy}}}}\n"
         ));
+
         let view = world.view();
         let placements = container_nodes(&view);
         assert_eq!(placements["web-1"], "b");
@@ -252,6 +257,7 @@ fn initially_placed_containers_keep_running() {
                 .collect::<Vec<_>>(),
             [(4, 0), (2, 0), (0, 1)]
         );
+
         // Containers that were already running are not started again, so only the other three
         // start.
         assert_eq!(

@@ -320,15 +320,18 @@ policies: {{binding: {binding}, queue: {{{key}: {{reclaim: true}}}}}}
 workload:
 {workload}"
         );
+
         let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
         let mut trace = Trace::new(100_000);
         assert!(
             world.run_with_step_limit(Time::NEVER, 5_000, &mut trace),
             "it does not end:\n{text}"
         );
+
         assert_eq!(world.tally().completed, 40, "{text}");
         assert_eq!(world.violation(), None, "{text}");
         preempted += late_starts_and_preemptions(&trace).1;
     }
+
     assert!(preempted > 100, "{preempted}");
 }

@@ -32,7 +32,8 @@ nodes: [{{count: 3, cpu: 2}}]
 policies: {{binding: late}}
 workload: [{{arrivals: {{poisson: {{rate: 10000}}}}, service: {{uniform: {{low: 100s, high: 200s}}}}, limit: {tasks}}}]"
     );
-    let mut world = World::new(&Scenario::parse(&text).expect("it is sound")).expect("it is sound");
+    let mut world = World::new(&Scenario::parse(&text).expect("the scenario parses"))
+        .expect("the scenario is valid");
     world.run(Time(20_000_000), &mut ());
     world
 }
@@ -58,7 +59,9 @@ fn decides() {
                 }
             };
             // The first removal from the middle of a queue builds its index, once for all tasks.
-            (0..PLACEMENTS_PER_MEASUREMENT).for_each(|_| place_one());
+            for _ in 0..PLACEMENTS_PER_MEASUREMENT {
+                place_one();
+            }
             // `counted` repeats the closure, and Valgrind counts only the instructions inside it.
             counted(PLACEMENTS_PER_MEASUREMENT, &mut place_one);
         }

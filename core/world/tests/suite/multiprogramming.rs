@@ -23,6 +23,7 @@ fn memory_never_overflows_and_every_task_ends_once() {
             let config = RunConfig::parse_with(SCENARIO, &changes).unwrap();
             let mut trace = Trace::new(100_000);
             World::from_config(&config).unwrap().run(Time::NEVER, &mut trace);
+
             let mut in_memory = BTreeSet::new();
             let mut ended = 0;
             for event in trace.iter() {

@@ -26,6 +26,7 @@ fn scenario(seed: u64) -> String {
     if seed.is_multiple_of(10) {
         text += "control: raft\n";
     }
+
     text += "policies: {detect: {heartbeat: 2s, timeout: 9s}}\nnodes:\n";
     let nodes = 2 + rng.below(4);
     for _ in 0..nodes {
@@ -34,6 +35,7 @@ fn scenario(seed: u64) -> String {
             choose(rng, &["", "", ", labels: {zone: a}", ", taints: [{key: dedicated}]"]);
         writeln!(text, "- {{cpu: {}{limit}{labels_or_taints}}}", 2 + rng.below(4)).unwrap();
     }
+
     text += "services:\n";
     let services = 1 + rng.below(4);
     for number in 0..services {
@@ -100,6 +102,7 @@ fn scenario(seed: u64) -> String {
         let checks = checks.replace('?', check);
         writeln!(text, "- {{name: s{number}, {kind}{count}{checks}{}}}", parts.concat()).unwrap();
     }
+
     text += "script:\n";
     let mut at = 0;
     for step in 0..12 {
@@ -146,7 +149,9 @@ impl ContainerHistory {
                     u32::from(exit == ExitReason::Completed);
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                self.nodes.values_mut().for_each(|nodes| nodes.retain(|other| *other != node));
+                for nodes in self.nodes.values_mut() {
+                    nodes.retain(|other| *other != node);
+                }
             }
             _ => {}
         }
@@ -162,6 +167,7 @@ fn assert_invariants(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<us
             "{}",
             worker.name
         );
+
         let hosted: Vec<_> = view
             .containers
             .iter()
@@ -187,6 +193,7 @@ fn assert_invariants(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<us
                 worker.name
             );
         }
+
         for service in
             scenario.services.iter().filter(|service| service.kind == ServiceKind::Daemon)
         {
@@ -196,11 +203,13 @@ fn assert_invariants(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<us
             assert!(daemons.count() <= 1, "{} on {}", service.name, worker.name);
         }
     }
+
     for (index, spec) in scenario.services.iter().enumerate() {
         let service = &view.services[index];
         if spec.kind == ServiceKind::Job {
             assert!(service.completed <= service.desired, "{}", service.name);
         }
+
         let Some(budget) = spec.budget else { continue };
         let is_evicted = |container: &&switchyard_world::view::ContainerView| {
             container.service.index() == index && container.stop == Some(StopReason::Evicted)
@@ -224,6 +233,7 @@ fn invariants_hold_at_every_step() {
     let mut moved = 0;
     let mut evictions = 0;
     let mut daemons = 0;
+
     for seed in 0..SEEDS {
         let text = scenario(seed);
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -237,17 +247,21 @@ fn invariants_hold_at_every_step() {
             {
                 history.nodes.entry(container.id).or_default().extend(container.node);
             }
+
             let mut evicted = BTreeMap::new();
             while world.step(&mut trace) {
                 let mut new_events: Vec<_> =
                     trace.iter().rev().take_while(|event| event.seq >= next).collect();
                 new_events.reverse();
                 next = world.next_seq();
-                new_events.iter().for_each(|event| history.record(event));
+                for event in &new_events {
+                    history.record(event);
+                }
                 if new_events.iter().any(|event| event.kind.container().is_some()) {
                     assert_invariants(&scenario, &world.view(), &mut evicted);
                 }
             }
+
             assert!(
                 history.completed.values().all(|times| *times <= 1),
                 "a container of a job completes once"
@@ -255,6 +269,7 @@ fn invariants_hold_at_every_step() {
             (world.view(), history.completed.values().sum::<u32>())
         });
         let (view, done) = outcome.unwrap_or_else(|_| panic!("seed {seed}:\n{text}"));
+
         let recorded: u32 = view.services.iter().map(|service| u32::from(service.completed)).sum();
         assert_eq!(recorded, done, "seed {seed}: each completion is recorded\n{text}");
         completed += done;
@@ -267,6 +282,7 @@ fn invariants_hold_at_every_step() {
             .filter(|service| service.kind == ServiceKind::Daemon && service.ready > 0)
             .count();
     }
+
     assert!(completed > 50, "{completed} {moved} {evictions} {daemons}");
     assert!(moved > 50, "{completed} {moved} {evictions} {daemons}");
     assert!(evictions > 20, "{completed} {moved} {evictions} {daemons}");

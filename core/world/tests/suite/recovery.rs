@@ -385,6 +385,7 @@ fn timeouts_that_are_too_short_get_a_warning() {
         ("vr", "{uniform: {low: 1ms, high: 120ms}}", Some("heartbeats can arrive")),
         ("{raft: {nodes: 1}}", "{fixed: 1s}", None),
     ];
+
     for (control, latency, expected) in cases {
         let warnings = parse(&format!(
             "{{version: 1, until: 1s, nodes: [], control: {control}, network: {{latency: {latency}}}}}"

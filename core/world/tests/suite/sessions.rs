@@ -149,7 +149,7 @@ script:
     let stopped = trace
         .iter()
         .find(|event| event.site == w1 && matches!(event.kind, EventKind::TaskPreempted { .. }));
-    let stopped = stopped.expect("it has to let go of the task that runs elsewhere");
+    let stopped = stopped.expect("w1 stops the task that runs elsewhere");
     assert!(stopped.at > Time(5_000_000), "{}", stopped.at);
     assert!(stopped.at < Time(6_000_000), "{}", stopped.at);
     assert_eq!(world.tally().completed, 2);

@@ -233,7 +233,10 @@ impl World {
             .map(|(_class, task)| task.work.0)
             .collect();
         let mut critical = vec![false; graph.len()];
-        graph.critical_path(&work).iter().for_each(|index| critical[*index as usize] = true);
+        for index in graph.critical_path(&work).iter() {
+            critical[*index as usize] = true;
+        }
+
         let view = |index: usize| {
             let (class, listed) = self.setup.listed_task(index);
             VertexView {

@@ -332,6 +332,7 @@ impl World {
         let Some(plane) = &mut self.control_plane.replicated else { return };
         let Some(key) = key_of(&command) else { return };
         let Gateway { requests, sessions, leader, answered_at, .. } = &mut plane.gateway;
+
         if requests.is_empty() {
             *answered_at = self.timeline.now;
         }
@@ -350,6 +351,7 @@ impl World {
                 },
             );
         }
+
         self.resend_request(key, cause, sink);
     }
 
@@ -411,6 +413,7 @@ impl World {
         let Some(plane) = &mut self.control_plane.replicated else { return };
         let gateway = &mut plane.gateway;
         gateway.on_message_from(from, self.timeline.now);
+
         match *body {
             // A write without a value (`letter`) comes from the probe, a client that measures
             // availability.
@@ -423,10 +426,9 @@ impl World {
                         || None,
                     );
                 let now = self.timeline.now;
-                self.control_plane
-                    .probe()
-                    .into_iter()
-                    .for_each(|probe| probe.on_answer(sent, one_way_latency, now));
+                if let Some(probe) = self.control_plane.probe() {
+                    probe.on_answer(sent, one_way_latency, now);
+                }
             }
             MessageBody::Recorded { command } => {
                 let key = key_of(&command);
@@ -434,6 +436,7 @@ impl World {
                     self.timeline.event_queue.cancel(request.timer);
                     gateway.on_recorded(from, &command, self.timeline.now);
                 }
+
                 if let Command::Register { session } = command {
                     self.on_session_opened(session, cause, sink);
                 }
@@ -450,7 +453,7 @@ impl World {
             MessageBody::Reply { task } => {
                 let forwarded =
                     self.extensions.has_resilience() && self.forward_reply(task, cause, sink);
-                if let Some(class) = self.tasks.class_of(task).filter(|_| !forwarded) {
+                if !forwarded && let Some(class) = self.tasks.class_of(task) {
                     self.send(
                         Site::Gateway,
                         Site::Client(class),
@@ -464,6 +467,7 @@ impl World {
                 gateway.term = term;
                 gateway.leader = from;
                 gateway.search = LeaderSearch::default();
+
                 let keys: Vec<_> = gateway.requests.iter().map(|(key, _)| key).collect();
                 for key in keys {
                     self.resend_request(key, cause, sink);
@@ -475,11 +479,11 @@ impl World {
             MessageBody::Redirect { leader, about: Some(command) } => {
                 let Some(key) = key_of(&command) else { return };
                 let Some(request) = gateway.requests.get_mut(key) else { return };
-                let Some(leader) =
-                    leader.filter(|_| request.hops < MAX_REDIRECTS && request.target == from)
-                else {
+                let Some(leader) = leader else { return };
+                if request.hops >= MAX_REDIRECTS || request.target != from {
                     return;
-                };
+                }
+
                 request.hops += 1;
                 gateway.search.on_redirect();
                 gateway.leader = leader;

@@ -136,11 +136,13 @@ impl Probe {
         } else {
             self.outages
         };
+
         let ratio = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
         let Costs { commands, disk_writes, messages, transit } = self.costs;
         let commit_latency =
             if self.timely_latency.is_empty() { self.late_latency } else { self.timely_latency };
         let round_trip = 2.0 * ratio(transit.0, messages) / 1e6;
+
         ProbeMetrics {
             answered: self.answered,
             longest_outage: outages.longest.as_secs_f64(),
@@ -152,7 +154,10 @@ impl Probe {
             round_trips: if round_trip > 0.0 { commit_latency.mean() / round_trip } else { 0.0 },
             lost: self.lost,
             broken: has_violation,
-            failover: self.failover.map(|(_, failover)| failover).filter(|_| self.answered > 0),
+            failover: match self.failover {
+                Some((_, failover)) if self.answered > 0 => Some(failover),
+                _ => None,
+            },
         }
     }
 }
@@ -233,7 +238,6 @@ impl ControlPlane {
     /// Starts a failover timeline if the fault just injected has left `leader` unhealthy or cut
     /// off.
     pub fn record_leader_fault(&mut self, leader: ReplicaId, network: &Network, now: Time) {
-        let fault = now;
         let site = Site::Control(leader);
         let leader_term = Term(self.current_term(leader));
         let is_cut =
@@ -242,9 +246,11 @@ impl ControlPlane {
             .replica
             .as_ref()
             .is_some_and(|replica| replica.is_healthy());
-        if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
+        if (is_cut || is_down)
+            && let Some(probe) = self.probe()
+        {
             probe.failover =
-                Some(((leader, leader_term), Failover { fault, ..Failover::default() }));
+                Some(((leader, leader_term), Failover { fault: now, ..Failover::default() }));
         }
     }
 }

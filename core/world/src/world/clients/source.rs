@@ -315,19 +315,23 @@ impl World {
         let setup = &self.setup.sources[index];
         let state = &mut self.sources.states[index];
         let class = setup.class;
+
         if let (Some(generator), Some(service)) = (&setup.generator, &setup.service) {
             let work = service.sample(&mut state.service_rng);
             state.sent += 1;
             let has_more = state.sent < generator.limit;
-            let next = state
-                .arrivals
-                .as_mut()
-                .filter(|_| has_more)
-                .map(|arrivals| arrivals.next(self.timeline.now, &mut state.arrival_rng));
+            let next = match &mut state.arrivals {
+                Some(arrivals) if has_more => {
+                    Some(arrivals.next(self.timeline.now, &mut state.arrival_rng))
+                }
+                _ => None,
+            };
+
             let mut attributes = setup.attributes;
             if let Some(keys) = &generator.keys {
                 attributes.key = TaskKey::Numbered(keys.sample(&mut state.key_rng));
             }
+
             schedule_arrival(source, next, &self.setup, &mut self.timeline);
             self.handle_arrival(source, (class, work, attributes), None, sink);
         } else {
@@ -336,6 +340,7 @@ impl World {
             let class = listed.class;
             let work = listed.work;
             let attributes = listed.attributes;
+
             state.cursor += 1;
             let next = setup.listed_tasks.get(cursor as usize + 1).map(|task| task.arrival);
             schedule_arrival(source, next, &self.setup, &mut self.timeline);

@@ -63,6 +63,7 @@ impl World {
             if let Some(replica) = &mut node.replica {
                 replica.applied = index;
             }
+
             let is_superseded = node.ledger.observe_term(entry.term);
             match entry.payload {
                 Payload::Command { ref command, .. } if is_superseded && command.is_decision() => {
@@ -76,6 +77,7 @@ impl World {
                     } else {
                         node.ledger.apply_client_command(stamp, index, command)
                     };
+
                     let is_serving = node.serving;
                     if let Command::Submit { task, .. } = *command
                         && self.setup.has_calls
@@ -136,6 +138,7 @@ impl World {
                     plane.ledger.apply_client_command(stamp, index, command);
                 }
             }
+
             cause = reason.context.cause.or(cause);
             context = ProposalContext { cause, stamp, ..reason.context };
             if sink.is_enabled {
@@ -147,6 +150,7 @@ impl World {
             }
             cause = self.report_command(control, command, outcome, context, sink).or(cause);
         }
+
         if serving {
             if let Command::Write { .. } = command {
                 self.control_plane.record_write_answered((index, term));
@@ -155,6 +159,7 @@ impl World {
             if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
                 self.undo_assignment(control, task, node, cause, sink);
             }
+
             match outcome {
                 Outcome::Expired => self.send_session_expired(control, stamp.session, cause, sink),
                 Outcome::Busy => {}
@@ -203,6 +208,7 @@ impl ReplicaHost<'_> {
         if let Some(read_id) = request_id.checked_sub(FIRST_READ_ID) {
             return self.on_read(control, read_id as usize, response, cause, sink);
         }
+
         let Some(plane) = &mut self.control_plane.replicated else { return };
         let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         match *response {
@@ -233,6 +239,7 @@ impl ReplicaHost<'_> {
             .as_ref()
             .and_then(|plane| plane.read_indices.get(read_id))
             .map_or(0, |index| index.0);
+
         let kind = match *response {
             Response::ReadAt { index, .. } => {
                 // The client sees the replica's applied state, which may be newer than the read
@@ -310,7 +317,11 @@ impl ControlPlane {
             decision: decisions.placement.take(),
         };
         let node = &mut self.nodes[control.index()];
-        let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
+        if !node.serving {
+            return;
+        }
+
+        let Some(replica) = &mut node.replica else { return };
         let id = RequestId(replica.next_draft);
         replica.next_draft += 1;
         replica.drafts.insert(id, Draft { command, reason });

@@ -99,6 +99,7 @@ impl World {
         let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let Some(&(first, _)) = replica.disk.corrupted_entries.first() else { return };
         replica.disk.garble(self.timeline.now);
+
         if reaction == ChecksumPolicy::None {
             let damaged = std::mem::take(&mut replica.disk.corrupted_entries);
             replica.disk.misread += damaged.len() as u32;
@@ -114,6 +115,7 @@ impl World {
             }
             return self.start_replica(control, cause, sink);
         }
+
         replica.halted = true;
         let cause = self.control_plane.report_disk_event(
             site,
@@ -122,6 +124,7 @@ impl World {
             &mut self.timeline,
             sink,
         );
+
         match reaction {
             ChecksumPolicy::None | ChecksumPolicy::Crash => {}
             ChecksumPolicy::Truncate => {

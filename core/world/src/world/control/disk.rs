@@ -121,7 +121,9 @@ impl Disk {
     /// Discards the unsynced writes, as a crash does, and returns their number.
     pub fn crash(&mut self) -> u32 {
         let lost = self.unsynced_count();
-        if let Some(unsynced) = self.unsynced.as_mut().filter(|_| lost > 0) {
+        if lost > 0
+            && let Some(unsynced) = &mut self.unsynced
+        {
             unsynced.cached.clear();
             self.storage = unsynced.durable.clone();
             self.prune_corrupted_entries();

@@ -123,6 +123,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         self.process_outbox(control, &mut out, cause, sink);
+
         let Some((plane, hosted)) = self
             .control_plane
             .replicated
@@ -133,10 +134,12 @@ impl World {
         };
         hosted.out = Some(out);
         let replica = &hosted.replica;
+
         // The probe is a client that measures the control plane.
         if let Some(probe) = &mut plane.probe {
             probe.on_role(control, replica.status(), self.timeline.now);
         }
+
         let has_recovered = plane.recovering.contains(control) && !replica.is_recovering();
         if let Err(violation) = plane.checker.check_replica(control, replica) {
             self.stats.report_violation(violation, cause, &mut self.timeline, sink);
@@ -199,18 +202,20 @@ impl World {
                 _ => has_deferrable = true,
             }
         }
+
         self.replica_host().check_leadership(control, cause, sink);
-        let Some(replica) =
-            self.control_plane.nodes[control.index()].replica.as_ref().filter(|_| has_deferrable)
-        else {
-            return out.clear();
+        let replica = match &self.control_plane.nodes[control.index()].replica {
+            Some(replica) if has_deferrable => replica,
+            _ => return out.clear(),
         };
+
         if has_writes
             && let Some(probe) =
                 self.control_plane.replicated.as_mut().and_then(|plane| plane.probe.as_mut())
         {
             probe.costs.disk_writes += 1;
         }
+
         let is_queued =
             !replica.held_effects.is_empty() && !out.effects().iter().all(is_transfer_refusal);
         if is_queued || has_writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
@@ -226,6 +231,7 @@ impl World {
                 &mut self.timeline,
             );
         }
+
         if has_responses {
             self.replica_host().handle_responses(control, out, cause, sink);
         }
@@ -304,9 +310,11 @@ impl World {
                 | Effect::CancelTimer(_) => {}
             }
         }
+
         // Skip the exhausted iterator's destructor: it has nothing to drop or move, yet costs as
         // much as an effect.
         std::mem::forget(effects);
+
         if let Some(request) = snapshot {
             self.step_on_request(control, request, cause, sink);
         }
@@ -374,6 +382,7 @@ impl ReplicaHost<'_> {
         let Some(replica) = self.control_plane.nodes[control.index()].replica.as_deref_mut() else {
             return;
         };
+
         let span = max.0.saturating_sub(min.0) + 1;
         // A common seed is set when protocols are compared. `alarm` returns the timer's purpose.
         let jitter = match self.network.common_seed {
@@ -398,6 +407,7 @@ impl ReplicaHost<'_> {
         };
         let delay = scale_by_clock(Duration(min.0 + jitter), replica.clock_rate);
         let due = self.timeline.now + delay;
+
         let timers = &mut replica.timers;
         let slot = timers
             .iter()
@@ -414,6 +424,7 @@ impl ReplicaHost<'_> {
             armed.id = self.timeline.event_queue.reset_timer(armed.id, due, EventRank::Timer, item);
             return;
         }
+
         self.timeline.event_queue.cancel(take_timer(&mut timers[slot..], timer));
         let id = self.timeline.event_queue.set_timer(due, EventRank::Timer, item);
         timers[slot] =

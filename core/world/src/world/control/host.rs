@@ -118,15 +118,18 @@ impl World {
         else {
             return;
         };
+
         let seed = scenario.seed;
         let regions = &scenario.network.control;
         let voters = ReplicaSet::first_n(nodes as usize);
+
         let task_class_count = self.setup.classes.len();
         let gateway =
             crate::world::clients::gateway::Gateway::new(task_class_count, sessions as usize);
         let mut initial_ledger = self.control_plane.nodes[0].ledger.clone();
         initial_ledger.reset_sessions(sessions as usize, gateway.session_ids());
         let initial_ledger = Arc::new(initial_ledger);
+
         // `patience` is the range of the election timeout.
         let [min_election_timeout, _] = params.patience();
         let nominates = |step: &Step| {
@@ -170,9 +173,11 @@ impl World {
             ],
         };
         self.control_plane.replicated = Some(Box::new(plane));
+
         // Compared protocols get the same random draws for their messages.
         self.network.common_seed = scenario.compare.as_ref().map(|_| seed);
         self.control_plane.schedule_probe(&mut self.timeline);
+
         self.control_plane.dispatcher_mut(ReplicaId(0)).cancel_liveness_timers(&mut self.timeline);
         self.control_plane.nodes.clear();
         for index in 0..nodes {
@@ -182,6 +187,7 @@ impl World {
             self.control_plane.add_node(region, &self.setup);
         }
         self.control_plane.write_logs(&scenario.logs);
+
         for control in voters.iter() {
             // A first start only sets timers, and may record on disk that it happened. No notes
             // (explanations of decisions, for the trace) are needed.

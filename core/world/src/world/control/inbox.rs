@@ -303,7 +303,8 @@ impl ControlPlane {
         timeline.emit(sink, Site::Control(control), None, EventKind::ReplicaSlowed { delay });
     }
 
-    /// Removes the protocol timer in `slot` as it fires, and counts it if it is an election timeout.
+    /// Removes the protocol timer in `slot` as it fires, and counts it if it is an election
+    /// timeout.
     pub(super) fn take_fired_timer(&mut self, control: ReplicaId, slot: u16) -> Option<AnyTimer> {
         let replica = self.nodes[control.index()].replica.as_mut()?;
         let armed = replica.timers.get_mut(slot as usize)?.take()?;

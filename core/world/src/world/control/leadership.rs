@@ -43,7 +43,11 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let node = &mut self.control_plane.nodes[control.index()];
-        let Some(replica) = node.replica.as_mut().filter(|_| !node.serving) else { return };
+        if node.serving {
+            return;
+        }
+        let Some(replica) = &mut node.replica else { return };
+
         // The protocol's signal to start serving may have waited for earlier disk writes. Meanwhile
         // the node may have been deposed, or have served and lost its lease again.
         let is_outdated =
@@ -51,6 +55,7 @@ impl World {
         if !replica.leads_in(term) || is_outdated {
             return;
         }
+
         replica.serving_term = term;
         node.serving = true;
         let is_renewal =
@@ -60,17 +65,20 @@ impl World {
         } else {
             self.stats.counts.leaderships += 1;
         }
+
         self.control_plane.update_availability(
             &self.network,
             &mut self.stats.counts,
             self.timeline.now,
         );
         self.control_plane.count_lost_writes();
+
         let node = &self.control_plane.nodes[control.index()];
         let open = node.ledger.open_tasks().count() as u32;
         let kind = EventKind::TookOffice { term: term.0, open };
         let cause = self.timeline.emit(sink, Site::Control(control), cause, kind);
         self.rebuild_dispatcher(control, cause, sink);
+
         let announcement =
             MessageBody::Announce { term: self.control_plane.serving_term(control), is_renewal };
         self.send(Site::Control(control), Site::Gateway, announcement, cause, sink);
@@ -79,6 +87,7 @@ impl World {
                 self.send(Site::Control(control), Site::Worker(node), announcement, cause, sink);
             }
         }
+
         self.resend_orders(control, cause, sink);
         for node in self.workers.ids() {
             if self.control_plane.nodes[control.index()].ledger.node(node).is_in_service() {
@@ -99,6 +108,7 @@ impl World {
         if let Some(batch) = self.batch_jobs.get_mut() {
             batch.reset_ledger(control);
         }
+
         for node in self.workers.ids() {
             let record = self.control_plane.nodes[control.index()].ledger.node(node);
             // `boot` counts the worker's starts, and is 0 until it has joined.
@@ -112,6 +122,7 @@ impl World {
                 );
             }
         }
+
         self.control_plane.nodes[control.index()].resume_serving(self.timeline.now);
         for node in self.workers.ids() {
             self.control_plane.arm_liveness_timer(
@@ -122,9 +133,11 @@ impl World {
                 &mut self.timeline,
             );
         }
+
         // Restore the containers' reservations first, because early binding immediately assigns
         // waiting tasks to the remaining capacity.
         self.control_plane.nodes[control.index()].restore_reservations(&self.services, &self.setup);
+
         let open = self.control_plane.nodes[control.index()].ledger.open_tasks();
         let mut open: Vec<_> = open.map(|(task, record)| (task, *record)).collect();
         let arrival = |task: TaskId| self.tasks.get(task).map_or(0, |task| task.arrival.0);
@@ -163,6 +176,7 @@ impl World {
                 sink,
             );
         }
+
         let containers = self.control_plane.nodes[control.index()].ledger.containers().iter();
         let placed: Vec<_> = containers
             .filter_map(|(container, record)| Some((container, record.occupied_node()?)))
@@ -230,6 +244,7 @@ impl World {
             ) => (Site::Gateway, MessageBody::Recorded { command: *command }),
             _ => return,
         };
+
         self.send(Site::Control(control), to, body, cause, sink);
     }
 
@@ -247,6 +262,7 @@ impl World {
             if let (Site::Worker(worker), MessageBody::Heartbeat { .. }) = (from, body) {
                 node.on_heartbeat_while_not_serving(worker, self.timeline.now);
             }
+
             let Some(process) = node.replica.as_ref().and_then(|replica| replica.process.as_ref())
             else {
                 return;
@@ -269,6 +285,7 @@ impl World {
             }
             return;
         }
+
         match (from, *body) {
             (Site::Gateway, MessageBody::CommandRequest { command, stamp }) => {
                 self.on_gateway_request(control, command, stamp, cause, sink)
@@ -430,6 +447,7 @@ impl ReplicaHost<'_> {
         if !std::mem::take(&mut self.control_plane.nodes[control.index()].serving) {
             return;
         }
+
         self.control_plane.update_availability(
             self.network,
             &mut self.stats.counts,
@@ -439,11 +457,13 @@ impl ReplicaHost<'_> {
         self.timeline
             .event_queue
             .cancel(self.control_plane.dispatcher(control).priority_boost_timer);
+
         let idle = Dispatcher::placeholder(self.setup);
         let has_leases = self.control_plane.protocol_has_leases();
         let node = &mut self.control_plane.nodes[control.index()];
         let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
         let Some(replica) = &mut node.replica else { return };
+
         let has_lease_lapsed = has_leases && replica.is_primary(control);
         let choices = LapsedPrimary::policy_choices(&node.ledger);
         let term = replica.serving_term;
@@ -457,6 +477,7 @@ impl ReplicaHost<'_> {
                 last_index,
             })
         });
+
         replica.drafts.remove_while(|_| true);
         replica.next_unproposed = replica.next_draft;
         self.timeline.emit(
@@ -497,6 +518,7 @@ impl ControlPlane {
             Some(PolicyChoice::Predict(policy)) => policies.predict = policy.clone(),
             _ => policies.predict = setup.policies.predict.clone(),
         }
+
         let (seed, term) = self
             .replicated
             .as_ref()

@@ -51,6 +51,7 @@ impl World {
             _ => return false,
         };
         let (Ok(change), Some(leader)) = (change, self.control_plane.leader()) else { return true };
+
         if let Change::AddLearner(new) = change {
             self.ensure_control_nodes(new.index() + 1, sink);
         }
@@ -58,6 +59,7 @@ impl World {
             // A manual step cancels the operator's change, which would undo it.
             plane.target_voters = None;
         }
+
         let request = Request::Change(RequestId(0), change);
         self.step_on_request(leader, request, None, sink);
         true
@@ -82,6 +84,7 @@ impl World {
         else {
             return;
         };
+
         let leader = self
             .control_plane
             .leader()
@@ -93,6 +96,7 @@ impl World {
         let members = replica
             .and_then(|replica| replica.process.as_ref())
             .map(|process| process.view().membership);
+
         if let (Some(leader), Some(members)) = (leader, members) {
             if members.voters == goal && !members.is_joint() && members.learners.is_empty() {
                 if let Some(plane) = &mut self.control_plane.replicated {
@@ -105,6 +109,7 @@ impl World {
                 self.step_on_request(leader, request, None, sink);
             }
         }
+
         self.timeline.event_queue.push(
             self.timeline.now + OPERATOR_INTERVAL,
             EventRank::Timer,
@@ -128,6 +133,7 @@ impl Sites<'_> {
             Some(_) => Ok(()),
             None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
         };
+
         Some(match input {
             Input::SetReplicas { .. }
             | Input::AddLearner(_)

@@ -109,11 +109,12 @@ impl World {
                 return cause;
             }
         };
+
         let event = match *command {
             Command::Submit { task, .. } => {
                 self.stats.counts.submits_applied += 1;
-                if let Some(task) =
-                    self.control_plane.replicated.as_ref().and_then(|_| self.tasks.get_mut(task))
+                if self.control_plane.is_replicated()
+                    && let Some(task) = self.tasks.get_mut(task)
                 {
                     task.dispatched_at = self.timeline.now;
                 }
@@ -193,6 +194,7 @@ impl World {
             }
             Command::Join { .. } | Command::RemoveNode { .. } | Command::Write { .. } => cause,
         };
+
         if self.extensions.is_active() {
             if matches!(command, Command::Submit { .. }) && self.setup.has_calls {
                 // The tasks that are no longer retained have ended, so none awaits its record.
@@ -228,6 +230,7 @@ impl World {
             return self.act_on_container_command(control, change, outcome, cause, sink);
         }
         let Outcome::Applied { attempt } = outcome else { return };
+
         match *command {
             Command::Container(_) => {}
             Command::Submit { task, .. } => self.dispatch_submitted(control, task, cause, sink),

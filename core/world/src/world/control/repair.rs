@@ -70,10 +70,8 @@ impl Replica {
         let storage = self.disk.raft_storage()?;
         let entry = match &self.process {
             Some(process) => process.entry(index),
-            None => storage
-                .log
-                .get(index)
-                .filter(|_| !self.disk.corrupted_entries.contains(&(index, term))),
+            None if self.disk.corrupted_entries.contains(&(index, term)) => None,
+            None => storage.log.get(index),
         };
         if let Some(entry) = entry.filter(|entry| entry.term == term) {
             return Some(Answer::Copy(entry.clone()));
@@ -122,6 +120,7 @@ impl World {
         let Some(&entry_id) = replica.disk.corrupted_entries.first() else {
             return self.start_replica(control, cause, sink);
         };
+
         let election_timeout_range = plane.params.patience();
         let [min_election_timeout, _] = election_timeout_range;
         let timer = self.timeline.event_queue.set_timer(
@@ -130,6 +129,7 @@ impl World {
             Timer::Repair(control),
         );
         replica.repairing = Some(RepairState { timer, cause });
+
         for peer in
             (0..self.control_plane.nodes.len() as u8).map(ReplicaId).filter(|peer| *peer != control)
         {
@@ -174,10 +174,12 @@ impl World {
             }
             return;
         };
+
         let disk = &mut replica.disk;
         if replica.repairing.is_none() || disk.full || !disk.corrupted_entries.contains(&entry_id) {
             return;
         }
+
         let site = Site::Control(control);
         let (index, _) = entry_id;
         let corrupted_before = disk.corrupted_entries.len();
@@ -213,6 +215,7 @@ impl World {
             }
             Answer::Absent(_) => return,
         };
+
         if let Some(plane) = &mut self.control_plane.replicated {
             plane.disk_counts.repaired += (corrupted_before - disk.corrupted_entries.len()) as u64;
         }

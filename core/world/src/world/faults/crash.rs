@@ -140,6 +140,7 @@ impl Sites<'_> {
                 Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”"))
             }))
         };
+
         match input {
             Input::Crash(name) => require(
                 name,
@@ -285,6 +286,7 @@ impl ReplicaHost<'_> {
         replica.process = None;
         // Forget the state that a primary saves while it temporarily does not serve.
         replica.not_serving = None;
+
         let lost_acknowledged = replica.disk.crash();
         if let Some(plane) = &mut self.control_plane.replicated {
             plane.checker.record_crash(control);
@@ -294,6 +296,7 @@ impl ReplicaHost<'_> {
                 plane.checker.retract_commits(plane.last_applied);
             }
         }
+
         // Drop the effects that were waiting for disk writes.
         replica.held_effects.clear();
         replica.inbox.clear();
@@ -303,6 +306,7 @@ impl ReplicaHost<'_> {
         for armed in timers.into_iter().flatten() {
             self.timeline.event_queue.cancel(armed.id);
         }
+
         let mut cause = self.timeline.emit(
             sink,
             Site::Control(control),

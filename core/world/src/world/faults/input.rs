@@ -59,6 +59,7 @@ impl World {
     fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.stats.counts.last_change_at = self.timeline.now;
         self.record(move |recorder, world| recorder.on_input(input, world.now()));
+
         if let Some(intervention) = input.intervention() {
             return self.on_intervention(intervention, sink);
         }
@@ -68,11 +69,12 @@ impl World {
         {
             return;
         }
+
         let may_affect_leader = matches!(
             input,
             Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_)
         );
-        let leader = self.control_plane.leader().filter(|_| may_affect_leader);
+        let leader = if may_affect_leader { self.control_plane.leader() } else { None };
         // Outages strike the control plane or the network, and injections strike messages, timers,
         // clocks or disks. Each handler returns whether the input was its kind.
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
@@ -86,9 +88,11 @@ impl World {
             );
             return;
         }
+
         if self.on_service_input(input, sink) || self.on_membership_input(input, sink) {
             return;
         }
+
         let worker = |name| self.workers.node_by_name(name);
         match input {
             Input::Crash(name) if let Ok(node) = worker(name) => self.crash(node, cause, sink),
@@ -155,6 +159,7 @@ impl World {
         if self.sites().has_selector(input) {
             return self.sites().check_selected(input, |expanded| self.check_input(expanded));
         }
+
         if let Some(plane) = &self.control_plane.replicated {
             input.check_supported(plane.params.abilities())?;
         }
@@ -164,6 +169,7 @@ impl World {
         if let Some(Intervention::FlushCache(name)) = input.intervention() {
             return self.flush_targets(name).map(drop);
         }
+
         let verdict = self
             .sites()
             .check_outage_input(input, &self.network)
@@ -181,6 +187,7 @@ impl World {
         if let Some(verdict) = verdict {
             return verdict;
         }
+
         let require = |name: &str, condition: fn(&Worker) -> bool, error: Phrase| {
             let node = self.workers.node_by_name(name)?;
             let worker = &self.workers[node];
@@ -192,6 +199,7 @@ impl World {
                 Err(format!("{name} {error}"))
             }
         };
+
         match input {
             Input::Crash(name) => {
                 require(name, |worker| worker.up, phrase!("is down already", "已经宕机"))
@@ -274,6 +282,7 @@ impl World {
         if self.workers.contains_name(&name) {
             return Err(localise!("there are two nodes named {name:?}", "有两个节点都叫“{name}”"));
         }
+
         let region = self.setup.region(spec.region.as_deref());
         // The number of policy changes so far selects the queue's random stream.
         let queue_stream = self.active_policies.choices.len();
@@ -291,10 +300,12 @@ impl World {
         let uses_processor_sharing = self.active_policies.discipline.shares();
         worker.host_server.set_sharing(uses_processor_sharing, self.timeline.now);
         self.workers.push(worker);
+
         for image in &spec.images {
             let image = self.services.intern_image(image);
             self.workers[node].agent.images.push((image, self.timeline.now));
         }
+
         self.workers.schedule_first_heartbeat(node, &self.active_policies, &mut self.timeline);
         if let Some(plane) = &mut self.control_plane.replicated {
             plane.outboxes.push(ReportOutbox::default());
@@ -311,6 +322,7 @@ impl World {
                 &mut self.timeline,
             );
         }
+
         self.routes.add_to_tiers(
             node,
             spec,

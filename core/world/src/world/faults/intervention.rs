@@ -91,7 +91,7 @@ impl Network {
         timeline.periodic_timers -= self.mend(first, second);
         let kind = match self.cuts().len() as u32 {
             0 => EventKind::NetworkHealed,
-            ways => EventKind::NetworkCut { ways },
+            cut_links => EventKind::NetworkCut { ways: cut_links },
         };
         timeline.emit(sink, Site::Gateway, None, kind);
         control_plane.update_availability(self, &mut stats.counts, timeline.now);

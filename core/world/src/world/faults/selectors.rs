@@ -74,7 +74,11 @@ impl Sites<'_> {
     /// Parses `text` as a selector. Returns `None` for the name of a worker, and for a plain name
     /// that selects nothing.
     fn selector<'a>(&self, text: &'a str) -> Option<Selector<'a>> {
-        let selector = Selector::parse(text).filter(|_| !self.workers.contains_name(text))?;
+        let selector = Selector::parse(text)?;
+        if self.workers.contains_name(text) {
+            return None;
+        }
+
         let is_known = matches!(selector, Selector::Label(..))
             || self.workers.iter().any(|worker| {
                 selector.matches(&worker.attributes.group, &worker.attributes.labels)
@@ -101,13 +105,13 @@ impl Sites<'_> {
     /// selector is returned as it is.
     fn selected_names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
+        let mut names: Vec<_> = self.selected_workers(text).collect();
         // Control nodes are selected only for faults that apply to them in the same way as to
         // workers.
-        let controls = self
-            .control_plane
-            .selected_control_nodes(selector, self.setup)
-            .filter(|_| input.applies_to_any_node());
-        let names: Vec<_> = self.selected_workers(text).chain(controls).collect();
+        if input.applies_to_any_node() {
+            names.extend(self.control_plane.selected_control_nodes(selector, self.setup));
+        }
+
         match (names.is_empty(), selector) {
             (false, _) => Ok(names),
             (true, Selector::Label(..)) => {

@@ -124,10 +124,12 @@ impl World {
         else {
             return;
         };
+
         let site = Site::Control(to);
         let message = sent_seq.unwrap_or_default();
         let link = self.network.link(link_index);
         link.in_flight_count -= 1;
+
         let reason = if drop_reason.is_some() {
             drop_reason
         } else if link.is_cut {
@@ -148,6 +150,7 @@ impl World {
             );
             return;
         }
+
         let cause = self.timeline.emit_frequent(
             sink,
             site,
@@ -191,9 +194,11 @@ impl Transport<'_> {
         else {
             return;
         };
+
         let kind =
             EventKind::MessageSent { to: Site::Control(to), due, what: message_kind, task: None };
         let sent_seq = self.timeline.emit_frequent(sink, Site::Control(from), cause, kind);
+
         let in_flight = self.network.link(link_index).in_flight_count;
         let is_ordered =
             || self.control_plane.replicated.as_ref().is_some_and(|plane| plane.packets.is_ordered);
@@ -209,6 +214,7 @@ impl Transport<'_> {
             );
             return;
         }
+
         // A duplicate is scheduled before the original.
         let sent = self.timeline.now;
         let first_due = duplicate_due.unwrap_or(due);
@@ -242,18 +248,21 @@ impl Transport<'_> {
         let to = Site::Control(to);
         let link_key = LinkKey::new(from, to);
         let region_latency = self.sites().region_latency(from, to, self.tasks, || None);
+
         let plane = self.control_plane.replicated.as_mut()?;
         let rng = &mut plane.packets.rng;
         // Common random numbers give a message the same draws in runs that are compared.
         if let Some(common_rng) = self.network.common_rng(link_key, self.timeline.now) {
             *rng = common_rng;
         }
+
         let mut due = self.timeline.now + self.network.sample_latency(rng)? + region_latency;
         // The probe client measures the protocol's cost per command.
         if let Some(probe) = &mut plane.probe {
             probe.costs.messages += 1;
             probe.costs.transit += due.since(self.timeline.now);
         }
+
         let mut lost = self.network.draw_loss_with(rng).then_some(DropReason::Lost);
         let mut duplicate_due = None;
         let link_index = self.network.link_index(link_key);
@@ -265,6 +274,7 @@ impl Transport<'_> {
             let second_arrival = on_time + Duration(rng.below(impaired.delay.0 + 1));
             duplicate_due = (rng.next_f64() < impaired.duplicate).then_some(second_arrival);
         }
+
         if plane.packets.is_ordered {
             if !link.is_dead && lost.take().is_some() {
                 due = due + RESEND_DELAY;
@@ -273,6 +283,7 @@ impl Transport<'_> {
             duplicate_due = None;
             link.due = due;
         }
+
         Some(Route {
             link_index,
             due,

@@ -324,11 +324,11 @@ impl Network {
     pub fn heal(&mut self) -> usize {
         self.cuts.clear();
         self.impairments.clear();
-        self.links.iter_mut().for_each(|link| {
+        for link in &mut self.links {
             link.is_cut = false;
             link.is_dead = false;
             link.impairment = None;
-        });
+        }
         self.revive_messages()
     }
 

@@ -75,6 +75,7 @@ impl World {
         let message = cause.unwrap_or_default();
         let is_reliable = !body.is_heartbeat();
         self.timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
+
         let reason = if flight.drop_reason.is_some() {
             flight.drop_reason
         } else if flight.drops_before_delivery > 0 {
@@ -90,6 +91,7 @@ impl World {
         } else {
             None
         };
+
         if let Some(reason) = reason {
             if is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
                 self.network.schedule_resend(slot, &mut self.timeline)
@@ -107,6 +109,7 @@ impl World {
             }
             return;
         }
+
         self.network.remove_message(slot);
         envelope.cause = self.timeline.emit_frequent(
             sink,
@@ -140,6 +143,7 @@ impl World {
         self.timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         let envelope = flight.envelope;
         let from = envelope.from;
+
         if self.extensions.is_connection_closed(&envelope) {
             self.network.remove_message(slot);
             return self.on_undeliverable(&envelope, sink);
@@ -150,6 +154,7 @@ impl World {
             self.network.remove_message(slot);
             return;
         }
+
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
         let due = arrival_of(
             self.timeline.now + flight.transit,
@@ -163,6 +168,7 @@ impl World {
         flight.awaits_resend = false;
         flight.is_housekeeping = is_housekeeping;
         flight.envelope.cause = sink.is_enabled.then_some(self.timeline.next_seq);
+
         self.timeline.emit_sent(&envelope, due, sink);
         self.timeline.schedule_message(slot, due, is_housekeeping);
     }
@@ -254,6 +260,7 @@ impl Transport<'_> {
                     duplicate_delay: None,
                 }
             };
+
         // The message also waits for those sent before it on this connection.
         let soonest = self.timeline.now + transit;
         let arrives = (soonest + retry_delay).max(due);
@@ -263,9 +270,11 @@ impl Transport<'_> {
         {
             return self.timeline.emit_overflow(envelope, arrives, sink);
         }
+
         // Messages that are due at the same time arrive in order of transmission, so a later
         // message would overtake a retransmitted one. The extra microsecond prevents that.
         self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
+
         // Clients in different regions share the link, so their distance must not hold up others.
         let (transit, soonest, arrives) = if self.setup.region_latencies.len() > 1 {
             let distance = self.sites().latency_to_client(envelope, self.tasks);
@@ -273,6 +282,7 @@ impl Transport<'_> {
         } else {
             (transit, soonest, arrives)
         };
+
         let due = arrival_of(soonest, arrives, drops_before_delivery);
         // Housekeeping messages count among the `periodic_timers`, which do not keep a run going. A
         // dead link drops every message.
@@ -291,6 +301,7 @@ impl Transport<'_> {
             is_housekeeping,
         });
         self.timeline.schedule_message(slot, due, is_housekeeping);
+
         if let Some(delay) = duplicate_delay {
             self.network.duplicate(slot, delay, self.timeline);
         }
@@ -326,6 +337,7 @@ impl Network {
         while losses < max_losses && self.draw_loss() {
             losses += 1;
         }
+
         if let Some(&impaired) = self.link(link_index).impairment.as_deref() {
             let rng = &mut self.impairment_rng;
             transit += Duration(rng.below(impaired.delay.0 + 1));
@@ -340,6 +352,7 @@ impl Network {
             let delay = Duration(rng.below(impaired.delay.0 + 1));
             duplicate_delay = (rng.next_f64() < impaired.duplicate).then_some(delay);
         }
+
         let tries = if is_reliable { u64::from(losses) } else { 0 };
         Impairment {
             transit,

@@ -54,6 +54,7 @@ impl ControlPlane {
         let recovering = self.replicas_matching(&|_, replica| {
             replica.process.as_ref().is_some_and(|process| process.is_recovering())
         });
+
         let can_commit = |leader: ReplicaId| {
             let process = self.nodes[leader.index()]
                 .replica
@@ -75,17 +76,24 @@ impl ControlPlane {
                     quorum::is_quorum(&view.membership, writers)
                 }
         };
+
         let working: ReplicaSet = leaders.iter().filter(|leader| can_commit(*leader)).collect();
         self.track_failover(working, counts, now);
         counts.has_leader.set(now, !leaders.is_empty());
         counts.can_commit.set(now, !working.is_empty());
-        self.replicated.iter_mut().for_each(|plane| plane.recovering = recovering);
+        if let Some(plane) = &mut self.replicated {
+            plane.recovering = recovering;
+        }
     }
 
     /// Returns the reason why nothing can be committed until a node comes back, if that is the
     /// case.
     pub(super) fn lost_quorum(&self, counts: &Counts) -> Option<Cause> {
-        let plane = self.replicated.as_ref().filter(|_| !counts.can_commit.is_on())?;
+        let plane = self.replicated.as_ref()?;
+        if counts.can_commit.is_on() {
+            return None;
+        }
+
         let processes =
             self.nodes.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
         let latest =
@@ -115,10 +123,12 @@ impl ControlPlane {
         let Some(plane) = &self.replicated else {
             return is_cut.then_some(Cause::Partition);
         };
+
         let any_replica = |predicate: &dyn Fn(&Replica) -> bool| {
             !self.replicas_matching(&|_, replica| predicate(replica)).is_empty()
         };
         let can_commit = stats.counts.can_commit.is_on();
+
         // Elections end only where a round trip with its writes is much shorter than the timeouts
         // (Raft, section 5.6).
         let is_slow = |replica: &Replica| {
@@ -135,6 +145,7 @@ impl ControlPlane {
             round_trip.saturating_mul(3) > min_election_timeout.0 * 2
                 || replica.clock_rate != NOMINAL_CLOCK_RATE
         };
+
         // Primary-backup replication waits for all peers' acknowledgements instead of a majority's.
         if plane.params.waits_for_all()
             && !can_commit

@@ -72,15 +72,18 @@ pub(super) struct LivenessSurvey<'a> {
     lost_quorum: Option<Cause>,
     /// The reason why no batch job can start although the cluster is idle.
     gang_obstacle: Option<Cause>,
-    /// The last result of [`WaitExplainer::placing_obstacle`] over all workers, cached for tasks of the
-    /// same class and demand.
+    /// The last result of [`WaitExplainer::placing_obstacle`] over all workers, cached for tasks of
+    /// the same class and demand.
     cached_obstacle: Option<((ClassId, Resources), Option<Cause>)>,
 }
 
 impl<'a> LivenessSurvey<'a> {
     pub fn new(world: &'a World) -> Self {
-        let clients = world.extensions.clients().filter(|_| world.setup.has_calls);
-        let stalls = clients.map(|clients| StallAnalysis::new(world, clients));
+        let stalls = match world.extensions.clients() {
+            Some(clients) if world.setup.has_calls => Some(StallAnalysis::new(world, clients)),
+            _ => None,
+        };
+
         let is_busy = world
             .workers
             .iter()
@@ -91,11 +94,14 @@ impl<'a> LivenessSurvey<'a> {
             .iter()
             .map(|worker| worker.last_active())
             .fold(world.stats.last_report(), Time::max);
-        let gang_obstacle = world
-            .batch_jobs
-            .get()
-            .filter(|_| !is_busy)
-            .and_then(|batch| batch.gang_obstacle(&world.control_plane, world.timeline.now));
+
+        let gang_obstacle = match world.batch_jobs.get() {
+            Some(batch) if !is_busy => {
+                batch.gang_obstacle(&world.control_plane, world.timeline.now)
+            }
+            _ => None,
+        };
+
         let members = world
             .control_plane
             .acting_dispatcher()
@@ -104,6 +110,7 @@ impl<'a> LivenessSurvey<'a> {
             .iter()
             .zip(world.workers.iter())
             .any(|(member, worker)| member.suspected && worker.is_healthy());
+
         Self {
             world,
             locations: world
@@ -213,7 +220,9 @@ impl<'a> LivenessSurvey<'a> {
             Wait::Dependency
         } else if let Some(cause) = self.obstacle(id, task) {
             Wait::Blocked(cause, since.min(world.timeline.now))
-        } else if let Some(cause) = self.gang_obstacle.filter(|_| world.batch_jobs.contains(id)) {
+        } else if let Some(cause) = self.gang_obstacle
+            && world.batch_jobs.contains(id)
+        {
             Wait::Blocked(cause, since.max(self.last_active).min(world.timeline.now))
         } else if self.has_held_workers
             && self.stalls.as_ref().is_some_and(|stalls| stalls.is_in_blocked_queue(id))
@@ -233,6 +242,7 @@ impl<'a> LivenessSurvey<'a> {
         let worker = &self.world.workers[node];
         let since = task.dispatched_at.max(worker.last_active());
         let policies = &world.active_policies.policies;
+
         match self.locations[(id.0 - world.tasks.first_id().0) as usize] {
             TaskLocation::Network if task.is_call && world.network.is_fault_free() => {
                 Wait::Progressing
@@ -323,9 +333,11 @@ impl WaitExplainer<'_> {
                 *entry = location;
             }
         };
+
         for task in self.network.in_flight().filter_map(|flight| flight.envelope.body.task()) {
             set_location(task, TaskLocation::Network);
         }
+
         for node in self.workers.ids() {
             let mut set_if_assigned = |task, location| {
                 if assigned_node(task) == Some(node) {
@@ -336,6 +348,7 @@ impl WaitExplainer<'_> {
             for task in planes.flat_map(|plane| plane.outboxes[node.index()].unacked_tasks()) {
                 set_if_assigned(task, TaskLocation::Reported);
             }
+
             for id in self.workers.server_ids(node) {
                 let server = &self.workers[id];
                 let location = self.workers.location_on(id, stalls);
@@ -343,8 +356,13 @@ impl WaitExplainer<'_> {
                     set_if_assigned(item.task, location);
                     false
                 });
-                for task in server.awaiting.iter().filter(|_| !server.is_suspended) {
-                    set_if_assigned(task.item.task, TaskLocation::AwaitingCalls(task.item.queued));
+                if !server.is_suspended {
+                    for task in server.awaiting.iter() {
+                        set_if_assigned(
+                            task.item.task,
+                            TaskLocation::AwaitingCalls(task.item.queued),
+                        );
+                    }
                 }
             }
         }
@@ -362,6 +380,7 @@ impl WaitExplainer<'_> {
     ) -> Option<Cause> {
         let serving =
             self.extensions.serving_nodes(task, self.tasks, self.setup).map(|(_, nodes)| nodes);
+
         let mut cause = Cause::NoWorker;
         for node in candidates {
             let Some(worker) = self.workers.get(node) else { continue };
@@ -372,6 +391,7 @@ impl WaitExplainer<'_> {
             {
                 continue;
             }
+
             cause = match &serving {
                 Some(nodes) if nodes.contains(&node) => return None,
                 Some(_) => Cause::NoContainer,
@@ -400,7 +420,7 @@ impl Workers {
         } else if server.is_only_held() {
             let held_since = server.holders().map(|holder| holder.item.queued).max();
             let is_blocked = stalls.is_some_and(|stalls| stalls.is_blocked(id));
-            TaskLocation::BehindCalls { blocked_since: held_since.filter(|_| is_blocked) }
+            TaskLocation::BehindCalls { blocked_since: if is_blocked { held_since } else { None } }
         } else {
             TaskLocation::Server { advances: server.has_scheduled_task_event() }
         }

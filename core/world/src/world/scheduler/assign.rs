@@ -31,9 +31,11 @@ impl World {
         ) else {
             return;
         };
+
         if self.routes.needs_route(control, &item, &self.control_plane, &self.extensions) {
             return self.bind_on_route(control, &item, cause, sink);
         }
+
         let dispatcher = self.control_plane.dispatcher_mut(control);
         if self.extensions.is_active() {
             self.extensions.exclude_barred_workers(dispatcher);
@@ -76,10 +78,12 @@ impl World {
                 &mut self.timeline,
             );
         }
+
         let group = self.routes.group_of_id(item.task, &self.tasks, &self.setup);
         if let Some(queue) = self.routes.groups[group].queue {
             return self.enqueue_shared(queue, Some(control), *item, cause, sink);
         }
+
         let route = self.routing().find_route(control, group, item);
         if !route.has_eligible {
             return self.reject_or_park(control, item, route.are_queues_full, cause, sink);
@@ -167,6 +171,7 @@ impl World {
         // Keep the queue discipline's private state for the task.
         task.queue_mark = item.mark;
         task.unspent_slice = item.unspent;
+
         let mut context = ProposalContext::caused_by(cause);
         if sink.is_enabled {
             let among = among.unwrap_or_else(|| {
@@ -179,6 +184,7 @@ impl World {
             });
             context.decision_reason = Some(DecisionReason { rule, among });
         }
+
         let command = Command::Assign { task: item.task, node };
         if self.control_plane.is_replicated() {
             return self.control_plane.queue_proposal(
@@ -188,6 +194,7 @@ impl World {
                 &mut self.timeline.decisions,
             );
         }
+
         // An unreplicated proposal is recorded at once. Applying it here avoids looking up `item`
         // again.
         let outcome = self.control_plane.nodes[control.index()].ledger.apply(&command);
@@ -276,6 +283,7 @@ impl Routing<'_> {
         else {
             return;
         };
+
         // A dispatcher's pass also proposes refused commands again, and keeps a run going for the
         // heartbeats of its last instant.
         let pass_has_side_effects =
@@ -288,12 +296,14 @@ impl Routing<'_> {
         if dispatcher.is_late_binding {
             state.free.release(&reserved);
         }
+
         while let Some(index) =
             dispatcher.dispatched.iter().position(|dispatched| dispatched.item.task == task)
         {
             dispatcher.dispatched.remove(index);
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
+
         dispatcher.no_capacity_for = None;
         if pass_has_side_effects
             || dispatcher.may_have_waiting_work()
@@ -301,6 +311,7 @@ impl Routing<'_> {
         {
             dispatcher.mark_capacity_may_have_grown();
         }
+
         // A request that waited for its calls may have been released before.
         let is_routed = dispatcher.router.assignments.is_used()
             && (self.control_plane.release_route(
@@ -319,6 +330,7 @@ impl Routing<'_> {
                 response,
             );
         }
+
         if let Some(batch) = self.batch_jobs.get_mut() {
             batch.remove_assignment(control, task);
         }
@@ -333,6 +345,7 @@ impl Routing<'_> {
         ) else {
             return;
         };
+
         // The data plane has kept its loads.
         if !self.active_policies.is_late_binding()
             && self.control_plane.data_plane.is_none()
@@ -340,6 +353,7 @@ impl Routing<'_> {
         {
             self.restore_route(control, &item, node);
         }
+
         let mut previous_attempt = Item { attempt: item.attempt - 1, ..item };
         let dispatcher = self.control_plane.dispatcher_mut(control);
         let free = dispatcher.nodes[node.index()].free;
@@ -349,6 +363,7 @@ impl Routing<'_> {
             previous_attempt.demand = Resources::default();
         }
         let reserved = dispatcher.reserve(&previous_attempt, node, self.timeline.now);
+
         if let Some(task) = self.tasks.get_mut(task) {
             task.backlog_work = item.remaining;
             task.dispatched_at = self.timeline.now;

@@ -61,7 +61,7 @@ impl BalancerRngs {
 
     #[inline]
     pub fn get_mut(&mut self, is_restricted: bool, class: ClassId) -> &mut Rng {
-        let stream_index = class.index().checked_sub(1).filter(|_| is_restricted);
+        let stream_index = if is_restricted { class.index().checked_sub(1) } else { None };
         stream_index.and_then(|index| self.by_class.get_mut(index)).unwrap_or(&mut self.common)
     }
 }

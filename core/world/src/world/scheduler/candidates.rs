@@ -194,21 +194,26 @@ impl Dispatcher {
         let [nodes_seen, endpoints_seen] = std::mem::replace(&mut list.versions, versions);
         list.settled = None;
         let old_len = list.candidates.len();
+
         // A new worker is in its tier at once, but a candidate only when its join is committed.
         let (len, entries) = match inputs.endpoints {
             Some(endpoints) => (endpoints.entries.len(), endpoints.changes.since(endpoints_seen)),
             None => (inputs.group.member_count(self.nodes.len()), Some(&[][..])),
         };
+
         let mut stale = Vec::new();
         let mut first_unknown = 0;
         if let Some((nodes, entries)) = self.node_changes.since(nodes_seen).zip(entries)
             && nodes.len() + entries.len() < old_len
         {
-            nodes.iter().for_each(|node| stale.extend(list.ids_on(NodeId(*node))));
+            for node in nodes {
+                stale.extend(list.ids_on(NodeId(*node)));
+            }
             stale.extend(entries.iter().copied().map(NodeId).filter(|id| id.index() < old_len));
             first_unknown = old_len;
         }
         stale.extend((first_unknown as u16..len as u16).map(NodeId));
+
         for id in stale {
             self.update_candidate(group, id, inputs);
         }
@@ -222,12 +227,14 @@ impl Dispatcher {
                 ((node, None), NodeState { id, ..self.nodes[node.index()].clone() })
             }
         };
+
         let (node, container) = host;
         let is_consumer = inputs.group.queue.is_some();
         state.removed |= !inputs.group.contains(node);
         state.up &= !state.removed && (!is_consumer || inputs.workers.is_alive(host));
         state.active = 0;
         state.backlog = Duration::ZERO;
+
         let key = match inputs.group.configured_tier {
             _ if inputs.endpoints.is_some() => container.map(ServerKey::Container),
             Some(tier) if inputs.settings.is_some_and(has_own_servers) => {
@@ -235,6 +242,7 @@ impl Dispatcher {
             }
             _ => Some(ServerKey::Host),
         };
+
         let Router { lists, loads, .. } = &mut self.router;
         let list = &mut lists[group];
         if let Some(&Candidate { host: (node, _), slot: Some(slot), .. }) =
@@ -242,6 +250,7 @@ impl Dispatcher {
         {
             loads.get_mut(node, slot).listings.retain(|listing| *listing != (group, id));
         }
+
         let slot = key.map(|key| loads.slot_of(node, key));
         let free_when_idle = is_consumer.then_some(state.free);
         list.store(state, Candidate { host, slot, free_when_idle });

@@ -64,9 +64,9 @@ impl ControlPlane {
     /// Makes every dispatcher look for newly ejected workers and spares before its next choice.
     pub fn recheck_barred_workers(&mut self) {
         let dispatchers = self.nodes.iter_mut().map(|node| &mut node.dispatcher);
-        dispatchers
-            .chain(self.data_plane.as_deref_mut())
-            .for_each(|dispatcher| dispatcher.must_recheck_barred = true);
+        for dispatcher in dispatchers.chain(self.data_plane.as_deref_mut()) {
+            dispatcher.must_recheck_barred = true;
+        }
     }
 
     /// Returns the separate dispatcher of the data plane, if there is one, with the committed
@@ -89,9 +89,12 @@ impl ControlPlane {
         {
             return;
         }
+
         let rng = BalancerRngs::new(Rng::stream(setup.seed, "balance/calls"), setup.classes.len());
         self.data_plane = Some(Box::new(Dispatcher { rng, ..Dispatcher::placeholder(setup) }));
-        workers.ids().for_each(|node| self.mirror_node(node, workers, now));
+        for node in workers.ids() {
+            self.mirror_node(node, workers, now);
+        }
         for container in 0..self.ledger().containers().next_id().0 {
             self.mirror_container(ContainerId(container), setup);
         }
@@ -132,14 +135,18 @@ impl ControlPlane {
         timeline: &mut Timeline,
     ) {
         let Command::Assign { node, .. } = *command else {
-            let response = tasks
-                .response_time(task, timeline.now)
-                .filter(|_| matches!(command, Command::Finish { .. }));
+            let response = match command {
+                Command::Finish { .. } => tasks.response_time(task, timeline.now),
+                _ => None,
+            };
             self.release_route(CALLERS, task, None, response, routes, timeline);
             return;
         };
+
         // A task from the central queue has taken no route, but calls must see its load.
-        if let Some(assigned) = tasks.get(task).filter(|_| active_policies.is_late_binding()) {
+        if active_policies.is_late_binding()
+            && let Some(assigned) = tasks.get(task)
+        {
             let router = &mut self.routing_mut(CALLERS).router;
             router.add_load(task, (node, None), assigned.backlog_work, assigned.reserved, None);
         }
@@ -163,10 +170,11 @@ impl ControlPlane {
             | Command::Container(ContainerCommand::Cordon { node, .. }) => {
                 self.mirror_node(node, workers, timeline.now)
             }
-            Command::Container(change) => change
-                .container()
-                .into_iter()
-                .for_each(|container| self.mirror_container(container, setup)),
+            Command::Container(change) => {
+                if let Some(container) = change.container() {
+                    self.mirror_container(container, setup);
+                }
+            }
             Command::SetPolicy { choice, .. } => {
                 match (active_policies.choices.get(usize::from(choice)), &mut self.data_plane) {
                     (Some(PolicyChoice::Queue(policy)), _) => {
@@ -183,6 +191,7 @@ impl ControlPlane {
             }
             _ => {}
         }
+
         routes.queues.wake_all(timeline);
     }
 }

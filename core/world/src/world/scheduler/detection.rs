@@ -30,6 +30,7 @@ impl Dispatcher {
             let absent = NodeRecord { removed: true, ..NodeRecord::default() };
             self.join(NodeId(self.nodes.len() as u16), worker, &absent, now);
         }
+
         let state = NodeState {
             id: node,
             name: worker.name.clone(),
@@ -47,6 +48,7 @@ impl Dispatcher {
             free: worker.host_server.capacity,
         };
         self.min_capacity = combine_resources(&self.min_capacity, &state.capacity, u32::min);
+
         let suspected = record.down;
         let removed = record.removed;
         let member = NodeLiveness {
@@ -58,6 +60,7 @@ impl Dispatcher {
             lost_containers: Vec::new(),
             monitor: None,
         };
+
         self.present_count += u32::from(!removed);
         match self.node_mut(node) {
             Some(entry) => {
@@ -183,6 +186,7 @@ impl World {
         if member.suspected || member.removed {
             return;
         }
+
         if self.control_plane.nodes[control.index()]
             .replica
             .as_ref()
@@ -200,6 +204,7 @@ impl World {
                 &mut self.timeline,
             );
         }
+
         let member = &self.control_plane.dispatcher(control).liveness[node.index()];
         let silence = self.timeline.now.since(member.last_heard);
         if self.timeline.now < deadline {

@@ -114,12 +114,14 @@ impl World {
         {
             return;
         }
+
         if !self.active_policies.is_late_binding() {
             return self.bind_early(control, task, cause, sink);
         }
         if self.batch_jobs.contains(task) {
             return self.queue_batch_task(control, task, cause, sink);
         }
+
         let in_io = self.tasks.get(task).is_some_and(|task| task.io_until > self.timeline.now);
         if in_io || reason == RequeueReason::Blocked {
             return self.control_plane.dispatcher_mut(control).await_io(
@@ -129,6 +131,7 @@ impl World {
                 &mut self.timeline,
             );
         }
+
         let enqueue_reason = match reason {
             RequeueReason::Preempted => EnqueueReason::Preempted,
             RequeueReason::SliceOver => EnqueueReason::Expired,
@@ -208,6 +211,7 @@ impl Queueing<'_> {
             task.queue_mark = 0;
             task.unspent_slice = Duration::ZERO;
         }
+
         // Estimate the task's work, if this is its first dispatch.
         self.control_plane.dispatcher(control).predict(task, self.tasks);
         let Some(mut item) = self.control_plane.nodes[control.index()].queue_item(
@@ -218,10 +222,12 @@ impl Queueing<'_> {
             return;
         };
         self.active_policies.pass_burst_to_discipline(&mut item, self.tasks, self.setup);
+
         let dispatcher = self.control_plane.dispatcher_mut(control);
         dispatcher.central_queue.enqueue(self.timeline.now, item, reason);
         dispatcher.needs_decision = true;
         self.control_plane.dispatcher_mut(control).schedule_central_boost(control, self.timeline);
+
         let dispatcher = self.control_plane.dispatcher(control);
         if sink.is_enabled {
             let length = dispatcher.central_queue.len() as u32;

@@ -217,7 +217,7 @@ impl Dispatcher {
         let need = if shares_cpu { demand.without_cpu() } else { *demand };
         Eligibility {
             required: need,
-            queue_limit: self.queue_limit.filter(|_| !self.is_late_binding),
+            queue_limit: if self.is_late_binding { None } else { self.queue_limit },
             threads: None,
             shares_cpu,
         }
@@ -255,7 +255,9 @@ impl Dispatcher {
     #[inline]
     pub fn restrict_to_queue_choice(&mut self) {
         if let Some(chosen) = self.central_queue.place() {
-            self.nodes.iter_mut().for_each(|node| node.eligible &= node.id == chosen);
+            for node in self.nodes.iter_mut() {
+                node.eligible &= node.id == chosen;
+            }
         }
     }
 

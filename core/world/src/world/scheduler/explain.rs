@@ -163,6 +163,7 @@ fn funnel_view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) ->
         Outcome::Rejected(reasons) => reasons.first().map(|first| first.filter),
         _ => None,
     };
+
     let mut left = funnel.nodes.len() as u32;
     let stage = |filter: Filter| {
         let rejected = funnel
@@ -174,6 +175,7 @@ fn funnel_view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) ->
         FunnelStage { filter, out: rejected, left }
     };
     let stages = Filter::ALL.into_iter().map(stage).collect();
+
     let has_scored = |plugin: kube::Plugin| {
         funnel.nodes.iter().any(|node| match &node.outcome {
             Outcome::Scored { plugins, .. } => plugins.iter().any(|score| score.plugin == plugin),
@@ -185,6 +187,7 @@ fn funnel_view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) ->
         .iter()
         .copied()
         .filter(|(plugin, weight)| *weight > 0 && has_scored(*plugin));
+
     FunnelView {
         seq,
         pending: funnel.pending_reason(),

@@ -129,7 +129,9 @@ impl Assignments {
     fn grow(&mut self) {
         let larger = Self { buckets: vec![Vec::new(); self.len.max(32)], len: 0 };
         for bucket in &std::mem::replace(self, larger).buckets {
-            bucket.iter().for_each(|assignment| self.insert(*assignment));
+            for assignment in bucket {
+                self.insert(*assignment);
+            }
         }
     }
 }

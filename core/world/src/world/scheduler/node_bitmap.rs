@@ -67,9 +67,13 @@ mod tests {
     #[test]
     fn complement_finds_gaps_at_the_edges_of_words() {
         let mut bitmap = NodeBitmap::default();
-        (0..9_000).for_each(|node| bitmap.set(NodeId(node), true));
+        for node in 0..9_000 {
+            bitmap.set(NodeId(node), true);
+        }
         let gaps = [0, 63, 64, 4_095, 8_192, 9_000, 9_001].map(NodeId);
-        gaps.iter().for_each(|node| bitmap.set(*node, false));
+        for node in gaps.iter() {
+            bitmap.set(*node, false);
+        }
         assert_eq!(bitmap.complement(9_002).collect::<Vec<_>>(), gaps);
         assert_eq!(bitmap.len(), 8_995);
     }

@@ -52,6 +52,7 @@ impl Routing<'_> {
         {
             return Some(pick);
         }
+
         self.control_plane.avoid_hosts(
             control,
             item.task,
@@ -65,6 +66,7 @@ impl Routing<'_> {
         {
             list.prepare_explanation();
         }
+
         self.pick(control, item, Some(route), sink)
     }
 
@@ -90,14 +92,16 @@ impl Routing<'_> {
             kilometres: &|a, b| setup.kilometres(a, b),
             why: if sink.is_enabled { Some(&mut self.timeline.decisions.candidates) } else { None },
         };
+
         let group = route.map(|route| &self.routes.groups[route.group]);
         let tier_policy = group.and_then(|group| group.balance(setup));
         // During a canary trial, the new balancer places a share of the tasks.
-        let canary = self
-            .extensions
-            .resilience_mut()
-            .filter(|_| tier_policy.is_none())
-            .and_then(|state| state.healing.canary_for(item.task, setup.seed, self.tasks));
+        let canary = match self.extensions.resilience_mut() {
+            Some(state) if tier_policy.is_none() => {
+                state.healing.canary_for(item.task, setup.seed, self.tasks)
+            }
+            _ => None,
+        };
         let is_canary = canary.is_some();
         let (balancers, index) = canary.unwrap_or((
             balancer,
@@ -107,11 +111,13 @@ impl Routing<'_> {
             Some(policy) => tier_balancer(&mut router.tier_balancers, set, policy),
             None => balancers.for_set(set),
         };
+
         // Only custom and scripted balancers, which have the highest indices, use the queue item.
         if index >= CUSTOM_INDEX {
             balancer.set_next_item(item);
         }
         let rule = Rule::Balance(index as u8);
+
         let node_count = nodes.len();
         let table = match route.and_then(|route| router.lists.get_mut(route.group)) {
             Some(list) if group.is_some_and(|group| group.shows_all_nodes_to(index)) => {
@@ -121,22 +127,24 @@ impl Routing<'_> {
             Some(list) => &mut list.table,
             None => nodes,
         };
-        let picked =
-            table.pick_with_changes(|states, changed| match changed.filter(|_| !is_canary) {
-                Some(changed) => balancer.pick_after(&mut cx, &request, states, changed),
-                None => balancer.pick(&mut cx, &request, states),
-            });
+        let picked = table.pick_with_changes(|states, changed| match changed {
+            Some(changed) if !is_canary => balancer.pick_after(&mut cx, &request, states, changed),
+            _ => balancer.pick(&mut cx, &request, states),
+        });
         if is_canary {
             table.forget_changes(); // The regular balancer has not seen these changes.
         }
         let id = picked?;
+
         // Round robin's score in the trace counts the nodes of other tiers too.
         if let Some(group) = group
             .filter(|group| index == ROUND_ROBIN && !setup.has_calls && group.renumbers_nodes())
         {
             let skipped = balancers.count_skipped(set, group.member(id.index()), node_count);
             let recorded = &mut self.timeline.decisions.candidates;
-            recorded.iter_mut().for_each(|chosen| chosen.score = skipped as i64);
+            for chosen in recorded.iter_mut() {
+                chosen.score = skipped as i64;
+            }
         }
         Some(Pick { id, balancer_id: id, rule })
     }
@@ -197,6 +205,7 @@ impl ControlPlane {
         if related.is_none() && tasks.flags.is_empty() {
             return;
         }
+
         let (copies, failed_host) = related.unwrap_or_default();
         let ledger = &self.nodes[control.index()].ledger;
         let mut hosts = Vec::new();
@@ -210,6 +219,7 @@ impl ControlPlane {
         {
             hosts.push((node, None));
         }
+
         for host in hosts {
             self.choosing_mut(control, group.is_some()).avoid(group.unwrap_or(0), host);
         }
@@ -230,7 +240,9 @@ impl Dispatcher {
         ids.retain(|id| table.get(id.index()).is_some_and(|state| state.eligible));
         let [present, ruled_out] = table.eligibility_counts();
         if ids.len() < present - ruled_out {
-            ids.iter().for_each(|id| table.rule_out(*id));
+            for id in &ids {
+                table.rule_out(*id);
+            }
         }
     }
 }

@@ -50,6 +50,7 @@ impl World {
             if waiting.is_empty() {
                 return self.reclaim_for_tenants(control, sink);
             }
+
             // A discipline with reservations has already chosen the node.
             if let Some(node) = self.control_plane.dispatcher(control).central_queue.place() {
                 let dispatcher = self.control_plane.dispatcher_mut(control);
@@ -63,6 +64,7 @@ impl World {
                 self.propose_assignment(control, &item, node, rule, None, sink);
                 continue;
             }
+
             let setup = &self.setup;
             let requests =
                 waiting.iter().map(|item| policy_request(&self.keys, &self.tasks, setup, item));
@@ -81,6 +83,7 @@ impl World {
                     None
                 },
             };
+
             // A user-defined policy also gets the queue's first item.
             if self.active_policies.policies.place.index() >= switchyard_base::policy::CUSTOM_INDEX
             {
@@ -94,6 +97,7 @@ impl World {
                 self.timeline.decisions.candidates.clear();
                 return self.preempt_for_head(control, sink);
             };
+
             let chosen = waiting[placement.task].task;
             if let Some(profile) = profile {
                 let demand = requests[placement.task].demand;
@@ -102,13 +106,15 @@ impl World {
                 self.timeline.decisions.placement =
                     Some(PlacementDecision::Task(Arc::new(snapshot)));
             }
+
             // `first_waiting` puts the head of the queue first.
             let item = match placement.task {
                 0 => dispatcher.central_queue.dequeue(self.timeline.now),
                 _ => dispatcher.central_queue.remove(chosen),
             };
             let Some(item) = item else { return };
-            debug_assert_eq!(item.task, chosen, "the queue gives what it showed");
+            debug_assert_eq!(item.task, chosen, "the queue returns the task that the policy chose");
+
             dispatcher.mark_eligible(&item.demand);
             dispatcher.has_preempted = false;
             let rule = Rule::Place(self.active_policies.policies.place.index() as u8);

@@ -219,7 +219,10 @@ impl World {
         self.active_policies.set_queue(policy);
         self.tasks.clear_queue_state();
         let stream = self.active_policies.choices.len();
-        self.workers.iter_mut().for_each(|worker| worker.queue_rng_stream = stream);
+        for worker in self.workers.iter_mut() {
+            worker.queue_rng_stream = stream;
+        }
+
         let servers: Vec<_> = (0..self.workers.len() as u16)
             .flat_map(|node| self.workers.server_ids(NodeId(node)))
             .collect();
@@ -229,6 +232,7 @@ impl World {
             if tier_setup.is_some_and(|tier| tier.queue.is_some()) {
                 continue;
             }
+
             let is_sharing = self.active_policies.shares_processors(tier_setup);
             if is_sharing != self.workers[id].processor_share.is_some() {
                 self.workers.release_held_cores(
@@ -241,6 +245,7 @@ impl World {
                 self.preempt_all(id, rule, sink);
                 self.workers[id].set_sharing(is_sharing, self.timeline.now);
             }
+
             if !self.active_policies.is_late_binding() && self.workers[id].fixed_rule.is_none() {
                 let queue = self.workers.build_server_queue(
                     id,
@@ -258,6 +263,7 @@ impl World {
                 ));
                 self.workers.schedule_boost(id, &mut self.timeline);
             }
+
             self.workers.restart_slices(
                 id,
                 &self.batch_jobs,
@@ -280,6 +286,7 @@ impl Queueing<'_> {
         let graph_info = self.setup.task_graph_info();
         let is_replicated = self.control_plane.is_replicated();
         let dispatcher = self.control_plane.dispatcher_mut(control);
+
         match self.active_policies.choices.get(choice as usize) {
             Some(PolicyChoice::Place(policy)) => dispatcher.set_placer(policy, graph_info),
             Some(PolicyChoice::Balance(policy)) => dispatcher.set_balancer(policy),
@@ -297,6 +304,7 @@ impl Queueing<'_> {
             Some(PolicyChoice::Predict(policy)) => dispatcher.set_predictor(policy),
             None => {}
         }
+
         if family == PolicyFamily::Queue {
             self.rebuild_dispatched_list(control);
         }

@@ -189,11 +189,13 @@ pub(super) fn victims(
         };
         (queue.key(now, &item), item.arrival, item.task)
     };
+
     let head_key = queue.key(now, head);
     let mut running: Vec<_> =
         dispatched.iter().enumerate().map(|(index, dispatched)| (key(dispatched), index)).collect();
     running.retain(|((key, ..), _)| *key > head_key);
     let running = sort_descending(running);
+
     let mut best = None;
     for node in nodes.iter().filter(|node| node.up) {
         let mut free = node.free;

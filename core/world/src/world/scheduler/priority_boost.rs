@@ -33,6 +33,7 @@ impl World {
         if unfinished_tasks.is_empty() {
             return;
         }
+
         node.dispatcher.central_queue.boost();
         for task in unfinished_tasks {
             let Some(mut item) = self.control_plane.nodes[control.index()].queue_item(
@@ -42,6 +43,7 @@ impl World {
             ) else {
                 continue;
             };
+
             let dispatcher = self.control_plane.dispatcher_mut(control);
             dispatcher.central_queue.boosted(&mut item);
             // Save the item's `mark`, the queue discipline's private state for the task.
@@ -55,6 +57,7 @@ impl World {
                 task.unspent_slice = item.unspent;
             }
         }
+
         let is_healthy = self.control_plane.nodes[control.index()]
             .replica
             .as_ref()

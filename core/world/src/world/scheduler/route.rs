@@ -158,6 +158,7 @@ impl World {
             self.routing().record_pick(control, item, route, pick, sink);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
         task.container = container;
+
         if leader.is_some() {
             let dispatcher = self.control_plane.dispatcher_mut(control);
             if node.index() >= dispatcher.nodes.len() {
@@ -174,6 +175,7 @@ impl World {
                 sink,
             );
         }
+
         task.dispatched_at = self.timeline.now;
         task.queue_mark = item.mark;
         if task.attributes.key != TaskKey::Unique {
@@ -264,6 +266,7 @@ impl ControlPlane {
             Some(list) => (&mut list.table, &list.candidates[..]),
             None => (&mut dispatcher.nodes, &[][..]),
         };
+
         let mut suitable = Vec::new();
         let mut is_narrowed = false;
         let mut has_capacity = false;
@@ -273,12 +276,15 @@ impl ControlPlane {
                 .map_or((state.id, None), |candidate| candidate.host);
             let is_suitable = state.capacity.fits(demand)
                 && holders.is_none_or(|holders| holders.contains(&node));
-            suitable.extend((is_suitable && !state.removed).then_some(node));
+            if is_suitable && !state.removed {
+                suitable.push(node);
+            }
             is_narrowed |= !is_suitable && !state.removed;
             has_capacity |= is_suitable && rule.without_limit().admits(state);
             state.eligible = is_suitable && rule.admits(state);
             route.has_eligible |= state.eligible;
         }
+
         route.are_queues_full = has_capacity && !route.has_eligible;
         let set = if is_narrowed && !suitable.is_empty() {
             routes.narrowed_set(route.group, suitable)
@@ -411,6 +417,7 @@ impl Routing<'_> {
         let has_local_limit = rule.queue_limit.is_some() && tiers.queue.is_none();
         // Under late binding, one balancer serves tasks of all sizes.
         let ignores_size = tiers.queue.is_some();
+
         let holders = self.extensions.shards().and_then(|_| {
             let ledger = self.control_plane.routing_ledger(control);
             self.extensions.readable_replicas(item.task, ledger, self.tasks, self.keys)
@@ -421,6 +428,7 @@ impl Routing<'_> {
             list.settled = None;
             min_capacity = list.min_capacity;
         }
+
         if holders.is_some()
             || !ignores_size && min_capacity.is_some_and(|bound| !bound.fits(&item.demand))
         {
@@ -433,11 +441,13 @@ impl Routing<'_> {
                 self.routes,
             );
         }
+
         let table = dispatcher.table_mut(group);
         route.has_eligible = table.mark_eligible(rule);
         route.are_queues_full = !route.has_eligible
             && has_local_limit
             && table.iter().any(|state| rule.without_limit().admits(state));
+
         let varies = has_local_limit || tiers.queue.is_some() || self.extensions.shards().is_some();
         if route.has_eligible
             && !varies
@@ -449,6 +459,7 @@ impl Routing<'_> {
                 counts: list.table.eligibility_counts(),
             });
         }
+
         route.set = self.routes.whole_set(group);
         route
     }
@@ -470,6 +481,7 @@ impl Routing<'_> {
             let candidate = &list.candidates[pick.id.index()];
             (candidate.host, candidate.slot)
         });
+
         let decisions = &mut self.timeline.decisions;
         let among = match list {
             _ if !sink.is_enabled => 0,
@@ -485,6 +497,7 @@ impl Routing<'_> {
             ),
             None => decisions.explain_nodes(node, &item.demand, dispatcher, self.extensions),
         };
+
         let router = &mut dispatcher.router;
         let choice = Some(Choice { set: route.set, candidate: pick.balancer_id });
         router.add_load(item.task, (node, slot), item.remaining, route.reserved, choice);

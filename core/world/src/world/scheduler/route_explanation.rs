@@ -85,8 +85,16 @@ impl CandidateList {
             eligible_nodes.set(node, is_eligible(id) || self.ids_on(node).any(is_eligible));
         };
         match self.table.changes() {
-            Some(changed) => changed.iter().for_each(|id| update(*id)),
-            None => self.table.iter().for_each(|state| update(state.id)),
+            Some(changed) => {
+                for id in changed {
+                    update(*id);
+                }
+            }
+            None => {
+                for state in self.table.iter() {
+                    update(state.id);
+                }
+            }
         }
         self.eligible_nodes = eligible_nodes;
         // A balancer that uses its index records only the first few candidates.

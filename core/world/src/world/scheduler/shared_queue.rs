@@ -139,7 +139,9 @@ impl SharedQueues {
     }
 
     pub(super) fn wake_all(&mut self, timeline: &mut Timeline) {
-        (0..self.all.len()).for_each(|number| self.wake(number, timeline));
+        for number in 0..self.all.len() {
+            self.wake(number, timeline);
+        }
     }
 }
 
@@ -208,12 +210,16 @@ impl World {
         else {
             return;
         };
-        if let Some(limit) = queue.limit.filter(|_| task.attempt == 0) {
+
+        if let Some(limit) = queue.limit
+            && task.attempt == 0
+        {
             if limit > 0 && !queue.is_due && queue.discipline.len() >= limit as usize {
                 return self.shed(item.task, cause, sink);
             }
             queue.arrivals.push(item.task);
         }
+
         task.is_in_shared_queue = true;
         queue.catch_up_on_boosts(now);
         let reason = match queue.recalled.iter().position(|recalled| *recalled == item.task) {
@@ -232,6 +238,7 @@ impl World {
                 queue.discipline.boosted(&mut item);
             }
         }
+
         let site = leader.map_or(Site::Client(task.class), Site::Control);
         queue.discipline.enqueue(now, item, reason);
         let kind = EventKind::TaskQueued { task: item.task, length: queue.discipline.len() as u32 };
@@ -298,6 +305,7 @@ impl World {
                 now,
             );
         }
+
         let head = *self.routes.queues.all[number].discipline.peek(now)?;
         let group = self.routes.group_of_id(head.task, &self.tasks, &self.setup);
         let route = self.routing().find_route(CALLERS, group, &head);
@@ -305,12 +313,14 @@ impl World {
             self.preempt_for(number, route.group, &head, sink);
             return None;
         }
+
         let is_call = self.tasks.get(head.task)?.is_call;
         let leader = if is_call { None } else { self.control_plane.leader_for(head.task) };
         if !is_call && leader.is_none() {
             // The request stays in the ledger, where the next leader finds it.
             return self.withdraw_from_shared_queue(head.task).then_some(());
         }
+
         let pick = self.routing().pick_on_route(leader.unwrap_or(CALLERS), &head, &route, sink)?;
         let host @ (node, _) = self.control_plane.routing(CALLERS).host_of(route.group, pick.id);
         if !self.workers.is_alive(host) {
@@ -319,6 +329,7 @@ impl World {
             self.recheck_consumers(node);
             return Some(());
         }
+
         let item = self.routes.queues.all[number].discipline.dequeue(now)?;
         self.tasks.get_mut(item.task)?.is_in_shared_queue = false;
         self.follow_route(leader, &item, &route, &pick, None, sink);

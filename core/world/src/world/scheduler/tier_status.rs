@@ -96,8 +96,11 @@ impl WaitExplainer<'_> {
                 .service_endpoints(service)
                 .map_or(0, |endpoints| endpoints.backlog.count.saturating_sub(started))
         };
+
         let group = &self.routes.groups[number];
-        if let Some(queue) = group.queue.filter(|_| !self.active_policies.is_late_binding()) {
+        if let Some(queue) = group.queue
+            && !self.active_policies.is_late_binding()
+        {
             return self.routes.queues.get(queue).len() as u32;
         }
         if let Some(service) = group.service {
@@ -113,6 +116,7 @@ impl WaitExplainer<'_> {
                     .sum()
             });
         }
+
         let waiting = (self.stats.tally().waiting as u32).saturating_sub(unadmitted);
         if self.stats.flow.blocked() == 0 && !self.extensions.is_elastic() {
             return waiting;
@@ -134,12 +138,16 @@ impl Routes {
         if self.backlogs.terms.len() < workers.len() {
             self.reset_backlogs(workers, setup);
         }
+
         let BacklogCounts { sums, terms, tiers } = &mut self.backlogs;
         while let Some(node) = workers.pop_uncounted() {
             let worker = &workers[node];
             let terms = &mut terms[node.index()];
-            terms.iter().for_each(|(index, term)| sums[*index] -= term);
+            for (index, term) in terms.iter() {
+                sums[*index] -= term;
+            }
             terms.clear();
+
             for replica in &worker.replicas {
                 terms.push((replica.service.index(), started_count(replica)));
             }
@@ -149,7 +157,9 @@ impl Routes {
                     waiting_count(worker, tier),
                 ));
             }
-            terms.iter().for_each(|(index, term)| sums[*index] += term);
+            for (index, term) in terms.iter() {
+                sums[*index] += term;
+            }
         }
     }
 
@@ -160,9 +170,12 @@ impl Routes {
             self.groups.iter().map(|group| group.service.is_none()).collect();
         for (tier, group) in self.group_of_tier.iter().enumerate() {
             if std::mem::take(&mut is_pending[*group]) {
-                self.tier_nodes(tier, workers).for_each(|node| tiers[node.index()].push(tier));
+                for node in self.tier_nodes(tier, workers) {
+                    tiers[node.index()].push(tier);
+                }
             }
         }
+
         self.backlogs = BacklogCounts {
             sums: vec![0; setup.services.len() + is_pending.len()],
             terms: vec![Vec::new(); tiers.len()],

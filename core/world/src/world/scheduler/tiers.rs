@@ -152,7 +152,9 @@ impl Routes {
                 .position(|group| group.service == service && group.nodes.is_none());
             let group = existing
                 .unwrap_or_else(|| self.add_group(TierGroup { service, ..TierGroup::default() }));
-            endpoints.classes.iter().for_each(|class| self.group_of_class[class.index()] = group);
+            for class in &endpoints.classes {
+                self.group_of_class[class.index()] = group;
+            }
         }
     }
 
@@ -170,6 +172,7 @@ impl Routes {
         if !self.has_lists {
             return;
         }
+
         let replaced = self.replaced_node;
         let inherits = |group: usize| replaced.is_some_and(|old| self.groups[group].contains(old));
         let tiers = setup.tiers.iter().zip(&self.group_of_tier);
@@ -180,8 +183,11 @@ impl Routes {
                 joins[usize::from(*tier)] = true;
             }
         }
+
         let mut grows: Vec<_> = self.groups.iter().map(|group| group.nodes.is_none()).collect();
-        self.group_of_tier.iter().zip(&joins).for_each(|(group, joins)| grows[*group] |= joins);
+        for (group, joins) in self.group_of_tier.iter().zip(&joins) {
+            grows[*group] |= joins;
+        }
         let mut remainders = vec![None; grows.len()];
         for tier in (0..joins.len()).filter(|tier| !joins[*tier]) {
             let group = self.group_of_tier[tier];
@@ -194,6 +200,7 @@ impl Routes {
                 });
             }
         }
+
         for (group, _) in self.groups.iter_mut().zip(grows).filter(|(_, grows)| *grows) {
             let Some(nodes) = &mut group.nodes else { continue };
             nodes.push(node);
@@ -201,6 +208,7 @@ impl Routes {
                 group.forget_sets();
             }
         }
+
         control_plane.mirror_node(node, workers, timeline.now);
         self.queues.wake_all(timeline);
     }
@@ -238,6 +246,7 @@ impl World {
         let Self { routes, setup, workers, .. } = self;
         routes.add_group(TierGroup::default());
         routes.whole_set(0);
+
         let has_selectors = setup.tiers.iter().any(|tier| !tier.nodes.is_empty());
         let index = if has_selectors { scenario.node_index() } else { NodeIndex::default() };
         // Equal groups begin with the same node. The last entry is for groups of all nodes.
@@ -250,11 +259,13 @@ impl World {
                     .or_default()
                     .push(number as u16);
             }
+
             let selected = index.select_all(&tier.nodes).unwrap_or_default();
             let nodes: Option<Vec<_>> = (1..workers.len())
                 .contains(&selected.len())
                 .then(|| selected.iter().map(|node| NodeId(*node as u16)).collect());
             let configured_tier = has_settings(tier).then_some(number);
+
             let similar =
                 &mut by_first_node[nodes.as_ref().map_or(workers.len(), |nodes| nodes[0].index())];
             let existing = similar.iter().copied().find(|group: &usize| {
@@ -275,6 +286,7 @@ impl World {
             });
             routes.group_of_tier.push(group);
         }
+
         self.routes.group_served_classes(&self.extensions, &self.setup);
         self.routes.has_lists =
             has_selectors || self.setup.has_calls || self.routes.groups.len() > 1;

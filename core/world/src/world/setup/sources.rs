@@ -26,12 +26,14 @@ impl Setup {
         if let Some(Arrivals::Deterministic { every }) = source.arrivals {
             attributes.period = attributes.period.or(Some(every));
         }
+
         let service = match &added.service {
             Some(time) => Some(time.sampler().map_err(|(_, message)| message)?),
             None => source.service.as_ref().map(Sampler::new).transpose()?,
         };
         let generator = task_generator(source, added)?;
         let listed_tasks = self.list_tasks(source, added, class, attributes);
+
         let keys = &tiers.keys[self.sources.len()];
         self.sources.push(SourceSetup {
             class,
@@ -110,6 +112,7 @@ impl Setup {
         if source.tasks.is_empty() {
             return Vec::new();
         }
+
         let mut io_plans = BTreeMap::new();
         for (index, extra) in added.tasks.iter().enumerate() {
             if !extra.io_bursts.is_empty() {
@@ -117,6 +120,7 @@ impl Setup {
                 self.bursts.push(extra.io_bursts.clone());
             }
         }
+
         let class_of = |task: &TaskSpec| {
             task.class.as_ref().and_then(|name| self.class_by_name(name)).unwrap_or(class)
         };
@@ -137,6 +141,7 @@ impl Setup {
             ),
             output: (task.output * 1_000.0 + 0.5) as u64,
         });
+
         let mut listed_tasks: Vec<_> = listed_tasks.collect();
         sort_by_key(&mut listed_tasks, |task| (task.arrival.0, 0));
         listed_tasks

@@ -25,6 +25,7 @@ impl Services {
         let census = ContainerCensus::new(ledger.containers(), &setup.services);
         let count =
             |index: usize, predicate: fn(&ContainerRecord) -> bool| census.count(index, predicate);
+
         let view = |index: usize| {
             let service_setup = &setup.services[index];
             let record = census.containers.services()[index];
@@ -58,6 +59,7 @@ impl Services {
                 depends_on: service_setup.depends_on.iter().map(dependency).collect(),
             }
         };
+
         (0..setup.services.len()).map(view).collect()
     }
 
@@ -113,14 +115,15 @@ impl Services {
     ) -> ContainerView {
         // The worker's own state of the container.
         let hosted = record.node.and_then(|node| {
-            let hosted = workers[node].agent.hosted.iter();
-            hosted.clone().find(|hosted| hosted.id == id && hosted.attempt == record.attempt)
+            let mut hosted = workers[node].agent.hosted.iter();
+            hosted.find(|hosted| hosted.id == id && hosted.attempt == record.attempt)
         });
         let is_waiting = |hosted: &&HostedContainer| {
             matches!(hosted.phase, Phase::Pulling | Phase::BackingOff | Phase::Terminating(_))
         };
         // Views show the dispatcher of the serving leader, or else that of the first control node.
         let orchestrator = &control_plane.shown_dispatcher().orchestrator;
+
         ContainerView {
             id,
             name,

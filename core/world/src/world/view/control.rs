@@ -50,6 +50,7 @@ impl ControlPlane {
     fn node_view(&self, id: ReplicaId, node: &ControlNode, setup: &Setup) -> Option<ControlView> {
         let replica = node.replica.as_deref()?;
         let plane = self.replicated.as_ref()?;
+
         // Show a node that is down with the state that a restart would recover.
         let restarted = replica.process.is_none().then(|| {
             let storage = replica.disk.storage.clone();
@@ -63,6 +64,7 @@ impl ControlPlane {
         });
         let process = replica.process.as_ref().or(restarted.as_ref())?;
         let is_leader = replica.is_up() && process.status().role == Role::Leader;
+
         Some(ControlView {
             id,
             name: replica.name.to_string(),
@@ -170,6 +172,7 @@ pub(super) fn entry_view(index: Index, entry: &switchyard_consensus::Entry<Comma
         letter: None,
     };
     let view_with_task = |kind, task| EntryView { task: Some(task), ..view_of(kind) };
+
     match entry.payload {
         Payload::Noop => view_of(EntryKind::Noop),
         Payload::Membership(_) => view_of(EntryKind::Membership),
@@ -199,8 +202,8 @@ pub(super) fn entry_view(index: Index, entry: &switchyard_consensus::Entry<Comma
                 EntryView { node: Some(node), ..view_of(EntryKind::RemoveNode) }
             }
             // A scripted write is named by a letter.
-            Command::Write { letter: ch, .. } => {
-                EntryView { letter: ch, ..view_of(EntryKind::Write) }
+            Command::Write { letter: label, .. } => {
+                EntryView { letter: label, ..view_of(EntryKind::Write) }
             }
             Command::Register { .. } => view_of(EntryKind::Register),
             Command::SetPolicy { .. } => view_of(EntryKind::SetPolicy),

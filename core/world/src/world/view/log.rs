@@ -66,6 +66,6 @@ impl ReplicaLog<'_> {
     /// Returns the term of an entry that the disk has reported as durable.
     pub fn term_on_disk(&self, index: Index) -> Option<Term> {
         let process = self.restarted.as_ref().or(self.replica.process.as_ref())?;
-        process.term_at(index).filter(|_| index <= self.last_confirmed_index())
+        if index <= self.last_confirmed_index() { process.term_at(index) } else { None }
     }
 }

@@ -29,6 +29,7 @@ impl World {
         {
             return message.fields(*from);
         }
+
         let Some(flight) = self.network.message(id) else { return Vec::new() };
         match flight.envelope.body {
             MessageBody::Order { term, .. }

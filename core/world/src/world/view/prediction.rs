@@ -35,6 +35,7 @@ impl World {
         if message.due == Time::NEVER {
             return Err(Delivery::Held);
         }
+
         // Heartbeats alone would not keep the run going.
         self.set_expects_input(true);
         let last_step = self.steps() + STEPS_MAX;
@@ -49,6 +50,7 @@ impl World {
             arrival: None,
             events: Vec::new(),
         };
+
         let mut before = None;
         let arrival = loop {
             if let Some(arrival) = effects.arrival {
@@ -59,6 +61,7 @@ impl World {
             }
             step(self, &mut effects)?;
         };
+
         if matches!(message.to, Site::Worker(node) if self.workers[node].paused) {
             return Err(Delivery::Queued);
         }
@@ -74,6 +77,7 @@ impl World {
         if before.is_some() && !self.sites().is_reachable(message.to) {
             return Err(Delivery::Dropped(DropReason::ReceiverDown));
         }
+
         while self.must_decide() {
             step(self, &mut effects)?;
         }

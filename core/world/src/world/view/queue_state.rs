@@ -14,6 +14,7 @@ impl World {
         let mut keys = vec![None; tasks.len()];
         let mut missing = tasks.len();
         let Some(worker) = self.workers.get(node) else { return keys };
+
         // Each control node has a dispatcher; the one shown is the leader's, if there is a leader.
         let central = &*self.control_plane.shown_dispatcher().central_queue;
         for server in worker.servers() {
@@ -31,6 +32,7 @@ impl World {
                 }
                 missing == 0
             };
+
             let _found_all = server
                 .running
                 .iter()

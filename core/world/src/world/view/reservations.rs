@@ -14,9 +14,9 @@ impl World {
             self.setup.tenants.iter().map(|name| (name.as_str(), [0.0; 3])).collect();
         for (_, running) in self.workers.iter().flat_map(|worker| worker.running()) {
             let Some((_, held)) = holdings.get_mut(running.item.tenant.index()) else { continue };
-            held.iter_mut()
-                .zip(to_scenario_units(&running.item.demand))
-                .for_each(|(held, amount)| *held += amount);
+            for (held, amount) in held.iter_mut().zip(to_scenario_units(&running.item.demand)) {
+                *held += amount;
+            }
         }
         holdings
     }

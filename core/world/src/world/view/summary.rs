@@ -149,6 +149,7 @@ impl World {
         let costs = || {
             self.workers.iter().map(|worker| (worker.cost(self.timeline.now), utilisation(worker)))
         };
+
         Metrics {
             makespan: self.stats.makespan().as_secs_f64(),
             throughput: if seconds > 0.0 { all.tasks as f64 / seconds } else { 0.0 },
@@ -218,6 +219,7 @@ impl World {
         let record = self.task_record(id);
         let status = record.and_then(|record| record.status).unwrap_or(TaskStatus::Waiting);
         let attempt = record.map_or(0, |record| record.attempt);
+
         let is_current_attempt = |item: &Item| item.task == id && item.attempt == attempt;
         let begun = self.workers.iter().find_map(|worker| {
             worker
@@ -227,6 +229,7 @@ impl World {
         });
         let remaining = record.map_or(task.work, |record| record.remaining);
         let item = begun.unwrap_or_else(|| task.to_queue_item(id, remaining, attempt));
+
         Some(TaskDetail {
             task: self.queue_viewer().task_view(&item)?,
             key: (task.attributes.key != TaskKey::Unique)
@@ -235,7 +238,7 @@ impl World {
             node: record.and_then(|record| record.node),
             first_run: task.first_run,
             blocked: self.workers.blocked_until(id, &self.control_plane),
-            completed: task.ended_at.filter(|_| status == TaskStatus::Completed),
+            completed: if status == TaskStatus::Completed { task.ended_at } else { None },
         })
     }
 
@@ -338,14 +341,16 @@ impl Workers {
         let worker = &self[node];
         let has_one_queue = worker.replicas.len() < 2
             && (worker.tier_servers.is_empty() || tiers.clone().count() == 1);
+        if !has_one_queue || active_policies.is_late_binding() {
+            return None;
+        }
+
         let mut limits =
-            tiers.map(|(_, tier)| tier.queue_limit.or(default).filter(|_| !tier.has_shared_queue));
+            tiers.map(
+                |(_, tier)| if tier.has_shared_queue { None } else { tier.queue_limit.or(default) },
+            );
         let limit = limits.next().unwrap_or(default);
-        limit.filter(|_| {
-            has_one_queue
-                && !active_policies.is_late_binding()
-                && limits.all(|other| other == limit)
-        })
+        if limits.all(|other| other == limit) { limit } else { None }
     }
 }
 
@@ -391,10 +396,12 @@ impl QueueViewer<'_> {
             worker.current_items(self.timeline.now).filter_map(|item| self.task_view(&item));
         let mut running: Vec<_> = running.take(MAX_ITEMS_SHOWN).collect();
         sort_by_key(&mut running, |task| (task.id.0.into(), 0));
+
         // The host server runs the tasks outside containers and has the worker's whole capacity.
         let mut used = worker.host_server.capacity;
         used.reserve(&worker.host_server.free);
         used.cpu = worker.host_server.cpu_in_use() + worker.host_server.cpu_beyond_requests;
+
         let mut queue = self.queue_view(&*worker.host_server.queue);
         for server in worker.servers().skip(1) {
             self.append_queue(&mut queue, &*server.queue);
@@ -407,6 +414,7 @@ impl QueueViewer<'_> {
         queue.blocked = blocked_views(
             blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))),
         );
+
         let outbox = control_plane.replicated.as_ref().map(|plane| &plane.outboxes[node.index()]);
         let results = control_plane.stored_results(node);
         WorkerView {

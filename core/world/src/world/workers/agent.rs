@@ -220,6 +220,7 @@ impl World {
         else {
             return;
         };
+
         let service = hosted.service;
         match hosted.phase {
             Phase::Running => {

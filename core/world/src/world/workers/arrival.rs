@@ -56,6 +56,7 @@ impl World {
             self.workers[node].refused_requests.push(item);
             return self.workers.request_fit_check(node);
         };
+
         if self.workers[id].threads.is_some() {
             item.demand.cpu = item.demand.cpu.min(CORE);
         }
@@ -91,6 +92,7 @@ impl World {
         } else {
             None
         };
+
         if let Some(rule) = rule
             && !server.is_suspended
             && server.has_capacity(&item.demand)
@@ -100,15 +102,18 @@ impl World {
             let item = Item { queued: self.timeline.now, ..*item };
             return self.start_task(id, &item, DecisionReason { rule, among: 1 }, cause, sink);
         }
+
         if self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup)
             && server.threads.is_none()
         {
             return self.begin_io(id, *item, cause, sink);
         }
+
         let queued = Item { queued: self.timeline.now, ..*item };
         self.runner().enqueue_local(id, queued, EnqueueReason::Arrived);
         // Some disciplines periodically boost the priority of their tasks.
         self.workers.schedule_boost(id, &mut self.timeline);
+
         if sink.is_enabled {
             let length = self.workers[id].queue.len() as u32;
             self.timeline.emit_frequent(

@@ -131,8 +131,9 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let source = self.tasks.get(item.task).and_then(|task| task.source);
-        let Some(source) = source.filter(|_| self.must_await_calls(id, item)) else {
-            return self.finish_request(id, item.task, item.attempt, cause, sink);
+        let source = match source {
+            Some(source) if self.must_await_calls(id, item) => source,
+            _ => return self.finish_request(id, item.task, item.attempt, cause, sink),
         };
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.stats.flow, self.timeline.now);
@@ -160,6 +161,7 @@ impl World {
         } else {
             Hold::Nothing
         };
+
         let item = Item { queued: self.timeline.now, ..*item };
         let awaiting = AwaitingTask { item, hold, start_event, tier: source.tier };
         self.workers.add_awaiting(
@@ -170,6 +172,7 @@ impl World {
             &self.tasks,
             &mut self.timeline,
         );
+
         // A worker that was wrongly declared dead may still have an earlier attempt.
         if item.attempt > 1
             && let Some(&first) = self.workers[id].awaiting_task(item.task)
@@ -177,11 +180,13 @@ impl World {
         {
             self.withdraw(id, &first.item, ReturnReason::Recalled, None, sink);
         }
+
         // Held cores are of use only to the worker's other servers.
         if hold != Hold::Cores || self.workers[id.node].has_several_servers() {
             self.workers.arm_sharing_timer(id, &mut self.timeline);
             self.workers.offer_free_capacity(id.node);
         }
+
         self.continue_attempt(item.task, start_event, sink);
     }
 

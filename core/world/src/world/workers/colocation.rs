@@ -29,7 +29,9 @@ impl World {
                 }
             };
             // Under processor sharing, a container may take the last free CPU from running tasks.
-            server.running.iter().for_each(|running| check(&running.item));
+            for running in &server.running {
+                check(&running.item);
+            }
             server.queue.for_each(&mut check);
         }
         for Item { task, attempt, .. } in not_fitting {

@@ -68,6 +68,7 @@ impl Workers {
         let demand =
             host_demand + worker.tier_servers.iter().map(Server::running_demand).sum::<u64>();
         let used = demand.min(host_use + u64::from(idle));
+
         // A server under processor sharing already slows its tasks down to the CPU that it has.
         let share = |server_demand: u64, in_use: u64| {
             let granted = u128::from(server_demand) * u128::from(used * FULL_SPEED);
@@ -83,6 +84,7 @@ impl Workers {
             let cpu_share = share(self[id].running_demand(), self[id].cpu_in_use().into());
             self.throttle(id, cpu_share, active_policies, timeline);
         }
+
         (used - host_use) as u32
     }
 
@@ -100,6 +102,7 @@ impl Workers {
         let available = u64::from(idle + worker.agent.hosted.summary(setup).service_cpu) * 1_000;
         let is_contended = worker.replica_index.cpu.claim > available;
         let was_contended = std::mem::replace(&mut worker.replica_index.is_contended, is_contended);
+
         // While there is enough for all, no replica's share depends on another.
         if is_contended || was_contended {
             let weighted = |replica: &ContainerServer| {
@@ -116,6 +119,7 @@ impl Workers {
                 self.grant(ServerId { node, slot }, claim, active_policies, setup, timeline);
             }
         }
+
         let Worker { replicas, replica_index, .. } = &mut self[node];
         replica_index.changed.retain(|slot| replicas[usize::from(*slot) - 1].needs_scheduling);
         replica_index.cpu.beyond_request

@@ -56,7 +56,9 @@ impl Workers {
         setup: &Setup,
         timeline: &mut Timeline,
     ) {
-        self.server_ids(node).for_each(|id| self.suspend_server(id, timeline));
+        for id in self.server_ids(node) {
+            self.suspend_server(id, timeline);
+        }
         self.suspend_containers(node, timeline);
         self.share_cpu(node, active_policies, setup, timeline);
     }
@@ -69,7 +71,9 @@ impl Workers {
         setup: &Setup,
         timeline: &mut Timeline,
     ) {
-        self.server_ids(node).for_each(|id| self.resume_server(id, active_policies, timeline));
+        for id in self.server_ids(node) {
+            self.resume_server(id, active_policies, timeline);
+        }
         self.resume_containers(node, setup, timeline);
         self.share_cpu(node, active_policies, setup, timeline);
     }
@@ -135,10 +139,9 @@ impl Workers {
         for index in 0..self[id].running.len() {
             // `unspent` is the unused part of the task's time slice.
             let item = Item { unspent: Duration::ZERO, ..self[id].running[index].item };
-            self[id].running[index].slice = self
-                .discipline_of(id, active_policies)
-                .slice(&item)
-                .filter(|_| !batch_jobs.contains(item.task));
+            let slice = self.discipline_of(id, active_policies).slice(&item);
+            self[id].running[index].slice =
+                if batch_jobs.contains(item.task) { None } else { slice };
         }
         self.resume_server(id, active_policies, timeline);
     }

@@ -108,8 +108,8 @@ impl World {
             &mut self.stats,
             &mut self.timeline,
         );
-        if let Some(task_state) =
-            self.tasks.get(item.task).filter(|_| self.waits_centrally(id, item.task))
+        if let Some(task_state) = self.tasks.get(item.task)
+            && self.waits_centrally(id, item.task)
         {
             // The mark is the queue discipline's private state for the task.
             item.mark = task_state.queue_mark;
@@ -132,6 +132,7 @@ impl World {
         let until = self.workers.reserve_io(&item, &self.tasks, &self.setup, self.timeline.now);
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
         let cause = self.timeline.emit(sink, Site::Worker(id.node), start_event, kind);
+
         self.timeline.event_queue.push(
             until,
             EventRank::Unblock,
@@ -145,6 +146,7 @@ impl World {
                 task_state.io_until = until;
             }
         }
+
         if is_late_binding {
             self.return_to_dispatcher(id, &item, ReturnReason::Blocked, cause, sink);
         } else {
@@ -199,6 +201,7 @@ impl World {
         if let Some(task_state) = self.tasks.get_mut(task).filter(is_over) {
             task_state.end_io(&mut self.stats.flow, now);
         }
+
         let due = |blocked: &BlockedTask| blocked.item.task == task && blocked.until <= now;
         let Some((id, index)) =
             self.workers.find_in_servers(node, task, &self.tasks, &self.setup, |server| {
@@ -207,6 +210,7 @@ impl World {
         else {
             return;
         };
+
         let left = self.workers[id].blocked[index].item.left.get();
         let has_thread = self.workers[id].threads.is_some();
         if (left.is_zero() || has_thread) && self.workers[id].is_suspended {
@@ -216,6 +220,7 @@ impl World {
                 Timer::Unblock { node, task },
             );
         }
+
         let BlockedTask { item, cause, .. } = self.workers.take_blocked(id, index, now);
         let cause =
             self.timeline.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
@@ -225,6 +230,7 @@ impl World {
         if has_thread {
             return self.continue_thread(id, &item, cause, sink);
         }
+
         // A task that began with an I/O is new to the queue.
         let reason =
             if item.done.is_zero() { EnqueueReason::Arrived } else { EnqueueReason::Unblocked };
@@ -327,9 +333,10 @@ pub(in crate::world) fn pass_burst_end(
         // The discipline sees predicted lengths, so the burst is the same share of the
         // predicted work.
         let burst = u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
-        let burst = burst
-            .checked_div(task.work.0.into())
-            .filter(|_| !matches!(task.attributes.io, IoPlan::Never));
+        let burst = match task.attributes.io {
+            IoPlan::Never => None,
+            _ => burst.checked_div(task.work.0.into()),
+        };
         let end = burst.map(|burst| item.done + Duration(burst as u64));
         discipline.set_burst_end(item, end);
     }

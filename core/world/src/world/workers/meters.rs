@@ -137,6 +137,7 @@ impl Workers {
                 add(usage.threads.get_or_insert_default(), threads.into());
             }
         };
+
         if let Some((cpu, ready)) = extensions.containers_of(tier, setup) {
             add_replicas(cpu, ready.count, ready.integral(at));
         } else {
@@ -192,6 +193,7 @@ impl Server {
                 threads.busy_time += micros_between(item.queued, at);
             }
         };
+
         for RunningTask { item, meter, .. } in &self.running {
             let Some(RunMeter { tier, start, .. }) = *meter else { continue };
             let usage = &mut usages[tier];
@@ -199,9 +201,14 @@ impl Server {
             usage.cpu.busy_time += cores(item.demand.cpu) * self.granted_time(item, start, at);
             add_thread(usage, item);
         }
-        self.holders().for_each(|holder| add_thread(&mut usages[holder.tier], &holder.item));
+
+        for holder in self.holders() {
+            add_thread(&mut usages[holder.tier], &holder.item);
+        }
         if let Some(tier) = self.pool_tier() {
-            self.blocked.iter().for_each(|blocked| add_thread(&mut usages[tier], &blocked.item));
+            for blocked in &self.blocked {
+                add_thread(&mut usages[tier], &blocked.item);
+            }
         }
     }
 }

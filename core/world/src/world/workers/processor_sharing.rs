@@ -255,15 +255,17 @@ impl Server {
             share.load -= u64::from(running.item.demand.cpu);
             share.stops.remove(&(stop_point(&running), run_key(&running)));
             share.positions.remove(&run_key(&running));
-            share.positions.extend(
-                self.running
-                    .get(index)
-                    .filter(|running| running.is_sharing())
-                    .map(|moved| (run_key(moved), index)),
-            );
+            if let Some(moved) = self.running.get(index)
+                && moved.is_sharing()
+            {
+                share.positions.insert(run_key(moved), index);
+            }
         }
+
         let (new_numerator, new_denominator) = self.speed_ratio();
-        if let Some(share) = self.processor_share.as_mut().filter(|_| running.is_sharing()) {
+        if let Some(share) = &mut self.processor_share
+            && running.is_sharing()
+        {
             let excess = share.served.saturating_sub(stop_point(&running));
             // The credit is at least `excess`, since a departure slows no task down.
             let credit = (excess * new_numerator * denominator)
@@ -323,10 +325,12 @@ impl Workers {
     fn arm_next_stop(&mut self, id: ServerId, timeline: &mut Timeline) {
         let now = timeline.now;
         let server = &mut self[id];
-        let next = server.next_stop(now).filter(|_| !server.is_suspended);
+        let next = server.next_stop(now);
         let Some(share) = &mut server.processor_share else { return };
         timeline.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
-        if let Some(((task, attempt), time)) = next {
+        if !server.is_suspended
+            && let Some(((task, attempt), time)) = next
+        {
             share.timer = timeline.event_queue.set_timer(
                 now + time,
                 EventRank::Completion,

@@ -216,6 +216,7 @@ impl TaskRunner<'_> {
         if let Some(id) = self.workers.server_of(node, hosted.id) {
             return Some(id);
         }
+
         let id = ServerId { node, slot: worker.vacant_slot() };
         let tier = self.setup.tiers.iter().position(|tier| tier.service == Some(service));
         let mut capacity = endpoints.capacity_on(&worker.host_server.capacity);
@@ -225,6 +226,7 @@ impl TaskRunner<'_> {
         {
             capacity.cpu = capacity.cpu.max(worker.host_server.capacity.cpu);
         }
+
         let mut server = self.workers.new_server(
             id,
             capacity,
@@ -246,6 +248,7 @@ impl TaskRunner<'_> {
             busy,
             cpu,
         };
+
         self.workers[node].install_replica(id.slot, replica, self.timeline);
         if let Some(clients) = self.extensions.clients_mut() {
             clients.caches.flush(node, &|slot, _| slot == id.slot);

@@ -190,6 +190,7 @@ impl World {
                 notified: ReplicaSet::EMPTY.with(outbox.leader),
                 sent_at: self.timeline.now,
             });
+
             if let MessageBody::Report { task, attempt, corrupted } = body
                 && plane.disks.is_some_and(|disks| disks.results)
             {
@@ -201,6 +202,7 @@ impl World {
                     outbox.ended_attempts.pop_front();
                 }
             }
+
             if !std::mem::replace(&mut outbox.has_timer, true) {
                 // A lane of the event queue is a fast path for timers that are added nearly in
                 // order.
@@ -211,6 +213,7 @@ impl World {
                 );
             }
         }
+
         self.send(
             Site::Worker(node),
             self.control_plane.presumed_leader_site(node),
@@ -231,25 +234,27 @@ impl World {
         if !outbox.has_timer {
             return;
         }
+
         let is_healthy = self.workers[node].is_healthy();
         let target = if is_healthy {
             outbox.choose_resend_target(self.timeline.now, node_count)
         } else {
             None
         };
+
         // The next check is due when the oldest report that can still be answered times out.
-        let since = outbox
-            .unacked
-            .iter()
-            .map(|report| report.sent_at)
-            .min()
-            .filter(|_| is_healthy && target.is_none());
+        let since = if is_healthy && target.is_none() {
+            outbox.unacked.iter().map(|report| report.sent_at).min()
+        } else {
+            None
+        };
         let next = since.unwrap_or(self.timeline.now) + TIMEOUT;
         self.timeline.event_queue.push_to_lane(
             Lane::Retransmission,
             next,
             Timer::ResendReports(node),
         );
+
         if let Some(leader) = target {
             outbox.redirect_count = 0;
             outbox.leader = leader;
@@ -313,6 +318,7 @@ impl World {
         let Some(plane) = &mut self.control_plane.replicated else { return true };
         let outbox = &mut plane.outboxes[node.index()];
         outbox.on_message_from(from);
+
         let refusal = |task, attempt, term, kind| {
             move |current| EventKind::OrderRefused {
                 task,
@@ -323,6 +329,7 @@ impl World {
                 what: kind,
             }
         };
+
         match envelope.body {
             MessageBody::Order { term, ref item } => {
                 let refusal = refusal(item.task, item.attempt, term, MessageKind::Order);
@@ -458,6 +465,7 @@ impl World {
             outbox.highest_task = Some(task);
             return true;
         }
+
         let report = outbox
             .unacked
             .iter()
@@ -475,6 +483,7 @@ impl World {
             }
             return false;
         }
+
         // A server is one of the worker's task queues, with the processors that serve it.
         match self.workers.find_attempt(node, task, None, &self.tasks, &self.setup) {
             Some((_, held)) if held.attempt >= attempt => false,

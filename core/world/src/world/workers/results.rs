@@ -35,6 +35,7 @@ impl World {
     ) {
         let has_checksums = self.control_plane.disk_settings().checksums != ChecksumPolicy::None;
         let Some(plane) = &mut self.control_plane.replicated else { return };
+
         // `send_report` stores each result again.
         for StoredResult { task, attempt, corrupted } in
             std::mem::take(&mut plane.outboxes[node.index()].results)

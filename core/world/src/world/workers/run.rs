@@ -105,6 +105,7 @@ impl World {
             if needs_cluster_state {
                 server.pass_state_to_queue(id.node, now);
             }
+
             let Some(&head) = server.queue.peek(now) else { return };
             if server.has_capacity(&head.demand) {
                 // `Rule::Order` means that the worker follows an order of the control plane rather
@@ -119,6 +120,7 @@ impl World {
                     let rule = self.active_policies.rule_of(server);
                     decision = DecisionReason { rule, among: server.queue.len() as u32 };
                 }
+
                 let Some(ref item) = server.queue.dequeue(now) else { return };
                 if id.slot == 0 {
                     self.start_on_host(id.node, item, decision, sink);
@@ -159,12 +161,14 @@ impl World {
         };
         let running = server.running.iter().enumerate().map(with_key);
         let victims = sort_descending(running.filter(|((key, ..), _)| *key > head_key).collect());
+
         let mut free = server.free;
         let last_victim = victims.iter().position(|(_, index)| {
             free.release(&server.running[*index].item.demand);
             free.fits(&head.demand)
         });
         let Some(last) = last_victim else { return false };
+
         let rule = self.active_policies.rule_of(server);
         for ((key, _, task), _) in &victims[..=last] {
             let index =
@@ -217,10 +221,12 @@ impl World {
                 &self.setup,
             );
         }
+
         let now = self.timeline.now;
         let is_batch_task = self.batch_jobs.contains(item.task);
         let server = &mut self.workers[id];
         server.reserve_for(item, now);
+
         let discipline = if self.active_policies.is_late_binding() {
             &self.active_policies.discipline
         } else {
@@ -228,8 +234,12 @@ impl World {
         };
         let slice = match tier_timing {
             Some(timing) => timing.slice,
-            None => discipline.slice(item).filter(|_| !is_batch_task),
+            None => {
+                let slice = discipline.slice(item);
+                if is_batch_task { None } else { slice }
+            }
         };
+
         let switch_time = match tier_timing {
             _ if server.last_task.is_none_or(|last| last == item.task) => Duration::ZERO,
             Some(timing) => timing.switch_cost,
@@ -318,6 +328,7 @@ impl World {
         let is_central = self.waits_centrally(id, item.task);
         let must_yield =
             if is_central { self.network.has_latency() } else { !server.queue.is_empty() };
+
         // Without network latency, a server may inspect the central queue directly.
         let queue: &mut dyn QueueDiscipline = if is_central {
             &mut *self.control_plane.nodes[0].dispatcher.central_queue
@@ -330,6 +341,7 @@ impl World {
         } else {
             &mut *self.workers[id].queue
         };
+
         // Some disciplines requeue the task even if it is alone.
         if must_yield || !queue.is_empty() || queue.requeues_alone() {
             return self.stop_task(
@@ -342,6 +354,7 @@ impl World {
                 sink,
             );
         }
+
         // No other task is waiting, so this one continues with a new slice.
         // `unspent` is the unused part of the task's time slice.
         let item = Item { unspent: Duration::ZERO, ..item };
@@ -421,6 +434,7 @@ impl TaskRunner<'_> {
         } else {
             self.dependencies.time_to_fetch(item.task, node, self.tasks, self.setup)
         };
+
         let mut work_left_at_io = Duration::ZERO;
         let mut source = None;
         // `stats.flow` tracks the numbers of waiting and running tasks, and `item.left` is the
@@ -432,6 +446,7 @@ impl TaskRunner<'_> {
             work_left_at_io =
                 task.attributes.io.work_left_at_next_io(self.setup, task.work, item.left.get());
         }
+
         let kind = EventKind::TaskStarted {
             task: item.task,
             node,
@@ -450,6 +465,7 @@ impl TaskRunner<'_> {
                 sink,
             );
         }
+
         let server = &mut self.workers[id];
         // Under processor sharing, the task is done when the server's cumulative service reaches
         // this.
@@ -486,6 +502,7 @@ impl Workers {
         if server.processor_share.is_some() && running.is_sharing() {
             return self.arm_sharing_timer(id, timeline);
         }
+
         let time_to_stop = server
             .time_for_work(running.item.left.get().saturating_sub(running.work_left_at_next_io));
         // An I/O at the end of a slice also ends the slice, so it is ordered against simultaneous
@@ -507,6 +524,7 @@ impl Workers {
             }
             _ => (time_to_stop, EventRank::Completion),
         };
+
         let timer = Timer::TaskStop {
             node: id.node,
             task: running.item.task,

@@ -245,13 +245,19 @@ impl Server {
         let Self { mut capacity, mut free, speed, .. } = *self;
         let mut placed = Vec::with_capacity(self.running.len());
         let mut add = |item| placed.push(PlacedTask { item, node, since: now });
-        self.running.iter().for_each(|running| add(self.current_item(running, now)));
+        for running in &self.running {
+            add(self.current_item(running, now));
+        }
         if self.threads.is_some() || self.held_cpu > 0 {
             let holders = self.awaiting.iter().filter(|awaiting| awaiting.hold != Hold::Nothing);
-            holders.for_each(|awaiting| add(awaiting.item));
+            for awaiting in holders {
+                add(awaiting.item);
+            }
         }
         if let Some(threads) = self.threads {
-            self.blocked.iter().for_each(|blocked| add(blocked.item));
+            for blocked in &self.blocked {
+                add(blocked.item);
+            }
             capacity.cpu = threads.saturating_mul(CORE);
             free.cpu = capacity.cpu - placed.iter().map(|task| task.item.demand.cpu).sum::<u32>();
         }

@@ -58,6 +58,7 @@ impl World {
         if let Some(index) = server.running_index(task, Some(attempt)) {
             return self.stop_task(id, index, None, Rule::Order, reason, cause, sink);
         }
+
         let item = if let Some(index) = server.blocked_index(task, Some(attempt)) {
             Some(self.workers.take_blocked(id, index, self.timeline.now).item)
         } else if server.awaiting_task(task).is_some_and(|task| task.item.attempt == attempt)
@@ -82,6 +83,7 @@ impl World {
             self.workers.mark_uncounted(id.node);
             self.workers[id].queue.remove(task)
         };
+
         if let Some(item) = item {
             self.return_to_dispatcher(id, &Item { attempt, ..item }, reason, cause, sink);
         }
@@ -110,6 +112,7 @@ impl World {
         if self.batch_jobs.is_some() {
             item = self.roll_back_task(id.node, item, cause.or(start_event), sink);
         }
+
         self.stats.counts.preempted += u64::from(return_reason == ReturnReason::Recalled);
         self.stats.counts.slices_ended += u64::from(return_reason == ReturnReason::SliceOver);
         let Item { task, attempt, unspent: unspent_slice, .. } = item;
@@ -126,6 +129,7 @@ impl World {
             why: decision,
         };
         let cause = self.timeline.emit(sink, Site::Worker(id.node), cause, kind);
+
         if rule == Rule::Order
             || self.waits_centrally(id, task)
             || self.routes.shared_queue_of(task, &self.tasks, &self.setup).is_some()

@@ -286,6 +286,7 @@ impl World {
         if self.control_plane.is_replicated() && !self.accept_from_leader(node, envelope, sink) {
             return;
         }
+
         match &envelope.body {
             MessageBody::Order { item, .. } => self.on_order(node, item, envelope.cause, sink),
             &MessageBody::Recall { task, attempt, .. } => {

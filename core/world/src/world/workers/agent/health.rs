@@ -175,6 +175,7 @@ impl World {
         let Some(hosted) = self.workers[node].agent.hosted.by_id_mut(container) else {
             return true;
         };
+
         let spec = &self.setup.services[hosted.service.index()].spec;
         let run = &mut hosted.run;
         let due = KINDS.into_iter().find(|kind| run.checks[*kind as usize].due() <= now);
@@ -182,6 +183,7 @@ impl World {
         else {
             return false;
         };
+
         let check = &mut run.checks[kind as usize];
         if check.timeout_at > now && run.hung {
             // The check begins, and the hung container will not answer.
@@ -189,6 +191,7 @@ impl World {
             check.timeout_at = now + health.timeout;
             return false;
         }
+
         check.timeout_at = Time::NEVER;
         if !run.hung && run.serves_at <= now {
             self.on_check_passed(node, container, (kind, &health), sink)
@@ -211,6 +214,7 @@ impl World {
         let spec = &self.setup.services[hosted.service.index()].spec;
         let before = hosted.run.status(spec);
         let uptime = now.since(hosted.run.started);
+
         let check = &mut hosted.run.checks[kind as usize];
         check.failures = 0;
         check.passes += 1;
@@ -221,10 +225,12 @@ impl World {
         if kind == Kind::Startup && check.is_passing {
             hosted.run.begin_checks_after_startup(spec, uptime, now);
         }
+
         let status = hosted.run.status(spec);
         if status == before {
             return false;
         }
+
         let mut cause = None;
         if status == ContainerStatus::Ready {
             cause = self.timeline.emit(
@@ -254,6 +260,7 @@ impl World {
         let before = hosted.run.status(&setup.spec);
         let stop_delay = setup.spec.stop;
         let uptime = now.since(hosted.run.started);
+
         let check = &mut hosted.run.checks[kind as usize];
         check.next = now + check.next_delay(health, uptime);
         check.passes = 0;
@@ -264,6 +271,7 @@ impl World {
         let reached_threshold = failures >= health.retries;
         check.is_passing &= !reached_threshold;
         let status = hosted.run.status(&setup.spec);
+
         let site = Site::Worker(node);
         let event =
             EventKind::HealthCheckFailed { container, node, failures, retries: health.retries };
@@ -271,6 +279,7 @@ impl World {
         if !reached_threshold {
             return false;
         }
+
         // In these cases the container is only marked as not ready, and keeps running.
         if kind == Kind::Readiness || health.unhealthy == Unhealthy::Mark {
             if status == before {
@@ -286,6 +295,7 @@ impl World {
             self.report_container_state(node, container, status, cause, sink);
             return true;
         }
+
         let cause = self.timeline.emit(
             sink,
             site,
@@ -325,7 +335,9 @@ impl Workers {
         // `KINDS[0]` is the startup check, which does not run again.
         for kind in &KINDS[1..] {
             let check = &mut hosted.run.checks[*kind as usize];
-            if let Some(health) = kind.settings(spec).filter(|_| check.is_passing) {
+            if let Some(health) = kind.settings(spec)
+                && check.is_passing
+            {
                 // Checks fall on multiples of the interval after the last one that passed.
                 let elapsed = now.since(check.last_pass_at).0;
                 let interval = health.interval.0;

@@ -73,10 +73,12 @@ impl World {
         let service = hosted.service;
         let version = hosted.version;
         let run = hosted.run;
+
         let is_job = self.setup.services[service.index()].is_job();
         if is_job && worker.job_end(&run) <= now {
             return self.on_container_exit(node, container, ExitReason::Completed, sink);
         }
+
         if run.fails_at <= now && !run.hung {
             let failure_mode = self
                 .services
@@ -92,10 +94,9 @@ impl World {
             self.workers.hang_container(node, container, &self.setup, self.timeline.now);
             self.workers.stop_serving(node, container, ServingState::Hung, &mut self.timeline);
         } else if run.is_starting && run.serves_at <= now {
-            self.workers
-                .hosted_container(node, container)
-                .into_iter()
-                .for_each(|hosted| hosted.run.is_starting = false);
+            if let Some(hosted) = self.workers.hosted_container(node, container) {
+                hosted.run.is_starting = false;
+            }
             let cause = self.timeline.emit(
                 sink,
                 Site::Worker(node),
@@ -113,6 +114,7 @@ impl World {
         } else if run.next_check() <= now && self.run_health_check(node, container, sink) {
             return;
         }
+
         self.workers.arm_container_timer(node, container, &self.setup, &mut self.timeline);
     }
 
@@ -128,6 +130,7 @@ impl World {
         self.workers.stop_serving(node, container, ServingState::Killed, &mut self.timeline);
         let kind = EventKind::ContainerExited { container, node, exit };
         let cause = self.timeline.emit(sink, Site::Worker(node), None, kind);
+
         let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         let service = hosted.service;
         let restarts = hosted.restarts;
@@ -136,6 +139,7 @@ impl World {
         let policy = spec.restart.clone();
         let gives_up = *restart == RestartPolicy::Never
             || policy.retries.is_some_and(|retries| restarts >= retries);
+
         match exit {
             // The container was ordered to stop.
             ExitReason::Told => {
@@ -169,6 +173,7 @@ impl World {
             }
             ExitReason::Error | ExitReason::Unhealthy => {}
         }
+
         let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         if now.since(run.started) >= policy.reset {
             hosted.consecutive_failures = 0;
@@ -176,6 +181,7 @@ impl World {
         hosted.consecutive_failures += 1;
         let failures = hosted.consecutive_failures;
         let delay = policy.delay(failures);
+
         let kind = EventKind::ContainerBackedOff { container, node, failures, delay };
         let cause = self.timeline.emit(sink, Site::Worker(node), cause, kind);
         self.workers.set_phase(node, container, Phase::BackingOff, now + delay, &mut self.timeline);
@@ -195,6 +201,7 @@ impl HostedContainer {
             service, replica, version, attempt, restarts, total_failures, ..
         } = *self;
         let service_setup = &setup.services[service.index()];
+
         // `times` limits the number of injected failures.
         let failure_model = services
             .get(service, version)
@@ -206,6 +213,7 @@ impl HostedContainer {
                 services.failure_rng(&service_setup.spec.name, replica, attempt, restarts);
             now + failure_model.after.sample(&mut rng)
         });
+
         ContainerRun {
             started: now,
             serves_at: now + service_setup.spec.start,
