@@ -7,15 +7,17 @@
 //! are both in the queue before the shorter one is chosen.
 //!
 //! [`World`] consists of parts, such as the timeline, the control plane, the workers and the
-//! statistics. Each part owns its state, and its methods take the other parts that they need as
-//! parameters. A handler is a method of [`World`] if it coordinates many parts, sends a message or
-//! proposes a command: without latency, the receiver runs during the call and may change any part.
+//! statistics. Each part owns its state, and its methods take a context or the other parts that
+//! they need as parameters. A handler is a method of [`World`] if it coordinates many parts, sends
+//! a message or proposes a command: without latency, the receiver runs during the call and may
+//! change any part.
 //!
 //! | module | holds |
 //! | --- | --- |
 //! | `setup` | the immutable configuration of a run, shared by all clones |
 //! | `timer` | the kinds of entries in the event queue, and their dispatch to handlers |
 //! | `timeline` | the clock, the event queue, and the emission of events to the sink |
+//! | `context` | the shared state that requests, supervision, containers, elasticity and batch jobs receive |
 //! | `decisions` | the candidates that explain the decision in progress |
 //! | `change_log` | the changed rows of a table, for the lists that are derived from it |
 //! | `statistics` | counters, latencies and processor usage |
@@ -28,8 +30,9 @@
 //! | `faults` | fault injection and other inputs: scripted, interactive or random |
 //! | `reseed` | reseeding, to sample different continuations of a run |
 //! | `scripts` | metering of scripted policies, and the end of a run at their first error |
-//! | `extensions` | the optional state of `resilience` and `elastic`, and their shared hooks |
-//! | `resilience` | clients that wait and retry, admission control, failure detectors, self-healing, alerts, spares |
+//! | `extensions` | the optional state of `requests`, `supervision` and `elastic`, and their shared hooks |
+//! | `requests` | clients that wait and retry, calls between tiers, caches, admission control |
+//! | `supervision` | failure detectors, self-healing, alerts, spares |
 //! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
 //! | `batch` | jobs in stages, gangs, queues with guaranteed shares, checkpoints, speculative copies |
 //! | `progress` | liveness: what each unfinished task waits for |
@@ -44,6 +47,7 @@
 mod setup;
 mod timer;
 mod timeline;
+mod context;
 mod decisions;
 mod change_log;
 mod statistics;
@@ -57,7 +61,8 @@ mod faults;
 mod reseed;
 mod scripts;
 mod extensions;
-mod resilience;
+mod requests;
+mod supervision;
 mod elastic;
 mod batch;
 mod progress;
@@ -65,9 +70,11 @@ mod failover;
 mod view;
 
 pub use elastic::Sharding;
-pub use resilience::SpanReplay;
+pub use requests::SpanReplay;
 #[doc(hidden)]
-pub use resilience::{BegunCall, ClientGroupView, UnitState};
+pub use requests::{BegunCall, ClientGroupView};
+#[doc(hidden)]
+pub use supervision::UnitState;
 pub use view::log::ReplicaLog;
 
 use crate::swarm;
@@ -76,11 +83,13 @@ use clients::dependencies::Dependencies;
 use clients::keys::KeyTable;
 use clients::source::{Sources, Tasks};
 use containers::services::Services;
+use context::context;
 use control::plane::ControlPlane;
+use elastic::Elastic;
 use extensions::Extensions;
 use faults::schedule::Inputs;
 use network::link::Network;
-use resilience::recording::SystemRecorder;
+use requests::recording::SystemRecorder;
 use scheduler::balancers::BalancerRngs;
 use scheduler::dispatcher::Dispatcher;
 use scheduler::job_pool::JobPool;
@@ -206,7 +215,9 @@ impl World {
     /// test that the checker notices.
     #[doc(hidden)]
     pub fn disable_fencing(&mut self) {
-        self.control_plane.nodes.iter_mut().for_each(|control| control.ledger.disable_fencing());
+        for control in &mut self.control_plane.nodes {
+            control.ledger.disable_fencing();
+        }
         if let Some(plane) = &mut self.control_plane.replicated {
             plane.ledger.disable_fencing();
             Arc::make_mut(&mut plane.initial_ledger).disable_fencing();
@@ -227,6 +238,7 @@ impl World {
             BalancerRngs::new(Rng::stream(scenario.seed, "balance"), setup.classes.len()),
             Rng::stream(scenario.seed, "queue"),
         );
+
         let mut world = Self {
             timeline: Timeline::default(),
             inputs: Inputs::new(scenario.script.len()),
@@ -250,29 +262,43 @@ impl World {
             recorder: None,
             setup: Arc::new(setup),
         };
+
         for spec in &scenario.nodes {
             for copy in 0..spec.count {
                 world.add_worker(spec, copy)?;
             }
         }
-        world.init_services();
+        world.services.init(
+            &mut world.control_plane,
+            &mut world.workers,
+            &world.setup,
+            &mut world.timeline,
+        );
         if scenario.is_elastic() || additions.served_classes(scenario).next().is_some() {
-            world.init_elastic(scenario, additions);
+            world.extensions.enable_elastic(Elastic::new(
+                scenario,
+                additions,
+                &mut context!(world),
+            ));
         }
         if let Some(control) = &scenario.control {
             world.init_control_nodes(control, scenario);
         }
         world.init_routes(scenario);
+
         // A scenario is supervised if it has a detector policy, healing rules, alarms or
         // redundancy.
         if world.setup.has_clients || scenario.is_supervised() {
-            world.init_resilience(scenario, additions, task_seed)?;
+            world.extensions.enable_resilience();
+            world.init_requests(scenario, additions, task_seed)?;
+            world.init_supervision(scenario);
         }
         if let Some(batch) = &scenario.batch {
             world.batch_jobs =
                 Batch::new(batch, task_seed, &world.workers, &world.setup, &mut world.timeline)?
                     .into();
         }
+
         world.sources.start(&world.setup, &mut world.timeline);
         for step in &scenario.script {
             world.schedule(step.clone());
@@ -365,6 +391,7 @@ impl World {
         const LOG_ENTRY_BYTES: usize = 96;
         const LEDGER_RECORD_BYTES: usize = 64;
         const TIMER_BYTES: usize = 48;
+
         let logs = self
             .control_plane
             .nodes
@@ -374,6 +401,7 @@ impl World {
         let ledgers = (1 + self.control_plane.nodes.len())
             * self.tasks.len().min(crate::ledger::RETAINED_TASK_RECORDS)
             * LEDGER_RECORD_BYTES;
+
         FIXED_BYTES
             + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>()
                 * WORKER_BYTES
@@ -402,7 +430,7 @@ impl World {
 
     /// Takes one step. Returns `false` if nothing is left to happen.
     pub fn step<S: Sink>(&mut self, sink: &mut S) -> bool {
-        self.take_steps(self.setup.until, 1, sink) == 1
+        self.run_steps(self.setup.until, 1, &mut sink.as_any_sink()) == 1
     }
 
     /// Takes every step that is due at or before `until` or the end of the run, whichever is
@@ -416,18 +444,13 @@ impl World {
     /// before reaching that limit.
     pub fn run_with_step_limit<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
         let until = until.min(self.setup.until);
-        if self.take_steps(until, steps, sink) == steps {
+        if self.run_steps(until, steps, &mut sink.as_any_sink()) == steps {
             return false;
         }
         if until != Time::NEVER && self.script_fault().is_none() {
             self.timeline.now = self.timeline.now.max(until);
         }
         true
-    }
-
-    /// Takes at most `max_steps` steps that are due by `until`, and returns the number taken.
-    fn take_steps<S: Sink>(&mut self, until: Time, max_steps: u64, sink: &mut S) -> u64 {
-        self.run_steps(until, max_steps, &mut sink.as_any_sink())
     }
 
     fn run_steps(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
@@ -448,6 +471,7 @@ impl World {
             self.decide(sink);
             return true;
         }
+
         // A timer that is due now fires before any decision, even if it is only a periodic one.
         if next.is_none_or(|at| at > until) {
             return false;
@@ -458,6 +482,7 @@ impl World {
             }
             self.inputs.skipped_quiescence = true;
         }
+
         self.timeline.steps += 1;
         let (at, timer) = self.timeline.event_queue.pop_peeked();
         debug_assert!(at >= self.timeline.now, "time goes forward");

@@ -32,6 +32,7 @@ mod metrics;
 mod job_tasks;
 
 use super::{Timer, World};
+use crate::world::context::context;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
@@ -39,7 +40,8 @@ use plan::BatchPlan;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
-use switchyard_base::ids::{Seq, TaskId};
+use switchyard_base::ids::{NodeId, Seq, TaskId};
+use switchyard_policies::queue::Item;
 use switchyard_scenario::{self as scenario, Shared};
 use switchyard_trace::trace::{AnySink, JobEvent, ResilienceEvent, Site};
 
@@ -184,13 +186,64 @@ impl Batch {
 }
 
 impl World {
-    /// Lets the batch scheduler run again, although no event has called for it.
+    /// Handles a timer of this module.
     #[inline(never)]
-    pub(super) fn on_reschedule(&mut self) {
-        self.batch_jobs.expect_jobs_mut().wake_timer = TimerId::NONE;
-        if let Some(leader) = self.control_plane.serving_control() {
-            self.control_plane.dispatcher_mut(leader).needs_decision = true;
+    pub(super) fn on_batch_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
+        let batch = self.batch_jobs.expect_jobs_mut();
+        let cx = &mut context!(self);
+
+        match timer {
+            Timer::BeginStage(job) => {
+                let (task_count, cause) = batch.begin_stage(job.into(), cx.timeline, sink);
+                for index in 0..task_count {
+                    self.submit_batch_task(job.into(), index, false, cause, sink);
+                }
+            }
+            Timer::Reschedule => {
+                batch.wake_timer = TimerId::NONE;
+                if let Some(leader) = cx.control_plane.serving_control() {
+                    cx.control_plane.dispatcher_mut(leader).needs_decision = true;
+                }
+            }
+            Timer::Speculate => {
+                batch.set_speculation_timer(cx.timeline);
+                let Some(leader) = cx.control_plane.serving_control() else { return };
+                for (BatchTask { task, job, index, .. }, progress) in
+                    batch.choose_stragglers(leader, cx)
+                {
+                    let launched =
+                        JobEvent::CopyLaunched { task, progress: (progress * 100.0) as u8 };
+                    let cause =
+                        self.timeline.emit_job_event(sink, Site::Control(leader), None, launched);
+                    self.submit_batch_task(job, index, true, cause, sink);
+                }
+            }
+            _ => unreachable!("the timer belongs to another part"),
         }
+    }
+
+    /// Calls [`Batch::roll_back_task`] for a task that has stopped.
+    #[inline(never)]
+    pub(super) fn roll_back_task(
+        &mut self,
+        node: NodeId,
+        item: Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Item {
+        self.batch_jobs.expect_jobs_mut().roll_back_task(
+            node,
+            item,
+            cause,
+            &mut context!(self),
+            sink,
+        )
+    }
+
+    /// Calls [`Batch::roll_back_tasks_on`] for a worker that loses its tasks.
+    #[inline(never)]
+    pub(super) fn roll_back_batch_tasks(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        self.batch_jobs.expect_jobs_mut().roll_back_tasks_on(node, &mut context!(self), sink);
     }
 }
 

@@ -30,6 +30,7 @@ use super::{Timer, World};
 use crate::ledger::{Command, ContainerCommand, Ledger};
 use crate::view::Trend;
 use crate::world::clients::source::Tasks;
+use crate::world::context::{Context, context};
 use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
 use crate::world::timeline::Timeline;
@@ -44,7 +45,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, Seq, ServiceId};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::{AddedScenarioKeys, Autoscale, Scenario, Shared};
-use switchyard_trace::trace::{AnySink, ResilienceEvent, ScalingEvent, Site};
+use switchyard_trace::trace::{AnySink, ResilienceEvent, RetirementReason, ScalingEvent, Site};
 
 /// The state of autoscalers, service endpoints, node pools and shards.
 #[derive(Clone)]
@@ -65,56 +66,103 @@ pub(super) struct Elastic {
 }
 
 impl World {
+    /// Handles a timer of this module.
+    #[inline(never)]
+    pub(super) fn on_elastic_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
+        let elastic = self.extensions.expect_elastic_mut();
+        let cx = &mut context!(self);
+
+        match timer {
+            Timer::ScaleService(index) => {
+                if let Some((change, cause)) = elastic.scale_service(
+                    index,
+                    &mut self.services,
+                    &self.control_plane,
+                    &mut self.workers,
+                    &mut self.timeline,
+                    sink,
+                ) {
+                    self.propose_for_input(Command::Container(change), cause, sink);
+                }
+            }
+            Timer::ScaleNodes => self.scale_nodes(sink),
+            Timer::Provisioned => self.on_provisioned(sink),
+            Timer::SpotNotice(node) => {
+                let Some(notice) = elastic.spot_notice(node, cx.workers) else { return };
+                self.retire_pool_node(node, RetirementReason::SpotNotice, None, sink);
+                self.timeline.set_timer_after(notice, Timer::SpotEnd(node));
+            }
+            Timer::SpotEnd(node) => self.remove_pool_node(node, sink),
+            Timer::Rebalance if let Some(store) = &mut elastic.shard_store => {
+                let Some(leader) = store.begin_round(cx, sink) else { return };
+                self.resolve_unmapped_copies(leader, sink);
+                self.start_transfers(sink);
+            }
+            Timer::ShardCopied(node) if let Some(store) = &mut elastic.shard_store => {
+                if let Some((shard, cause)) = store.finish_transfer(node, &self.network, cx, sink) {
+                    self.take_copy(shard, node, cause, sink);
+                }
+                self.start_transfers(sink);
+            }
+            Timer::SampleTrend => {
+                elastic.sample_trend(cx.control_plane.ledger(), cx.workers, cx.timeline)
+            }
+            _ => unreachable!("the timer belongs to another part"),
+        }
+    }
+}
+
+impl Elastic {
     /// Sets up the elastic state. Must be called before the control plane is created, so that every
     /// ledger starts with the shard map.
     #[inline(never)]
-    pub(super) fn init_elastic(&mut self, scenario: &Scenario, additions: &AddedScenarioKeys) {
+    pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys, cx: &mut Context<'_>) -> Self {
         let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
         let mut fixed: BTreeMap<_, _> = additions.served_classes(scenario).collect_ordered();
         fixed.retain(|service, _| spec.services.iter().all(|scaler| scaler.service != **service));
+
         let mut elastic = Elastic {
             fixed_endpoints: fixed
                 .into_iter()
-                .filter_map(|(service, class)| Endpoints::from_names(service, class, &self.setup))
+                .filter_map(|(service, class)| Endpoints::from_names(service, class, cx.setup))
                 .collect(),
             scalers: spec
                 .services
                 .iter()
                 .enumerate()
                 .filter_map(|(index, scaler)| {
-                    Scaler::new(scaler, additions.scale_up_percents(index), &self.setup)
+                    Scaler::new(scaler, additions.scale_up_percents(index), cx.setup)
                 })
                 .collect(),
-            endpoints_by_service: vec![None; self.setup.services.len()],
-            service_by_class: vec![None; self.setup.classes.len()],
+            endpoints_by_service: vec![None; cx.setup.services.len()],
+            service_by_class: vec![None; cx.setup.classes.len()],
             pools: pools::Pools::new(scenario.seed),
             shard_store: scenario.data.clone().map(|sharding_spec| {
                 ShardStore::new(
                     sharding_spec,
                     scenario,
-                    &mut self.control_plane,
-                    &self.workers,
-                    &self.setup,
-                    &mut self.timeline,
+                    cx.control_plane,
+                    cx.workers,
+                    cx.setup,
+                    cx.timeline,
                 )
             }),
-            trend: metrics::empty_trend(self.setup.until),
+            trend: metrics::empty_trend(cx.setup.until),
             spec: spec.clone(),
         };
         elastic.index_endpoints();
-        elastic.sync_endpoints(None, self.control_plane.ledger(), &self.workers, &self.timeline);
-        self.extensions.enable_elastic(elastic);
+        elastic.sync_endpoints(None, cx.control_plane.ledger(), cx.workers, cx.timeline);
+
         for (index, scaler) in (0..).zip(&spec.services) {
-            self.timeline.set_timer_after(scaler.every, Timer::ScaleService(index));
+            cx.timeline.set_timer_after(scaler.every, Timer::ScaleService(index));
         }
         if !spec.pools.is_empty() {
-            self.timeline.set_timer_at(Time::ZERO, Timer::ScaleNodes);
+            cx.timeline.set_timer_at(Time::ZERO, Timer::ScaleNodes);
         }
-        self.timeline.set_timer_at(Time::ZERO, Timer::SampleTrend);
+        cx.timeline.set_timer_at(Time::ZERO, Timer::SampleTrend);
+        elastic
     }
-}
 
-impl Elastic {
     /// Returns the approximate size of a clone in bytes.
     pub fn size_bytes(&self) -> usize {
         const SCALER_BYTES: usize = 6_144;
@@ -142,7 +190,9 @@ impl Elastic {
             }
             // `boot` counts the node's starts, so this node has restarted and lost its state.
             Command::Join { boot: 2.., .. } => {
-                self.shard_store.iter_mut().for_each(|store| store.must_replan_moves = true);
+                if let Some(store) = &mut self.shard_store {
+                    store.must_replan_moves = true;
+                }
                 self.sync_endpoints(None, ledger, workers, timeline);
             }
             Command::Container(
@@ -170,11 +220,11 @@ impl Extensions {
     }
 
     pub fn expect_shards(&self) -> &ShardStore {
-        self.shards().expect("a run without data moves none")
+        self.shards().expect("the run has sharded data")
     }
 
     pub fn expect_shards_mut(&mut self) -> &mut ShardStore {
-        self.shards_mut().expect("a run without data moves none")
+        self.shards_mut().expect("the run has sharded data")
     }
 }
 

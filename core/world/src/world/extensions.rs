@@ -1,35 +1,45 @@
 //! Extensions: the parts that most runs do without, and the hooks that they share.
 //!
 //! A run without extensions pays one test of a pointer at each hook. Elasticity exists from the
-//! start or not at all, whereas an input can add resilience at any time. No extension is ever
-//! removed, so the handlers of its own timers and hooks may use the `expect_` accessors.
+//! start or not at all, whereas an input can add resilience (requests and supervision, which come
+//! together) at any time. No extension is ever removed, so the handlers of its own timers and hooks
+//! may use the `expect_` accessors.
+
+mod inputs;
 
 use crate::ledger::Command;
+use crate::view::ResilienceView;
 use crate::world::World;
+use crate::world::context::read_context;
 use crate::world::elastic::Elastic;
-use crate::world::resilience::Resilience;
+use crate::world::requests::Requests;
+use crate::world::supervision::Supervision;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_policies::heal::Signal;
 use switchyard_trace::trace::{AnySink, RequeueReason};
 
-/// The state of the `resilience` and `elastic` modules, behind one pointer.
+/// The state of the `requests`, `supervision` and `elastic` modules, behind one pointer.
 #[derive(Clone, Default)]
 pub(super) struct Extensions(Option<Box<ActiveExtensions>>);
 
 /// The extensions that a run uses. Invariant: at least one is present.
 #[derive(Clone, Default)]
 struct ActiveExtensions {
-    /// Clients that wait for answers, and the detection, healing and prevention of failures.
-    resilience: Option<Resilience>,
+    /// Clients that wait for answers, and the calls between tiers.
+    requests: Option<Requests>,
+    /// The detection, healing and prevention of failures. Invariant: present if `requests` is.
+    supervision: Option<Supervision>,
     /// Autoscalers, sharded data, and containers that serve a task class.
     elastic: Option<Elastic>,
 }
 
 impl Extensions {
-    /// Adds resilience with no feature configured, unless the run has it already.
+    /// Adds requests and supervision with no feature configured, unless the run has them already.
     pub fn enable_resilience(&mut self) {
-        self.0.get_or_insert_default().resilience.get_or_insert_default();
+        let active = self.0.get_or_insert_default();
+        active.requests.get_or_insert_default();
+        active.supervision.get_or_insert_default();
     }
 
     pub fn enable_elastic(&mut self, elastic: Elastic) {
@@ -44,7 +54,7 @@ impl Extensions {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn has_resilience(&self) -> bool {
-        self.resilience().is_some()
+        self.clients().is_some()
     }
 
     /// Returns whether the run has autoscalers, sharded data, or containers that serve a class.
@@ -54,17 +64,31 @@ impl Extensions {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn resilience(&self) -> Option<&Resilience> {
-        self.0.as_ref()?.resilience.as_ref()
+    pub fn clients(&self) -> Option<&Requests> {
+        self.0.as_ref()?.requests.as_ref()
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn resilience_mut(&mut self) -> Option<&mut Resilience> {
-        self.0.as_mut()?.resilience.as_mut()
+    pub fn clients_mut(&mut self) -> Option<&mut Requests> {
+        self.0.as_mut()?.requests.as_mut()
     }
 
-    pub fn expect_resilience_mut(&mut self) -> &mut Resilience {
-        self.resilience_mut().expect("the run has resilience")
+    pub fn expect_requests_mut(&mut self) -> &mut Requests {
+        self.clients_mut().expect("the run has requests")
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn resilience(&self) -> Option<&Supervision> {
+        self.0.as_ref()?.supervision.as_ref()
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn resilience_mut(&mut self) -> Option<&mut Supervision> {
+        self.0.as_mut()?.supervision.as_mut()
+    }
+
+    pub fn expect_supervision_mut(&mut self) -> &mut Supervision {
+        self.resilience_mut().expect("the run has supervision")
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -87,12 +111,24 @@ impl Extensions {
 
     /// Returns the approximate size of a clone in bytes.
     pub fn size_bytes(&self, workers: usize) -> usize {
-        self.resilience().map_or(0, |resilience| resilience.size_bytes(workers))
+        self.clients().map_or(0, Requests::size_bytes)
+            + self.resilience().map_or(0, |supervision| supervision.size_bytes(workers))
             + self.elastic().map_or(0, Elastic::size_bytes)
     }
 }
 
 impl World {
+    #[inline(never)]
+    pub(super) fn resilience_view(&self, supervision: &Supervision) -> Box<ResilienceView> {
+        let cx = &read_context!(self);
+        let requests = self.extensions.clients().expect("requests come with supervision");
+        let metrics = requests.has_clients().then(|| {
+            let (outages, newly_stalled) = self.outages_until(requests, cx.now);
+            requests.client_metrics(outages, &newly_stalled, cx)
+        });
+        supervision.view(metrics, requests.errors.clone(), cx)
+    }
+
     /// Reacts to `command` being applied for the first time to the ledger (the control plane's
     /// state machine). `cause` is the event emitted for it.
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -119,6 +155,7 @@ impl World {
                 &self.timeline,
             );
         }
+
         match command {
             Command::Finish { task, .. } | Command::Reject { task } => {
                 let record = self.control_plane.ledger().get(task);
@@ -139,8 +176,8 @@ impl World {
                 if let Some(detection) = self.extensions.detection_mut() {
                     detection.count_declared_dead(node, self.timeline.now);
                 }
-                if let Some(state) = self.extensions.resilience_mut() {
-                    state.health_changes += 1;
+                if let Some(requests) = self.extensions.clients_mut() {
+                    requests.health_changes += 1;
                 }
                 self.signal_healers(Signal::Down(node), cause, sink);
             }
@@ -149,6 +186,7 @@ impl World {
             | Command::RemoveNode { node } => self.signal_healers(Signal::Up(node), cause, sink),
             _ => {}
         }
+
         self.update_data_plane(&command);
     }
 
@@ -162,6 +200,7 @@ impl World {
         self.stats.counts.last_change_at = self.timeline.now;
         self.workers.mark_uncounted(node);
         self.recheck_consumers(node);
+
         if let Some(detection) = self.extensions.detection_mut() {
             detection.record_worker_health(node, &self.workers, self.timeline.now);
         }
@@ -169,6 +208,7 @@ impl World {
             self.update_requests_on(node, cause, sink);
             self.fail_over_to_spares(cause, sink);
         }
+
         if let Some(store) = self.extensions.shards_mut() {
             store.on_shard_holder_changed(
                 node,
@@ -191,8 +231,17 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.extensions.has_resilience() {
-            self.record_task_outcome(task, is_completed, worked, cause, sink);
+        if let Some(requests) = self.extensions.clients_mut()
+            && let Some(ok) = requests.record_task_outcome(
+                task,
+                is_completed,
+                worked,
+                &self.tasks,
+                &mut self.timeline,
+            )
+            && self.extensions.resilience().is_some_and(|state| state.healing.has_rules())
+        {
+            self.signal_outcome_to_healing_rules(task, ok, cause, sink);
         }
         if !self.tasks.flags.is_empty() {
             self.tasks.flags.remove(&task);

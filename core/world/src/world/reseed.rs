@@ -20,11 +20,13 @@ impl World {
                 .map(|replica| &mut replica.rng)
                 .chain([&mut node.dispatcher.rng.common])
         });
+
         for (index, rng) in
             (0..).zip(network.into_iter().chain(sources).chain(packets).chain(controls))
         {
             *rng = Rng::from_key(seed, [index, 0]);
         }
+
         for (index, rng) in (0..).zip(
             self.control_plane.nodes.iter_mut().flat_map(|node| &mut node.dispatcher.rng.by_class),
         ) {

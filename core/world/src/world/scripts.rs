@@ -6,6 +6,7 @@
 
 use super::World;
 use super::scheduler::policies::PolicyChoice;
+use crate::world::context::{ReadContext, read_context};
 use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::interpreter::{PRINTED_LINES_MAX, ScriptValue};
@@ -102,12 +103,14 @@ impl World {
     ) -> u64 {
         let Some(mut scripts) = self.scripts.take() else { return 0 };
         let start = self.timeline.steps;
+
         while self.timeline.steps - start < max_steps && scripts.halt.is_none() {
             let arrivals = self.stats.counts.arrived - scripts.arrived_count;
             meter::start_step(
                 (OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals)
                     .saturating_sub(scripts.operation_count),
             );
+
             // `self.scripts` has been taken, so `run_steps` runs an ordinary step and does not
             // recurse.
             let arrived_before = self.stats.counts.arrived;
@@ -115,6 +118,7 @@ impl World {
             let meter::MeterReading { operations_spent, halt, printed } =
                 meter::finish_step(self.timeline.now);
             self.scripts = None; // an alarm may have scheduled another script
+
             if self.timeline.now != scripts.instant {
                 scripts.instant = self.timeline.now;
                 scripts.operation_count = 0;
@@ -130,6 +134,7 @@ impl World {
                 break;
             }
         }
+
         self.scripts = Some(scripts);
         (self.timeline.steps - start).min(max_steps)
     }
@@ -145,8 +150,9 @@ impl World {
             .cloned()
             .unwrap_or_default()
             .with_names(&self.setup.classes, &self.setup.tenants);
+
         // `item.mark` is the queue policy's private state for the task.
-        let task = with_view_budget(|| self.next_item())
+        let task = with_view_budget(|| next_item(&read_context!(self)))
             .map(|item| records::task_record(&script, &item, item.mark));
         // Each control node has a dispatcher; use the one that views show.
         let node = self
@@ -158,6 +164,7 @@ impl World {
             .map(records::node_record);
         let current_records: Vec<_> =
             task.into_iter().chain(node).chain(self.extensions.script_metrics()).collect();
+
         let value = |name: &str| match name.split_once('.') {
             None => (name == "now").then(|| records::seconds(self.timeline.now.0)),
             Some((_, "turn")) if self.active_policies.policies.queue.script().is_none() => None,
@@ -174,25 +181,21 @@ impl World {
             .filter_map(|name| Some((name.name, records::format_field(&value(name.name)?))))
             .collect()
     }
-
-    fn next_item(&self) -> Option<Item> {
-        let first = |queue: &dyn QueueDiscipline| queue.first(self.timeline.now, 1).pop();
-        let running = || {
-            self.workers.iter().find_map(|worker| worker.current_items(self.timeline.now).next())
-        };
-        let waiting = || {
-            self.workers
-                .iter()
-                .flat_map(|worker| worker.servers())
-                .find_map(|server| first(&*server.queue))
-        };
-        first(&*self.control_plane.shown_dispatcher().central_queue)
-            .or_else(waiting)
-            .or_else(running)
-    }
 }
 
 /// Calls `build_view` with a limit on the operations of the scripts that it runs.
 pub(super) fn with_view_budget<T>(build_view: impl FnOnce() -> T) -> T {
     meter::meter_separately(OPERATIONS_PER_VIEW, build_view)
+}
+
+fn next_item(cx: &ReadContext<'_>) -> Option<Item> {
+    let first = |queue: &dyn QueueDiscipline| queue.first(cx.now, 1).pop();
+    let running = || cx.workers.iter().find_map(|worker| worker.current_items(cx.now).next());
+    let waiting = || {
+        cx.workers
+            .iter()
+            .flat_map(|worker| worker.servers())
+            .find_map(|server| first(&*server.queue))
+    };
+    first(&*cx.control_plane.shown_dispatcher().central_queue).or_else(waiting).or_else(running)
 }

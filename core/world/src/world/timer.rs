@@ -4,7 +4,6 @@ use super::World;
 use super::workers::server::ServerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, RequestId, TaskId};
-use switchyard_policies::heal::Signal;
 use switchyard_trace::trace::AnySink;
 
 /// An entry of the event queue. Each variant describes what happens when it fires.
@@ -64,9 +63,11 @@ pub(super) enum Timer {
     LivenessCheck { control: ReplicaId, node: NodeId },
     /// The eviction delay of the containers on a lost worker ends.
     Evict { control: ReplicaId, node: NodeId },
+    /// Replicas take tasks from shared queues.
+    ServeQueues,
     /// The probe client, which measures the control plane, sends a write.
     Probe,
-    // Timers of the `resilience` module. A nested enum would make every timer larger.
+    // Timers of the `requests` module. A nested enum would make every timer larger.
     /// The think time of a closed-loop client ends. The fields are the index of its workload source
     /// and its number there.
     ThinkEnd(u16, u32),
@@ -90,14 +91,13 @@ pub(super) enum Timer {
     ConnectionReset(TaskId),
     /// The deadline of a running task passes.
     Expire(NodeId, TaskId),
+    // Timers of the `supervision` module.
     /// Half a period of the failure detector is over.
     DetectorHalfPeriod,
     /// A message of the membership protocol arrives.
     Datagram(u32),
     /// The healing policies are due to run.
     Heal,
-    /// Replicas take tasks from shared queues.
-    ServeQueues,
     /// The alarm with this index is evaluated.
     Alarm(u16),
     /// A unit of a redundant service may fail.
@@ -173,42 +173,39 @@ impl World {
             Timer::ResendReports(node) => self.on_resend_reports(node, sink),
             Timer::ReturnRefused(node) => self.workers.request_fit_check(node),
             Timer::ScriptStep(index) => self.on_script_step(index as usize, sink),
-            Timer::ThinkEnd(source, number) => self.on_think_end(source, number, sink),
-            Timer::Attempt(request) => self.try_attempt(request, sink),
-            Timer::GiveUp(request, reason) => self.give_up_request(request, reason, sink),
-            Timer::Timeout(task) => self.on_timeout(task, sink),
-            Timer::Renege(task) => self.on_renege(task, sink),
-            Timer::Answer(task) => self.on_reply(task, sink),
-            Timer::GatewayRelease(task) => self.on_gateway_release(task, sink),
-            Timer::AdvanceCall(task) => self.advance_call(task, sink),
-            Timer::CallerSteps => self.take_caller_steps(sink),
-            Timer::ConnectionReset(task) => self.on_connection_reset(task, sink),
-            Timer::Expire(node, task) => self.on_expiry(node, task, sink),
-            Timer::DetectorHalfPeriod => self.on_detector_half_period(sink),
-            Timer::Datagram(number) => self.on_datagram(number, sink),
             Timer::ServeQueues => self.serve_queues(sink),
-            Timer::Heal => self.signal_healers(Signal::Due, None, sink),
-            Timer::Alarm(alarm) => self.evaluate_alarm(alarm, sink),
-            Timer::UnitFailure(node) => self.on_failure_timer(node, sink),
-            Timer::Repaired(node) => self.on_repaired(node, sink),
-            Timer::Takeover(node) => self.on_takeover(node, sink),
-            Timer::FailureDomain(domain) => self.on_failure_domain_timer(domain, sink),
-            Timer::DeferredAction(number) => self.on_action(number, sink),
-            Timer::ScaleService(index) => self.scale_service(index, sink),
-            Timer::ScaleNodes => self.scale_nodes(sink),
-            Timer::Provisioned => self.on_provisioned(sink),
-            Timer::SpotNotice(node) => self.on_spot_notice(node, sink),
-            Timer::SpotEnd(node) => self.remove_pool_node(node, sink),
-            Timer::Rebalance => self.rebalance(sink),
-            Timer::ShardCopied(node) => self.on_shard_copied(node, sink),
-            Timer::SampleTrend => self.extensions.expect_elastic_mut().sample_trend(
-                self.control_plane.ledger(),
-                &self.workers,
-                &mut self.timeline,
-            ),
-            Timer::BeginStage(job) => self.begin_stage(job.into(), sink),
-            Timer::Reschedule => self.on_reschedule(),
-            Timer::Speculate => self.speculate(sink),
+            // Almost every request has this timer, so it skips the second dispatch.
+            Timer::Answer(task) => self.on_reply(task, sink),
+            Timer::ThinkEnd(..)
+            | Timer::Attempt(_)
+            | Timer::GiveUp(..)
+            | Timer::Timeout(_)
+            | Timer::Renege(_)
+            | Timer::GatewayRelease(_)
+            | Timer::AdvanceCall(_)
+            | Timer::CallerSteps
+            | Timer::ConnectionReset(_)
+            | Timer::Expire(..) => self.on_request_timer(timer, sink),
+            Timer::DetectorHalfPeriod
+            | Timer::Datagram(_)
+            | Timer::Heal
+            | Timer::Alarm(_)
+            | Timer::UnitFailure(_)
+            | Timer::Repaired(_)
+            | Timer::Takeover(_)
+            | Timer::FailureDomain(_)
+            | Timer::DeferredAction(_) => self.on_supervision_timer(timer, sink),
+            Timer::ScaleService(_)
+            | Timer::ScaleNodes
+            | Timer::Provisioned
+            | Timer::SpotNotice(_)
+            | Timer::SpotEnd(_)
+            | Timer::Rebalance
+            | Timer::ShardCopied(_)
+            | Timer::SampleTrend => self.on_elastic_timer(timer, sink),
+            Timer::BeginStage(_) | Timer::Reschedule | Timer::Speculate => {
+                self.on_batch_timer(timer, sink)
+            }
         }
     }
 }

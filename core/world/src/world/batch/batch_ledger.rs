@@ -174,6 +174,7 @@ impl Batch {
             {
                 continue;
             }
+
             let members = job_ledger
                 .placed_originals(stage)
                 .filter(|assignment| assignment.recall.is_none())
@@ -181,10 +182,9 @@ impl Batch {
             if members > 0 {
                 let stopped = JobEvent::GangStopped { job: job as u16, members };
                 let cause = timeline.emit_job_event(sink, Site::Control(control), None, stopped);
-                self.batch_ledger_mut(control).jobs[job]
-                    .assignments
-                    .iter_mut()
-                    .for_each(|assignment| assignment.request_recall(cause));
+                for assignment in &mut self.batch_ledger_mut(control).jobs[job].assignments {
+                    assignment.request_recall(cause);
+                }
             }
         }
     }
@@ -192,6 +192,29 @@ impl Batch {
     /// Returns the batch ledger of the control node that currently schedules.
     pub(super) fn serving_ledger(&self, control_plane: &ControlPlane) -> Option<&BatchLedger> {
         self.ledgers.get(control_plane.serving_control()?.index())
+    }
+
+    /// Marks a cancelled task for recall if it is assigned, or removes it if it is waiting. Returns
+    /// whether it was waiting, in which case the leader must reject it.
+    pub(super) fn withdraw_cancelled(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        cause: Option<Seq>,
+    ) -> bool {
+        let Some(batch_task) = self.batch_task(task) else { return false };
+        let BatchLedger { jobs, copies, .. } = self.batch_ledger_mut(control);
+        let job_ledger = &mut jobs[batch_task.job];
+        for assignment in
+            job_ledger.assignments.iter_mut().filter(|assignment| assignment.task == task)
+        {
+            assignment.request_recall(cause);
+        }
+
+        let index = job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
+        let original = index.and_then(|index| job_ledger.waiting.remove(index));
+        let copy = copies.iter().position(|copy| *copy == task).map(|index| copies.remove(index));
+        original.is_some() || copy.is_some()
     }
 }
 
@@ -211,6 +234,7 @@ impl World {
         if let Some(cause) = batch.cancellation(task) {
             return self.reject(control, task, RejectReason::Dropped, cause, sink);
         }
+
         let batch_ledger = batch.batch_ledger_mut(control);
         let waiting = &mut batch_ledger.jobs[batch_task.job].waiting;
         if batch_task.is_copy {
@@ -221,6 +245,7 @@ impl World {
                 (task, batch_task.index),
             )
         }
+
         let length = waiting.len() as u32 + u32::from(batch_task.is_copy);
         self.control_plane.dispatcher_mut(control).needs_decision = true;
         self.timeline.emit(
@@ -231,28 +256,6 @@ impl World {
         );
     }
 
-    /// Rejects the cancelled tasks that are waiting, and marks the assigned ones for recall.
-    pub(super) fn withdraw_cancelled(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        for (task, cause) in self.batch_jobs.expect_jobs().cancelled.clone() {
-            let batch = self.batch_jobs.expect_jobs_mut();
-            let Some(batch_task) = batch.batch_task(task) else { continue };
-            let BatchLedger { jobs, copies, .. } = batch.batch_ledger_mut(control);
-            let job_ledger = &mut jobs[batch_task.job];
-            job_ledger
-                .assignments
-                .iter_mut()
-                .filter(|assignment| assignment.task == task)
-                .for_each(|assignment| assignment.request_recall(cause));
-            let index = job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
-            let original = index.and_then(|index| job_ledger.waiting.remove(index));
-            let copy =
-                copies.iter().position(|copy| *copy == task).map(|index| copies.remove(index));
-            if original.is_some() || copy.is_some() {
-                self.reject(control, task, RejectReason::Dropped, cause, sink);
-            }
-        }
-    }
-
     /// Sends the recalls that are due, and returns the time at which the next one is due.
     pub(super) fn send_recalls(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) -> Time {
         let now = self.timeline.now;
@@ -260,6 +263,7 @@ impl World {
         let mut due = Vec::new();
         let Some(batch) = self.batch_jobs.get_mut() else { return next };
         let node = &mut self.control_plane.nodes[control.index()];
+
         for assignment in
             batch.batch_ledger_mut(control).jobs.iter_mut().flat_map(|job| &mut job.assignments)
         {
@@ -279,6 +283,7 @@ impl World {
             }
             next = next.min(recall.due);
         }
+
         for (node, task, attempt, cause) in due {
             self.send_recall(control, node, task, attempt, cause, sink);
         }

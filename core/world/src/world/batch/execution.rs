@@ -5,8 +5,8 @@
 //! network. The members of a gang neither wait for each other nor write their checkpoints together.
 
 use super::{Batch, BatchTask};
-use crate::world::World;
 use crate::world::clients::source::Tasks;
+use crate::world::context::Context;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
@@ -43,6 +43,7 @@ impl Batch {
         let relative_size = stage.tasks[batch_task.index].weight;
         let progress = &mut self.jobs[batch_task.job];
         progress.started.get_or_insert(now);
+
         let is_local = stage.block_holders(batch_task.index).contains(&node);
         let block_size = specs[batch_task.stage].input.map_or(0.0, |input| {
             self.counts.local_starts += u64::from(is_local);
@@ -55,6 +56,7 @@ impl Batch {
             .map_or(0.0, |previous_stage| specs[previous_stage].output);
         let shuffled =
             output * progress.remote_output(node) * relative_size / stage.tasks.len() as f64;
+
         let time = setup
             .transfer_time(((block_size + shuffled) * 1_000.0).min(MAX_FETCH_SIZE) as u64)
             .min(Duration::LONGEST);
@@ -101,8 +103,11 @@ impl Batch {
                     .find(|running| running.item.task == item.task)?;
                 Some(worker.host_server.current_item(running, now))
             });
-            orphan.map(|orphan| self.save_checkpoint(&orphan));
+            if let Some(orphan) = orphan {
+                self.save_checkpoint(&orphan);
+            }
         }
+
         let (Some(batch_task), Some(task)) = (self.batch_task(item.task), tasks.get(item.task))
         else {
             return item;
@@ -116,49 +121,51 @@ impl Batch {
             )
         }
     }
-}
 
-impl World {
     /// Rolls a stopped or lost task back to its last checkpoint, counts the lost work, and returns
     /// the item with which the task resumes.
     #[inline(never)]
-    pub(in crate::world) fn roll_back_task(
+    pub fn roll_back_task(
         &mut self,
         node: NodeId,
         item: Item,
         cause: Option<Seq>,
+        cx: &mut Context<'_>,
         sink: &mut AnySink<'_>,
     ) -> Item {
-        let batch = self.batch_jobs.expect_jobs_mut();
-        let Some(batch_task) = batch.batch_task(item.task) else { return item };
-        let saved = batch.save_checkpoint(&item);
+        let Some(batch_task) = self.batch_task(item.task) else { return item };
+        let saved = self.save_checkpoint(&item);
         let lost = item.done.saturating_sub(saved);
-        batch.record_waste(batch_task, lost);
-        if !lost.is_zero() && batch.cancellation(item.task).is_none() {
-            self.timeline.emit_job_event(
+        self.record_waste(batch_task, lost);
+        if !lost.is_zero() && self.cancellation(item.task).is_none() {
+            cx.timeline.emit_job_event(
                 sink,
                 Site::Worker(node),
                 cause,
                 JobEvent::WorkLost { task: item.task, lost, kept: saved },
             );
         }
-        batch.resume_from_checkpoint(item, &self.workers, &self.tasks, self.timeline.now)
+        self.resume_from_checkpoint(item, cx.workers, cx.tasks, cx.timeline.now)
     }
 
     /// Rolls back every batch task that is running on `node`, when the worker loses them.
-    #[inline(never)]
-    pub(in crate::world) fn roll_back_batch_tasks(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let worker = &self.workers[node];
+    pub fn roll_back_tasks_on(
+        &mut self,
+        node: NodeId,
+        cx: &mut Context<'_>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let worker = &cx.workers[node];
         let running: Vec<_> = worker
             .host_server
             .running
             .iter()
             .map(|entry| {
-                (worker.host_server.current_item(entry, self.timeline.now), entry.start_event)
+                (worker.host_server.current_item(entry, cx.timeline.now), entry.start_event)
             })
             .collect();
         for (item, started) in running {
-            self.roll_back_task(node, item, started, sink);
+            self.roll_back_task(node, item, started, cx, sink);
         }
     }
 }

@@ -23,15 +23,17 @@ impl World {
         else {
             return Vec::new();
         };
+
         let scheduler = BatchScheduler::new(batch, batch_ledger, dispatcher, self.timeline.now);
         let mut may_reserve = batch.plan.spec.gangs == GangAdmission::Backfill;
         let view = |request: TaskRequest| {
             let is_blocked = may_reserve
                 && scheduler.free_capacity.total_fit_count(&request.need) < request.count as u64;
-            let reservation = is_blocked
-                .then(|| scheduler.reserve(&[request]))
-                .flatten()
-                .map(|reserved| reserved.at);
+            let reservation = if is_blocked {
+                scheduler.reserve(&[request]).map(|reserved| reserved.at)
+            } else {
+                None
+            };
             may_reserve &= reservation.is_none();
             let held_nodes = batch_ledger.jobs[request.job].held_nodes.clone();
             GangView {
@@ -42,6 +44,7 @@ impl World {
                 reservation,
             }
         };
+
         scheduler.requests().into_iter().take(MAX_ITEMS_SHOWN).map(view).collect()
     }
 }

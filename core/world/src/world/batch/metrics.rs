@@ -75,6 +75,7 @@ impl Batch {
         let mut jobs: Vec<_> =
             (0..plan.stages.len()).map(|job| self.job_view(job, control_plane, now)).collect();
         let usage = self.count_running(&mut jobs, workers, tasks, now);
+
         let queue =
             |(index, (since, longest)): (usize, &(Option<Time>, Duration))| BatchQueueView {
                 name: plan.spec.queues[index].name.clone(),
@@ -91,6 +92,7 @@ impl Batch {
         let ratio = |part: f64, total: f64| (total > 0.0).then(|| part / total);
         let remote_starts = counts.remote_starts as f64;
         let local_starts = counts.local_starts as f64;
+
         Shared::from(BatchView {
             queues: counts.starved.iter().enumerate().map(queue).collect(),
             done: turnarounds().count() as u32,
@@ -117,6 +119,7 @@ impl Batch {
             };
             BatchStageView { class: stage.class, tasks, done, running: 0, fetching: 0, copies: 0 }
         };
+
         BatchJobView {
             name: spec.name.clone(),
             status: match progress.ended {
@@ -161,6 +164,7 @@ impl Batch {
             self.plan.queues.empty_usage(capacities.fold([0; 3], |sum: Amounts, capacity| {
                 std::array::from_fn(|resource| sum[resource] + capacity[resource])
             }));
+
         for running in workers.iter().flat_map(|worker| &worker.host_server.running) {
             let Some(batch_task) = self.batch_task(running.item.task) else { continue };
             usage.add(self.plan.queue_of[batch_task.job], running.item.demand.amounts(), 1);
@@ -170,6 +174,7 @@ impl Batch {
             if !is_current || self.cancellation(batch_task.task).is_some() {
                 continue;
             }
+
             let job = &mut jobs[batch_task.job];
             job.status = BatchStatus::Running;
             let stage = &mut job.stages[batch_task.stage];

@@ -77,6 +77,7 @@ impl BatchPlan {
         if queues.is_empty() {
             queues.push(Queue { parent: None, weight: 1, max: 1.0 });
         }
+
         let queue_of: Vec<_> = spec
             .jobs
             .iter()
@@ -85,7 +86,10 @@ impl BatchPlan {
         let mut order: Vec<_> = (0..spec.jobs.len()).collect();
         order.order_by_key(|job| (spec.jobs[*job].priority, spec.jobs[*job].arrival));
         let mut jobs_by_queue = vec![Vec::new(); queues.len()];
-        order.into_iter().for_each(|job| jobs_by_queue[queue_of[job]].push(job));
+        for job in order {
+            jobs_by_queue[queue_of[job]].push(job);
+        }
+
         let mut stages = Vec::new();
         for job in &spec.jobs {
             let stage =
@@ -111,6 +115,7 @@ impl StagePlan {
         let sampler = Sampler::new(&spec.service)?;
         let zipf = |rank: u32| libm::pow(rank.into(), -spec.skew);
         let mean = (1..=spec.tasks).map(zipf).sum::<f64>() / f64::from(spec.tasks);
+
         let mut tasks = Vec::new();
         for rank in 1..=spec.tasks {
             let weight = zipf(rank) / mean;
@@ -134,6 +139,7 @@ impl StagePlan {
                 copy_work: work(draw_slowdown()),
             });
         }
+
         let replicas = spec.input.map_or(0, |input| usize::from(input.replicas).min(node_count));
         let mut blocks = Vec::new();
         while blocks.len() < tasks.len() * replicas {
@@ -142,6 +148,7 @@ impl StagePlan {
                 blocks.push(node);
             }
         }
+
         let class = setup.classes.iter().position(|class| class == job.class_of(spec));
         Ok(Self {
             class: ClassId(class.expect("the setup has the classes of jobs") as u16),

@@ -29,6 +29,7 @@ impl BatchScheduler<'_> {
         let mut taken = Vec::new();
         let mut candidates: Vec<Option<Vec<Victims>>> =
             vec![None; self.batch.plan.jobs_by_queue.len()];
+
         // `need` is the resource demand of one task.
         let mut fitting_tasks = capacity.total_fit_count(&request.need);
         while fitting_tasks < count {
@@ -46,6 +47,7 @@ impl BatchScheduler<'_> {
             }
             taken.push(victims);
         }
+
         let mut victims = Vec::new();
         // Try to spare each group, and keep it as a victim only if the request no longer fits.
         for group in taken.into_iter().rev() {
@@ -64,6 +66,7 @@ impl BatchScheduler<'_> {
                 victims.extend(group.iter().map(|assignment| assignment.task));
             }
         }
+
         let nodes = capacity
             .nodes()
             .filter(|node| capacity.fit_count_on(*node, &request.need) > 0)
@@ -91,6 +94,7 @@ impl BatchScheduler<'_> {
                 self.wake_at = self.wake_at.min(self.now + Duration::SECOND);
                 continue;
             }
+
             let loss = |assignment: &Assignment| {
                 let ran = self.now.since(assignment.since);
                 u128::from(ran.saturating_sub(stage.checkpointed_work(ran)).0)
@@ -98,6 +102,7 @@ impl BatchScheduler<'_> {
                     * u128::from(!assignment.is_copy)
             };
             running.order_by_key(loss);
+
             // Adding 1 ranks the whole gang after any single task of the same job.
             let gang_loss = running.iter().map(loss).sum::<u128>() + 1;
             let minimum = stage.gang_size.saturating_sub(progress.completed_tasks);
@@ -107,11 +112,11 @@ impl BatchScheduler<'_> {
                 Vec::new()
             };
             groups.extend(running.iter().map(|assignment| (loss(assignment), vec![*assignment])));
-            groups.extend(
-                Some((gang_loss, gang_members))
-                    .filter(|(_, gang_members)| !gang_members.is_empty()),
-            );
+            if !gang_members.is_empty() {
+                groups.push((gang_loss, gang_members));
+            }
         }
+
         // On ties the job that is served last goes first.
         groups.order_by_key(|(loss, _)| !*loss);
         groups
@@ -132,12 +137,15 @@ impl Batch {
             JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
         let cause = timeline.emit_job_event(sink, Site::Control(control_node), None, reclaimed);
         self.counts.preempted += claim.victims.len() as u64;
+
         claim.victims.order_by_key(|task| *task);
         let batch_ledger = self.batch_ledger_mut(control_node);
         let assignments = batch_ledger.jobs.iter_mut().flat_map(|job| &mut job.assignments);
-        assignments
-            .filter(|assignment| claim.victims.binary_search(&assignment.task).is_ok())
-            .for_each(|assignment| assignment.request_recall(cause));
+        for assignment in
+            assignments.filter(|assignment| claim.victims.binary_search(&assignment.task).is_ok())
+        {
+            assignment.request_recall(cause);
+        }
         batch_ledger.claim = Some(claim);
     }
 }

@@ -14,6 +14,7 @@ use super::batch_ledger::{BatchLedger, PreemptionClaim};
 use super::plan::StagePlan;
 use super::{Batch, BatchTask};
 use crate::progress::Cause;
+use crate::world::context::{Context, context};
 use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::{Timer, World};
@@ -23,8 +24,9 @@ use switchyard_base::ids::{NodeId, ReplicaId, Resources, TaskId};
 use switchyard_base::order::Sort as _;
 use switchyard_policies::batch::hierarchy::{Amounts, Usage};
 use switchyard_policies::batch::room::{FreeCapacity, Reservation};
+use switchyard_policies::queue::Item;
 use switchyard_scenario::GangAdmission;
-use switchyard_trace::trace::{AnySink, JobEvent, Rule, Site};
+use switchyard_trace::trace::{AnySink, JobEvent, RejectReason, Rule, Site};
 
 /// The number of a job's first waiting tasks that are searched for one whose input block is on a
 /// node with free capacity.
@@ -132,6 +134,50 @@ impl Batch {
             });
         }
     }
+
+    /// Moves `task` from the waiting tasks to the assignments, and returns the item to propose.
+    fn assign_waiting_task(
+        &mut self,
+        control: ReplicaId,
+        job: usize,
+        task: TaskId,
+        node: NodeId,
+        emits_events: bool,
+        cx: &mut Context<'_>,
+    ) -> Option<Item> {
+        let is_local = self.batch_task(task).is_some_and(|batch_task| {
+            self.plan.stages[job][batch_task.stage].block_holders(batch_task.index).contains(&node)
+        });
+        let BatchLedger { jobs, copies, claim } = self.batch_ledger_mut(control);
+        let job_ledger = &mut jobs[job];
+        match job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task) {
+            Ok(index) => drop(job_ledger.waiting.remove(index)),
+            Err(_) => copies.retain(|copy| *copy != task),
+        }
+        job_ledger.held_nodes.clear();
+        if is_local || job_ledger.waiting.is_empty() {
+            job_ledger.skipping_since = None;
+        }
+        claim.take_if(|claim| claim.job == job);
+
+        let now = cx.timeline.now;
+        let item = cx.control_plane.nodes[control.index()].queue_item(task, cx.tasks, now)?;
+        let item = self.resume_from_checkpoint(item, cx.workers, cx.tasks, now);
+
+        if emits_events {
+            cx.control_plane.dispatcher_mut(control).mark_eligible(&item.demand);
+        }
+        let need = cx.control_plane.dispatcher(control).resources_to_reserve(&item.demand);
+        self.record_assignment(
+            control,
+            task,
+            node,
+            need,
+            cx.control_plane.dispatcher(control),
+            cx.timeline.now,
+        );
+        Some(item)
+    }
 }
 
 impl Dispatcher {
@@ -169,6 +215,7 @@ impl<'a> BatchScheduler<'a> {
             skipping: Vec::new(),
             wake_at: Time::NEVER,
         };
+
         for (job, ledger) in ledger.jobs.iter().enumerate().filter(|(_, job_ledger)| {
             job_ledger.assignments.len() + job_ledger.held_nodes.len() > 0
         }) {
@@ -245,9 +292,12 @@ impl<'a> BatchScheduler<'a> {
                 return Some(Step::Place(claim.job, placements));
             }
             if !claim.victims.is_empty() {
-                claim.nodes.iter().for_each(|node| self.free_capacity.0[node.index()] = None);
+                for node in &claim.nodes {
+                    self.free_capacity.0[node.index()] = None;
+                }
             }
         }
+
         let may_claim =
             spec.reclaim && self.ledger.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
         let mut blocked = Vec::new();
@@ -263,6 +313,7 @@ impl<'a> BatchScheduler<'a> {
                     None => continue,
                 }
             }
+
             let fitting_tasks = cached_count.filter(|(need, _)| *need == request.need).map_or_else(
                 || self.free_capacity.total_fit_count(&request.need),
                 |(_, count)| count,
@@ -275,6 +326,7 @@ impl<'a> BatchScheduler<'a> {
                     None => continue,
                 }
             }
+
             let queue = self.batch.plan.queue_of[request.job];
             // Computing a claim visits all running tasks, so try it only once per queue and request
             // size.
@@ -290,6 +342,7 @@ impl<'a> BatchScheduler<'a> {
                 _ => {}
             }
         }
+
         self.ledger.copies.first()?;
         self.place_copy(reservation.or_else(|| self.reserve(&blocked)).as_ref())
     }
@@ -358,6 +411,7 @@ impl<'a> BatchScheduler<'a> {
                 reservation,
             )
         };
+
         if request.count == 1 && !stage.block_holders(0).is_empty() {
             let local_placement = |waiting: &(TaskId, usize)| {
                 Some((waiting.0, local_node(*waiting, &self.free_capacity, reservation.as_ref())?))
@@ -375,6 +429,7 @@ impl<'a> BatchScheduler<'a> {
                 return None;
             }
         }
+
         let mut capacity = self.free_capacity.clone();
         let mut placements = Vec::new();
         for &(task, index) in job_ledger.waiting.iter().take(request.count) {
@@ -428,6 +483,7 @@ impl<'a> BatchScheduler<'a> {
                 .iter()
                 .find(|assignment| is_original(assignment.task))
                 .map(|assignment| assignment.node);
+
             let is_eligible = |node: &NodeId| {
                 Some(*node) != original_node
                     && self.batch.slow_nodes.get(node.index()) != Some(&true)
@@ -443,6 +499,7 @@ impl<'a> BatchScheduler<'a> {
             };
             let node = best_node(&mut holders.iter().copied())
                 .or_else(|| best_node(&mut self.free_capacity.nodes()))?;
+
             let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], need.amounts());
             is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
         })
@@ -457,12 +514,21 @@ impl World {
         {
             return;
         }
-        self.batch_jobs.expect_jobs_mut().batch_ledger_mut(control);
-        self.withdraw_cancelled(control, sink);
+
+        let batch = self.batch_jobs.expect_jobs_mut();
+        // The first use creates the ledger, which the steps below index directly.
+        batch.batch_ledger_mut(control);
+        for (task, cause) in batch.cancelled.clone() {
+            if self.batch_jobs.expect_jobs_mut().withdraw_cancelled(control, task, cause) {
+                self.reject(control, task, RejectReason::Dropped, cause, sink);
+            }
+        }
+
         let batch = self.batch_jobs.expect_jobs_mut();
         batch.stop_incomplete_gangs(control, &mut self.timeline, sink);
         batch.drop_stale_holds(control, self.control_plane.dispatcher(control), self.timeline.now);
         let mut next_wake = self.send_recalls(control, sink);
+
         // Wait while the central queue is preempting tasks, because the freed capacity is meant for
         // that queue.
         while self.control_plane.dispatcher(control).recalled.is_empty() {
@@ -471,12 +537,14 @@ impl World {
                 batch.scheduler(control, self.control_plane.dispatcher(control), self.timeline.now);
             let step = scheduler.next_step();
             let BatchScheduler { skipping, wake_at: retry_at, .. } = scheduler;
+
             let now = self.timeline.now;
             let batch_ledger = batch.batch_ledger_mut(control);
             for job in skipping {
                 batch_ledger.jobs[job].skipping_since.get_or_insert(now);
             }
             batch_ledger.claim.take_if(|claim| claim.victims.is_empty());
+
             match step {
                 Some(Step::Place(job, placements)) => {
                     self.place_batch_tasks(control, job, &placements, sink)
@@ -495,12 +563,7 @@ impl World {
                     );
                 }
                 Some(Step::Reclaim(claim)) => {
-                    self.batch_jobs.expect_jobs_mut().mark_victims(
-                        control,
-                        claim,
-                        &mut self.timeline,
-                        sink,
-                    );
+                    batch.mark_victims(control, claim, &mut self.timeline, sink);
                     next_wake = next_wake.min(self.send_recalls(control, sink));
                 }
                 None => {
@@ -509,6 +572,7 @@ impl World {
                 }
             }
         }
+
         let batch = self.batch_jobs.expect_jobs_mut();
         batch.record_starved_queues(
             control,
@@ -528,51 +592,23 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let admitted = JobEvent::GangAdmitted { job: job as u16, members: placements.len() as u32 };
-        let cause = (placements.len() > 1)
-            .then(|| self.timeline.emit_job_event(sink, Site::Control(control), None, admitted))
-            .flatten();
+        let cause = if placements.len() > 1 {
+            self.timeline.emit_job_event(sink, Site::Control(control), None, admitted)
+        } else {
+            None
+        };
+
         for &(task, node) in placements {
-            let batch = self.batch_jobs.expect_jobs_mut();
-            let is_local = batch.batch_task(task).is_some_and(|batch_task| {
-                batch.plan.stages[job][batch_task.stage]
-                    .block_holders(batch_task.index)
-                    .contains(&node)
-            });
-            let BatchLedger { jobs, copies, claim } = batch.batch_ledger_mut(control);
-            let job_ledger = &mut jobs[job];
-            match job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task) {
-                Ok(index) => drop(job_ledger.waiting.remove(index)),
-                Err(_) => copies.retain(|copy| *copy != task),
-            }
-            job_ledger.held_nodes.clear();
-            job_ledger.skipping_since.take_if(|_| is_local || job_ledger.waiting.is_empty());
-            claim.take_if(|claim| claim.job == job);
-            let Some(item) = self.control_plane.nodes[control.index()]
-                .queue_item(task, &self.tasks, self.timeline.now)
-                .map(|item| {
-                    batch.resume_from_checkpoint(
-                        item,
-                        &self.workers,
-                        &self.tasks,
-                        self.timeline.now,
-                    )
-                })
-            else {
-                continue;
-            };
-            if sink.is_enabled {
-                self.control_plane.dispatcher_mut(control).mark_eligible(&item.demand);
-            }
-            let need = self.control_plane.dispatcher(control).resources_to_reserve(&item.demand);
-            batch.record_assignment(
+            if let Some(item) = self.batch_jobs.expect_jobs_mut().assign_waiting_task(
                 control,
+                job,
                 task,
                 node,
-                need,
-                self.control_plane.dispatcher(control),
-                self.timeline.now,
-            );
-            self.propose_assignment(control, &item, node, Rule::Batch, cause, sink);
+                sink.is_enabled,
+                &mut context!(self),
+            ) {
+                self.propose_assignment(control, &item, node, Rule::Batch, cause, sink);
+            }
         }
     }
 }

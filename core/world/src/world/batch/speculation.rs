@@ -6,17 +6,18 @@
 //! of median rate would end before it. A node's progress is its number of finished tasks per
 //! processor. Members of gangs are not copied, and no task is copied twice.
 
-use super::BatchTask;
 use super::scheduler::BatchScheduler;
+use super::{Batch, BatchTask};
+use crate::world::Timer;
 use crate::world::clients::source::Tasks;
+use crate::world::context::Context;
+use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
-use crate::world::{Timer, World};
 use switchyard_base::clock::Time;
-use switchyard_base::ids::NodeId;
+use switchyard_base::ids::{NodeId, ReplicaId};
 use switchyard_base::order::Sort as _;
 use switchyard_policies::batch::speculate::{LateScheduler, TaskProgress};
-use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
 /// Returns the value below which the fraction `share` of `values` lies. No value may be negative.
 fn quantile(mut values: Vec<f64>, share: f64) -> f64 {
@@ -25,28 +26,35 @@ fn quantile(mut values: Vec<f64>, share: f64) -> f64 {
     values.get(index).or(values.last()).copied().unwrap_or(0.0)
 }
 
-impl World {
-    #[inline(never)]
-    pub(in crate::world) fn speculate(&mut self, sink: &mut AnySink<'_>) {
-        let batch = self.batch_jobs.expect_jobs_mut();
-        let config = batch.plan.spec.late;
-        if batch.jobs.iter().any(|job| job.ended.is_none()) {
-            self.timeline.set_timer_at(self.timeline.now + config.every, Timer::Speculate);
+impl Batch {
+    /// Sets the timer of the next check for stragglers, unless all jobs have ended.
+    pub(super) fn set_speculation_timer(&self, timeline: &mut Timeline) {
+        if self.jobs.iter().any(|job| job.ended.is_none()) {
+            timeline.set_timer_after(self.plan.spec.late.every, Timer::Speculate);
         }
-        let Some(leader) = self.control_plane.serving_control() else { return };
+    }
+
+    /// Updates the set of slow nodes, and returns the tasks to copy, each with its progress.
+    pub(super) fn choose_stragglers(
+        &mut self,
+        leader: ReplicaId,
+        cx: &mut Context<'_>,
+    ) -> Vec<(BatchTask, f64)> {
+        let config = self.plan.spec.late;
         let progress = |worker: &Worker| {
             worker.finished_count as f64 / f64::from(worker.host_server.capacity.cpu)
         };
-        let in_service = || self.workers.iter().filter(|worker| !worker.removed);
+        let in_service = || cx.workers.iter().filter(|worker| !worker.removed);
         // `config.slow` is the quantile below which a node or a task counts as slow.
         let slow_threshold = quantile(in_service().map(progress).collect(), config.slow);
         let slow: Vec<_> =
-            self.workers.iter().map(|worker| progress(worker) < slow_threshold).collect();
+            cx.workers.iter().map(|worker| progress(worker) < slow_threshold).collect();
         let processors: f64 =
             in_service().map(|worker| f64::from(worker.host_server.capacity.cpu) / 1_000.0).sum();
-        batch.slow_nodes = slow;
+        self.slow_nodes = slow;
+
         // The leader's record of the jobs' assignments and waiting copies.
-        let batch_ledger = batch.batch_ledger_mut(leader);
+        let batch_ledger = self.batch_ledger_mut(leader);
         let mut copies = batch_ledger.copies.len()
             + batch_ledger
                 .jobs
@@ -56,28 +64,25 @@ impl World {
                 .count();
         // The set of slow nodes has been updated, so waiting copies may now be placeable.
         let has_waiting_copies = !batch_ledger.copies.is_empty();
-        self.control_plane.dispatcher_mut(leader).needs_decision |= has_waiting_copies;
+        cx.control_plane.dispatcher_mut(leader).needs_decision |= has_waiting_copies;
+
         let max_copies = ((processors * config.copies) as usize).max(1);
         let mut scheduler =
-            batch.scheduler(leader, self.control_plane.dispatcher(leader), self.timeline.now);
+            self.scheduler(leader, cx.control_plane.dispatcher(leader), cx.timeline.now);
         let mut chosen = Vec::new();
-        for job in 0..batch.jobs.len() {
+        for job in 0..self.jobs.len() {
             let found = scheduler.slow_tasks(
                 job,
                 max_copies.saturating_sub(copies),
-                &self.workers,
-                &self.tasks,
-                self.timeline.now,
+                cx.workers,
+                cx.tasks,
+                cx.timeline.now,
             );
             copies += found.len();
             chosen.extend(found);
         }
-        for (BatchTask { task, job, index, .. }, progress) in chosen {
-            self.batch_jobs.expect_jobs_mut().counts.copies += 1;
-            let launched = JobEvent::CopyLaunched { task, progress: (progress * 100.0) as u8 };
-            let cause = self.timeline.emit_job_event(sink, Site::Control(leader), None, launched);
-            self.submit_batch_task(job, index, true, cause, sink);
-        }
+        self.counts.copies += chosen.len() as u32;
+        chosen
     }
 }
 
@@ -104,6 +109,7 @@ impl BatchScheduler<'_> {
         if !is_due || progress.slots.is_empty() || self.free_capacity.total_fit_count(&need) == 0 {
             return Vec::new();
         }
+
         let mut originals = Vec::new();
         let mut running = Vec::new();
         // Skip the tasks that are being recalled from their workers.
@@ -137,20 +143,22 @@ impl BatchScheduler<'_> {
             });
             originals.push((batch_task, assignment.node));
         }
+
         let rates: Vec<_> = running
             .iter()
             .map(|task| task.progress / task.age)
             .chain(progress.rates.iter().copied())
             .collect();
         let median_duration = 1.0 / quantile(rates.clone(), 0.5);
-        running
-            .iter_mut()
-            .for_each(|task| task.copied |= task.estimated_seconds_left() <= median_duration);
+        for task in &mut running {
+            task.copied |= task.estimated_seconds_left() <= median_duration;
+        }
         let rule = LateScheduler {
             slow_rate: quantile(rates, config.slow),
             minimum_age: config.min_age.as_secs_f64(),
             copies_max: max_copies as u32,
         };
+
         let mut chosen = Vec::new();
         while let Some(index) = rule.task_to_copy(&running, chosen.len() as u32) {
             running[index].copied = true;

@@ -7,7 +7,6 @@ use crate::ledger::Command;
 use crate::world::clients::source::Tasks;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
-use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_trace::trace::{AnySink, JobEvent, Site};
@@ -46,24 +45,6 @@ pub(super) struct Slot {
 }
 
 impl World {
-    #[inline(never)]
-    pub(in crate::world) fn begin_stage(&mut self, job: usize, sink: &mut AnySink<'_>) {
-        let batch = self.batch_jobs.expect_jobs_mut();
-        let plan = Arc::clone(&batch.plan);
-        let progress = &mut batch.jobs[job];
-        let stage = progress.stage;
-        let cause = progress.cause;
-        let task_class = plan.stages[job][stage].class;
-        let tasks = plan.stages[job][stage].tasks.len();
-        progress.slots = vec![Slot::default(); tasks];
-        let began =
-            JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
-        let cause = self.timeline.emit_job_event(sink, Site::Client(task_class), cause, began);
-        for index in 0..tasks {
-            self.submit_batch_task(job, index, false, cause, sink);
-        }
-    }
-
     /// Submits task `index` of the job's current stage, or its speculative copy.
     pub(super) fn submit_batch_task(
         &mut self,
@@ -87,6 +68,7 @@ impl World {
             is_copy,
             checkpointed_work: Default::default(),
         });
+
         let stage = &batch.plan.stages[job][progress.stage];
         let task_class = stage.class;
         let work = stage.tasks[index].work(is_copy);
@@ -126,6 +108,7 @@ impl Batch {
         let Some(task_state) = tasks.get(task) else { return };
         let work = task_state.work;
         let duration = timeline.now.since(task_state.dispatched_at);
+
         if self.cancellation(task).is_some() {
             self.cancelled.retain(|(cancelled, _)| *cancelled != task);
             return self.record_waste(
@@ -133,6 +116,7 @@ impl Batch {
                 if done_on.is_some() { work } else { batch_task.checkpointed_work },
             );
         }
+
         let progress = &mut self.jobs[batch_task.job];
         let slot =
             progress.slots.get_mut(batch_task.index).filter(|slot| slot.live.contains(&Some(task)));
@@ -146,6 +130,7 @@ impl Batch {
             }
             return;
         };
+
         let loser = std::mem::take(&mut slot.live).into_iter().flatten().next();
         progress.completed_tasks += 1;
         progress.rates.push(1.0 / duration.as_secs_f64());
@@ -155,6 +140,7 @@ impl Batch {
         progress.outputs[node.index()] +=
             self.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index].weight;
         self.counts.copies_won += u32::from(batch_task.is_copy);
+
         let is_last = progress.completed_tasks == progress.slots.len();
         if let Some(loser) = loser {
             self.cancel_task(site, loser, Some(task), cause, timeline, sink);
@@ -225,6 +211,7 @@ impl Batch {
             failed,
             ..JobProgress::default()
         };
+
         let turnaround = now.since(self.plan.spec.jobs[job].arrival);
         let cause = timeline.emit_job_event(
             sink,
@@ -260,5 +247,26 @@ impl Batch {
         } else {
             name
         })
+    }
+
+    /// Begins the next stage of `job`. Returns the number of tasks to submit, and their cause.
+    pub(super) fn begin_stage(
+        &mut self,
+        job: usize,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) -> (usize, Option<Seq>) {
+        let plan = &self.plan;
+        let progress = &mut self.jobs[job];
+        let stage = progress.stage;
+        let cause = progress.cause;
+        let task_class = plan.stages[job][stage].class;
+        let tasks = plan.stages[job][stage].tasks.len();
+        progress.slots = vec![Slot::default(); tasks];
+
+        let began =
+            JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
+        let cause = timeline.emit_job_event(sink, Site::Client(task_class), cause, began);
+        (tasks, cause)
     }
 }

@@ -8,9 +8,12 @@ use crate::ledger::{
 use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::services::{ContainerInfo, Services};
+use crate::world::context::context;
 use crate::world::control::propose::ProposalContext;
+use crate::world::network::link::Network;
 use crate::world::network::message::MessageBody;
 use crate::world::setup::Setup;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
 use switchyard_trace::trace::{AnySink, DisplacementReason, EventKind, Site, StopReason};
@@ -34,6 +37,7 @@ impl World {
             self.timeline.now,
         );
         self.stats.counts.last_change_at = self.timeline.now;
+
         let cause = context.cause;
         let site = Site::Control(control);
         let kind = match *change {
@@ -83,10 +87,18 @@ impl World {
                 EventKind::ServiceFailed { service, failures }
             }
             ContainerCommand::MoveShard { shard, from, to, .. } => {
-                return self.report_shard_moved(shard, from, to, cause, sink);
+                return self.extensions.expect_shards_mut().report_shard_moved(
+                    shard,
+                    from,
+                    to,
+                    cause,
+                    &mut context!(self),
+                    sink,
+                );
             }
         };
         let event = self.timeline.emit(sink, site, cause, kind).or(cause);
+
         match *change {
             // A container that holds no node is removed at once.
             ContainerCommand::Stop { container, .. }
@@ -117,6 +129,7 @@ impl World {
             self.control_plane.nodes[control.index()].sync_reservation(container, &self.setup);
         }
         self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
+
         let Outcome::Applied { .. } = outcome else { return };
         match *change {
             ContainerCommand::Place { container, .. }
@@ -128,7 +141,7 @@ impl World {
                 node,
                 attempt,
                 reason: DisplacementReason::NodeRestarted,
-            } if self.hosts_or_will_host(node, container, attempt) => {
+            } if hosts_or_will_host(node, container, attempt, &self.workers, &self.network) => {
                 let body = MessageBody::StopContainer {
                     term: self.control_plane.serving_term(control),
                     container,
@@ -147,19 +160,6 @@ impl World {
             }
             _ => {}
         }
-    }
-
-    /// Returns whether `node` hosts this attempt of `container`, or the order to run it is in
-    /// flight. A restarted worker may have been sent the container again before its restart was
-    /// recorded. In every other case a stop order would have no effect, so none is sent.
-    fn hosts_or_will_host(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
-        let worker = &self.workers[node];
-        let mut incoming =
-            self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
-        worker.agent.hosted.iter().any(|hosted| (hosted.id, hosted.attempt) == (container, attempt))
-            || incoming.any(|envelope| {
-                matches!(envelope.body, MessageBody::RunContainer { container: id, attempt: n, .. } if (id, n) == (container, attempt))
-            })
     }
 
     /// Orders the node of `container` to run or to stop it, according to the ledger.
@@ -212,10 +212,12 @@ impl World {
             restarts,
             serial,
         });
+
         let is_newer_than_ledger = freshness == ReportOrder::News;
         if is_newer_than_ledger {
             return self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
+
         if freshness == ReportOrder::Stale
             && !state.status.is_terminal()
             && state.status != ContainerStatus::Pending
@@ -252,6 +254,7 @@ impl World {
         let on_node: Vec<_> = on_node
             .map(|(container, record)| (container, record.attempt, stays_bound(record)))
             .collect();
+
         for (container, attempt, stays_bound) in on_node {
             if stays_bound {
                 if reason == DisplacementReason::NodeRestarted {
@@ -268,6 +271,7 @@ impl World {
                 Command::Container(ContainerCommand::Displace { container, node, attempt, reason });
             self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
+
         if reason == DisplacementReason::NodeLost {
             self.services.schedule_evictions(
                 control,
@@ -347,6 +351,7 @@ impl Services {
             }
             _ => return,
         };
+
         let record = ledger.containers().get(container).copied();
         let Some(info) = self.container_info.get_mut(container.index()) else { return };
         let service = info.service;
@@ -377,4 +382,22 @@ pub(in crate::world) fn is_service_ready(
     let desired = usize::from(containers.services()[service.index()].replicas);
     desired > 0
         && containers.has_at_least(desired, |record| record.service == service && is_done(record))
+}
+
+/// Returns whether `node` hosts this attempt of `container`, or the order to run it is in
+/// flight. A restarted worker may have been sent the container again before its restart was
+/// recorded. In every other case a stop order would have no effect, so none is sent.
+fn hosts_or_will_host(
+    node: NodeId,
+    container: ContainerId,
+    attempt: u32,
+    workers: &Workers,
+    network: &Network,
+) -> bool {
+    let worker = &workers[node];
+    let mut incoming = network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
+    worker.agent.hosted.iter().any(|hosted| (hosted.id, hosted.attempt) == (container, attempt))
+            || incoming.any(|envelope| {
+                matches!(envelope.body, MessageBody::RunContainer { container: id, attempt: n, .. } if (id, n) == (container, attempt))
+            })
 }

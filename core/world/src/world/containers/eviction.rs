@@ -34,12 +34,11 @@ impl World {
     ) {
         let is_leader = !self.control_plane.is_replicated()
             || self.control_plane.nodes[control.index()].serving;
-        let Some(&since) = self.services.declared_dead_at.get(&node).filter(|_| is_leader) else {
-            return;
-        };
-        if !self.control_plane.nodes[control.index()].ledger.node(node).down {
+        if !is_leader || !self.control_plane.nodes[control.index()].ledger.node(node).down {
             return;
         }
+        let Some(&since) = self.services.declared_dead_at.get(&node) else { return };
+
         let on_node = self.control_plane.nodes[control.index()].ledger.containers().iter();
         let on_node = on_node.filter(|(_, record)| record.occupied_node() == Some(node));
         let expired = on_node.filter(|(_, record)| {
@@ -49,6 +48,7 @@ impl World {
         });
         let expired: Vec<_> =
             expired.map(|(container, record)| (container, record.attempt)).collect();
+
         for (container, attempt) in expired {
             self.control_plane.dispatcher_mut(control).liveness[node.index()]
                 .lost_containers
@@ -61,6 +61,7 @@ impl World {
             };
             self.propose(control, Command::Container(change), ProposalContext::default(), sink);
         }
+
         self.services.schedule_evictions(
             control,
             node,

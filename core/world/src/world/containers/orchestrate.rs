@@ -19,6 +19,7 @@ use crate::ledger::{Command, ContainerCommand, Ledger};
 use crate::view::DrainBlockerView;
 use crate::world::World;
 use crate::world::containers::services::Services;
+use crate::world::context::read_context;
 use crate::world::control::node::ControlNode;
 use crate::world::control::propose::ProposalContext;
 use crate::world::scheduler::dispatcher::Dispatcher;
@@ -74,9 +75,11 @@ impl World {
             }
             orchestrator.is_due = false;
             let cause = orchestrator.cause;
+
             // Daemon services must learn of the workers that were added since the last round.
             self.services.match_daemons(&self.workers, &self.setup);
-            let mut plan = self.reconcile_plan(control, sink.is_enabled);
+            let mut plan =
+                self.services.reconcile_plan(control, sink.is_enabled, &read_context!(self));
             self.control_plane.dispatcher_mut(control).emit_obstacles(
                 control,
                 &mut plan,
@@ -84,6 +87,7 @@ impl World {
                 &mut self.timeline,
                 sink,
             );
+
             let steps = plan.steps;
             if steps.is_empty() {
                 self.control_plane.dispatcher_mut(control).orchestrator.cause = None;
@@ -93,6 +97,7 @@ impl World {
                 self.control_plane.dispatcher_mut(control).orchestrator.in_flight =
                     steps.len() as u32;
             }
+
             // The placement round keeps the nodes that each placement attempt compared, to explain
             // the decision.
             let round = plan.round;
@@ -160,6 +165,7 @@ impl Dispatcher {
                 );
             }
         }
+
         let Some(unplaced) = plan.unplaced.take() else { return };
         let orchestrator = &mut self.orchestrator;
         let previous = std::mem::take(&mut orchestrator.unplaced);
@@ -186,9 +192,6 @@ impl Dispatcher {
         }
         self.orchestrator.unplaced = current;
     }
-}
-
-impl Dispatcher {
     fn reserve_capacity(
         &mut self,
         container: ContainerId,

@@ -9,7 +9,9 @@ use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::eviction;
 use crate::world::containers::orchestrate::pod;
+use crate::world::control::plane::ControlPlane;
 use crate::world::setup::{Setup, to_thousandths};
+use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -59,6 +61,7 @@ impl ServiceSetup {
         let waves = scenario.start_waves().map_err(|(_, message)| message)?;
         let index_of =
             |name: &String| scenario.services.iter().position(|service| service.name == *name);
+
         let setup = |(spec, wave): (&ServiceSpec, u16)| {
             let amount = |request: Option<f64>, limit: Option<f64>| {
                 to_thousandths(request.or(limit).unwrap_or(0.0))
@@ -71,6 +74,7 @@ impl ServiceSetup {
                 memory: amount(requests.memory, limits.memory),
                 disk: amount(requests.disk, limits.disk),
             };
+
             Ok(Self {
                 by_version: pod::compares_own_labels(spec),
                 spec: spec.clone(),
@@ -91,6 +95,7 @@ impl ServiceSetup {
                 }),
             })
         };
+
         scenario.services.iter().zip(waves).map(setup).collect()
     }
 }
@@ -345,18 +350,23 @@ impl Services {
             Ok(())
         }
     }
-}
 
-impl World {
     /// Adds the services to the ledger of a new world, along with the containers that exist from
     /// the start.
-    pub(in crate::world) fn init_services(&mut self) {
-        if self.services.is_empty() {
+    pub fn init(
+        &mut self,
+        control_plane: &mut ControlPlane,
+        workers: &mut Workers,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        if self.is_empty() {
             return;
         }
-        self.services.match_daemons(&self.workers, &self.setup);
+
+        self.match_daemons(workers, setup);
         let record = |(index, setup): (u16, &ServiceSetup)| ServiceRecord {
-            replicas: match self.services.daemon_nodes.get(&ServiceId(index)) {
+            replicas: match self.daemon_nodes.get(&ServiceId(index)) {
                 Some(nodes) => nodes.len() as u16,
                 None => setup.spec.replicas,
             },
@@ -366,24 +376,31 @@ impl World {
             everywhere: setup.is_daemon(),
             ..ServiceRecord::default()
         };
-        let records = (0..).zip(&self.setup.services).map(record).collect();
-        self.control_plane.nodes[0].ledger.init_services(records);
+        let records = (0..).zip(&setup.services).map(record).collect();
+        control_plane.nodes[0].ledger.init_services(records);
+
         // `placed_on` names the nodes on which a service's containers start out running.
-        if self.setup.services.iter().any(|setup| !setup.spec.placed_on.is_empty()) {
-            self.place_initial_containers();
+        if setup.services.iter().any(|setup| !setup.spec.placed_on.is_empty()) {
+            self.place_initial_containers(control_plane, workers, setup, timeline);
         }
-        self.control_plane.dispatcher_mut(ReplicaId(0)).request_orchestration(None, &self.services);
+        control_plane.dispatcher_mut(ReplicaId(0)).request_orchestration(None, self);
     }
 
     /// Puts the initial containers on the nodes that the scenario specifies. A container that does
     /// not fit becomes pending.
-    fn place_initial_containers(&mut self) {
-        let setup = Arc::clone(&self.setup);
+    fn place_initial_containers(
+        &mut self,
+        control_plane: &mut ControlPlane,
+        workers: &mut Workers,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
         let names: BTreeMap<Arc<str>, NodeId> = (0..)
             .map(NodeId)
-            .zip(self.workers.iter())
+            .zip(workers.iter())
             .map(|(node, worker)| (worker.name.clone(), node))
             .collect_ordered();
+
         for (service, service_setup) in (0..).map(ServiceId).zip(&setup.services) {
             for (index, name) in (0..).zip(&service_setup.spec.placed_on) {
                 let node = names.get(name.as_str()).copied();
@@ -392,39 +409,42 @@ impl World {
                     (true, None) => continue, // the orchestrator creates it along with the other missing containers
                     (false, _) => index + 1,
                 };
-                let node = node
-                    .filter(|node| self.workers.has_capacity(*node, service_setup, &self.setup));
+                let node = node.filter(|node| workers.has_capacity(*node, service_setup, setup));
+
                 let container =
-                    self.control_plane.nodes[0].ledger.adopt_container(service, replica, node);
+                    control_plane.nodes[0].ledger.adopt_container(service, replica, node);
                 let status =
                     if node.is_some() { ContainerStatus::Ready } else { ContainerStatus::Pending };
-                self.services.container_info.push(ContainerInfo {
+                self.container_info.push(ContainerInfo {
                     service,
                     replica,
                     status,
-                    since: self.timeline.now,
+                    since: timeline.now,
                     restarts: 0,
                 });
                 if let Some(node) = node {
-                    self.workers.host_initial_container(
+                    workers.host_initial_container(
                         node,
                         container,
                         (service, replica),
-                        &self.services,
-                        &self.setup,
-                        &mut self.timeline,
+                        self,
+                        setup,
+                        timeline,
                     );
-                    self.control_plane.nodes[0].sync_reservation(container, &self.setup);
+                    control_plane.nodes[0].sync_reservation(container, setup);
                 }
             }
+
             if !service_setup.spec.placed_on.is_empty()
-                && is_service_ready(service, self.control_plane.ledger(), &self.setup)
+                && is_service_ready(service, control_plane.ledger(), setup)
             {
-                self.services.metrics[service.index()].ready_at = Some(self.timeline.now);
+                self.metrics[service.index()].ready_at = Some(timeline.now);
             }
         }
     }
+}
 
+impl World {
     /// Handles a container-related `input`. Returns `false` for any other input.
     pub(in crate::world) fn on_service_input(
         &mut self,
@@ -464,6 +484,7 @@ impl World {
             }
             _ => return false,
         };
+
         self.services.last_request_number = request_number;
         self.propose_for_input(Command::Container(change), None, sink);
         true

@@ -80,6 +80,7 @@ impl Endpoints {
         let request_max = demands.fold(Resources::default(), |request_max, demand| {
             combine_resources(&request_max, &demand, u32::max)
         });
+
         let limits = &setup.services[service.index()].spec.limits;
         let requests = setup.services[service.index()].demand;
         // A container that specifies no memory or disk is limited only by its node.
@@ -89,6 +90,7 @@ impl Endpoints {
         let memory = effective_limit(limits.memory, requests.memory);
         let disk = effective_limit(limits.disk, requests.disk);
         let size = Resources { cpu: limits.cpu.map_or(requests.cpu, to_thousandths), memory, disk };
+
         Self {
             service,
             size,
@@ -154,6 +156,7 @@ impl Endpoints {
         if record.is_some_and(|record| record.service != self.service) {
             return;
         }
+
         let node =
             record.filter(|record| record.stop.is_none()).and_then(|record| record.occupied_node());
         let is_ready = record.is_some_and(|record| record.is_ready());
@@ -165,7 +168,8 @@ impl Endpoints {
             self.entries[index].container = None;
             self.set_ready(index, false, timeline);
         }
-        if let Some(node) = node.filter(|_| is_ready) {
+
+        if is_ready && let Some(node) = node {
             let index = self.vacant_on(workers, node);
             self.by_container.insert(id, index);
             self.entries[index].container = Some(id);
@@ -192,6 +196,7 @@ impl Endpoints {
         {
             return *index;
         }
+
         let entry = Endpoint::vacant(
             node,
             format!("{}#{}", workers.name_of(node), on_node.len() + 1).into(),
@@ -204,6 +209,7 @@ impl Endpoints {
         } else {
             None
         };
+
         let index = reusable.unwrap_or(self.entries.len());
         match self.entries.get_mut(index) {
             Some(old) => self.by_node[std::mem::replace(old, entry).node.index()]

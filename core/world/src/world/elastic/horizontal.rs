@@ -7,18 +7,23 @@
 //! unless its requests wait in a shared queue and its minimum is zero. As with KEDA, such a service
 //! has a replica whenever it has had requests since the last iteration.
 
+use super::Elastic;
 use super::endpoints::Endpoints;
-use crate::ledger::{Command, ContainerCommand};
+use crate::ledger::ContainerCommand;
 use crate::view::{AutoscalerIteration, AutoscalerView};
+use crate::world::Timer;
+use crate::world::containers::services::Services;
+use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
 use crate::world::setup::{Setup, to_thousandths};
+use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
-use crate::world::{Timer, World};
 use switchyard_algorithms::kube::hpa::{
     self, Autoscaler, Behavior, PodMeasurement, Policy, PolicyKind, SelectPolicy, Step, Tolerance,
     Usage,
 };
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::Seq;
 use switchyard_base::interpreter::ScriptValue;
 use switchyard_base::rng::Rng;
 use switchyard_policies::scale::forecast::Forecast;
@@ -69,32 +74,41 @@ pub(super) struct Scaler {
     limit: Option<ScaleLimit>,
 }
 
-impl World {
-    #[inline(never)]
-    pub(in crate::world) fn scale_service(&mut self, index: u16, sink: &mut AnySink<'_>) {
-        let autoscaling_state = self.extensions.expect_elastic_mut();
-        let autoscale = autoscaling_state.spec.clone();
-        let now = self.timeline.now;
+impl Elastic {
+    /// Runs an iteration of the autoscaler at `index`. Returns the change to propose, if any, with
+    /// its cause.
+    pub(super) fn scale_service(
+        &mut self,
+        index: u16,
+        services: &mut Services,
+        control_plane: &ControlPlane,
+        workers: &mut Workers,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) -> Option<(ContainerCommand, Option<Seq>)> {
+        let autoscale = self.spec.clone();
+        let now = timeline.now;
         let spec = &autoscale.services[usize::from(index)];
-        let service = autoscaling_state.scalers[usize::from(index)].endpoints.service;
-        self.timeline.set_timer_after(spec.every, Timer::ScaleService(index));
+        let service = self.scalers[usize::from(index)].endpoints.service;
+        timeline.set_timer_after(spec.every, Timer::ScaleService(index));
+
         // The ledger is the control plane's replicated state.
-        let containers = self.control_plane.ledger().containers();
+        let containers = control_plane.ledger().containers();
         let record = containers.services()[service.index()];
         let target_replicas = containers
             .iter()
             .filter(|(_, record)| record.service == service && record.stop.is_none());
         let unready = target_replicas.filter(|(_, record)| !record.is_ready()).count();
-        let may_act = self.control_plane.serving_control().is_some()
-            && self.services.has_request_numbers_left()
-            && (record.replicas > 0
-                || autoscaling_state.scalers[usize::from(index)].scales_to_zero);
-        let scaler = &mut autoscaling_state.scalers[usize::from(index)];
+        let may_act = control_plane.serving_control().is_some()
+            && services.has_request_numbers_left()
+            && (record.replicas > 0 || self.scalers[usize::from(index)].scales_to_zero);
+
+        let scaler = &mut self.scalers[usize::from(index)];
         let from = record.replicas;
         scaler.desired_sum += u64::from(from);
         scaler.iterations += 1;
         let (by_metric, demand, measured) =
-            scaler.measure(&mut self.workers, spec, now, from.into(), unready);
+            scaler.measure(workers, spec, now, from.into(), unready);
         let (recommended, basis) = scaler.highest_recommendation(spec, now, by_metric, demand);
         let recommendation = (recommended, basis);
         let replicas = (from, from);
@@ -107,14 +121,17 @@ impl World {
             limit: None,
         };
         scaler.last_iteration = Some(iteration);
+
         // `scale_order` is the number of the last scale request that the ledger has applied.
         if !may_act
             || scaler
                 .last_change
                 .is_some_and(|(request_number, _)| request_number > record.scale_order)
         {
-            return; // a second request would be based on a replica count that is about to change
+            // A second request would be based on a replica count that is about to change.
+            return None;
         }
+
         let mut step = scaler.rule.step(now, from.into(), recommended);
         if from == 0 && step.stabilized > 0 && !matches!(spec.up.select, PaceSelect::Disabled) {
             // No percentage of zero would allow the first replica.
@@ -126,8 +143,9 @@ impl World {
             Some(AutoscalerIteration { replicas: (from, to), limit, ..iteration });
         let has_new_limit = std::mem::replace(&mut scaler.limit, limit) != limit && limit.is_some();
         if to == from && !has_new_limit {
-            return;
+            return None;
         }
+
         let replica_count = if spec.metric == ScaleMetric::Backlog {
             from.max(1).into()
         } else {
@@ -136,25 +154,14 @@ impl World {
         let load = (demand / replica_count as f64 * 100.0).round() as u32;
         let decision =
             ScalingEvent::ReplicasDecided { service, from, to, recommended, load, basis, limit };
-        let cause = self.timeline.emit_scaling_event(sink, None, decision, &self.control_plane);
-        if to != from {
-            let request_number = self.services.next_request_number();
-            self.extensions.expect_elastic_mut().scalers[usize::from(index)].count_change(
-                request_number,
-                from,
-                to,
-            );
-            // Propose the change to the log, in the same way as a user's input.
-            self.propose_for_input(
-                Command::Container(ContainerCommand::Scale {
-                    service,
-                    replicas: to,
-                    order: request_number,
-                }),
-                cause,
-                sink,
-            );
+        let cause = timeline.emit_scaling_event(sink, None, decision, control_plane);
+        if to == from {
+            return None;
         }
+
+        let order = services.next_request_number();
+        scaler.count_change(order, from, to);
+        Some((ContainerCommand::Scale { service, replicas: to, order }, cause))
     }
 }
 
@@ -176,6 +183,7 @@ impl Scaler {
             vec![PodMeasurement { request: request.into(), usage: Usage::Unready }; unready];
         let mut busy_sum = 0.0;
         let mut cpu_sum = 0.0;
+
         for replica in self.endpoints.ready() {
             let is_younger =
                 |length| replica.ready_since.is_some_and(|since| now.since(since) < length);
@@ -192,6 +200,7 @@ impl Scaler {
             if is_initialized && !is_new {
                 self.history.add(now, used as u32);
             }
+
             let value = if spec.metric == ScaleMetric::Cpu { used } else { (busy * 1e3).round() };
             let usage = if spec.metric == ScaleMetric::Cpu && !is_initialized {
                 Usage::Unready
@@ -204,6 +213,7 @@ impl Scaler {
             cpu_sum += cpu;
             pods.push(PodMeasurement { request: request.into(), usage });
         }
+
         let backlog = self.endpoints.backlog.take_integral(now) / period;
         let ready = self.endpoints.ready().count() as u32;
         let [value, target] = [backlog, spec.target].map(|amount| (amount * 1e3).round() as u64);
@@ -231,6 +241,7 @@ impl Scaler {
                 backlog * f64::from(ready),
             ),
         };
+
         let measured = match spec.metric {
             ScaleMetric::Cpu => {
                 mean_usage(&pods, |mean| (mean * 100.0 / f64::from(request.max(1))).floor())
@@ -239,6 +250,7 @@ impl Scaler {
             ScaleMetric::Backlog => (current, backlog / f64::from(current.max(1))),
             ScaleMetric::TotalBacklog => (ready, backlog),
         };
+
         let needs_replica =
             self.scales_to_zero && (backlog > 0.0 || self.endpoints.backlog.count > 0);
         let recommended = recommended.unwrap_or(current).max(needs_replica.into());
@@ -259,6 +271,7 @@ impl Scaler {
                 service,
             })
         });
+
         self.record_load(now, busy_sum / f64::from(self.slots));
         (recommended.unwrap_or(current), amount / spec.target, measured)
     }
@@ -323,11 +336,13 @@ impl Scaler {
             classes.map(|class| setup.class_attributes(class).demand.cpu).fold(1, u32::max);
         let request = service.demand.cpu;
         let cpu_limit = service.spec.limits.cpu.map_or(request, to_thousandths);
+
         let mut up = behavior(&spec.up, Behavior::default_scale_up());
         for (policy, percent) in up.policies.iter_mut().zip(up_percents) {
             policy.value = percent.unwrap_or(policy.value);
         }
         let behaviors = [up, behavior(&spec.down, Behavior::default_scale_down())];
+
         let iterations_in = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
         Some(Scaler {
             endpoints,

@@ -67,12 +67,17 @@ impl Elastic {
             shard_metrics.moved,
             shard_metrics.pending.into(),
         ];
+
         let Trend { width, lines } = &mut self.trend;
         if lines[0].len() as u64 == 2 * SAMPLES {
             width.0 *= 2;
-            lines.iter_mut().for_each(|line| *line = line.iter().copied().step_by(2).collect());
+            for line in lines.iter_mut() {
+                *line = line.iter().copied().step_by(2).collect();
+            }
         }
-        lines.iter_mut().zip(values).for_each(|(line, value)| line.push(value as f32));
+        for (line, value) in lines.iter_mut().zip(values) {
+            line.push(value as f32);
+        }
         let width = *width;
         timeline.set_timer_after(width, Timer::SampleTrend);
     }

@@ -10,9 +10,12 @@
 
 use super::shard_store::ShardStore;
 use crate::ledger::{Command, ContainerCommand, Ledger, ShardMap};
+use crate::world::context::Context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::link::Network;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
@@ -70,45 +73,33 @@ impl Transfers {
 }
 
 impl World {
-    #[inline(never)]
-    pub(in crate::world) fn rebalance(&mut self, sink: &mut AnySink<'_>) {
-        self.timeline.set_timer_after(REBALANCE_INTERVAL, Timer::Rebalance);
-        let store = self.extensions.expect_shards_mut();
-        store.add_new_workers(&self.workers);
-        // Only the control node with the active dispatcher rebalances.
-        let Some(control_node) = self.control_plane.serving_control() else { return };
-        if !std::mem::take(&mut store.misdirected_reads).is_empty() {
-            self.control_plane.dispatcher_mut(control_node).mark_capacity_may_have_grown();
-        }
-        if store.update_members(self.control_plane.ledger(), &self.workers)
-            | std::mem::take(&mut store.must_replan_moves)
-        {
-            store.plan_moves(&self.control_plane, &mut self.timeline, sink);
-        }
-        self.resolve_unmapped_copies(control_node, sink);
-        self.start_transfers(sink);
-    }
-
     /// Resolves each copy that the shard map does not list: proposes it as a holder if the layout
     /// wants it, and otherwise drops it when that is safe. This also repeats proposals that were
     /// lost with their leader.
-    fn resolve_unmapped_copies(&mut self, control_node: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(super) fn resolve_unmapped_copies(
+        &mut self,
+        control_node: ReplicaId,
+        sink: &mut AnySink<'_>,
+    ) {
         let store = self.extensions.expect_shards_mut();
         let unmapped = std::mem::take(&mut store.unmapped);
         if unmapped.is_empty() {
             return;
         }
+
         let unfinished_reads =
             self.control_plane.ledger().open_tasks().filter_map(|(task, record)| {
                 Some((store.shard_read_by(task, &self.tasks, &self.keys)?, record.node?))
             });
         let reads: Vec<_> = unfinished_reads.collect();
+
         for (shard, node) in unmapped {
             let store = self.extensions.expect_shards();
             let holders = self.control_plane.ledger().shards().holders(shard);
             if !store.has_copy(node, shard) || holders.contains(&node) {
                 continue;
             }
+
             let can_drop = holders.iter().all(|holder| store.has_copy(*holder, shard))
                 && !reads.contains(&(shard, node))
                 && !store.transfers.iter().any(|transfers| {
@@ -146,7 +137,10 @@ impl World {
         let from = unwanted.min_by_key(|holder| {
             (*holder != ShardMap::VACANT, ledger.node(*holder).is_in_service())
         });
-        if let Some(from) = from.filter(|_| target_replicas.contains(&to)) {
+
+        if let Some(from) = from
+            && target_replicas.contains(&to)
+        {
             let change =
                 ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to].boot_count };
             self.propose(
@@ -158,134 +152,55 @@ impl World {
         }
     }
 
-    /// Emits the event for a recorded move, and marks the old holder's copy as unmapped.
-    #[inline(never)]
-    pub(in crate::world) fn report_shard_moved(
-        &mut self,
-        shard: u32,
-        from: NodeId,
-        to: NodeId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) -> Option<Seq> {
-        let from = Some(from).filter(|from| *from != ShardMap::VACANT);
-        self.extensions.expect_shards_mut().unmapped.extend(from.map(|from| (shard, from)));
-        self.timeline.emit_scaling_event(
-            sink,
-            cause,
-            ScalingEvent::ShardMoved { shard, from, to },
-            &self.control_plane,
-        )
-    }
-
-    fn start_transfers(&mut self, sink: &mut AnySink<'_>) {
+    pub(super) fn start_transfers(&mut self, sink: &mut AnySink<'_>) {
         let nodes = (0..self.extensions.expect_shards().transfers.len() as u16).map(NodeId);
         for to in nodes.clone() {
             let mut skipped = 0;
-            while skipped < LOOKAHEAD
-                && self.workers[to].is_healthy()
-                && self.extensions.expect_shards().transfers[to.index()].incoming.is_none()
-                && let Some(shard) =
-                    self.extensions.expect_shards_mut().transfers[to.index()].todo.pop_front()
-            {
-                if !self.start_transfer(shard, to, sink) {
-                    self.extensions.expect_shards_mut().transfers[to.index()].todo.push_back(shard);
+            while skipped < LOOKAHEAD && self.workers[to].is_healthy() {
+                let store = self.extensions.expect_shards_mut();
+                let Some(shard) = store.next_needed_shard(to) else { break };
+                if store.lost.contains(shard) {
+                    // A lost shard is recreated without content, so there is nothing to copy.
+                    let cause = store.plan_event;
+                    self.take_copy(shard, to, cause, sink);
+                } else if !store.start_transfer(
+                    shard,
+                    to,
+                    &self.workers,
+                    &self.network,
+                    &mut self.timeline,
+                    sink,
+                ) {
+                    store.transfers[to.index()].todo.push_back(shard);
                     skipped += 1;
                 }
             }
         }
-        nodes.for_each(|node| self.apply_transfer_load(node));
-    }
 
-    /// Starts copying `shard` to `to`, if that is still needed. Returns `false` if no source is
-    /// free.
-    fn start_transfer(&mut self, shard: u32, to: NodeId, sink: &mut AnySink<'_>) -> bool {
-        let store = self.extensions.expect_shards();
-        if store.has_copy(to, shard) || !store.target_replicas(shard).contains(&to) {
-            return true;
-        }
-        if store.lost.contains(shard) {
-            self.take_copy(shard, to, store.plan_event, sink);
-            return true;
-        }
-        let is_source = |from: &NodeId| {
-            store.has_copy(*from, shard)
-                && !store.transfers[from.index()].is_sending
-                && self.workers.is_connected(*from, to, &self.network)
-        };
-        let Some(from) = (0..store.shards_by_node.len() as u16).map(NodeId).find(is_source) else {
-            return false;
-        };
-        let duration = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
-        let cause = self.timeline.emit_worker_scaling_event(
-            sink,
-            to,
-            store.plan_event,
-            ScalingEvent::ShardCopying { shard, from, to },
-        );
-        let timer =
-            self.timeline.set_timer_at(self.timeline.now + duration, Timer::ShardCopied(to));
-        let transfers = &mut self.extensions.expect_shards_mut().transfers;
-        transfers[to.index()].incoming = Some(Transfer { shard, from, timer, cause });
-        transfers[from.index()].is_sending = true;
-        true
-    }
-
-    #[inline(never)]
-    pub(in crate::world) fn on_shard_copied(&mut self, to: NodeId, sink: &mut AnySink<'_>) {
         let store = self.extensions.expect_shards_mut();
-        store.abort_transfers(None, &self.workers, &self.network, &mut self.timeline, sink);
-
-        if let Some(Transfer { shard, from, cause, .. }) =
-            store.transfers[to.index()].incoming.take()
-        {
-            store.transfers[from.index()].is_sending = false;
-            store.metrics.moved += store.spec.size;
-            self.take_copy(shard, to, cause, sink);
+        for node in nodes {
+            store.apply_transfer_load(
+                node,
+                &mut self.workers,
+                &self.active_policies,
+                &self.setup,
+                &mut self.timeline,
+            );
         }
-        self.start_transfers(sink);
     }
 
-    fn take_copy(&mut self, shard: u32, to: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn take_copy(
+        &mut self,
+        shard: u32,
+        to: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let store = self.extensions.expect_shards_mut();
         store.add_copy(to, shard);
         store.unmapped.push((shard, to));
         if let Some(control_node) = self.control_plane.serving_control() {
             self.propose_holder(control_node, (shard, to), cause, sink);
-        }
-    }
-
-    /// Reduces the speed of `node` by the load of its transfers. A speed that an input or a restart
-    /// has set in the meantime becomes the new base speed.
-    fn apply_transfer_load(&mut self, node: NodeId) {
-        let worker = &self.workers[node];
-        let store = self.extensions.expect_shards_mut();
-        if !worker.is_healthy() {
-            return;
-        }
-        let transfers = &mut store.transfers[node.index()];
-        let base = transfers
-            .speeds
-            .filter(|speeds| speeds.reduced == worker.speed)
-            .map_or(worker.speed, |speeds| speeds.base);
-        let count = u8::from(transfers.is_sending) + u8::from(transfers.incoming.is_some());
-        let speed_share = (1.0 - store.transfer_load * f64::from(count)).max(SPEED_SHARE_MIN);
-        let speed = Speed(((f64::from(base.0) * speed_share).round() as u32).max(1));
-        transfers.speeds = (speed != base).then_some(Speeds { base, reduced: speed });
-        if speed != worker.speed {
-            self.workers.suspend_worker(
-                node,
-                &self.active_policies,
-                &self.setup,
-                &mut self.timeline,
-            );
-            self.workers[node].speed = speed;
-            self.workers.resume_worker(
-                node,
-                &self.active_policies,
-                &self.setup,
-                &mut self.timeline,
-            );
         }
     }
 }
@@ -308,7 +223,12 @@ impl ShardStore {
                 layout.join(node);
             }
         }
-        previous.map(|layout| self.previous_layout = Some(layout)).is_some()
+
+        let has_changed = previous.is_some();
+        if has_changed {
+            self.previous_layout = previous;
+        }
+        has_changed
     }
 
     fn plan_moves(
@@ -324,7 +244,10 @@ impl ShardStore {
             unmapped.extend(shards.iter().filter(is_unmapped).map(|shard| (shard, node)));
         }
         self.unmapped = unmapped;
-        self.transfers.iter_mut().for_each(|transfers| transfers.todo.clear());
+
+        for transfers in &mut self.transfers {
+            transfers.todo.clear();
+        }
         let mut copies = 0;
         for shard in 0..self.spec.shards {
             for node in self.target_replicas(shard) {
@@ -337,6 +260,7 @@ impl ShardStore {
                 }
             }
         }
+
         let nodes = self.layout.members().len() as u16;
         self.plan_event = timeline.emit_scaling_event(
             sink,
@@ -362,6 +286,7 @@ impl ShardStore {
             let Some(Transfer { shard, from, timer, cause: start_event }) = disconnected else {
                 continue;
             };
+
             timeline.event_queue.cancel(timer);
             self.transfers[to.index()].incoming = None;
             self.transfers[from.index()].is_sending = false;
@@ -373,6 +298,145 @@ impl ShardStore {
                 cause.or(start_event),
                 ScalingEvent::ShardCopyAborted { shard, from, to },
             );
+        }
+    }
+
+    /// Begins a round of rebalancing, and plans the moves again if necessary. Returns the control
+    /// node that carries them out, if one is serving.
+    pub(super) fn begin_round(
+        &mut self,
+        cx: &mut Context<'_>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<ReplicaId> {
+        cx.timeline.set_timer_after(REBALANCE_INTERVAL, Timer::Rebalance);
+        self.add_new_workers(cx.workers);
+
+        let control_node = cx.control_plane.serving_control()?;
+        if !std::mem::take(&mut self.misdirected_reads).is_empty() {
+            cx.control_plane.dispatcher_mut(control_node).mark_capacity_may_have_grown();
+        }
+        if self.update_members(cx.control_plane.ledger(), cx.workers)
+            | std::mem::take(&mut self.must_replan_moves)
+        {
+            self.plan_moves(cx.control_plane, cx.timeline, sink);
+        }
+        Some(control_node)
+    }
+
+    /// Emits the event for a recorded move, and marks the old holder's copy as unmapped.
+    #[inline(never)]
+    pub fn report_shard_moved(
+        &mut self,
+        shard: u32,
+        from: NodeId,
+        to: NodeId,
+        cause: Option<Seq>,
+        cx: &mut Context<'_>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let from = (from != ShardMap::VACANT).then_some(from);
+        if let Some(from) = from {
+            self.unmapped.push((shard, from));
+        }
+        cx.timeline.emit_scaling_event(
+            sink,
+            cause,
+            ScalingEvent::ShardMoved { shard, from, to },
+            cx.control_plane,
+        )
+    }
+
+    /// Takes the next planned shard that `to` still needs, unless that node is receiving one.
+    fn next_needed_shard(&mut self, to: NodeId) -> Option<u32> {
+        if self.transfers[to.index()].incoming.is_some() {
+            return None;
+        }
+        loop {
+            let shard = self.transfers[to.index()].todo.pop_front()?;
+            if !self.has_copy(to, shard) && self.target_replicas(shard).contains(&to) {
+                return Some(shard);
+            }
+        }
+    }
+
+    /// Starts copying `shard` to `to`. Returns `false` if no source is free.
+    fn start_transfer(
+        &mut self,
+        shard: u32,
+        to: NodeId,
+        workers: &Workers,
+        network: &Network,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let is_source = |from: &NodeId| {
+            self.has_copy(*from, shard)
+                && !self.transfers[from.index()].is_sending
+                && workers.is_connected(*from, to, network)
+        };
+        let Some(from) = (0..self.shards_by_node.len() as u16).map(NodeId).find(is_source) else {
+            return false;
+        };
+
+        let duration = Duration(((self.spec.size / self.spec.rate * 1e6).round() as u64).max(1));
+        let cause = timeline.emit_worker_scaling_event(
+            sink,
+            to,
+            self.plan_event,
+            ScalingEvent::ShardCopying { shard, from, to },
+        );
+        let timer = timeline.set_timer_at(timeline.now + duration, Timer::ShardCopied(to));
+        let transfers = &mut self.transfers;
+        transfers[to.index()].incoming = Some(Transfer { shard, from, timer, cause });
+        transfers[from.index()].is_sending = true;
+        true
+    }
+
+    /// Ends the transfer to `to`. Returns its shard and its start event, unless it is aborted.
+    pub(super) fn finish_transfer(
+        &mut self,
+        to: NodeId,
+        network: &Network,
+        cx: &mut Context<'_>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<(u32, Option<Seq>)> {
+        self.abort_transfers(None, cx.workers, network, cx.timeline, sink);
+
+        let Transfer { shard, from, cause, .. } = self.transfers[to.index()].incoming.take()?;
+        self.transfers[from.index()].is_sending = false;
+        self.metrics.moved += self.spec.size;
+        Some((shard, cause))
+    }
+
+    /// Reduces the speed of `node` by the load of its transfers. A speed that an input or a restart
+    /// has set in the meantime becomes the new base speed.
+    fn apply_transfer_load(
+        &mut self,
+        node: NodeId,
+        workers: &mut Workers,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        let worker = &workers[node];
+        if !worker.is_healthy() {
+            return;
+        }
+
+        let transfers = &mut self.transfers[node.index()];
+        let base = transfers
+            .speeds
+            .filter(|speeds| speeds.reduced == worker.speed)
+            .map_or(worker.speed, |speeds| speeds.base);
+        let count = u8::from(transfers.is_sending) + u8::from(transfers.incoming.is_some());
+        let speed_share = (1.0 - self.transfer_load * f64::from(count)).max(SPEED_SHARE_MIN);
+        let speed = Speed(((f64::from(base.0) * speed_share).round() as u32).max(1));
+        transfers.speeds = (speed != base).then_some(Speeds { base, reduced: speed });
+
+        if speed != worker.speed {
+            workers.suspend_worker(node, active_policies, setup, timeline);
+            workers[node].speed = speed;
+            workers.resume_worker(node, active_policies, setup, timeline);
         }
     }
 }

@@ -9,9 +9,13 @@
 
 use super::Elastic;
 use crate::view::PoolMetrics;
+use crate::world::clients::keys::KeyTable;
 use crate::world::containers::orchestrate::pod;
 use crate::world::containers::services::ServiceSetup;
+use crate::world::context::{Context, ReadContext, context, read_context};
 use crate::world::elastic::scale_down::has_containers;
+use crate::world::extensions::Extensions;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::{Setup, node_capacity};
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
@@ -93,34 +97,31 @@ impl Pools {
 impl World {
     #[inline(never)]
     pub(in crate::world) fn scale_nodes(&mut self, sink: &mut AnySink<'_>) {
-        // The `Elastic` extension is the state of autoscalers, node pools and shards.
         let spec = self.extensions.expect_elastic().spec.clone();
         self.timeline.set_timer_after(spec.nodes.every, Timer::ScaleNodes);
+
         // Scaling needs an active control node, and sequence numbers for the requests that it
         // makes.
-        let Some(control) = self
-            .control_plane
-            .serving_control()
-            .filter(|_| self.services.has_request_numbers_left())
-        else {
+        let Some(control) = self.control_plane.serving_control() else { return };
+        if !self.services.has_request_numbers_left() {
             return;
-        };
-        self.finish_retirements(control, sink);
-        for (index, pool) in spec.pools.iter().enumerate() {
-            let missing = usize::from(pool.min)
-                .saturating_sub(self.extensions.expect_elastic().pool_size(index, &self.workers));
-            self.order_nodes(index, missing, 0, sink);
         }
+
+        self.finish_retirements(control, sink);
+        self.extensions.expect_elastic_mut().order_minimum_nodes(&mut context!(self), sink);
         self.grow_pools(control, sink);
         self.shrink_pools(control, sink);
     }
 
     fn grow_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let spec = self.extensions.expect_elastic().spec.clone();
-        let mut pending = self.pending_demand(control);
+        let elastic = self.extensions.expect_elastic();
+        let spec = elastic.spec.clone();
+        let mut pending =
+            self.extensions.pending_demand(control, &self.routes, &self.keys, &read_context!(self));
         if pending.is_empty() {
             return;
         }
+
         for (index, pool) in spec.pools.iter().enumerate() {
             let is_spare = |member: &&PoolNode| {
                 // The ledger is the control plane's record of nodes, tasks and containers.
@@ -131,7 +132,6 @@ impl World {
                     && !has_containers(member.node, self.control_plane.ledger(), &self.setup)
                     && !self.has_assigned_tasks(control, member.node)
             };
-            let elastic = self.extensions.expect_elastic();
             pack_into_pool(
                 pool,
                 elastic.starting_count(index)
@@ -140,10 +140,11 @@ impl World {
                 &self.setup,
             );
         }
+
         let offer = |(index, pool): (usize, &Pool)| ScaleUpOption {
             packing: pack_into_pool(
                 pool,
-                self.extensions.expect_elastic().pool_headroom(index, &self.workers),
+                elastic.pool_headroom(index, &self.workers),
                 &mut pending.clone(),
                 &self.setup,
             ),
@@ -151,65 +152,17 @@ impl World {
             price: node_price(pool),
         };
         let offers: Vec<_> = spec.pools.iter().enumerate().map(offer).collect();
-        if let Some(index) =
-            spec.nodes.expander.pick(&offers, &mut self.extensions.expect_elastic_mut().pools.rng)
-        {
-            let packing = &offers[index].packing;
-            self.order_nodes(index, packing.node_count(), packing.pod_count() as u32, sink);
-        }
-    }
 
-    fn pending_demand(&self, control: ReplicaId) -> Vec<PendingDemand> {
-        let node = &self.control_plane.nodes[control.index()];
-        let mut pending: Vec<PendingDemand> = Vec::new();
-        let mut add = |service, demand| match pending.last_mut() {
-            Some(last) if (last.service, last.demand) == (service, demand) => last.count += 1,
-            _ => pending.push(PendingDemand { service, demand, count: 1 }),
-        };
-        for container in node.dispatcher.orchestrator.unplaced.keys() {
-            let Some(record) = node.ledger.containers().get(*container) else { continue };
-            let setup = &self.setup.services[record.service.index()];
-            if !setup.is_daemon() {
-                add(Some(record.service), setup.demand);
-            }
-        }
-        // A request waits for a container and a read for its shard: another node helps neither.
-        let needs_node = |task: &TaskId| {
-            self.extensions
-                .shards()
-                .is_none_or(|store| store.shard_read_by(*task, &self.tasks, &self.keys).is_none())
-                && !self.extensions.is_request(*task, &self.tasks)
-        };
-        // Parked tasks wait at the dispatcher because no node is eligible for them.
-        let parked =
-            node.dispatcher.parked().filter(needs_node).filter_map(|task| self.tasks.get(task));
-        parked.for_each(|task| add(None, task.attributes.demand));
-        node.dispatcher.central_queue.for_each(&mut |item: &Item| add(None, item.demand));
-        for queue in self.routes.queues.iter() {
-            queue.for_each(&mut |item| {
-                if needs_node(&item.task) {
-                    add(None, item.demand);
-                }
-            });
-        }
-        pending
-    }
-
-    /// Provisions up to `nodes` nodes for `pool`. Node IDs are never reused, so pools stop growing
-    /// once a run has had [`SCENARIO_NODES_MAX`] nodes.
-    fn order_nodes(&mut self, pool: usize, nodes: usize, pending: u32, sink: &mut AnySink<'_>) {
         let elastic = self.extensions.expect_elastic_mut();
-        let ids_left = SCENARIO_NODES_MAX
-            .saturating_sub(self.workers.len() + elastic.pools.pending_node_orders.len());
-        let nodes = nodes.min(elastic.pool_headroom(pool, &self.workers)).min(ids_left) as u16;
-        if nodes > 0 {
-            let cause = self.timeline.emit_scaling_event(
+        if let Some(index) = spec.nodes.expander.pick(&offers, &mut elastic.pools.rng) {
+            let packing = &offers[index].packing;
+            elastic.order_nodes(
+                index,
+                packing.node_count(),
+                packing.pod_count() as u32,
+                &mut context!(self),
                 sink,
-                None,
-                ScalingEvent::NodesOrdered { pool: pool as u8, nodes, pending },
-                &self.control_plane,
             );
-            (0..nodes).for_each(|_| elastic.provision(pool, Vec::new(), cause, &mut self.timeline));
         }
     }
 
@@ -225,6 +178,7 @@ impl World {
             return;
         };
         let NodeOrder { pool, replaces, cause, .. } = pools.pending_node_orders.remove(index);
+
         let earlier_count = pools.members.iter().filter(|member| member.pool == pool).count();
         let mut names = (earlier_count + 1..=earlier_count + 1 + SCENARIO_NODES_MAX)
             .map(|number| format!("{}-{number}", spec.pools[pool].name));
@@ -237,37 +191,62 @@ impl World {
         if self.workers.len() == node.index() {
             return;
         }
-        let elastic = self.extensions.expect_elastic_mut();
-        let in_service = elastic.pool_members(&self.workers).count() as u32 + 1;
-        let pools = &mut elastic.pools;
-        pools.members.push(PoolNode {
+
+        self.extensions.expect_elastic_mut().add_pool_node(
             node,
             pool,
-            unneeded: UnneededSince::default(),
-            retiring: None,
-        });
-        pools.last_scale_up = Some(self.timeline.now);
-        pools.metrics.added += 1;
-        pools.metrics.peak = pools.metrics.peak.max(in_service);
-        if let Some(spot) = spec.pools[pool].spot {
-            let lifetime = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.next_f64());
-            self.timeline.set_timer_after(Duration(lifetime as u64), Timer::SpotNotice(node));
+            &self.workers,
+            &mut self.timeline,
+        );
+        for old in replaces {
+            self.retire_pool_node(old, RetirementReason::Replaced, cause, sink);
         }
-        replaces
-            .into_iter()
-            .for_each(|old| self.retire_pool_node(old, RetirementReason::Replaced, cause, sink));
     }
+}
 
-    #[inline(never)]
-    pub(in crate::world) fn on_spot_notice(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let elastic = self.extensions.expect_elastic();
-        let pool = elastic
-            .pool_members(&self.workers)
-            .find(|member| member.node == node)
-            .map(|member| member.pool);
-        let Some(spot) = pool.and_then(|pool| elastic.spec.pools[pool].spot) else { return };
-        self.retire_pool_node(node, RetirementReason::SpotNotice, None, sink);
-        self.timeline.set_timer_after(spot.notice, Timer::SpotEnd(node));
+impl Extensions {
+    fn pending_demand(
+        &self,
+        control: ReplicaId,
+        routes: &Routes,
+        keys: &KeyTable,
+        cx: &ReadContext<'_>,
+    ) -> Vec<PendingDemand> {
+        let node = &cx.control_plane.nodes[control.index()];
+        let mut pending: Vec<PendingDemand> = Vec::new();
+        let mut add = |service, demand| match pending.last_mut() {
+            Some(last) if (last.service, last.demand) == (service, demand) => last.count += 1,
+            _ => pending.push(PendingDemand { service, demand, count: 1 }),
+        };
+
+        for container in node.dispatcher.orchestrator.unplaced.keys() {
+            let Some(record) = node.ledger.containers().get(*container) else { continue };
+            let setup = &cx.setup.services[record.service.index()];
+            if !setup.is_daemon() {
+                add(Some(record.service), setup.demand);
+            }
+        }
+
+        // A request waits for a container and a read for its shard: another node helps neither.
+        let needs_node = |task: &TaskId| {
+            self.shards().is_none_or(|store| store.shard_read_by(*task, cx.tasks, keys).is_none())
+                && !self.is_request(*task, cx.tasks)
+        };
+        // Parked tasks wait at the dispatcher because no node is eligible for them.
+        let parked =
+            node.dispatcher.parked().filter(needs_node).filter_map(|task| cx.tasks.get(task));
+        for task in parked {
+            add(None, task.attributes.demand);
+        }
+        node.dispatcher.central_queue.for_each(&mut |item: &Item| add(None, item.demand));
+        for queue in routes.queues.iter() {
+            queue.for_each(&mut |item| {
+                if needs_node(&item.task) {
+                    add(None, item.demand);
+                }
+            });
+        }
+        pending
     }
 }
 
@@ -308,6 +287,73 @@ impl Elastic {
         self.pools.pending_node_orders.push(NodeOrder { pool, due, replaces, cause });
         timeline.set_timer_at(due, Timer::Provisioned);
     }
+
+    /// Orders the nodes that each pool lacks for its minimum size.
+    fn order_minimum_nodes(&mut self, cx: &mut Context<'_>, sink: &mut AnySink<'_>) {
+        for pool in 0..self.spec.pools.len() {
+            let missing = usize::from(self.spec.pools[pool].min)
+                .saturating_sub(self.pool_size(pool, cx.workers));
+            self.order_nodes(pool, missing, 0, cx, sink);
+        }
+    }
+
+    /// Provisions up to `nodes` nodes for `pool`. Node IDs are never reused, so pools stop growing
+    /// once a run has had [`SCENARIO_NODES_MAX`] nodes.
+    fn order_nodes(
+        &mut self,
+        pool: usize,
+        nodes: usize,
+        pending: u32,
+        cx: &mut Context<'_>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let ids_left = SCENARIO_NODES_MAX
+            .saturating_sub(cx.workers.len() + self.pools.pending_node_orders.len());
+        let nodes = nodes.min(self.pool_headroom(pool, cx.workers)).min(ids_left) as u16;
+        if nodes > 0 {
+            let cause = cx.timeline.emit_scaling_event(
+                sink,
+                None,
+                ScalingEvent::NodesOrdered { pool: pool as u8, nodes, pending },
+                cx.control_plane,
+            );
+            for _ in 0..nodes {
+                self.provision(pool, Vec::new(), cause, cx.timeline);
+            }
+        }
+    }
+
+    /// Records that `node` has joined `pool`, and draws its lifetime if it is a spot node.
+    fn add_pool_node(
+        &mut self,
+        node: NodeId,
+        pool: usize,
+        workers: &Workers,
+        timeline: &mut Timeline,
+    ) {
+        let in_service = self.pool_members(workers).count() as u32 + 1;
+        let pools = &mut self.pools;
+        pools.members.push(PoolNode {
+            node,
+            pool,
+            unneeded: UnneededSince::default(),
+            retiring: None,
+        });
+        pools.last_scale_up = Some(timeline.now);
+        pools.metrics.added += 1;
+        pools.metrics.peak = pools.metrics.peak.max(in_service);
+
+        if let Some(spot) = self.spec.pools[pool].spot {
+            let lifetime = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.next_f64());
+            timeline.set_timer_after(Duration(lifetime as u64), Timer::SpotNotice(node));
+        }
+    }
+
+    /// Returns the period of notice of `node`, if it is a spot node in service.
+    pub(super) fn spot_notice(&self, node: NodeId, workers: &Workers) -> Option<Duration> {
+        let member = self.pool_members(workers).find(|member| member.node == node)?;
+        Some(self.spec.pools[member.pool].spot?.notice)
+    }
 }
 
 /// Returns the hourly price of one node of `pool`.
@@ -335,12 +381,14 @@ pub(super) fn pack_into_pool(
         let has_enough = |(name, amount)| extended_resources.get(name).unwrap_or(&0) >= amount;
         node.is_eligible_for(&service.pod) && service.extended_demand.iter().all(has_enough)
     };
+
     let mut free = size(node_capacity(&pool.node));
     for daemon in setup.services.iter().filter(|service| service.is_daemon() && suits(service)) {
-        (0..free.len()).for_each(|resource| {
-            free[resource] = free[resource].saturating_sub(size(daemon.demand)[resource])
-        });
+        for (amount, demand) in free.iter_mut().zip(size(daemon.demand)) {
+            *amount = amount.saturating_sub(demand);
+        }
     }
+
     let mut packing = Packing::new(free, max_nodes);
     for group in pending {
         if group.service.is_none_or(|service| suits(&setup.services[service.index()])) {

@@ -11,6 +11,8 @@ use super::Elastic;
 use super::pools::{PendingDemand, PoolNode, Retiring, node_price, pack_into_pool};
 use crate::ledger::{Command, ContainerCommand, ContainerRecord, Ledger};
 use crate::world::World;
+use crate::world::containers::services::Services;
+use crate::world::context::{Context, ReadContext, context, read_context};
 use crate::world::setup::Setup;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::Duration;
@@ -29,6 +31,7 @@ impl World {
     /// Retires the unneeded pool nodes, or else orders a cheaper replacement. `control` is the
     /// control node that decides.
     pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let elastic = self.extensions.expect_elastic();
         let NodeScaling {
             threshold,
             unneeded: unneeded_time,
@@ -36,10 +39,8 @@ impl World {
             consolidate,
             at_once: max_leaving_share,
             ..
-        } = self.extensions.expect_elastic().spec.nodes;
+        } = elastic.spec.nodes;
         let rule = ScaleDownRule { threshold, unneeded: unneeded_time, delay_after_add };
-        // The state of autoscalers, node pools and shards.
-        let elastic = self.extensions.expect_elastic();
         let last_add = elastic.pools.last_scale_up;
         let mut leaving: Vec<_> = elastic
             .pool_members(&self.workers)
@@ -49,14 +50,16 @@ impl World {
         let max_leaving = (elastic.pool_members(&self.workers).count() as f64 * max_leaving_share)
             .ceil() as usize;
         let is_settled = elastic.pools.pending_node_orders.is_empty();
+
         let mut trials = 0;
         let mut replaceable = Vec::new();
-        for index in 0..self.extensions.expect_elastic().pools.members.len() {
+        for index in 0..elastic.pools.members.len() {
             let elastic = self.extensions.expect_elastic();
             let mut member = elastic.pools.members[index];
             if member.retiring.is_some() || self.workers[member.node].removed {
                 continue;
             }
+
             let is_consolidated =
                 consolidate && !self.workers.has_tasks_outside_containers(member.node);
             let utilisation =
@@ -73,7 +76,12 @@ impl World {
                 trials += 1;
                 trials <= MAX_TRIAL_RUNS
                     && self
-                        .unplaced_services(control, &[&leaving[..], &[member.node]].concat())
+                        .services
+                        .unplaced_services(
+                            control,
+                            &[&leaving[..], &[member.node]].concat(),
+                            &read_context!(self),
+                        )
                         .is_empty()
             };
             let is_movable = || {
@@ -88,6 +96,7 @@ impl World {
                 is_movable,
             );
             self.extensions.expect_elastic_mut().pools.members[index] = member;
+
             if should_retire && is_settled && leaving.len() < max_leaving {
                 leaving.push(member.node);
                 self.retire_pool_node(member.node, RetirementReason::Unneeded, None, sink);
@@ -95,72 +104,21 @@ impl World {
                 replaceable.push(member);
             }
         }
+
         if is_settled
             && leaving.is_empty()
             && max_leaving > 0
             && rule.is_cooldown_over(self.timeline.now, last_add)
         {
-            sort_by_key(&mut replaceable, |member| {
-                ((self.workers.requested_share(member.node) * 1e6) as u64, 0)
-            });
-            let multi_node_sets = (2..=replaceable.len().min(max_leaving).min(MAX_TRIAL_RUNS))
-                .rev()
-                .map(|count| &replaceable[..count]);
-            let mut sets = multi_node_sets.chain(replaceable.chunks(1).take(MAX_TRIAL_RUNS));
-            if let Some((pool, replaces)) = sets.find_map(|set| self.replacement(control, set)) {
-                let order = ScalingEvent::ReplacementOrdered {
-                    pool: pool as u8,
-                    replaces: replaces.len() as u16,
-                };
-                let cause =
-                    self.timeline.emit_scaling_event(sink, None, order, &self.control_plane);
-                self.extensions.expect_elastic_mut().provision(
-                    pool,
-                    replaces,
-                    cause,
-                    &mut self.timeline,
-                );
-            }
-        }
-    }
-
-    /// Finds the cheapest pool in which one node can hold the containers of `set` that fit on no
-    /// other node. Returns that pool and the nodes of `set`, if the new node costs less than they
-    /// do together.
-    fn replacement(&self, control: ReplicaId, set: &[PoolNode]) -> Option<(usize, Vec<NodeId>)> {
-        let elastic = self.extensions.expect_elastic();
-        let pools = &elastic.spec.pools;
-        let nodes = set.iter().map(|member| member.node).collect::<Vec<_>>();
-        let mut best_pool = None;
-        let mut best_price = set.iter().map(|member| node_price(&pools[member.pool])).sum::<f64>();
-        if !elastic.may_leave(set, 0, self.control_plane.ledger(), &self.workers, &self.setup)
-            || pools.iter().all(|pool| node_price(pool) >= best_price)
-        {
-            return None;
-        }
-        let pending = |service: ServiceId| PendingDemand {
-            service: Some(service),
-            demand: self.setup.services[service.index()].demand,
-            count: 1,
-        };
-        let unplaced_services: Vec<_> =
-            self.unplaced_services(control, &nodes).into_iter().map(pending).collect();
-        for (index, pool) in pools.iter().enumerate() {
-            let packing = pack_into_pool(
-                pool,
-                self.extensions.expect_elastic().pool_headroom(index, &self.workers).min(1),
-                &mut unplaced_services.clone(),
-                &self.setup,
+            self.extensions.expect_elastic_mut().order_replacement(
+                control,
+                replaceable,
+                max_leaving,
+                &self.services,
+                &mut context!(self),
+                sink,
             );
-            if packing.node_count() == 1
-                && packing.pod_count() == unplaced_services.len() as u64
-                && node_price(pool) < best_price
-            {
-                best_pool = Some(index);
-                best_price = node_price(pool);
-            }
         }
-        Some((best_pool?, nodes))
     }
 
     /// Starts draining a pool node for removal. Only a spot termination notice overrides an earlier
@@ -176,14 +134,15 @@ impl World {
             member.node == node
                 && (member.retiring.is_none() || reason == RetirementReason::SpotNotice)
         };
-        if self.extensions.expect_elastic().pool_members(&self.workers).any(is_new) {
+        let elastic = self.extensions.expect_elastic_mut();
+        if elastic.pool_members(&self.workers).any(is_new) {
             let cause = self.timeline.emit_scaling_event(
                 sink,
                 cause,
                 ScalingEvent::NodeRetiring { node, reason },
                 &self.control_plane,
             );
-            self.extensions.expect_elastic_mut().pool_member(node).retiring =
+            elastic.pool_member(node).retiring =
                 Some(Retiring { since: self.timeline.now, reason, cause });
             self.cordon(node, true, cause, sink);
         }
@@ -212,6 +171,7 @@ impl World {
             if self.workers[node].removed {
                 continue;
             }
+
             let is_cleared = self.control_plane.ledger().node(node).cordoned
                 && !has_containers(node, self.control_plane.ledger(), &self.setup)
                 && !self.extensions.expect_elastic().has_shards(node);
@@ -242,6 +202,7 @@ impl World {
         let Some(Retiring { reason, cause, .. }) = member.and_then(|member| member.retiring) else {
             return;
         };
+
         let metrics = &mut elastic.pools.metrics;
         *match reason {
             RetirementReason::Unneeded => &mut metrics.removed,
@@ -290,7 +251,83 @@ impl Elastic {
             .members
             .iter_mut()
             .find(|member| member.node == node)
-            .expect("only members retire")
+            .expect("a retiring node belongs to a pool")
+    }
+
+    /// Orders one node in place of up to `max_leaving` of the `replaceable` ones, if that is cheaper.
+    fn order_replacement(
+        &mut self,
+        control: ReplicaId,
+        mut replaceable: Vec<PoolNode>,
+        max_leaving: usize,
+        services: &Services,
+        cx: &mut Context<'_>,
+        sink: &mut AnySink<'_>,
+    ) {
+        sort_by_key(&mut replaceable, |member| {
+            ((cx.workers.requested_share(member.node) * 1e6) as u64, 0)
+        });
+        let multi_node_sets = (2..=replaceable.len().min(max_leaving).min(MAX_TRIAL_RUNS))
+            .rev()
+            .map(|count| &replaceable[..count]);
+        let mut sets = multi_node_sets.chain(replaceable.chunks(1).take(MAX_TRIAL_RUNS));
+
+        if let Some((pool, replaces)) =
+            sets.find_map(|set| self.replacement(control, set, services, &read_context!(cx)))
+        {
+            let order = ScalingEvent::ReplacementOrdered {
+                pool: pool as u8,
+                replaces: replaces.len() as u16,
+            };
+            let cause = cx.timeline.emit_scaling_event(sink, None, order, cx.control_plane);
+            self.provision(pool, replaces, cause, cx.timeline);
+        }
+    }
+
+    /// Finds the cheapest pool in which one node can hold the containers of `set` that fit on no
+    /// other node. Returns that pool and the nodes of `set`, if the new node costs less than they
+    /// do together.
+    fn replacement(
+        &self,
+        control: ReplicaId,
+        set: &[PoolNode],
+        services: &Services,
+        cx: &ReadContext<'_>,
+    ) -> Option<(usize, Vec<NodeId>)> {
+        let pools = &self.spec.pools;
+        let nodes = set.iter().map(|member| member.node).collect::<Vec<_>>();
+        let mut best_pool = None;
+        let mut best_price = set.iter().map(|member| node_price(&pools[member.pool])).sum::<f64>();
+        if !self.may_leave(set, 0, cx.control_plane.ledger(), cx.workers, cx.setup)
+            || pools.iter().all(|pool| node_price(pool) >= best_price)
+        {
+            return None;
+        }
+
+        let pending = |service: ServiceId| PendingDemand {
+            service: Some(service),
+            demand: cx.setup.services[service.index()].demand,
+            count: 1,
+        };
+        let unplaced_services: Vec<_> =
+            services.unplaced_services(control, &nodes, cx).into_iter().map(pending).collect();
+
+        for (index, pool) in pools.iter().enumerate() {
+            let packing = pack_into_pool(
+                pool,
+                self.pool_headroom(index, cx.workers).min(1),
+                &mut unplaced_services.clone(),
+                cx.setup,
+            );
+            if packing.node_count() == 1
+                && packing.pod_count() == unplaced_services.len() as u64
+                && node_price(pool) < best_price
+            {
+                best_pool = Some(index);
+                best_price = node_price(pool);
+            }
+        }
+        Some((best_pool?, nodes))
     }
 }
 

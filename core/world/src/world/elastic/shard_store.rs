@@ -175,6 +175,7 @@ impl ShardStore {
             spec,
         };
         store.add_new_workers(workers);
+
         let mut slots = Vec::new();
         for shard in 0..store.spec.shards {
             for node in store.target_replicas(shard) {
@@ -182,6 +183,7 @@ impl ShardStore {
                 slots.push(node);
             }
         }
+
         control_plane.nodes[0].ledger.init_shards(store.spec.replicas.into(), slots);
         timeline.set_timer_at(Time::ZERO, Timer::Rebalance);
         store
@@ -237,6 +239,7 @@ impl ShardStore {
         sink: &mut AnySink<'_>,
     ) {
         self.add_new_workers(workers);
+
         let mut lost_count = 0;
         if !workers[node].is_reachable() {
             for shard in self.shards_by_node[node.index()].clone().iter() {
@@ -247,6 +250,7 @@ impl ShardStore {
                 }
             }
         }
+
         self.abort_transfers(cause, workers, network, timeline, sink);
         if lost_count > 0 {
             timeline.emit_worker_scaling_event(

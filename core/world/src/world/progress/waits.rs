@@ -9,7 +9,7 @@ use crate::world::World;
 use crate::world::clients::source::Task;
 use crate::world::control::plane::ControlPlane;
 use crate::world::progress::WaitExplainer;
-use crate::world::resilience::stalls::StallAnalysis;
+use crate::world::requests::stalls::StallAnalysis;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;

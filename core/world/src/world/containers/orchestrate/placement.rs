@@ -10,8 +10,8 @@
 
 use super::census::ContainerCensus;
 use super::pod;
-use crate::world::World;
-use crate::world::containers::services::ServiceSetup;
+use crate::world::containers::services::{ServiceSetup, Services};
+use crate::world::context::ReadContext;
 use crate::world::scheduler::dispatcher::{Dispatcher, NodeLiveness};
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
@@ -49,7 +49,8 @@ pub(in crate::world) struct PlacementRound {
 
 /// A placement round in progress.
 pub(super) struct RoundBuilder<'a> {
-    world: &'a World,
+    services: &'a Services,
+    cx: &'a ReadContext<'a>,
     round: PlacementRound,
     /// The keys of the taints that are configured on nodes.
     taints: Vec<&'a str>,
@@ -61,12 +62,13 @@ impl<'a> RoundBuilder<'a> {
     /// Builds a model of the cluster as the control node `control` sees it, without the `excluded`
     /// nodes and their containers. `census` lists the ledger's containers by service.
     pub fn new(
-        world: &'a World,
+        services: &'a Services,
+        cx: &'a ReadContext<'a>,
         control: ReplicaId,
         census: &ContainerCensus,
         excluded: &[NodeId],
     ) -> Self {
-        let dispatcher = world.control_plane.dispatcher(control);
+        let dispatcher = cx.control_plane.dispatcher(control);
         let included_nodes = || {
             dispatcher
                 .nodes
@@ -74,17 +76,19 @@ impl<'a> RoundBuilder<'a> {
                 .zip(&dispatcher.liveness)
                 .filter(|(state, liveness)| !liveness.removed && !excluded.contains(&state.id))
         };
-        let attributes = |node: NodeId| &world.workers[node].attributes;
+        let attributes = |node: NodeId| &cx.workers[node].attributes;
         let mut taints: Vec<&str> = included_nodes()
             .flat_map(|(state, _)| &attributes(state.id).taints)
             .map(|taint| taint.key.as_str())
             .collect();
         taints.order_by(Ord::cmp);
         taints.dedup();
+
         let round = PlacementRound::default();
         let templates = BTreeMap::new();
         let containers = BTreeMap::new();
-        let mut builder = Self { world, round, taints, templates, containers };
+        let mut builder = Self { services, cx, round, taints, templates, containers };
+
         let reservations = &dispatcher.orchestrator.reservations;
         let held_by_tasks = held_by_tasks(dispatcher);
         for (state, liveness) in included_nodes() {
@@ -95,9 +99,14 @@ impl<'a> RoundBuilder<'a> {
             let has_tasks =
                 node.pods_max.is_some() && held_by_tasks[state.id.index()] != Resources::default();
             node.pods_max = node.pods_max.map(|max| max.saturating_add(u32::from(has_tasks)));
-            builder.round.scheduler.add_node(node).expect("names differ, and amounts are small");
+            builder
+                .round
+                .scheduler
+                .add_node(node)
+                .expect("node names are unique, and capacities are in range");
             builder.round.nodes.push(state.id);
         }
+
         for (state, _) in included_nodes() {
             let by_tasks = held_by_tasks[state.id.index()];
             if by_tasks != Resources::default() {
@@ -105,15 +114,15 @@ impl<'a> RoundBuilder<'a> {
                     .round
                     .scheduler
                     .add_template(pod::tasks_template(&by_tasks))
-                    .expect("amounts are small");
+                    .expect("the tasks' demands are in range");
                 builder.bind(template, state.id, 0);
             }
         }
+
         for (container, (node, _)) in reservations {
             let Some(record) = census.containers.get(*container) else { continue };
             let template = builder.template(census, (record.service, record.version, 0));
-            let since = world
-                .services
+            let since = services
                 .container_info
                 .get(container.index())
                 .map_or(0, |info| info.since.0 as i64);
@@ -134,16 +143,16 @@ impl<'a> RoundBuilder<'a> {
         capacity: &Resources,
         liveness: &NodeLiveness,
     ) -> kube::Node {
-        let world = self.world;
-        let worker = &world.workers[node];
+        let Self { services, cx, .. } = *self;
+        let worker = &cx.workers[node];
         let unreachable = kube::Taint {
             key: UNREACHABLE.into(),
             value: String::new(),
             effect: Effect::NoSchedule,
         };
         let pulled_images =
-            worker.agent.images.iter().filter(|(_, pulled_at)| *pulled_at <= world.timeline.now);
-        let services = &world.services;
+            worker.agent.images.iter().filter(|(_, pulled_at)| *pulled_at <= cx.now);
+
         kube::Node {
             name: name.to_owned(),
             allocatable: pod::with_extended(
@@ -164,7 +173,7 @@ impl<'a> RoundBuilder<'a> {
                     (name.to_string(), *bytes)
                 })
                 .collect_ordered(),
-            unschedulable: world.control_plane.nodes[control.index()].ledger.node(node).cordoned,
+            unschedulable: cx.control_plane.nodes[control.index()].ledger.node(node).cordoned,
         }
     }
 
@@ -177,11 +186,12 @@ impl<'a> RoundBuilder<'a> {
         if let Some(template) = self.templates.get(&key) {
             return *template;
         }
+
         let (service, version, daemon_node) = key;
         let setup = &census.setup[service.index()];
         let mut template = setup.pod.clone();
-        let image = self.world.services.get(service, version).image;
-        let (image_name, _) = &self.world.services.images[usize::from(image)];
+        let image = self.services.get(service, version).image;
+        let (image_name, _) = &self.services.images[usize::from(image)];
         template.containers[0].image = image_name.to_string();
         template.tolerations = pod::tolerations_for_taints(&template.tolerations, &self.taints);
         if setup.by_version {
@@ -190,11 +200,15 @@ impl<'a> RoundBuilder<'a> {
         if setup.is_daemon() {
             template.tolerations.push(pod::unschedulable_toleration());
             let node =
-                daemon_node.checked_sub(1).and_then(|node| self.world.workers.get(NodeId(node)));
+                daemon_node.checked_sub(1).and_then(|node| self.cx.workers.get(NodeId(node)));
             template.node_name = node.map(|worker| worker.name.to_string());
         }
-        let template =
-            self.round.scheduler.add_template(template).expect("it was checked with the scenario");
+
+        let template = self
+            .round
+            .scheduler
+            .add_template(template)
+            .expect("the scenario's check has validated the template");
         self.templates.insert(key, template);
         template
     }
@@ -212,7 +226,7 @@ impl<'a> RoundBuilder<'a> {
         let Some(node) = self.round.schedule(template, emits_events) else {
             return (None, attempt);
         };
-        let pod = self.round.scheduler.bind(template, node, self.world.timeline.now.0 as i64);
+        let pod = self.round.scheduler.bind(template, node, self.cx.now.0 as i64);
         // The pod is not added to `containers`, so it can be preempted only from the next round on.
         drop(pod);
         (Some(self.round.nodes[node.0 as usize]), attempt)
@@ -275,7 +289,10 @@ impl PlacementRound {
     /// is too old to be explained has none.
     pub fn compared_nodes(&self, attempt: u32) -> ComparedNodes {
         let is_retained = self.attempts - attempt as usize <= MAX_PLACEMENTS_PER_ROUND;
-        self.candidates.get(attempt as usize).filter(|_| is_retained).cloned().unwrap_or_default()
+        match self.candidates.get(attempt as usize) {
+            Some(compared) if is_retained => compared.clone(),
+            _ => Vec::new(),
+        }
     }
 
     fn schedule(&mut self, template: TemplateId, emits_events: bool) -> Option<kube::NodeId> {

@@ -7,7 +7,8 @@ use super::placement::{ComparedNodes, MAX_PLACEMENTS_PER_ROUND, PlacementRound, 
 use super::rollout;
 use crate::ledger::{ContainerCommand, ContainerRecord, Ledger};
 use crate::view::{ContainerStatus, DrainBlockerView};
-use crate::world::World;
+use crate::world::containers::services::Services;
+use crate::world::context::ReadContext;
 use crate::world::workers::table::Workers;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -49,42 +50,41 @@ impl ReconcilePlan {
     }
 }
 
-impl World {
+impl Services {
     pub(super) fn reconcile_plan(
         &self,
         control_node: ReplicaId,
         emits_events: bool,
+        cx: &ReadContext<'_>,
     ) -> ReconcilePlan {
-        let ledger = &self.control_plane.nodes[control_node.index()].ledger;
+        let ledger = &cx.control_plane.nodes[control_node.index()].ledger;
         // The census groups the containers by service.
-        let mut census = ContainerCensus::new(ledger.containers(), &self.setup.services);
+        let mut census = ContainerCensus::new(ledger.containers(), &cx.setup.services);
         // `boot` counts a node's starts, and is 0 if it never joined.
         let is_member = |node: &NodeId| ledger.node(*node).boot > 0 && !ledger.node(*node).removed;
-        let daemons = self.services.daemon_nodes.iter();
+        let daemons = self.daemon_nodes.iter();
         census.daemons = daemons
             .map(|(service, nodes)| {
                 (service.index(), nodes.iter().copied().filter(is_member).collect())
             })
             .collect_ordered();
+
         let is_shutting_down = census.containers.is_down();
         let changes =
             if is_shutting_down { shutdown_commands(&census) } else { replica_changes(&census) };
         if !changes.is_empty() {
             return ReconcilePlan::from_changes(changes);
         }
-        let (changes, blocked) =
-            census.plan_drains(&self.control_plane.nodes[control_node.index()].ledger);
+
+        let (changes, blocked) = census.plan_drains(ledger);
         let mut plan = if changes.is_empty() {
-            self.plan_placements(control_node, &census, emits_events)
+            self.plan_placements(control_node, &census, emits_events, cx)
         } else {
             ReconcilePlan::from_changes(changes)
         };
         if plan.steps.is_empty() {
-            plan.steps = ReconcilePlan::from_changes(census.completion_commands(
-                &self.control_plane.nodes[control_node.index()].ledger,
-                &self.workers,
-            ))
-            .steps;
+            plan.steps =
+                ReconcilePlan::from_changes(census.completion_commands(ledger, cx.workers)).steps;
         }
         plan.drain_blockers = Some(blocked);
         plan
@@ -97,6 +97,7 @@ impl World {
         control_node: ReplicaId,
         census: &ContainerCensus,
         emits_events: bool,
+        cx: &ReadContext<'_>,
     ) -> ReconcilePlan {
         let mut waiting: Vec<_> = census.containers.iter().collect();
         waiting.retain(|(_, record)| {
@@ -106,11 +107,13 @@ impl World {
         if waiting.is_empty() {
             return plan;
         }
+
         let priority = |service: ServiceId| census.setup[service.index()].spec.priority;
         sort_by_key(&mut waiting, |(container, record)| {
             (unsigned_key(-i64::from(priority(record.service))), container.0)
         });
-        let mut builder = RoundBuilder::new(self, control_node, census, &[]);
+        let mut builder = RoundBuilder::new(self, cx, control_node, census, &[]);
+
         // While victims terminate, no container of lower priority may take the capacity that they
         // free.
         let is_preempting =
@@ -130,6 +133,7 @@ impl World {
                 plan.unplaced = None;
                 break;
             }
+
             if !plan.ruled_out.contains_key(&group) {
                 let (chosen, attempt) = builder.choose_node(census, template_key, emits_events);
                 if let Some(node) = chosen {
@@ -150,6 +154,7 @@ impl World {
             }
             plan.unplaced.get_or_insert_default().push((container, group));
         }
+
         let stop = |container| ContainerCommand::Stop { container, reason: StopReason::Preempted };
         plan.steps
             .extend(ReconcilePlan::from_changes(victims.into_iter().map(stop).collect()).steps);
@@ -159,16 +164,17 @@ impl World {
 
     /// Returns the service of each container on `nodes` for which the scheduler would find no other
     /// node.
-    pub(in crate::world) fn unplaced_services(
+    pub fn unplaced_services(
         &self,
         control_node: ReplicaId,
         nodes: &[NodeId],
+        cx: &ReadContext<'_>,
     ) -> Vec<ServiceId> {
         let census = ContainerCensus::new(
-            self.control_plane.nodes[control_node.index()].ledger.containers(),
-            &self.setup.services,
+            cx.control_plane.nodes[control_node.index()].ledger.containers(),
+            &cx.setup.services,
         );
-        let mut builder = RoundBuilder::new(self, control_node, &census, nodes);
+        let mut builder = RoundBuilder::new(self, cx, control_node, &census, nodes);
         let mut unplaced_services = Vec::new();
         for (_, record) in census.containers.iter() {
             let is_movable =
@@ -199,6 +205,7 @@ impl ContainerCensus<'_> {
             let spec = &self.setup[index].spec;
             let must_stay = spec.budget.map_or(0, |budget| budget.min_ready(self.desired(index)));
             let mut ready = self.count(index, |record| record.is_ready());
+
             for (container, record) in containers {
                 let Some(node) = record.occupied_node().filter(|node| ledger.node(*node).cordoned)
                 else {
@@ -207,6 +214,7 @@ impl ContainerCensus<'_> {
                 if record.stop.is_some() {
                     continue;
                 }
+
                 // Evicting a container that is not ready uses no budget, as long as the required
                 // number are ready.
                 let ready_after = ready.saturating_sub(u16::from(record.is_ready()));
@@ -249,6 +257,7 @@ impl ContainerCensus<'_> {
                     .push(ContainerCommand::Settle { service: ServiceId(index as u16), version });
             }
         }
+
         for node in workers.ids() {
             let record = ledger.node(node);
             let is_movable =

@@ -38,6 +38,7 @@ pub(in crate::world) fn template(
     if spec.requests.cpu.or(spec.limits.cpu).is_none() {
         requests.remove("cpu");
     }
+
     let service_selector =
         [Requirement::equals(SERVICE_LABEL, labels[SERVICE_LABEL].clone())].into_iter().collect();
     let mut pod = PodTemplate {
@@ -52,7 +53,9 @@ pub(in crate::world) fn template(
         labels,
         ..pod_template(spec, &service_selector)?
     };
-    pod.tolerations.extend((spec.kind == ServiceKind::Daemon).then(unschedulable_toleration));
+    if spec.kind == ServiceKind::Daemon {
+        pod.tolerations.push(unschedulable_toleration());
+    }
     Ok(pod)
 }
 

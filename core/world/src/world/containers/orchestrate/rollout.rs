@@ -116,10 +116,12 @@ impl<'a> RolloutPlanner<'_, 'a> {
             self.stop_some(new, surplus, StopReason::Scaled);
             return;
         }
+
         let (surge, unavailable) = self.census.setup[self.service].spec.update.bounds(desired);
         let present = self.containers().len();
         let surge_left = usize::from(desired.saturating_add(surge)).saturating_sub(present);
         self.create_some(missing.min(surge_left as u16));
+
         let is_ready = |(_, record): &ContainerEntry| record.is_ready();
         let min_available = usize::from(desired.saturating_sub(unavailable));
         let ready = new.iter().chain(&old).filter(|entry| is_ready(entry)).count();
@@ -143,6 +145,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
         if all.iter().any(|(_, record)| !record.is_wanted()) {
             return; // wait until the stopping container is gone
         }
+
         for replica in 1..=desired {
             match find_replica(replica) {
                 None => return self.create(replica),
@@ -156,6 +159,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
                 Some(_) => {}
             }
         }
+
         let last = all.iter().max_by_key(|(_, record)| record.replica);
         if let Some((container, _)) = last.filter(|(_, record)| record.replica > desired) {
             return self.stop(*container, StopReason::Scaled);
@@ -176,16 +180,20 @@ impl<'a> RolloutPlanner<'_, 'a> {
             // Fit the recorded replica count to the number of eligible nodes.
             self.changes.push(ContainerCommand::Fit { service, replicas: desired });
         }
+
         let version = self.census.containers.services()[self.service].version;
         let wanted: BTreeSet<u16> = nodes.iter().map(|node| node.0 + 1).collect_ordered();
         let existing: BTreeSet<u16> =
             self.containers().iter().map(|(_, record)| record.replica).collect_ordered();
-        wanted.difference(&existing).for_each(|replica| self.create(*replica));
+        for replica in wanted.difference(&existing) {
+            self.create(*replica);
+        }
         let (retained, surplus): (Vec<_>, Vec<_>) = self
             .wanted_containers()
             .into_iter()
             .partition(|(_, record)| wanted.contains(&record.replica));
         self.stop_some(surplus, usize::MAX, StopReason::Scaled);
+
         let (_, unavailable) = self.census.setup[self.service].spec.update.bounds(desired);
         let max_unavailable = unavailable.max(1);
         let ready = retained.iter().filter(|(_, record)| record.is_ready()).count();
@@ -216,6 +224,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
             let running = self.containers().iter().copied().filter(runs).collect();
             return self.stop_some(running, usize::MAX, StopReason::JobFailed);
         }
+
         let failures = self.failures();
         if limit.is_some_and(|limit| failures >= limit.max(1)) {
             return self.changes.push(ContainerCommand::Fail {
@@ -223,6 +232,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
                 failures,
             });
         }
+
         let desired = self.census.desired(self.service);
         let parallelism = self.census.setup[self.service].spec.parallelism.unwrap_or(u16::MAX);
         let active = self.census.count(self.service, |record| !record.status.is_terminal());
@@ -234,7 +244,12 @@ impl<'a> RolloutPlanner<'_, 'a> {
         let surplus =
             all.iter().filter(|(_, record)| record.replica > desired && record.is_wanted());
         let surplus: Vec<_> = surplus.map(|(container, _)| *container).collect();
-        missing.into_iter().for_each(|replica| self.create(replica));
-        surplus.into_iter().for_each(|container| self.stop(container, StopReason::Scaled));
+
+        for replica in missing {
+            self.create(replica);
+        }
+        for container in surplus {
+            self.stop(container, StopReason::Scaled);
+        }
     }
 }

@@ -1,0 +1,372 @@
+//! The delivery of one attempt at a call: from the caller's worker to a replica, and the reply.
+//!
+//! A call is a task with the usual events, but no gateway, leader or ledger takes part. The
+//! callee's admission rules and queue limit are applied before the call leaves, so a refusal takes
+//! no time.
+
+use super::Requests;
+use super::attempts::AttemptStage;
+use super::calls::{CallOrigin, CallerStep};
+use super::connections::PoolId;
+use crate::world::clients::source::Tasks;
+use crate::world::extensions::Extensions;
+use crate::world::network::link::Envelope;
+use crate::world::network::message::MessageBody;
+use crate::world::scheduler::route::Host;
+use crate::world::workers::server::ServerId;
+use crate::world::workers::table::Workers;
+use crate::world::{Timer, World};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{NodeId, Seq, TaskId};
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, RejectReason, Site};
+
+/// The part of an attempt that only a call has.
+#[derive(Clone, Copy)]
+pub(super) struct CallDelivery {
+    pub caller: ServerId,
+    pub is_async: bool,
+    pub state: CallState,
+    /// The replica to which the call was sent.
+    pub host: Option<Host>,
+    /// The work that is left to do.
+    pub remaining: Duration,
+    /// The pool of the connection that the call holds.
+    pub connection: Option<PoolId>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum CallState {
+    /// The call waits for a connection, or has just been given one.
+    Connecting,
+    /// The call has no replica yet. An admission rule delays it, or it is in a shared queue.
+    Unassigned,
+    /// The call is on the network.
+    Sent,
+    /// The call is on its replica.
+    Received,
+    /// Only the reply is left.
+    Ended,
+}
+
+impl Requests {
+    /// Returns the replica to which the call `task` was sent.
+    pub fn call_host(&self, task: TaskId) -> Option<Host> {
+        self.attempts.get(task)?.call.as_ref()?.host
+    }
+
+    /// Returns the live attempts at the request of `task`, and the replica that a retry should
+    /// avoid. Returns `None` if `task` is the request's only attempt so far.
+    #[inline]
+    pub fn related_attempts(&self, task: TaskId) -> Option<(&[TaskId], Option<Host>)> {
+        let request = self.open.get(self.attempts.get(task)?.request)?;
+        (request.attempts > 1).then(|| (&request.live_attempts[..], request.failed_host))
+    }
+
+    /// Returns the delivery of `task`, if that is a call which has not ended.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn open_call_mut(&mut self, task: TaskId) -> Option<&mut CallDelivery> {
+        self.attempts.get_mut(task)?.call.as_mut().filter(|call| call.state != CallState::Ended)
+    }
+
+    fn site_of_call(&mut self, task: TaskId) -> Option<Site> {
+        let call = self.open_call_mut(task)?;
+        Some(Site::Worker(call.host.map_or(call.caller.node, |(node, _)| node)))
+    }
+}
+
+impl World {
+    /// Starts the delivery of a call whose task has just been created.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn submit_call(
+        &mut self,
+        task: TaskId,
+        origin: &CallOrigin,
+        work: Duration,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.stats.counts.submits_applied += 1;
+        let site = Site::Worker(origin.server.node);
+        let cause =
+            self.timeline.emit_frequent(sink, site, cause, EventKind::TaskSubmitted { task });
+
+        let is_elastic = self.extensions.is_elastic();
+        let requests = self.extensions.expect_requests_mut();
+        let Some(attempt) = requests.attempts.get_mut(task) else { return };
+        let is_routed_at_once =
+            origin.connections.is_none() && !requests.has_server_checks && !is_elastic;
+        let state = if is_routed_at_once { CallState::Unassigned } else { CallState::Connecting };
+        attempt.cause = cause;
+        attempt.call = Some(CallDelivery {
+            caller: origin.server,
+            is_async: origin.is_async,
+            state,
+            host: None,
+            remaining: work,
+            connection: None,
+        });
+
+        if is_routed_at_once {
+            return self.route_call(task, work, cause, sink);
+        }
+        let pool = (origin.server, origin.class, origin.position);
+        if origin.connections.is_none_or(|size| {
+            requests.acquire_connection(task, pool, size, &self.setup, &self.timeline)
+        }) {
+            self.advance_call(task, sink);
+        }
+    }
+
+    /// Takes a call that has its connection through admission, or routes one that was delayed or
+    /// handed back.
+    #[inline(never)]
+    pub(in crate::world) fn advance_call(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+        let requests = self.extensions.expect_requests_mut();
+        let Some(attempt) = requests.attempts.get_mut(task) else { return };
+        let Some(call) = attempt.call.as_mut().filter(|call| call.state != CallState::Ended) else {
+            return;
+        };
+        let cause = attempt.cause;
+        let CallDelivery { caller, remaining, .. } = *call;
+
+        if call.state == CallState::Connecting {
+            if self.workers.is_frozen(caller) {
+                return requests.caller_steps.push((caller, CallerStep::Send(task), cause));
+            }
+            call.state = CallState::Unassigned;
+            self.record(move |recorder, traffic| recorder.on_connection_wait_ended(traffic, task));
+
+            let verdict = self.apply_admission_rules(task);
+            let cause = verdict.err().map_or(cause, |refusal| {
+                self.drop_task(Site::Worker(caller.node), task, refusal, cause, sink)
+            });
+            self.extensions.adjust_service_backlog(
+                task,
+                1,
+                &self.workers,
+                &mut self.tasks,
+                self.timeline.now,
+            );
+            match verdict {
+                Ok(Duration::ZERO) => {}
+                Ok(delay) => return self.timeline.set_timer_after(delay, Timer::AdvanceCall(task)),
+                Err(_) => return self.reject_call(task, cause, sink),
+            }
+        }
+
+        self.route_call(task, remaining, cause, sink);
+    }
+
+    /// Sends a call to the `node` that was chosen for it.
+    pub(in crate::world) fn send_call(
+        &mut self,
+        item: &Item,
+        node: NodeId,
+        reason: DecisionReason,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let task = item.task;
+        let requests = self.extensions.expect_requests_mut();
+        let Some((attempt, record)) = requests.attempts.get_mut(task).zip(self.tasks.get_mut(task))
+        else {
+            return;
+        };
+        let Some(call) = &mut attempt.call else { return };
+
+        call.state = CallState::Sent;
+        call.host = Some((node, record.container));
+        requests.groups[usize::from(attempt.client.source)].stats.calls.sent += 1;
+        record.attempt += 1;
+
+        let caller = call.caller.node;
+        let attempt = record.attempt;
+        let kind = EventKind::TaskAssigned { task, node, attempt, why: reason };
+        let cause = self.timeline.emit_frequent(sink, Site::Worker(caller), cause, kind);
+        self.send_direct(
+            caller,
+            node,
+            MessageBody::Call { item: Item { attempt, ..*item } },
+            cause,
+            sink,
+        );
+    }
+
+    /// Handles a message from another worker at `node`.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(in crate::world) fn on_direct_message(
+        &mut self,
+        node: NodeId,
+        envelope: &Envelope,
+        sink: &mut AnySink<'_>,
+    ) {
+        if !self.workers[node].is_reachable() {
+            return self.on_undeliverable(envelope, sink);
+        }
+
+        let cause = envelope.cause;
+        let requests = self.extensions.expect_requests_mut();
+        if let MessageBody::Call { item } = &envelope.body
+            && let Some(attempt) = requests.attempts.get_mut(item.task)
+            && let Some(call) = attempt.call.as_mut().filter(|call| call.state == CallState::Sent)
+        {
+            call.state = CallState::Received;
+            requests.groups[usize::from(attempt.client.source)].stats.calls.received += 1;
+        }
+
+        match &envelope.body {
+            // A frozen caller receives its replies, and acts on them when it resumes.
+            MessageBody::Reply { .. } => {
+                requests.on_client_message(&envelope.body, cause, &mut self.timeline)
+            }
+            _ if self.workers[node].paused => {
+                self.workers[node].inbox.push(*envelope);
+                self.workers.mark_uncounted(node);
+            }
+            MessageBody::Call { item } => self.on_order(node, item, cause, sink),
+            &MessageBody::Cancel { task } if requests.open_call_mut(task).is_some() => {
+                let cause =
+                    self.drop_task(envelope.to, task, (Failure::Cancelled, None), cause, sink);
+                let attempt = self.tasks.get(task).map_or(0, |task| task.attempt);
+                self.on_recall(node, task, attempt, cause, sink);
+            }
+            _ => {}
+        }
+    }
+
+    /// Completes a call that has finished on server `id`, and replies.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(in crate::world) fn finish_call(
+        &mut self,
+        id: ServerId,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if let Some(record) = self.tasks.get_mut(task) {
+            record.answered_by = Some(id.node);
+        }
+        let cause = self.complete_task(Site::Worker(id.node), task, id.node, cause, sink);
+        self.end_call(task, true, cause, sink);
+    }
+
+    /// Ends a call with `failure`, at its replica if it has one and otherwise at its caller.
+    pub(in crate::world) fn refuse_call(
+        &mut self,
+        task: TaskId,
+        failure: Failure,
+        mut cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        // A rejection without a preceding drop means a full queue.
+        if failure != Failure::Shed
+            && let Some(site) = self.extensions.expect_requests_mut().site_of_call(task)
+        {
+            cause = self.drop_task(site, task, (failure, None), cause, sink);
+        }
+        self.reject_call(task, cause, sink);
+    }
+
+    /// Ends a call that was dropped or found the queues full.
+    #[inline(never)]
+    pub(super) fn reject_call(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let Some(site) = self.extensions.expect_requests_mut().site_of_call(task) else { return };
+        let reason =
+            self.tasks.drop_reason(task).map_or(RejectReason::QueueFull, |_| RejectReason::Dropped);
+        let cause = self.report_task_rejected(site, task, reason, cause, sink);
+        self.end_call(task, false, cause, sink);
+    }
+
+    /// Reacts to the caller no longer waiting for the call `task`. A call that has left its caller
+    /// is cancelled only if `must_cancel`, and only by a caller that is up.
+    pub(super) fn abandon_call(
+        &mut self,
+        task: TaskId,
+        must_cancel: bool,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(&mut call) = self.extensions.expect_requests_mut().open_call_mut(task) else {
+            return;
+        };
+        let caller = call.caller.node;
+        if call.state == CallState::Connecting {
+            self.record(move |recorder, traffic| recorder.on_connection_wait_ended(traffic, task));
+            let failure = if must_cancel { Failure::Cancelled } else { Failure::Timeout };
+            return self.refuse_call(task, failure, cause, sink);
+        }
+
+        if !must_cancel || !self.workers[caller].is_healthy() {
+            return;
+        }
+        if let Some((node, _)) = call.host {
+            self.send_direct(caller, node, MessageBody::Cancel { task }, cause, sink);
+        } else {
+            self.withdraw_from_shared_queue(task);
+            self.refuse_call(task, Failure::Cancelled, cause, sink);
+        }
+    }
+
+    /// Releases what a completed or rejected call holds, and replies to its caller.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    fn end_call(
+        &mut self,
+        task: TaskId,
+        is_completed: bool,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(call) = self.extensions.expect_requests_mut().open_call_mut(task) else { return };
+        let CallDelivery { caller, is_async, state, host, remaining, .. } = *call;
+        call.state = CallState::Ended;
+
+        let work = self.tasks.get(task).map_or(Duration::ZERO, |task| task.work);
+        let worked = if is_completed { work } else { work.saturating_sub(remaining) };
+        self.on_task_ended(task, is_completed, worked, cause, sink);
+        if state != CallState::Connecting {
+            self.extensions.adjust_service_backlog(
+                task,
+                -1,
+                &self.workers,
+                &mut self.tasks,
+                self.timeline.now,
+            );
+        }
+        if let Some((node, _)) = host {
+            let response =
+                if is_completed { self.tasks.response_time(task, self.timeline.now) } else { None };
+            self.release_load(task, node, response);
+        }
+
+        let requests = self.extensions.expect_requests_mut();
+        let Some(attempt) = requests.attempts.get_mut(task) else { return };
+        attempt.stage = AttemptStage::Replied;
+        // The refusal of a worker that is down crosses the network as a reply does.
+        let crosses_network = !is_async && (state == CallState::Received || attempt.awaited);
+        attempt.cause = cause;
+        match host {
+            Some((node, _)) if crosses_network => {
+                self.send_direct(node, caller.node, MessageBody::Reply { task }, cause, sink)
+            }
+            _ => requests.queue_reply(task, &mut self.timeline),
+        }
+    }
+}
+
+impl Extensions {
+    #[cfg_attr(inline_request_paths, inline(always))]
+    fn adjust_service_backlog(
+        &mut self,
+        task: TaskId,
+        change: i32,
+        workers: &Workers,
+        tasks: &mut Tasks,
+        now: Time,
+    ) {
+        if let Some(elastic) = self.elastic_mut() {
+            elastic.adjust_backlog(task, change, workers, tasks, now);
+        }
+    }
+}

@@ -1,0 +1,271 @@
+//! The metrics of each class of requests, which expectations name `layers.CLASS.*`.
+//!
+//! Requests are measured by source and replicas by tier. A class combines its sources and their
+//! tiers, so classes that share a tier report the same use of cores and threads.
+
+use super::Requests;
+use super::tier_stats::TierStats;
+use crate::expect::{failure_count, number_at_path};
+use crate::stats::checked_ratio;
+use crate::view::{CacheMetrics, CallCounts, LayerView, ResourceUsage, TierMetrics};
+use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::network::message::MessageBody;
+use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
+use crate::world::workers::meters::{TierUsage, Usage};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::ClassId;
+use switchyard_trace::trace::DropReason;
+
+/// The measurements of one class, gathered from all parts of the world.
+#[derive(Clone, Default)]
+struct Layer {
+    /// The counts of requests, or `None` if the class has no clients.
+    counts: Option<TierMetrics>,
+    stats: TierStats,
+    is_cache: bool,
+    tiers: Vec<usize>,
+    cpu: Usage,
+    threads: Usage,
+    /// The capacity of the callers' pools of connections.
+    pools: Usage,
+    /// The caller's class and tier and the position of the call, for each kind of pool in `pools`.
+    pool_ids: Vec<(ClassId, usize, usize)>,
+    backlog_age: Option<Duration>,
+    calls_in_flight: u64,
+}
+
+impl World {
+    /// Returns the metrics of each class that has clients, in the order of the classes.
+    ///
+    /// ```
+    /// # mod switchyard { pub use {switchyard_base::clock, switchyard_scenario as scenario, switchyard_world::world}; }
+    /// use switchyard::{clock::Time, scenario::RunConfig, world::World};
+    ///
+    /// let config = RunConfig::parse("
+    /// version: 1
+    /// nodes: [{name: web}, {name: db}]
+    /// workload:
+    ///   - {class: web, nodes: [web], tasks: [{work: 1s}], calls: db}
+    ///   - {class: db, nodes: [db], service: {fixed: 2s}}
+    /// ").unwrap();
+    /// let mut world = World::from_config(&config).unwrap();
+    /// world.run(Time::NEVER, &mut ());
+    /// assert_eq!(world.layers()[0].latency.unwrap().max, 3.0);
+    /// ```
+    pub fn layers(&self) -> Vec<LayerView> {
+        self.gather_layers(None)
+            .iter()
+            .filter_map(|layer| layer.view(&self.stats, &self.setup, self.timeline.now))
+            .collect()
+    }
+
+    /// Returns the metrics of `class`, if it has clients.
+    pub fn layer(&self, class: ClassId) -> Option<LayerView> {
+        self.gather_layers(Some(class)).get(class.index())?.view(
+            &self.stats,
+            &self.setup,
+            self.timeline.now,
+        )
+    }
+
+    /// Returns the value of the metric `layers.PATH`.
+    pub(in crate::world) fn layer_metric(&self, path: &str) -> Option<f64> {
+        // A class's name may contain dots, and a metric has one or two segments.
+        path.rmatch_indices('.').take(2).find_map(|(dot, _)| {
+            let class = self.setup.class_by_name(&path[..dot])?;
+            let layers = self.gather_layers(Some(class));
+            layers.get(class.index())?.metric(
+                &path[dot + 1..],
+                &self.stats,
+                &self.setup,
+                self.timeline.now,
+            )
+        })
+    }
+
+    /// Keeps the usage of the tiers at the end of the warm-up, once `now` has reached it.
+    pub(in crate::world) fn record_warm_up_usage(&mut self, now: Time) {
+        let end = self.setup.warm_up_end;
+        if end > Time::ZERO && now >= end && self.stats.warm_up_usage.is_none() {
+            self.stats.warm_up_usage = Some(self.tier_usage(end));
+        }
+    }
+
+    /// Returns the measurements by class. With `only`, those of other classes are incomplete.
+    fn gather_layers(&self, only: Option<ClassId>) -> Vec<Layer> {
+        let Some(requests) = self.extensions.clients().filter(|requests| requests.has_clients())
+        else {
+            return Vec::new();
+        };
+
+        let mut layers = vec![Layer::default(); self.setup.classes.len()];
+        for (group, source) in requests.groups.iter().zip(&self.setup.sources) {
+            if only.is_none_or(|class| class == source.class) {
+                let layer = &mut layers[source.class.index()];
+                layer.counts = Some(group.metrics.merged(layer.counts.unwrap_or_default()));
+                layer.stats.merge(&group.stats);
+                layer.is_cache |= source.cache.is_some();
+            }
+        }
+
+        requests.add_resources(&self.tier_usage_after_warm_up(), &mut layers, &self.setup);
+        add_backlog_ages(&mut layers, &self.stats, &self.tasks, self.timeline.now);
+        for message in self.network.in_flight() {
+            if let MessageBody::Call { item } = &message.envelope.body
+                && message.drop_reason != Some(DropReason::Duplicate)
+            {
+                layers[item.left.class().index()].calls_in_flight += 1;
+            }
+        }
+        layers
+    }
+
+    /// Returns the usage of each tier, with integrals that begin at the end of the warm-up.
+    fn tier_usage_after_warm_up(&self) -> Vec<TierUsage> {
+        let mut usage = self.tier_usage(self.timeline.now);
+        let start = self.setup.warm_up_end.min(self.timeline.now);
+        if start > Time::ZERO {
+            // Without a reading, nothing has changed since `start`.
+            let before = self.stats.warm_up_usage.clone().unwrap_or_else(|| self.tier_usage(start));
+            for (tier, before) in usage.iter_mut().zip(before) {
+                tier.cpu = since(tier.cpu, before.cpu);
+                tier.threads =
+                    tier.threads.map(|all| since(all, before.threads.unwrap_or_default()));
+                tier.replicas = since(tier.replicas, before.replicas);
+            }
+        }
+        usage
+    }
+}
+
+impl Requests {
+    /// Adds the cores and threads of each class's tiers, and the pools of its callers.
+    fn add_resources(&self, usage: &[TierUsage], layers: &mut [Layer], setup: &Setup) {
+        for (group, source) in self.groups.iter().zip(&setup.sources) {
+            let tier = &usage[source.tier];
+            let layer = &mut layers[source.class.index()];
+            if !layer.tiers.contains(&source.tier) {
+                if setup.tiers[source.tier].service.is_some() {
+                    // Each tier of a service reports the capacity of all its containers.
+                    for usage in [&mut layer.cpu, &mut layer.threads] {
+                        *usage = Usage { capacity: 0.0, capacity_time: 0.0, ..*usage };
+                    }
+                }
+                layer.tiers.push(source.tier);
+                add_scaled(&mut layer.cpu, tier.cpu, 1.0);
+                add_scaled(&mut layer.threads, tier.threads.unwrap_or_default(), 1.0);
+            }
+
+            for call in group.spec.calls.iter().map(|planned| &planned.call) {
+                let callee = &mut layers[setup.sources[call.callee].class.index()];
+                let pool = (source.class, source.tier, call.position);
+                if let Some(size) = call.connections
+                    && !callee.pool_ids.contains(&pool)
+                {
+                    callee.pool_ids.push(pool);
+                    add_scaled(&mut callee.pools, tier.replicas, size.into());
+                }
+            }
+        }
+    }
+}
+
+impl Layer {
+    fn metric(
+        &self,
+        metric: &str,
+        statistics: &Statistics,
+        setup: &Setup,
+        now: Time,
+    ) -> Option<f64> {
+        let stats = &self.stats;
+        match metric.split_once('.') {
+            Some(("latency", statistic)) => stats.outcomes.latencies.statistic(statistic, 0),
+            Some(("connection_wait", statistic)) => stats.connection_waits.statistic(statistic, 0),
+            Some(("failures", reason)) => failure_count(&stats.outcomes.failures, reason),
+            _ => number_at_path(&self.view(statistics, setup, now)?, metric),
+        }
+    }
+
+    fn view(&self, statistics: &Statistics, setup: &Setup, now: Time) -> Option<LayerView> {
+        let TierMetrics { class, requests, attempts, answered, failed, amplification, .. } =
+            self.counts?;
+        let TierStats { ref outcomes, hits, misses, connections, calls, .. } = self.stats;
+        let from = setup.warm_up_end;
+        let pools = Usage {
+            busy: connections.count.into(),
+            busy_time: connections.integral(now),
+            ..self.pools
+        };
+        let hit_ratio = checked_ratio(hits, hits + misses);
+
+        Some(LayerView {
+            class,
+            name: setup.classes[class.index()].clone(),
+            requests,
+            attempts,
+            answered,
+            failed,
+            amplification,
+            degraded: outcomes.degraded,
+            goodput: outcomes.goodput(now, setup),
+            error_rate: outcomes.error_rate(),
+            degraded_share: outcomes.degraded_share(),
+            latency: outcomes.latencies.stat(),
+            failures: outcomes.failures.clone(),
+            cache: self.is_cache.then_some(CacheMetrics { hits, misses, hit_ratio }),
+            backlog: statistics.backlogs[class.index()]
+                .metrics(self.backlog_age.unwrap_or_default(), now),
+            cpu: resource_usage(self.cpu, now.since(from)),
+            threads: resource_usage(self.threads, now.since(from)),
+            connections: resource_usage(pools, now.since(from)),
+            connection_wait: self.stats.connection_waits.stat(),
+            calls: CallCounts { in_flight: self.calls_in_flight, ..calls },
+        })
+    }
+}
+
+fn add_scaled(sum: &mut Usage, usage: Usage, factor: f64) {
+    sum.busy += usage.busy * factor;
+    sum.capacity += usage.capacity * factor;
+    sum.busy_time += usage.busy_time * factor;
+    sum.capacity_time += usage.capacity_time * factor;
+}
+
+/// Returns `usage` without the integrals of an `earlier` reading.
+fn since(usage: Usage, earlier: Usage) -> Usage {
+    Usage {
+        busy_time: usage.busy_time - earlier.busy_time,
+        capacity_time: usage.capacity_time - earlier.capacity_time,
+        ..usage
+    }
+}
+
+/// Returns the means of `usage` over `elapsed`, or `None` if the resource has not existed.
+fn resource_usage(usage: Usage, elapsed: Duration) -> Option<ResourceUsage> {
+    let Usage { busy, capacity, busy_time, capacity_time } = usage;
+    (capacity + capacity_time > 0.0).then(|| ResourceUsage {
+        busy,
+        capacity,
+        mean_busy: busy_time / elapsed.0.max(1) as f64,
+        utilisation: if capacity_time > 0.0 { busy_time / capacity_time } else { 0.0 },
+    })
+}
+
+/// Finds the oldest attempt of each backlog. Tasks are in order of arrival, so the search ends
+/// once it has met every class that has one.
+fn add_backlog_ages(layers: &mut [Layer], stats: &Statistics, tasks: &Tasks, now: Time) {
+    let mut missing = stats.backlogs.iter().filter(|backlog| !backlog.is_empty()).count();
+    let mut waiting = tasks.unfinished().filter(|(_, task)| task.is_in_backlog());
+    while missing > 0
+        && let Some((_, task)) = waiting.next()
+    {
+        let age = &mut layers[task.class.index()].backlog_age;
+        if age.is_none() {
+            *age = Some(now.since(task.arrival));
+            missing -= 1;
+        }
+    }
+}

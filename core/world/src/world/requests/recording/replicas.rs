@@ -1,0 +1,182 @@
+//! Reads the health and the load of every replica at the end of a window.
+
+use super::SystemRecorder;
+use super::traffic::Traffic;
+use crate::system::{Load, ReplicaWindow};
+use crate::view::Health;
+use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::context::{ReadContext, read_context};
+use crate::world::extensions::Extensions;
+use crate::world::requests::Requests;
+use crate::world::scheduler::route::Host;
+use crate::world::workers::meters::{cores, thread_limit};
+use crate::world::workers::server::ServerId;
+use crate::world::workers::table::Workers;
+use std::sync::Arc;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{ContainerId, NodeId, TaskId};
+use switchyard_policies::queue::Item;
+
+/// The meters of the replicas on each node, in the order of their keys.
+#[derive(Clone, Default)]
+pub(super) struct ReplicaMeters(Vec<Vec<ReplicaMeter>>);
+
+#[derive(Clone, Copy, Default)]
+struct ReplicaMeter {
+    /// The replica's tier and container.
+    key: (usize, Option<ContainerId>),
+    /// The busy time of the replica's server at the start of the window.
+    busy_time: u128,
+    /// The counts of requests. All that run count as working.
+    load: Load,
+}
+
+impl ReplicaMeters {
+    fn get_or_create(&mut self, tier: usize, (node, container): Host) -> &mut ReplicaMeter {
+        self.0.resize_with(self.0.len().max(node.index() + 1), Vec::new);
+        let meters = &mut self.0[node.index()];
+        let key = (tier, container);
+        let index = meters.partition_point(|meter| meter.key < key);
+        if meters.get(index).is_none_or(|meter| meter.key != key) {
+            meters.insert(index, ReplicaMeter { key, ..ReplicaMeter::default() });
+        }
+        &mut meters[index]
+    }
+}
+
+impl SystemRecorder {
+    /// Counts a try that has arrived at `node`.
+    pub fn on_try_arrived(&mut self, traffic: &Traffic<'_>, node: NodeId, task: TaskId) {
+        if let Some(meter) = self.meter_of(traffic.tasks, node, task) {
+            meter.load.tries += 1;
+            let (tier, _) = meter.key;
+            self.open.window.tiers[tier].total.tries += 1;
+        }
+    }
+
+    /// Adds the replicas of every tier to the open window, and starts their meters anew.
+    pub(super) fn read_replicas(&mut self, world: &World) {
+        let cx = &read_context!(world);
+        for node in cx.workers.ids() {
+            self.count_tasks(node, cx);
+        }
+
+        let mut meters = std::mem::take(&mut self.replicas);
+        for (tier, setup) in cx.setup.tiers.iter().enumerate() {
+            let container_cpu = world.containers_of(setup).map(|(cpu, _)| cpu);
+            let threads_for = thread_limit(setup, cx.setup);
+            for (host @ (node, container), is_ready) in world.tier_members(tier) {
+                let cpu = container_cpu.unwrap_or(cx.workers[node].host_server.capacity.cpu);
+                let meter = meters.get_or_create(tier, host);
+                let load = Load { cores: cores(cpu), threads: threads_for(cpu), ..meter.load };
+                let name = container.and_then(|container| world.container_name(container));
+                let mut replica =
+                    describe_replica(host, name, is_ready, load, cx.workers, &world.extensions);
+                self.read_server(
+                    tier,
+                    &mut replica,
+                    meter.busy_time,
+                    world.extensions.clients(),
+                    cx,
+                );
+                self.open.window.tiers[tier].add_replica(replica);
+            }
+            self.open.window.tiers[tier].limit_replicas();
+        }
+    }
+
+    fn meter_of(&mut self, tasks: &Tasks, node: NodeId, task: TaskId) -> Option<&mut ReplicaMeter> {
+        let task = tasks.get(task)?;
+        let tier = self.tier_of(task)?;
+        Some(self.replicas.get_or_create(tier, (node, task.container)))
+    }
+
+    /// Counts each task on `node` at its replica. Several tiers may share one server.
+    fn count_tasks(&mut self, node: NodeId, cx: &ReadContext<'_>) {
+        let mut count = |item: &Item, counter: fn(&mut Load) -> &mut u32| {
+            if let Some(meter) = self.meter_of(cx.tasks, node, item.task) {
+                *counter(&mut meter.load) += 1;
+            }
+        };
+
+        let worker = &cx.workers[node];
+        for item in worker.unread_orders() {
+            count(item, |load| &mut load.queued);
+        }
+        for server in worker.servers() {
+            server.queue.for_each(&mut |item| count(item, |load| &mut load.queued));
+            for task in &server.running {
+                count(&task.item, |load| &mut load.working);
+            }
+            for item in server.begun_items().skip(server.running.len()) {
+                count(item, |load| &mut load.awaiting_call);
+            }
+        }
+    }
+
+    /// Reads the CPU and the caches of `replica`, whose busy time was `busy_before` at the start of
+    /// the window.
+    fn read_server(
+        &mut self,
+        tier: usize,
+        replica: &mut ReplicaWindow,
+        busy_before: u128,
+        requests: Option<&Requests>,
+        cx: &ReadContext<'_>,
+    ) {
+        let host = (replica.node, replica.container);
+        let id = cx.workers.server_at(host, Some(tier));
+        let host_id = ServerId::of_worker(replica.node);
+        // A container has no server before its first request.
+        if replica.container.is_some() && id == host_id {
+            return;
+        }
+
+        let window = &mut self.open.window;
+        let load = &mut replica.load;
+        let running = load.working;
+        load.working = (f64::from(running) * cx.workers[id].granted_fraction()).round() as u32;
+        load.awaiting_core = running.saturating_sub(load.working);
+
+        // The host server meters all work on its node. A restarted container has a new server.
+        let metered = &cx.workers[if replica.container.is_some() { id } else { host_id }];
+        let busy_time = metered.busy_time_until(window.end);
+        self.replicas.get_or_create(tier, host).busy_time = busy_time;
+        let used = busy_time.checked_sub(busy_before).unwrap_or(busy_time);
+        let time_per_core = Duration((used / u128::from(metered.capacity.cpu.max(1))) as u64);
+        load.busy_cores = load.cores * window.mean_count(time_per_core);
+
+        if cx.workers.is_frozen(id) {
+            replica.health = Health::Paused;
+        }
+        if let Some(requests) = requests {
+            let sources = &cx.setup.tiers[tier].sources;
+            let is_served = |class| {
+                sources.iter().any(|source| cx.setup.sources[usize::from(*source)].class == class)
+            };
+            window.tiers[tier].keys += requests.caches.key_count(id, is_served) as u64;
+        }
+    }
+}
+
+fn describe_replica(
+    (node, container): Host,
+    container_name: Option<String>,
+    is_ready: bool,
+    load: Load,
+    workers: &Workers,
+    extensions: &Extensions,
+) -> ReplicaWindow {
+    let worker = &workers[node];
+    ReplicaWindow {
+        name: container_name.map_or_else(|| Arc::clone(&worker.name), Arc::from),
+        node,
+        container,
+        health: if is_ready { worker.health() } else { Health::Crashed },
+        speed: f64::from(worker.speed.0) / 1_000.0,
+        nominal_speed: f64::from(worker.nominal_speed.0) / 1_000.0,
+        is_ejected: extensions.is_ejected_or_spare(node),
+        load,
+    }
+}

@@ -1,0 +1,170 @@
+//! Derives the [`Topology`] of a run from its sources and their calls.
+
+use crate::system::{Edge, Endpoint, Tier, TierTraits, Topology};
+use crate::world::World;
+use crate::world::requests::Requests;
+use crate::world::requests::client_groups::{ClientGroup, ClientSpec};
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::setup::{Setup, TierSetup};
+use crate::world::workers::meters::cores;
+use switchyard_base::order::sort_by_key;
+use switchyard_scenario::ResolvedCall;
+
+impl World {
+    /// Returns the name of the first tier that serves each class, indexed by class. The classes of
+    /// batch jobs have no tier.
+    #[doc(hidden)]
+    pub fn tier_names_by_class(&self) -> Vec<Option<&str>> {
+        let setup = &self.setup;
+        let mut names = vec![None; setup.classes.len()];
+        for source in &setup.sources {
+            let first_source = &setup.sources[usize::from(setup.tiers[source.tier].sources[0])];
+            let name = setup.classes[first_source.class.index()].as_str();
+            for class in source.listed_tasks.iter().map(|task| task.class).chain([source.class]) {
+                names[class.index()].get_or_insert(name);
+            }
+        }
+        names
+    }
+}
+
+/// Returns the tiers, endpoints and edges of a run.
+pub(super) fn build(
+    setup: &Setup,
+    requests: Option<&Requests>,
+    policies: &ActivePolicies,
+) -> Topology {
+    let groups = requests.map_or(&[][..], |requests| &requests.groups);
+    TopologyBuilder { setup, groups, is_late_binding: policies.is_late_binding() }.build()
+}
+
+struct TopologyBuilder<'a> {
+    setup: &'a Setup,
+    /// The clients of each source. The slice is empty in a run without clients.
+    groups: &'a [ClientGroup],
+    is_late_binding: bool,
+}
+
+impl TopologyBuilder<'_> {
+    fn build(&self) -> Topology {
+        let mut topology = Topology {
+            tiers: Vec::new(),
+            edges: Vec::new(),
+            endpoints: Vec::new(),
+            call_order: (0..self.setup.sources.len()).collect(),
+            has_clients: !self.groups.is_empty(),
+        };
+        sort_by_key(&mut topology.call_order, |source| (self.call_depth(*source) as u64, 0));
+
+        for source in 0..self.setup.sources.len() {
+            self.add_endpoint(&mut topology, source);
+        }
+        for tier in &self.setup.tiers {
+            self.add_tier(&mut topology, tier);
+        }
+        topology
+    }
+
+    fn client_spec(&self, source: usize) -> Option<&ClientSpec> {
+        Some(&self.groups.get(source)?.spec)
+    }
+
+    fn call_depth(&self, source: usize) -> usize {
+        self.client_spec(source).map_or(0, |spec| spec.depth)
+    }
+
+    /// Adds the source at `index`, with the edges from its clients and to its callees.
+    fn add_endpoint(&self, topology: &mut Topology, index: usize) {
+        let source = &self.setup.sources[index];
+        let spec = self.client_spec(index);
+        let has_clients = source.generator.is_some()
+            || !source.listed_tasks.is_empty()
+            || spec.is_none_or(|spec| spec.depth == 0 || spec.think.is_some());
+        let has_threads = self.setup.tiers[source.tier].threads.is_some();
+        let demand = cores(source.attributes.demand.cpu);
+        let mut endpoint = Endpoint {
+            class: self.setup.classes[source.class.index()].clone(),
+            tier: source.tier,
+            mean_work: source.mean_work,
+            cores: if has_threads { demand.min(1.0) } else { demand },
+            is_cache: source.cache.is_some(),
+            calls: Vec::new(),
+            client_edge: has_clients.then(|| self.find_or_add_edge(topology, None, index)),
+        };
+
+        for planned in spec.map_or(&[][..], |spec| &spec.calls) {
+            let call = planned.call;
+            let edge_index =
+                self.find_or_add_edge(topology, Some((index, call.position)), call.callee);
+            let is_new_pool = call.connections.is_some() && !has_pool(topology, &endpoint, &call);
+            let edge = &mut topology.edges[edge_index];
+            edge.is_async &= call.is_async;
+            edge.is_optional &= call.is_optional;
+            edge.is_on_miss &= call.on_miss.is_some();
+            if is_new_pool && let Some(size) = call.connections {
+                edge.connections = Some(size.saturating_add(edge.connections.unwrap_or(0)));
+            }
+            endpoint.calls.push((call, edge_index));
+        }
+
+        topology.endpoints.push(endpoint);
+    }
+
+    /// Returns the edge on which `call`, or else the clients, reach the endpoint `callee`.
+    fn find_or_add_edge(
+        &self,
+        topology: &mut Topology,
+        call: Option<(usize, usize)>,
+        callee: usize,
+    ) -> usize {
+        let from = call.map(|(caller, _)| self.setup.sources[caller].tier);
+        let to = self.setup.sources[callee].tier;
+        let edges = &mut topology.edges;
+        edges.iter().position(|edge| (edge.from, edge.to) == (from, to)).unwrap_or_else(|| {
+            edges.push(Edge {
+                from,
+                to,
+                call,
+                callee,
+                is_async: call.is_some(),
+                is_optional: call.is_some(),
+                is_on_miss: call.is_some(),
+                connections: None,
+            });
+            edges.len() - 1
+        })
+    }
+
+    /// Adds the next tier, once all edges are known.
+    fn add_tier(&self, topology: &mut Topology, tier: &TierSetup) {
+        let index = topology.tiers.len();
+        let endpoints: Vec<usize> =
+            tier.sources.iter().map(|source| usize::from(*source)).collect();
+        let cache = endpoints.iter().find_map(|source| self.setup.sources[*source].cache);
+        let traits = TierTraits {
+            has_cache: cache.is_some(),
+            has_threads: tier.threads.is_some(),
+            has_clients: topology.edges_to(index).any(|(_, edge)| edge.from.is_none()),
+            makes_calls: topology.edges_from(Some(index)).next().is_some(),
+            is_called_async: topology.edges_to(index).all(|(_, edge)| edge.is_async),
+        };
+        topology.tiers.push(Tier {
+            name: topology.endpoints[endpoints[0]].class.clone(),
+            kind: traits.kind(),
+            depth: endpoints.iter().map(|source| self.call_depth(*source)).fold(0, usize::max),
+            endpoints,
+            service: tier.service,
+            has_shared_queue: tier.has_shared_queue || self.is_late_binding,
+            queue_limit: tier.queue_limit.or(self.setup.policies.queue_limit),
+            cache,
+        });
+    }
+}
+
+/// Returns whether an earlier source of the class of `caller` has the pool that `call` uses.
+fn has_pool(topology: &Topology, caller: &Endpoint, call: &ResolvedCall) -> bool {
+    topology.endpoints.iter().any(|other| {
+        (other.tier, &other.class) == (caller.tier, &caller.class)
+            && other.calls.iter().any(|(other_call, _)| other_call == call)
+    })
+}

@@ -1,0 +1,250 @@
+//! Supervision: the detection, healing and prevention of failures.
+//!
+//! A run that uses neither this nor requests has no [`Supervision`] among its [`Extensions`].
+//!
+//! | module | holds |
+//! | --- | --- |
+//! | `detection`, `membership_protocol` | the failure detector and its metrics; the host of a membership protocol |
+//! | `healing` | signals to the healing rules, and their remedies |
+//! | `alarms` | rules over metrics |
+//! | `redundancy`, `availability` | units that fail, repair crews and spares; measured and predicted availability |
+//! | `actions` | the inputs and remedies that wait for a step of their own |
+
+mod detection;
+mod membership_protocol;
+mod healing;
+mod alarms;
+mod redundancy;
+mod availability;
+mod actions;
+
+pub(super) use actions::DeferredAction;
+pub use redundancy::UnitState;
+
+use crate::view::{ClientMetrics, ResilienceView};
+use crate::world::context::{ReadContext, context};
+use crate::world::extensions::Extensions;
+use crate::world::requests::Requests;
+use crate::world::{Timer, World};
+use detection::{Detection, SuspicionCurve};
+use redundancy::RedundantUnits;
+use std::collections::BTreeMap;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, Seq};
+use switchyard_policies::detect::{DetectionMethod, MemberView, OBSERVER};
+use switchyard_policies::heal::Signal;
+use switchyard_policies::standby::Spare;
+use switchyard_scenario::{Errors, Scenario};
+use switchyard_trace::trace::AnySink;
+
+/// The state of the failure detector, the healing rules, the alarms and the spares.
+#[derive(Clone, Default)]
+pub(super) struct Supervision {
+    detection: Option<Detection>,
+    pub healing: healing::Healing,
+    alarms: Vec<alarms::Alarm>,
+    /// The active and spare workers of a redundant service, which fail and are repaired.
+    units: Option<RedundantUnits>,
+    /// Deferred actions and their causing events, keyed by the number in `Timer::DeferredAction`.
+    actions: BTreeMap<u32, (DeferredAction, Option<Seq>)>,
+}
+
+impl World {
+    /// Sets up the detector, the healing rules, the alarms and the redundancy of `scenario`.
+    #[inline(never)]
+    pub(super) fn init_supervision(&mut self, scenario: &Scenario) {
+        self.install_detector();
+        self.install_healers();
+
+        let supervision = self.extensions.expect_supervision_mut();
+        supervision.init_alarms(&scenario.alarms, &mut self.timeline);
+        if let Some(redundancy) = scenario.redundancy {
+            supervision.units = Some(RedundantUnits::new(redundancy, &mut context!(self)));
+        }
+    }
+
+    /// Handles a timer of this module.
+    #[inline(never)]
+    pub(super) fn on_supervision_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
+        let counters = self.extensions.clients().map(Requests::counters).unwrap_or_default();
+        let supervision = self.extensions.expect_supervision_mut();
+        let cx = &mut context!(self);
+
+        match timer {
+            Timer::DetectorHalfPeriod if let Some(detection) = &mut supervision.detection => {
+                if let Some(period_begins) = detection.on_half_period(cx) {
+                    self.step_members(period_begins, sink);
+                }
+            }
+            Timer::Datagram(number) if let Some(detection) = &mut supervision.detection => {
+                if let Some(datagram) = detection.datagrams.receive(number, &self.network, cx, sink)
+                {
+                    self.step_member(datagram.receiver, datagram.cause, sink, &|protocol, cx| {
+                        protocol.on_message(cx, datagram.sender, &datagram.body)
+                    });
+                }
+            }
+            Timer::Heal => self.signal_healers(Signal::Due, None, sink),
+            Timer::Alarm(index) => {
+                supervision.evaluate_alarm(index, counters, self.stats.tally().waiting, cx, sink)
+            }
+            Timer::UnitFailure(node) if let Some(units) = &mut supervision.units => {
+                let (has_failed, next_delay) = units.draw_failure(node, cx.timeline);
+                if has_failed {
+                    let input = units.crash_or_restart(node, cx.workers);
+                    self.on_input(&input, None, sink);
+                }
+                self.timeline.set_timer_after(next_delay, timer);
+            }
+            Timer::Repaired(node) if let Some(units) = &mut supervision.units => {
+                units.finish_repair(node, cx.timeline);
+                let input = units.crash_or_restart(node, cx.workers);
+                self.on_input(&input, None, sink);
+            }
+            Timer::FailureDomain(index) if let Some(units) = &mut supervision.units => {
+                let change = units.toggle_domain(index, cx.timeline, sink);
+                for node in change.nodes {
+                    let input =
+                        self.extensions.expect_units_mut().crash_or_restart(node, &self.workers);
+                    self.on_input(&input, change.cause, sink);
+                }
+                self.timeline.set_timer_after(change.next_delay, timer);
+            }
+            Timer::Takeover(node) => self.on_takeover(node, sink),
+            Timer::DeferredAction(number) => match supervision.actions.remove(&number) {
+                Some((DeferredAction::Input(input), cause)) => self.on_input(&input, cause, sink),
+                Some((DeferredAction::Remedy(remedy), cause)) => {
+                    self.apply_remedy(remedy, cause, sink)
+                }
+                None => {}
+            },
+            _ => unreachable!("the timer belongs to another part"),
+        }
+    }
+
+    /// Returns the opinion that `observer` has of worker `subject` under a membership protocol.
+    /// `None` as `observer` means the control plane.
+    #[doc(hidden)]
+    pub fn membership_opinion(
+        &self,
+        observer: Option<NodeId>,
+        subject: NodeId,
+    ) -> Option<MemberView> {
+        let DetectionMethod::Peers(protocol) = &self.extensions.detection()?.detector.method else {
+            return None;
+        };
+        // Member 0 is the control plane, so worker `i` is member `i + 1`.
+        Some(protocol.opinion(
+            observer.map_or(OBSERVER, |node| node.index() + 1),
+            subject.index() + 1,
+            self.timeline.now,
+        ))
+    }
+
+    /// Returns the leader's suspicion of `node` over each recent gap between heartbeats, scaled to
+    /// 1 at the deadline. The last gap is still open. Earlier gaps are kept only for the first
+    /// workers.
+    #[doc(hidden)]
+    pub fn heartbeat_gaps(&self, node: NodeId) -> Vec<SuspicionCurve> {
+        let detection = self.extensions.detection();
+        let past = detection
+            .and_then(|detection| detection.suspicion_curves.get(node.index()))
+            .into_iter()
+            .flatten()
+            .copied();
+        past.chain(self.control_plane.serving_control().and_then(|control| {
+            detection?.current_suspicion_curve(
+                node,
+                self.control_plane.dispatcher(control),
+                self.timeline.now,
+            )
+        }))
+        .collect()
+    }
+
+    /// Returns the time at which the leader declares `node` down unless a heartbeat arrives.
+    #[doc(hidden)]
+    pub fn heartbeat_deadline(&self, node: NodeId) -> Option<Time> {
+        self.extensions.detection()?.monitor_deadline(
+            node,
+            self.control_plane.dispatcher(self.control_plane.serving_control()?),
+        )
+    }
+}
+
+impl Supervision {
+    /// Returns the view of supervision, together with the clients' metrics and the injected errors.
+    pub fn view(
+        &self,
+        client_metrics: Option<ClientMetrics>,
+        errors: Errors,
+        cx: &ReadContext<'_>,
+    ) -> Box<ResilienceView> {
+        Box::new(ResilienceView {
+            clients: client_metrics,
+            detector: self.detection.as_ref().map(|detection| detection.metrics(cx.now)),
+            healing: self.healing.metrics,
+            alarms: self.alarms.iter().map(|alarm| alarm.view.clone()).collect(),
+            availability: self.units.as_ref().map(|units| units.availability(cx.workers, cx.now)),
+            ejected: self.healing.ejected.clone(),
+            spares: self.spares().filter(|node| cx.workers[*node].is_healthy()).collect(),
+            policies: cx.active_policies.policies.clone(),
+            errors,
+        })
+    }
+
+    /// Returns the approximate size of a clone in bytes.
+    pub fn size_bytes(&self, workers: usize) -> usize {
+        const DETECTOR_ENTRY_BYTES: usize = 16;
+        if self.detection.is_none() {
+            return 0;
+        }
+        // The estimate allows for a table per worker, of 500 to 1,000 entries.
+        workers * workers.clamp(500, 1_000) * DETECTOR_ENTRY_BYTES
+    }
+
+    /// Returns whether the workers are the units of a redundant service.
+    #[inline]
+    pub fn is_redundant(&self) -> bool {
+        self.units.is_some()
+    }
+
+    /// Returns whether a healthy worker may be ejected or kept as a spare.
+    #[inline]
+    pub fn may_bar_workers(&self) -> bool {
+        self.healing.has_rules() || self.is_redundant()
+    }
+
+    /// Changes the kind of standby of a redundant service.
+    pub fn set_standby(&mut self, spare: Spare) {
+        if let Some(units) = &mut self.units {
+            units.spare = spare;
+        }
+    }
+
+    fn spares(&self) -> impl Iterator<Item = NodeId> {
+        self.units.iter().flat_map(RedundantUnits::non_serving_nodes)
+    }
+
+    /// Returns the workers that get no tasks although they may be up: ejected workers and idle
+    /// spares.
+    fn barred_workers(&self) -> impl Iterator<Item = NodeId> {
+        self.healing.ejected.iter().copied().chain(self.spares())
+    }
+}
+
+impl Extensions {
+    #[inline]
+    pub fn detection(&self) -> Option<&Detection> {
+        self.resilience()?.detection.as_ref()
+    }
+
+    #[inline]
+    pub fn detection_mut(&mut self) -> Option<&mut Detection> {
+        self.resilience_mut()?.detection.as_mut()
+    }
+
+    fn expect_units_mut(&mut self) -> &mut RedundantUnits {
+        self.expect_supervision_mut().units.as_mut().expect("only redundancy sets these timers")
+    }
+}

@@ -1,0 +1,40 @@
+//! Deferred actions, which the run triggers itself and performs in a step of their own.
+
+use super::Supervision;
+use crate::world::Timer;
+use crate::world::timeline::Timeline;
+use crate::world::workers::worker::Worker;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::Seq;
+use switchyard_policies::heal::Remedy;
+use switchyard_scenario::Input;
+
+/// A deferred action that is not part of the scenario's script.
+#[derive(Clone)]
+pub(in crate::world) enum DeferredAction {
+    Input(Box<Input>),
+    /// A corrective action that a self-healing rule chose.
+    Remedy(Remedy),
+}
+
+impl DeferredAction {
+    /// Returns the action that crashes `worker`.
+    pub fn crash(worker: &Worker) -> Self {
+        Self::Input(Input::Crash(worker.name.to_string()).into())
+    }
+}
+
+impl Supervision {
+    pub fn defer_action(
+        &mut self,
+        after: Duration,
+        action: DeferredAction,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+    ) {
+        let actions = &mut self.actions;
+        let number = actions.last_key_value().map_or(0, |(last, _)| last + 1);
+        actions.insert(number, (action, cause));
+        timeline.set_timer_at(timeline.now + after, Timer::DeferredAction(number));
+    }
+}

@@ -1,0 +1,414 @@
+//! Redundancy: the initial workers are units of one service, which fail and are repaired while
+//! spares take over.
+//!
+//! Each unit has a Poisson clock that ticks at the failure rate of a working unit. A tick becomes a
+//! failure with a probability that depends on the unit's current role (thinning), so all kinds of
+//! standby see the same ticks. A worker that an input (a scripted or manual action) crashed or
+//! froze counts as down, and gets no repair crew.
+
+use crate::view::AvailabilityMetrics;
+use crate::world::context::Context;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
+use crate::world::{Timer, World};
+use std::collections::{BTreeMap, VecDeque};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
+use switchyard_base::ids::{NodeId, Seq};
+use switchyard_base::rng::Rng;
+use switchyard_policies::standby::Spare;
+use switchyard_scenario::{Input, REGION, Redundancy};
+use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
+
+/// The labels that name a worker's zone.
+const ZONE_LABELS: [&str; 2] = ["zone", "topology.kubernetes.io/zone"];
+
+/// The state of one unit of a redundant service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum UnitState {
+    /// The unit is serving.
+    Serving,
+    /// The unit is taking over and will serve soon.
+    TakingOver,
+    /// The unit is on standby until it is needed.
+    Spare,
+    /// A crew is repairing the unit.
+    InRepair,
+    /// The unit has failed, and every repair crew is busy.
+    AwaitsRepair,
+    /// The unit is down together with its zone, its region or all units.
+    CommonCause,
+    /// An input took the unit down.
+    Down,
+}
+
+#[derive(Clone)]
+pub(super) struct RedundantUnits {
+    pub spec: Redundancy,
+    /// The kind of standby: whether spares also serve, their takeover time, and their `wear` (an
+    /// idle spare's failure rate relative to a working unit's).
+    pub spare: Spare,
+    /// The units, indexed by node.
+    pub all: Vec<Unit>,
+    pub domains: Vec<FailureDomain>,
+    /// Failed units that wait for a repair crew.
+    unrepaired: VecDeque<NodeId>,
+    busy_crews: u32,
+    last_failure: Time,
+    pub down_since: Option<Time>,
+    /// Total duration of the outages that have ended.
+    pub downtime: Duration,
+    pub metrics: AvailabilityMetrics,
+}
+
+#[derive(Clone)]
+pub(super) struct Unit {
+    role: Role,
+    /// The duration of the repair that the unit needs, or `None` if it has not failed.
+    repair_time: Option<Duration>,
+    rng: Rng,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Role {
+    Serving,
+    /// A takeover in progress, with its timer and the time span of writes that the unit is missing.
+    TakingOver(TimerId, Duration),
+    /// A spare, or down.
+    Idle,
+}
+
+/// Units that fail together.
+#[derive(Clone)]
+pub(super) struct FailureDomain {
+    pub units: Vec<NodeId>,
+    /// Mean time to failure, in microseconds.
+    pub mttf: f64,
+    down: bool,
+    rng: Rng,
+}
+
+/// The failure or the repair of a failure domain.
+pub(super) struct DomainChange {
+    pub nodes: Vec<NodeId>,
+    pub cause: Option<Seq>,
+    /// The time until the domain changes again.
+    pub next_delay: Duration,
+}
+
+impl RedundantUnits {
+    /// Makes a unit of each worker, and sets the timers of the first failures.
+    pub fn new(spec: Redundancy, cx: &mut Context<'_>) -> Self {
+        let spare = cx
+            .active_policies
+            .policies
+            .standby
+            .as_ref()
+            .map(|policy| *policy.build())
+            .unwrap_or_default();
+        let stream =
+            |prefix, index: usize| Rng::stream(cx.setup.seed, &format!("{prefix}/{index}"));
+        let role = |index| {
+            if spare.serves || index < spec.needed as usize { Role::Serving } else { Role::Idle }
+        };
+        let mut all: Vec<_> = (0..cx.workers.len())
+            .map(|index| Unit { role: role(index), repair_time: None, rng: stream("unit", index) })
+            .collect();
+
+        let domain = |(index, (mttf, units))| FailureDomain {
+            units,
+            mttf,
+            down: false,
+            rng: stream("domain", index),
+        };
+        let mut domains: Vec<_> =
+            cx.workers.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
+
+        for (index, unit) in (0..).zip(&mut all) {
+            cx.timeline.set_timer_at(
+                cx.timeline.now + exponential(&mut unit.rng, spec.mttf.0 as f64),
+                Timer::UnitFailure(NodeId(index)),
+            );
+        }
+        for (index, domain) in (0..).zip(&mut domains) {
+            cx.timeline.set_timer_at(
+                cx.timeline.now + exponential(&mut domain.rng, domain.mttf),
+                Timer::FailureDomain(index),
+            );
+        }
+
+        Self {
+            spec,
+            spare,
+            all,
+            domains,
+            unrepaired: VecDeque::new(),
+            busy_crews: 0,
+            last_failure: Time::ZERO,
+            down_since: None,
+            downtime: Duration::ZERO,
+            metrics: AvailabilityMetrics::default(),
+        }
+    }
+
+    /// Returns the units that are not serving.
+    pub fn non_serving_nodes(&self) -> impl Iterator<Item = NodeId> {
+        (0..)
+            .zip(&self.all)
+            .filter(|(_, unit)| unit.role != Role::Serving)
+            .map(|(node, _)| NodeId(node))
+    }
+
+    /// Returns whether `node` is a unit that does not serve.
+    pub fn is_spare(&self, node: NodeId) -> bool {
+        self.all.get(node.index()).is_some_and(|unit| unit.role != Role::Serving)
+    }
+
+    fn start_next_repair(&mut self, timeline: &mut Timeline) {
+        if self.busy_crews < self.spec.crews
+            && let Some(node) = self.unrepaired.pop_front()
+        {
+            self.busy_crews += 1;
+            let repair = self.all[node.index()].repair_time.unwrap_or_default();
+            timeline.set_timer_at(timeline.now + repair, Timer::Repaired(node));
+        }
+    }
+
+    fn record_outage_change(
+        &mut self,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let now = timeline.now;
+        let serving = (self.all.len() - self.non_serving_nodes().count()) as u32;
+        let needed = self.spec.needed;
+        let incident = match self.down_since {
+            None if serving < needed => {
+                self.down_since = Some(now);
+                self.metrics.outages += 1;
+                ResilienceEvent::OutageBegan { serving, needed }
+            }
+            Some(since) if serving >= needed => {
+                self.down_since = None;
+                self.downtime += now.since(since);
+                ResilienceEvent::OutageEnded { length: now.since(since) }
+            }
+            _ => return,
+        };
+        timeline.emit_resilience_event(sink, Site::Gateway, cause, incident);
+    }
+
+    /// Handles a tick of the failure clock of `node`. Returns whether the unit has failed, and the
+    /// time until the next tick.
+    pub fn draw_failure(&mut self, node: NodeId, timeline: &mut Timeline) -> (bool, Duration) {
+        let Self { spec, spare, all, unrepaired, busy_crews, .. } = self;
+        let are_failures_suspended = !spec.fails_while_down
+            && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
+        let unit = &mut all[node.index()];
+        let [next_delay, repair] =
+            [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
+        let failure_probability =
+            (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
+
+        let fails = unit.rng.next_f64() < failure_probability
+            && unit.repair_time.is_none()
+            && !are_failures_suspended;
+        if fails {
+            unit.repair_time = Some(repair);
+            unrepaired.push_back(node);
+            self.start_next_repair(timeline);
+        }
+        (fails, next_delay)
+    }
+
+    pub fn finish_repair(&mut self, node: NodeId, timeline: &mut Timeline) {
+        self.busy_crews -= 1;
+        self.all[node.index()].repair_time = None;
+        self.start_next_repair(timeline);
+    }
+
+    /// Fails or repairs the failure domain at `index`.
+    pub fn toggle_domain(
+        &mut self,
+        index: u16,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) -> DomainChange {
+        let domain = &mut self.domains[usize::from(index)];
+        domain.down = !domain.down;
+        let next_delay = exponential(
+            &mut domain.rng,
+            if domain.down { self.spec.repair.0 as f64 } else { domain.mttf },
+        );
+
+        let nodes = domain.units.clone();
+        let down = domain.down;
+        let incident = ResilienceEvent::CommonFailure { units: nodes.len() as u32 };
+        let cause = if down {
+            timeline.emit_resilience_event(sink, Site::Gateway, None, incident)
+        } else {
+            None
+        };
+        DomainChange { nodes, cause, next_delay }
+    }
+
+    /// Returns the input that crashes the worker if it or one of its failure domains has failed,
+    /// and restarts it otherwise.
+    pub fn crash_or_restart(&self, node: NodeId, workers: &Workers) -> Input {
+        let down = self.all[node.index()].repair_time.is_some()
+            || self.domains.iter().any(|domain| domain.down && domain.units.contains(&node));
+        let name = workers.name_of(node);
+        if down { Input::Crash(name) } else { Input::Restart(name) }
+    }
+
+    fn promote(
+        &mut self,
+        node: NodeId,
+        lost: Duration,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        self.all[node.index()].role = Role::Serving;
+        if self.spare.serves {
+            return cause;
+        }
+
+        self.metrics.failovers += 1;
+        // The recovery point (RPO) is the longest span of writes that a spare lacked.
+        self.metrics.rpo = self.metrics.rpo.max(lost.as_secs_f64());
+        timeline.emit_resilience_event(
+            sink,
+            Site::Worker(node),
+            cause,
+            ResilienceEvent::TookOver { node, lost },
+        )
+    }
+}
+
+fn exponential(rng: &mut Rng, mean: f64) -> Duration {
+    Duration((-libm::log1p(-rng.next_f64()) * mean) as u64).max(Duration(1))
+}
+
+impl World {
+    /// Returns the state of a unit, and the name of its zone or else of its region.
+    #[doc(hidden)]
+    pub fn redundant_unit_state(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
+        let units = self.extensions.resilience()?.units.as_ref()?;
+        let unit = units.all.get(node.index())?;
+        let worker = self.workers.get(node)?;
+        let state = match unit.role {
+            Role::Serving => UnitState::Serving,
+            Role::TakingOver(..) => UnitState::TakingOver,
+            Role::Idle if worker.is_healthy() => UnitState::Spare,
+            _ if units.domains.iter().any(|domain| domain.down && domain.units.contains(&node)) => {
+                UnitState::CommonCause
+            }
+            _ if units.unrepaired.contains(&node) => UnitState::AwaitsRepair,
+            _ if unit.repair_time.is_some() => UnitState::InRepair,
+            _ => UnitState::Down,
+        };
+        let zone = ZONE_LABELS
+            .iter()
+            .chain(&[REGION])
+            .find_map(|label| worker.attributes.labels.get(*label));
+        Some((state, zone.map(String::as_str)))
+    }
+
+    /// Takes failed units out of service and lets spares take over. Then notes whether the service
+    /// is up.
+    pub(in crate::world) fn fail_over_to_spares(
+        &mut self,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let now = self.timeline.now;
+        let Some(units) = &mut self.extensions.expect_supervision_mut().units else { return };
+        self.control_plane.recheck_barred_workers();
+
+        let spare = units.spare;
+        let mut units_needed =
+            if spare.serves { units.all.len() } else { units.spec.needed as usize };
+        for (unit, worker) in units
+            .all
+            .iter_mut()
+            .zip(self.workers.iter())
+            .filter(|(unit, _)| unit.role != Role::Idle)
+        {
+            if worker.is_healthy() && units_needed > 0 {
+                units_needed -= 1;
+            } else if let Role::TakingOver(timer, _) = std::mem::replace(&mut unit.role, Role::Idle)
+            {
+                self.timeline.event_queue.cancel(timer);
+            } else {
+                units.last_failure = now;
+            }
+        }
+
+        let lost_writes = spare.data_loss(units.last_failure);
+        let is_spare = |node: &NodeId| {
+            units.all[node.index()].role == Role::Idle && self.workers[*node].is_healthy()
+        };
+        for node in
+            units.non_serving_nodes().filter(is_spare).take(units_needed).collect::<Vec<_>>()
+        {
+            if spare.takeover.is_zero() {
+                self.readmit_worker(node);
+                self.extensions.expect_units_mut().promote(
+                    node,
+                    lost_writes,
+                    cause,
+                    &mut self.timeline,
+                    sink,
+                );
+            } else {
+                self.extensions.expect_units_mut().all[node.index()].role = Role::TakingOver(
+                    self.timeline.set_timer_at(now + spare.takeover, Timer::Takeover(node)),
+                    lost_writes,
+                );
+            }
+        }
+
+        self.extensions.expect_units_mut().record_outage_change(cause, &mut self.timeline, sink);
+    }
+
+    #[inline(never)]
+    pub(in crate::world) fn on_takeover(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        if let Role::TakingOver(_, lost_writes) =
+            self.extensions.expect_units_mut().all[node.index()].role
+        {
+            self.readmit_worker(node);
+            let units = self.extensions.expect_units_mut();
+            let cause = units.promote(node, lost_writes, None, &mut self.timeline, sink);
+            units.record_outage_change(cause, &mut self.timeline, sink);
+        }
+    }
+}
+
+impl Workers {
+    /// Returns the mean time to failure and the units of each domain that can fail: all units
+    /// together, each zone and each region. Workers without the zone or region label form one
+    /// domain.
+    fn failure_domains(&self, spec: &Redundancy) -> Vec<(f64, Vec<NodeId>)> {
+        let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
+        let kinds: [(_, &[&str]); 3] = [
+            ((spec.common_cause > 0.0).then(|| spec.mttf.0 as f64 / spec.common_cause), &[]),
+            (micros(spec.zone_mttf), &ZONE_LABELS),
+            (micros(spec.region_mttf), &[REGION]),
+        ];
+        let mut domains = Vec::new();
+        for (mttf, labels) in kinds {
+            let mut by_label: BTreeMap<_, Vec<_>> = BTreeMap::new();
+            for (node, worker) in (0..).zip(self.iter()) {
+                by_label
+                    .entry(labels.iter().find_map(|label| worker.attributes.labels.get(*label)))
+                    .or_default()
+                    .push(NodeId(node));
+            }
+            domains.extend(by_label.into_values().filter_map(|units| Some((mttf?, units))));
+        }
+        domains
+    }
+}
