@@ -501,8 +501,8 @@ impl World {
 
     #[inline]
     fn decide(&mut self, sink: &mut AnySink<'_>) {
-        if let Some(control) =
-            self.control_plane.undecided_control().filter(|control| !self.awaits_replicas(*control))
+        if let Some(control) = self.control_plane.undecided_control()
+            && !self.awaits_replicas(control)
         {
             self.control_plane.dispatcher_mut(control).needs_decision = false;
             self.dispatch(control, sink);

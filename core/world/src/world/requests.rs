@@ -50,11 +50,16 @@ pub use introspection::ClientGroupView;
 pub use span_replay::SpanReplay;
 
 use super::World;
+use crate::ledger::{Ledger, TaskRecord};
 use crate::world::Timer;
+use crate::world::context::read_context;
+use crate::world::scheduler::route::Host;
 use crate::world::workers::server::ServerId;
 use id_map::IdMap;
-use switchyard_base::ids::{ClassId, NodeId, RequestId, Seq, TaskId};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId, RequestId, Seq, TaskId};
 use switchyard_base::order::AscendingMap;
+use switchyard_policies::queue::Item;
 use switchyard_scenario::{AddedScenarioKeys, Errors, Scenario};
 use switchyard_trace::trace::AnySink;
 
@@ -117,11 +122,32 @@ impl World {
         Ok(())
     }
 
+    /// Calls [`Requests::must_await_calls`] for a task whose own work is done.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn must_await_calls(&mut self, id: ServerId, item: &Item) -> bool {
+        self.extensions.expect_requests_mut().must_await_calls(
+            id,
+            item,
+            &mut self.recorder,
+            &self.tasks,
+            &self.setup,
+            &mut self.timeline,
+        )
+    }
+
     /// Handles a timer of this module.
     #[inline(never)]
     pub(super) fn on_request_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {
-            Timer::ThinkEnd(source, number) => self.on_think_end(source, number, sink),
+            Timer::ThinkEnd(source, number) => {
+                if let Some(spec) = self.extensions.expect_requests_mut().next_closed_loop_request(
+                    source,
+                    number,
+                    &self.setup,
+                ) {
+                    self.begin_request(&spec, Time::NEVER, None, sink);
+                }
+            }
             Timer::Attempt(request) => self.try_attempt(request, sink),
             Timer::GiveUp(request, reason) => self.give_up_request(request, reason, sink),
             Timer::Timeout(task) => self.time_out(task, true, sink),
@@ -131,13 +157,33 @@ impl World {
                     self.time_out(task, false, sink);
                 }
             }
-            Timer::GatewayRelease(task) => self.on_gateway_release(task, sink),
+            Timer::GatewayRelease(task) => {
+                let cause = self.extensions.expect_requests_mut().attempt_cause(task);
+                self.on_submit(ReplicaId(0), task, cause, sink);
+            }
             Timer::AdvanceCall(task) => self.advance_call(task, sink),
             Timer::CallerSteps => self.take_caller_steps(sink),
             Timer::ConnectionReset(task) => self.on_connection_reset(task, sink),
             Timer::Expire(node, task) => self.on_expiry(node, task, sink),
             _ => unreachable!("the timer belongs to another part"),
         }
+    }
+
+    /// Starts to keep the caller of every call, for [`Self::begun_call`]. The list grows with the
+    /// run.
+    #[doc(hidden)]
+    pub fn record_calls(&mut self) {
+        if let Some(requests) = self.extensions.clients_mut()
+            && requests.has_clients()
+        {
+            requests.begun_calls = Some(Vec::new());
+        }
+    }
+
+    /// Returns the link to the caller, if `request` is a call made since [`Self::record_calls`].
+    #[doc(hidden)]
+    pub fn begun_call(&self, request: RequestId) -> Option<BegunCall> {
+        self.extensions.clients()?.begun_call(request).copied()
     }
 
     /// Reacts to a worker crashing, freezing, leaving or coming back.
@@ -152,6 +198,23 @@ impl World {
             self.lose_requests_on(node, cause, sink);
         }
         self.extensions.expect_requests_mut().wake_callers(&mut self.timeline);
+    }
+
+    /// Returns [`Requests::last_host`], in a run that has requests.
+    pub(in crate::world) fn host_according_to(
+        &self,
+        ledger: &Ledger,
+        task: TaskId,
+    ) -> Option<Host> {
+        self.extensions.clients()?.last_host(task, ledger, &self.tasks)
+    }
+
+    /// Returns [`Requests::task_record`], or the ledger's record in a run without requests.
+    pub(in crate::world) fn task_record(&self, id: TaskId) -> Option<TaskRecord> {
+        match self.extensions.clients() {
+            Some(requests) => requests.task_record(id, &read_context!(self)),
+            None => self.control_plane.ledger().get(id).copied(),
+        }
     }
 }
 

@@ -442,23 +442,20 @@ impl Services {
             }
         }
     }
-}
 
-impl World {
-    /// Handles a container-related `input`. Returns `false` for any other input.
-    pub(in crate::world) fn on_service_input(
+    /// Returns the command that carries out `input`, if that is a valid input about containers.
+    fn command_for_input(
         &mut self,
         input: &Input,
-        sink: &mut AnySink<'_>,
-    ) -> bool {
-        let request_number = self.services.last_request_number + 1;
+        workers: &Workers,
+        setup: &Setup,
+    ) -> Option<ContainerCommand> {
+        let request_number = self.last_request_number + 1;
         let change = match input {
             Input::Update(Rollout { service, image, fails }) => {
-                let Ok(service) = self.setup.service_by_name(service) else { return true };
-                let Ok(version) = self.services.build_version(image, fails.as_ref()) else {
-                    return true;
-                };
-                let versions = &mut self.services.versions[service.index()];
+                let service = setup.service_by_name(service).ok()?;
+                let version = self.build_version(image, fails.as_ref()).ok()?;
+                let versions = &mut self.versions[service.index()];
                 versions.push(version);
                 ContainerCommand::Update {
                     service,
@@ -467,11 +464,11 @@ impl World {
                 }
             }
             Input::Scale { service, replicas } => {
-                let Ok(service) = self.setup.service_by_name(service) else { return true };
+                let service = setup.service_by_name(service).ok()?;
                 ContainerCommand::Scale { service, replicas: *replicas, order: request_number }
             }
             Input::Drain(name) | Input::Uncordon(name) => {
-                let Ok(node) = self.workers.node_by_name(name) else { return true };
+                let node = workers.node_by_name(name).ok()?;
                 ContainerCommand::Cordon {
                     node,
                     drain: matches!(input, Input::Drain(_)),
@@ -482,12 +479,34 @@ impl World {
                 // Stop all containers, or start the services again.
                 ContainerCommand::Power { up: matches!(input, Input::Up(_)), order: request_number }
             }
-            _ => return false,
+            _ => return None,
         };
 
-        self.services.last_request_number = request_number;
-        self.propose_for_input(Command::Container(change), None, sink);
-        true
+        self.last_request_number = request_number;
+        Some(change)
+    }
+}
+
+impl World {
+    /// Handles a container-related `input`. Returns `false` for any other input.
+    pub(in crate::world) fn on_service_input(
+        &mut self,
+        input: &Input,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let is_service_input = matches!(
+            input,
+            Input::Update(_)
+                | Input::Scale { .. }
+                | Input::Drain(_)
+                | Input::Uncordon(_)
+                | Input::Down(_)
+                | Input::Up(_)
+        );
+        if let Some(change) = self.services.command_for_input(input, &self.workers, &self.setup) {
+            self.propose_for_input(Command::Container(change), None, sink);
+        }
+        is_service_input
     }
 
     /// Returns the name of `container`, or `None` if it was never recorded.

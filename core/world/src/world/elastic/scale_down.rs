@@ -254,7 +254,7 @@ impl Elastic {
             .expect("a retiring node belongs to a pool")
     }
 
-    /// Orders one node in place of up to `max_leaving` of the `replaceable` ones, if that is cheaper.
+    /// Orders one cheaper node, if there is one, for up to `max_leaving` of the `replaceable` ones.
     fn order_replacement(
         &mut self,
         control: ReplicaId,

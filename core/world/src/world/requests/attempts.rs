@@ -350,13 +350,4 @@ impl World {
         self.on_attempt_failed(request, Some(task), Failure::Timeout, cause, sink);
         self.wake_held_requests(client, sink);
     }
-
-    /// Returns [`Requests::last_host`], in a run that has requests.
-    pub(in crate::world) fn host_according_to(
-        &self,
-        ledger: &Ledger,
-        task: TaskId,
-    ) -> Option<Host> {
-        self.extensions.clients()?.last_host(task, ledger, &self.tasks)
-    }
 }

@@ -13,7 +13,9 @@ use super::lifecycle::{Request, RequestSpec};
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::clients::source::Tasks;
+use crate::world::requests::recording::SystemRecorder;
 use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
@@ -225,6 +227,52 @@ impl Requests {
         (attempt.calls.pending == 0 && !attempt.calls.is_calling).then_some(task)
     }
 
+    /// Consults the cache of a task whose own work is done. Returns whether the task must wait on
+    /// server `id` for calls, which [`World::continue_attempt`] then makes.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub fn must_await_calls(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        recorder: &mut Option<Box<SystemRecorder>>,
+        tasks: &Tasks,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) -> bool {
+        let Some(attempt) = self.attempts.get(item.task) else { return false };
+        let source = usize::from(attempt.client.source);
+        let has_calls = !self.groups[source].spec.calls.is_empty();
+        let has_cache = setup.sources[source].cache.is_some();
+        if !(has_calls || has_cache)
+            || attempt.failure.is_some()
+            || attempt.stage != AttemptStage::Open
+        {
+            return false;
+        }
+        // A copy on a worker that was declared dead leaves the calls to its successor.
+        if tasks.get(item.task).is_none_or(|task| task.attempt != item.attempt) {
+            return false;
+        }
+
+        if attempt.calls.waits_on.is_some() {
+            self.recall_outdated_copy(item.task, timeline);
+        }
+        let is_hit =
+            has_cache && self.look_up_key(id, item.task, has_calls, tasks, setup, timeline.now);
+        if has_cache && let Some(recorder) = recorder {
+            recorder.on_lookup(source as u16, is_hit);
+        }
+        if is_hit || !has_calls {
+            return false;
+        }
+
+        let Some(attempt) = self.attempts.get_mut(item.task) else { return false };
+        attempt.calls.waits_on = Some((id, item.attempt));
+        attempt.calls.key =
+            Rng::derive_seed(attempt.key, [attempt.number.into(), DrawPurpose::Call as u64]);
+        true
+    }
+
     /// Returns the request with which `task` calls the source `callee`. `key` seeds its draws.
     #[cfg_attr(inline_request_paths, inline(always))]
     fn draw_call_spec(
@@ -257,69 +305,6 @@ impl Requests {
 }
 
 impl World {
-    /// Starts to keep the caller of every call, for [`Self::begun_call`]. The list grows with the
-    /// run.
-    #[doc(hidden)]
-    pub fn record_calls(&mut self) {
-        if let Some(requests) = self.extensions.clients_mut()
-            && requests.has_clients()
-        {
-            requests.begun_calls = Some(Vec::new());
-        }
-    }
-
-    /// Returns the link to the caller, if `request` is a call made since [`Self::record_calls`].
-    #[doc(hidden)]
-    pub fn begun_call(&self, request: RequestId) -> Option<BegunCall> {
-        self.extensions.clients()?.begun_call(request).copied()
-    }
-
-    /// Consults the cache of a task whose own work is done. Returns whether the task must wait on
-    /// server `id` for calls, which [`Self::continue_attempt`] then makes.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(in crate::world) fn must_await_calls(&mut self, id: ServerId, item: &Item) -> bool {
-        let requests = self.extensions.expect_requests_mut();
-        let Some(attempt) = requests.attempts.get(item.task) else { return false };
-        let source = usize::from(attempt.client.source);
-        let has_calls = !requests.groups[source].spec.calls.is_empty();
-        let has_cache = self.setup.sources[source].cache.is_some();
-        if !(has_calls || has_cache)
-            || attempt.failure.is_some()
-            || attempt.stage != AttemptStage::Open
-        {
-            return false;
-        }
-        // A copy on a worker that was declared dead leaves the calls to its successor.
-        if self.tasks.get(item.task).is_none_or(|task| task.attempt != item.attempt) {
-            return false;
-        }
-
-        if attempt.calls.waits_on.is_some() {
-            requests.recall_outdated_copy(item.task, &mut self.timeline);
-        }
-        let is_hit = has_cache
-            && requests.look_up_key(
-                id,
-                item.task,
-                has_calls,
-                &self.tasks,
-                &self.setup,
-                self.timeline.now,
-            );
-        if has_cache && let Some(recorder) = &mut self.recorder {
-            recorder.on_lookup(source as u16, is_hit);
-        }
-        if is_hit || !has_calls {
-            return false;
-        }
-
-        let Some(attempt) = requests.attempts.get_mut(item.task) else { return false };
-        attempt.calls.waits_on = Some((id, item.attempt));
-        attempt.calls.key =
-            Rng::derive_seed(attempt.key, [attempt.number.into(), DrawPurpose::Call as u64]);
-        true
-    }
-
     /// Begins stages of calls until `task` has to wait, and finishes the task after the last one.
     pub(in crate::world) fn continue_attempt(
         &mut self,

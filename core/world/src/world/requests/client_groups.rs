@@ -358,6 +358,25 @@ impl Requests {
             );
         }
     }
+
+    /// Returns the request that a client makes after its think time, unless its source has reached
+    /// its limit.
+    pub(super) fn next_closed_loop_request(
+        &mut self,
+        source: u16,
+        number: u32,
+        setup: &Setup,
+    ) -> Option<RequestSpec> {
+        let client = ClientId { source, number };
+        let key = self.next_key(client);
+        self.client_mut(client).requests_started += 1;
+
+        let group = self.client_group_mut(client);
+        if group.spec.limit.is_some_and(|limit| group.metrics.requests >= limit) {
+            return None;
+        }
+        Some(RequestSpec { is_closed_loop: true, ..self.draw_request_spec(client, key, setup) })
+    }
 }
 
 impl World {
@@ -401,28 +420,6 @@ impl World {
             None,
             sink,
         );
-    }
-
-    #[inline(never)]
-    pub(in crate::world) fn on_think_end(
-        &mut self,
-        source: u16,
-        number: u32,
-        sink: &mut AnySink<'_>,
-    ) {
-        let client = ClientId { source, number };
-        let requests = self.extensions.expect_requests_mut();
-        let key = requests.next_key(client);
-        requests.client_mut(client).requests_started += 1;
-
-        let group = requests.client_group_mut(client);
-        if group.spec.limit.is_none_or(|limit| group.metrics.requests < limit) {
-            let spec = RequestSpec {
-                is_closed_loop: true,
-                ..requests.draw_request_spec(client, key, &self.setup)
-            };
-            self.begin_request(&spec, Time::NEVER, None, sink);
-        }
     }
 }
 

@@ -138,17 +138,6 @@ impl World {
         Ok(Duration(delay.ceil() as u64))
     }
 
-    #[inline(never)]
-    pub(in crate::world) fn on_gateway_release(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
-        let cause = self
-            .extensions
-            .expect_requests_mut()
-            .attempts
-            .get(task)
-            .and_then(|attempt| attempt.cause);
-        self.on_submit(ReplicaId(0), task, cause, sink);
-    }
-
     /// Recalls a task from its shared queue, or from its worker if a dispatcher is active.
     pub(in crate::world) fn recall_task(
         &mut self,
@@ -228,12 +217,7 @@ impl World {
             && self.tasks.drop_reason(task).is_none()
             && let Err(refusal) = self.check_attempt(id, item)
         {
-            let cause = self
-                .extensions
-                .expect_requests_mut()
-                .attempts
-                .get(task)
-                .and_then(|attempt| attempt.cause);
+            let cause = self.extensions.expect_requests_mut().attempt_cause(task);
             self.drop_task(Site::Worker(node), task, refusal, cause, sink);
         }
 
@@ -518,6 +502,11 @@ impl Requests {
         let reflects_health = is_client_waiting
             && matches!(failure, None | Some(Failure::Error | Failure::Unreachable));
         reflects_health.then_some(failure.is_none())
+    }
+
+    /// Returns the event that causes the next step of the attempt `task`.
+    pub(super) fn attempt_cause(&self, task: TaskId) -> Option<Seq> {
+        self.attempts.get(task)?.cause
     }
 }
 

@@ -6,21 +6,10 @@ use super::delivery::CallState;
 use super::lifecycle::Request;
 use crate::ledger::TaskRecord;
 use crate::view::TaskStatus;
-use crate::world::World;
-use crate::world::context::{ReadContext, read_context};
+use crate::world::context::ReadContext;
 use crate::world::workers::server::ServerId;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::TaskId;
-
-impl World {
-    /// Returns [`Requests::task_record`], or the ledger's record in a run without requests.
-    pub(in crate::world) fn task_record(&self, id: TaskId) -> Option<TaskRecord> {
-        match self.extensions.clients() {
-            Some(requests) => requests.task_record(id, &read_context!(self)),
-            None => self.control_plane.ledger().get(id).copied(),
-        }
-    }
-}
 
 impl Requests {
     /// Returns the calling server if `task` is a call that still waits there for a connection.

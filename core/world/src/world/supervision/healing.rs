@@ -179,7 +179,9 @@ impl World {
             return;
         }
         let Some(((node, _), response_time)) = self
-            .host_according_to(self.control_plane.ledger(), task)
+            .extensions
+            .expect_requests_mut()
+            .last_host(task, self.control_plane.ledger(), &self.tasks)
             .zip(self.tasks.response_time(task, self.timeline.now))
         else {
             return;

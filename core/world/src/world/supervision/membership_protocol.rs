@@ -5,12 +5,14 @@
 //! loses those that reach it. The observer runs on the leader, and its membership table survives a
 //! change of leader.
 
+use super::detection::Detection;
 use crate::ledger::Command;
 use crate::world::context::Context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
 use crate::world::extensions::Extensions;
 use crate::world::network::link::Network;
+use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
@@ -33,6 +35,13 @@ pub(super) struct Datagrams {
     in_flight: BTreeMap<u32, Datagram>,
     next_number: u32,
     rng: Rng,
+}
+
+/// The sender and the receiver of a datagram, and the latency between their regions.
+struct Route {
+    members: [usize; 2],
+    sites: [Site; 2],
+    region_latency: Duration,
 }
 
 #[derive(Clone)]
@@ -180,49 +189,25 @@ impl World {
         }
 
         for (to, message) in sends {
-            self.send_datagram([me, to], message, cause, sink);
+            let sites = [site, member_site(to, &self.control_plane, &self.workers).0];
+            let latency = self
+                .setup
+                .region_latency(self.region_of(site, None), self.region_of(sites[1], None));
+            let route = Route { members: [me, to], sites, region_latency: latency };
+            if let Some(detection) = self.extensions.detection_mut() {
+                detection.send_datagram(
+                    route,
+                    message,
+                    cause,
+                    &self.network,
+                    &mut self.timeline,
+                    sink,
+                );
+            }
         }
         if let Site::Control(control) = site {
             self.propose_observer_verdicts(control, cause, sink);
         }
-    }
-
-    fn send_datagram(
-        &mut self,
-        members: [usize; 2],
-        message: Message,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let sites @ [from, to] =
-            members.map(|member| member_site(member, &self.control_plane, &self.workers).0);
-        let region_latency =
-            self.setup.region_latency(self.region_of(from, None), self.region_of(to, None));
-
-        let Some(detection) = self.extensions.detection_mut() else { return };
-        detection.messages += 1;
-        let Datagrams { rng, next_number: next, .. } = &mut detection.datagrams;
-        let mut due = self.timeline.now
-            + region_latency
-            + self.network.sample_latency(rng).unwrap_or_default();
-        let mut lost = self.network.draw_loss_with(rng);
-        if let Some(impairment) = self.network.impairment(from, to) {
-            due = due + Duration(rng.below(impairment.delay.0 + 1));
-            lost |= rng.next_f64() < impairment.loss;
-        }
-
-        let number = std::mem::replace(next, next.wrapping_add(1));
-        let sent = self.timeline.emit(
-            sink,
-            from,
-            cause,
-            EventKind::MessageSent { to, due, what: kind(&message), task: None },
-        );
-        self.timeline.set_timer_at(due, Timer::Datagram(number));
-        detection
-            .datagrams
-            .in_flight
-            .insert(number, Datagram { members, sites, message, lost, sent });
     }
 
     /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the dispatcher
@@ -263,6 +248,39 @@ impl World {
             };
             self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
+    }
+}
+
+impl Detection {
+    fn send_datagram(
+        &mut self,
+        route: Route,
+        message: Message,
+        cause: Option<Seq>,
+        network: &Network,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Route { members, sites: sites @ [from, to], region_latency } = route;
+        self.messages += 1;
+        let Datagrams { rng, next_number: next, .. } = &mut self.datagrams;
+        let mut due =
+            timeline.now + region_latency + network.sample_latency(rng).unwrap_or_default();
+        let mut lost = network.draw_loss_with(rng);
+        if let Some(impairment) = network.impairment(from, to) {
+            due = due + Duration(rng.below(impairment.delay.0 + 1));
+            lost |= rng.next_f64() < impairment.loss;
+        }
+
+        let number = std::mem::replace(next, next.wrapping_add(1));
+        let sent = timeline.emit(
+            sink,
+            from,
+            cause,
+            EventKind::MessageSent { to, due, what: kind(&message), task: None },
+        );
+        timeline.set_timer_at(due, Timer::Datagram(number));
+        self.datagrams.in_flight.insert(number, Datagram { members, sites, message, lost, sent });
     }
 }
 
