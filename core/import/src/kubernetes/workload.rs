@@ -96,6 +96,13 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedServi
                 converted.service.update = update;
             }
         }
+
+        // Without a surge, OpenKruise rounds this percentage up, whereas a service rounds it down.
+        let update = &mut converted.service.update;
+        if is_clone_set && update.surge.is_zero() {
+            let count = update.unavailable.resolve_ceil(converted.service.replicas);
+            update.unavailable = Portion::Count(count.max(1));
+        }
         add_default_spread(&mut converted);
 
         let used = [
@@ -125,7 +132,7 @@ fn strategy(
         // The types of OpenShift and OpenKruise, whose `ReCreate` is a rolling update too.
         ("Rolling", false),
         ("Custom", false),
-        ("ReCreate", false),
+        ("ReCreate", !is_clone_set),
         ("InPlaceIfPossible", false),
         ("InPlaceOnly", false),
     ];

@@ -308,7 +308,7 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
 #[test]
 fn a_clone_set_is_updated_within_its_own_limits() {
     for (strategy, surge, unavailable) in [
-        ("", 0, Portion::Percent(20)),
+        ("replicas: 6, ", 0, Portion::Count(2)),
         ("updateStrategy: {type: ReCreate, maxUnavailable: 1}, ", 0, Portion::Count(1)),
         ("updateStrategy: {maxSurge: 3}, ", 3, Portion::Percent(20)),
     ] {
