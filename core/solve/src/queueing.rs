@@ -71,11 +71,6 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     let params = case.field("params", "an object")?;
     let text = model.to_lowercase();
     let has = |part: &str| text.contains(part);
-    // `M/M/10` contains `M/M/1`, but has ten servers.
-    let has_one_server = |notation: &str| {
-        text.split_once(notation)
-            .is_some_and(|(_, rest)| !rest.starts_with(|ch: char| ch.is_ascii_digit()))
-    };
 
     let general = |order| -> Result<Station, Problem> {
         let arrival_rate = params.positive_number("arrival_rate")?;
@@ -93,16 +88,37 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     let markov =
         || Ok((params.positive_number("arrival_rate")?, params.positive_number("service_rate")?));
 
-    if has("priority") {
+    let shares_processor = text.split(' ').any(|word| word == "ps") || has("processor sharing");
+    let is_first_come =
+        !shares_processor && !["priority", "srpt", "srtf", "sjf"].into_iter().any(has);
+    let mut fields = servers_and_limits(&text).split('/');
+    let servers = fields.next().unwrap_or_default();
+    let is_bounded =
+        fields.any(|limit| ["k", "c", "n", "m"].contains(&limit) || limit.parse::<u64>().is_ok());
+
+    if has("m/m/inf") || has("m/m/∞") {
+        let (arrival_rate, service_rate) = markov()?;
+        Ok(Station::Unlimited { arrival_rate, service_rate })
+    } else if is_bounded && !(has("m/m/1/k") && is_first_come) {
+        Err(unknown_model(case, model))
+    } else if servers != "1" {
+        // All other formulas hold only for one server.
+        if !has("m/m/") || !is_first_come {
+            return Err(unknown_model(case, model));
+        }
+        let (arrival_rate, service_rate) = markov()?;
+        let servers = read_servers(&params, servers)?;
+        Ok(Station::Markov { arrival_rate, service_rate, servers, single: false })
+    } else if has("priority") {
         let preemptive = !has("non-preemptive") && !has("nonpreemptive") && !has("non preemptive");
         Ok(Station::PriorityClasses { classes: read_classes(&params)?, preemptive })
     } else if has("srpt") || has("srtf") {
         general(ServiceOrder::ShortestRemaining)
     } else if has("sjf") {
         general(ServiceOrder::ShortestJob)
-    } else if text.split(' ').any(|word| word == "ps") || has("processor sharing") {
+    } else if shares_processor {
         general(ServiceOrder::ProcessorSharing)
-    } else if has_one_server("m/g/1") || has_one_server("m/d/1") {
+    } else if has("m/g/1") || has("m/d/1") {
         general(ServiceOrder::FirstCome)
     } else if has("m/m/1/k") {
         let (arrival_rate, service_rate) = markov()?;
@@ -111,22 +127,32 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
             service_rate,
             capacity: params.integer("K", 1, 1_000_000)?,
         })
-    } else if has("m/m/inf") || has("m/m/∞") {
-        let (arrival_rate, service_rate) = markov()?;
-        Ok(Station::Unlimited { arrival_rate, service_rate })
-    } else if has_one_server("m/m/1") {
+    } else if has("m/m/1") {
         let (arrival_rate, service_rate) = markov()?;
         Ok(Station::Markov { arrival_rate, service_rate, servers: 1, single: true })
-    } else if has("m/m/") {
-        let (arrival_rate, service_rate) = markov()?;
-        let servers = params.integer("servers", 1, SERVERS_MAX)?;
-        Ok(Station::Markov { arrival_rate, service_rate, servers, single: false })
     } else {
-        Err(case.problem_at(
-            "model",
-            format!("there is no model {}: expected one of {MODELS}", quote_truncated(model)),
-        ))
+        Err(unknown_model(case, model))
     }
+}
+
+/// Returns what follows the arrivals and the service in Kendall's notation: `2/k` for `m/m/2/k`.
+fn servers_and_limits(model: &str) -> &str {
+    let mut words = model.split(|ch: char| !ch.is_ascii_alphanumeric() && !"/∞".contains(ch));
+    words.find_map(|word| word.splitn(3, '/').nth(2)).unwrap_or("1")
+}
+
+/// Reads the number of servers, which `notation` gives either as a number or as a letter.
+fn read_servers(params: &JsonInput, notation: &str) -> Result<i64, Problem> {
+    match notation.parse() {
+        Ok(count @ 1..=SERVERS_MAX) if params.optional_field("servers")?.is_none() => Ok(count),
+        Ok(count @ 1..=SERVERS_MAX) => params.integer("servers", count, count),
+        _ => params.integer("servers", 1, SERVERS_MAX),
+    }
+}
+
+fn unknown_model(case: &JsonInput, model: &str) -> Problem {
+    let message = format!("there is no model {}: expected one of {MODELS}", quote_truncated(model));
+    case.problem_at("model", message)
 }
 
 const MODELS: &str = "M/M/1 FCFS, M/M/c FCFS, M/M/1/K, M/M/inf, M/G/1 FCFS, M/G/1 PS, M/G/1 SRPT, \
@@ -244,7 +270,18 @@ mod tests {
     fn ten_servers_are_not_mistaken_for_one() {
         let params = r#"{"arrival_rate": 0.5, "service_rate": 1, "servers": 10}"#;
         assert!(answer("M/M/10", params).starts_with(r#"{"expect":{"rho":0.05,"#));
-        assert!(answer("M/D/10", params).contains("there is no model"));
+        assert!(answer("M/M/3", params).contains("params.servers"));
+
+        let rates = r#"{"arrival_rate": 0.5, "service_rate": 1}"#;
+        assert_eq!(answer("M/M/10", rates), answer("M/M/c", params));
+    }
+
+    #[test]
+    fn a_model_without_a_formula_is_refused() {
+        let params = r#"{"arrival_rate": 0.5, "service_rate": 1, "servers": 10, "K": 20}"#;
+        for model in ["M/D/10", "M/M/10 PS", "M/M/c SRPT", "M/M/c/K", "M/M/1/20", "M/D/1/K"] {
+            assert!(answer(model, params).contains("there is no model"), "{model}");
+        }
     }
 
     #[test]
