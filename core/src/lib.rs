@@ -102,7 +102,7 @@
 //! # Replicate with Raft
 //!
 //! [`consensus`] has Raft, Paxos, Multi-Paxos, Zab, Viewstamped Replication and primary-backup as
-//! state machines without I/O, which also run outside the simulator. Its page begins with a cluster
+//! state machines without I/O, which also run outside the simulator. Its description has a cluster
 //! of three replicas. [`lab`] runs protocols step by step, and searches for counterexamples.
 //!
 //! # Other tasks

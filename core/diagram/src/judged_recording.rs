@@ -119,9 +119,8 @@ impl JudgedRecording {
         let Recording { marks, messages, spans, broken: violation, .. } = &self.recording;
         // The message view has a column for each process, with its marks (labelled moments) and
         // spans (labelled periods).
-        let has_participants = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
-        let views =
-            [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_participants)];
+        let has_events = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
+        let views = [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_events)];
         let mut views: Vec<_> = views
             .into_iter()
             .filter_map(|(view, has_content)| has_content.then_some(view))

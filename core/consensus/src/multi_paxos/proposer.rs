@@ -102,8 +102,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Accepts in each open instance the value of the highest ballot that was reported, or else a
     /// no-op.
     fn recover(&mut self, out: &mut Outbox<Self>) {
-        // A value that may have been chosen is known to some acceptor of every majority, and every
-        // higher ballot has proposed it again. So only the highest ballot's value is safe.
+        // If a value was chosen, some acceptor of every majority has accepted it, and every higher
+        // ballot proposes it again. So only the highest ballot's value is safe.
         let adopts_reported_values = self.params.mistake != Some(Mistake::NoAdoption);
         for (index, ballot, entry) in std::mem::take(&mut self.reported_values) {
             if self.state.get(index).is_none_or(|local| {

@@ -1,7 +1,7 @@
 //! Waiting tasks in the order of a key that does not change while they wait.
 //!
-//! The smallest key is first. Ties go to the smaller `tie_breaker` value, which is the arrival time for
-//! most disciplines, then to the lower ID. Adding or removing any task takes logarithmic time.
+//! The smallest key is first. Ties go to the smaller `tie_breaker` value, which is the arrival time
+//! for most disciplines, then to the lower ID. Adding or removing any task takes logarithmic time.
 //!
 //! The first few entries of the binary heap appear in the trace as a decision's candidates, so its
 //! layout affects fingerprints. The layout is that of the standard library's `BinaryHeap`.
