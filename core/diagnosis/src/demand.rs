@@ -148,6 +148,7 @@ impl Demand {
                 return ratio(window.edges[edge].requests as f64, lookups as f64)
                     .min(miss_shares[caller.tier]);
             }
+
             let look_aside = call.on_miss.map_or(1.0, |position| {
                 let (lookup, edge) = caller.calls[position];
                 lookup.probability * miss_shares[topology.edges[edge].to]
@@ -155,6 +156,8 @@ impl Demand {
             let read_through = if caller.is_cache { miss_shares[caller.tier] } else { 1.0 };
             call.probability * look_aside * read_through
         };
+
+        // A latency includes those of the callees, so the callees come first.
         let mut latencies = vec![0.0; topology.endpoints.len()];
         for &index in topology.call_order.iter().rev() {
             let endpoint = &topology.endpoints[index];
@@ -164,6 +167,7 @@ impl Demand {
                     calls_per_request(endpoint, call, *edge) * latencies[call.callee];
             }
         }
+
         let mut tiers = vec![Flow::default(); topology.tiers.len()];
         let mut edges = vec![Flow::default(); topology.edges.len()];
         let mut rates = vec![0.0; topology.endpoints.len()];
@@ -176,6 +180,7 @@ impl Demand {
                 flow.concurrency += rate * latencies[callee];
             }
         };
+
         for &index in &topology.call_order {
             let endpoint = &topology.endpoints[index];
             if let Some(edge) = endpoint.client_edge {
@@ -186,6 +191,7 @@ impl Demand {
                 send(&mut rates, *edge, call.callee, rate);
             }
         }
+
         Self { tiers, edges }
     }
 }

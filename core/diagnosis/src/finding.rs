@@ -64,7 +64,7 @@ impl Finding {
 
     /// Returns the trigger if it is the cause, which it is not once retries have taken over.
     pub fn blamed_trigger(&self) -> Option<&Trigger> {
-        self.trigger.as_ref().filter(|_| self.phase != Phase::RetryStorm)
+        if self.phase == Phase::RetryStorm { None } else { self.trigger.as_ref() }
     }
 
     pub fn kind(&self) -> CauseKind {
@@ -146,6 +146,7 @@ impl Finding {
         if !is_queue && self.bottleneck.limit != Limit::Breaker {
             return;
         }
+
         // A backlog begins to grow some time before it breaks a goal.
         let is_calm = |window: &Arc<Window>| {
             window.tiers[self.bottleneck.tier].backlog_age.as_secs_f64() < window.seconds() / 2.0
@@ -154,6 +155,7 @@ impl Finding {
         let mut periods = (start..now.range.end)
             .take(ONSET_WINDOWS)
             .map(|window| Period::of_window(now.history, window));
+
         let mut overloaded = periods
             .clone()
             .filter(|period| {
@@ -164,10 +166,11 @@ impl Finding {
         let overload = overloaded.find_map(|period| first_trigger(&period, goal, &self.bottleneck));
         self.trigger = if is_queue && self.bottleneck.pressure(now) >= 1.0 {
             // An overload that lasts is an after-effect only if the bottleneck has ever coped.
-            overload.filter(|_| start > 0)
+            if start > 0 { overload } else { None }
         } else {
             overload.or_else(|| periods.find_map(|period| Self::in_period(&period, goal)?.trigger))
         };
+
         if self.trigger.is_none() && began_overloaded {
             // The first tries alone were too many, although nothing had happened.
             self.phase = Phase::Direct;

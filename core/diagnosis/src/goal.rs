@@ -60,13 +60,18 @@ impl Goal {
     pub fn new(metric: &str, bounds: Bounds) -> Option<Self> {
         let key = canonical_metric_key(metric);
         if key == "clients.success" {
-            let min = bounds.min.filter(|_| bounds.max.is_none_or(|max| max >= 1.0))?;
+            let min = bounds.min?;
+            if !bounds.max.is_none_or(|max| max >= 1.0) {
+                return None;
+            }
             return Some(Self { metric: metric.into(), kind: GoalKind::ErrorRate, max: 1.0 - min });
         }
+
         let (group, statistic) = key.rsplit_once('.')?;
         if !matches!(key.split_once('.')?.0, "requests" | "clients" | "layers" | "all") {
             return None;
         }
+
         let kind = match (group.rsplit_once('.').unwrap_or_default().1, statistic) {
             ("latency" | "turnaround", "mean") => GoalKind::Latency { quantile: None },
             ("latency" | "turnaround", "max") => GoalKind::Latency { quantile: Some(1.0) },
@@ -80,8 +85,10 @@ impl Goal {
             (_, "degraded_share") => GoalKind::DegradedShare,
             _ => return None,
         };
-        let max = bounds.max.filter(|_| bounds.min.is_none_or(|min| min <= 0.0))?;
-        Some(Self { metric: metric.into(), kind, max })
+
+        let max = bounds.max?;
+        let allows_zero = bounds.min.is_none_or(|min| min <= 0.0);
+        allows_zero.then(|| Self { metric: metric.into(), kind, max })
     }
 
     /// Returns the goals among the expectations of `scenario`.
@@ -146,11 +153,11 @@ impl Goal {
     /// Returns the quantile of a latency goal that is about exactly the clients' requests. Windows
     /// have only the mean latency of other requests.
     pub(crate) fn client_quantile(&self, topology: &Topology) -> Option<f64> {
-        let GoalKind::Latency { quantile } = self.kind else { return None };
+        let GoalKind::Latency { quantile: Some(quantile) } = self.kind else { return None };
         let mut edges = topology.edges.iter().enumerate();
-        quantile.filter(|_| {
-            edges.all(|(index, edge)| edge.from.is_none() == self.covers(topology, index))
-        })
+        let covers_only_clients =
+            edges.all(|(index, edge)| edge.from.is_none() == self.covers(topology, index));
+        covers_only_clients.then_some(quantile)
     }
 
     pub(crate) fn outcomes(&self, topology: &Topology, window: &Window) -> Outcomes {
@@ -175,6 +182,7 @@ impl Goal {
         let (backlog, age) = self.tier(topology).map_or((0.0, 0.0), |tier| {
             (window.tiers[tier].backlog as f64, window.tiers[tier].backlog_age.as_secs_f64())
         });
+
         match self.kind {
             GoalKind::Latency { .. } => {
                 let counts_failures = self.counts_failures();
@@ -183,6 +191,7 @@ impl Goal {
                     self.class().is_none() && clients.oldest_open.as_secs_f64() > 2.0 * self.max;
                 let hanging = if hangs { (clients.requests as f64 - ended).max(0.0) } else { 0.0 };
                 let unanswered = hanging + if counts_failures { failed } else { 0.0 };
+
                 let Some(quantile) = self.client_quantile(topology) else {
                     let allowed = if counts_failures && failed > 0.0 { 0.0 } else { ended };
                     return (ratio(total_seconds, self.max) + unanswered, allowed);

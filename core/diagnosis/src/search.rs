@@ -68,9 +68,11 @@ impl Period<'_> {
         if above.contains(&edge) {
             return None;
         }
+
         let tier = self.topology.edges[edge].to;
         let path = [above, &[edge]].concat();
         let found = |limit| Bottleneck { path: path.clone(), edge, tier, limit };
+
         let failure = self.main_failure(edge, is_failing);
         match failure {
             Some(Failure::Downstream) => {
@@ -86,6 +88,7 @@ impl Period<'_> {
             }
             _ => {}
         }
+
         let local = self.local_limit(tier).map(found);
         let below = self
             .delaying_call(tier, local.is_some())
@@ -113,7 +116,7 @@ impl Period<'_> {
         // Failed tries that are retried in time cause the delay, unless the tier is busy anyway.
         let is_retried = self.cpu_pressure(self.topology.edges[edge].to) < BUSY
             && tries.failed_tries.total() as f64 > RELEVANT_SHARE * tries.tries() as f64;
-        tries.failed_tries.most_common().filter(|_| is_failing || is_retried)
+        if is_failing || is_retried { tries.failed_tries.most_common() } else { None }
     }
 
     /// Returns the call that delays the requests of `tier` more than the tier itself does.
@@ -139,19 +142,22 @@ impl Period<'_> {
         let held = |load: &Load| f64::from(load.working + load.awaiting_core + load.queued);
         let is_busy = measured.total.cpu() >= BUSY;
         let is_overloaded = is_busy && self.cpu_pressure(tier) >= FULL;
+
         let faulty = index_of_max(replicas.len(), &|index| {
             let replica = &replicas[index];
             if self.does_harm(tier, replica) { 1.0 + held(&replica.load) } else { 0.0 }
         });
-        if let Some(replica) = faulty.filter(|_| !is_overloaded) {
+        if !is_overloaded && let Some(replica) = faulty {
             return Some(Limit::FaultyReplica(replica));
         }
+
         let has_no_cores = measured.total.cores == 0.0 && measured.backlog > 0;
         if has_no_cores
             || is_busy && (!self.is_out_of_threads(tier) || self.cpu_pressure(tier) >= 1.0)
         {
             return Some(Limit::Cores);
         }
+
         let fullest = index_of_max(replicas.len(), &|index| held(&replicas[index].load))?;
         let load = &replicas[fullest].load;
         (load.cpu() >= FULL && held(load) > 2.0 * load.cores).then_some(Limit::HotReplica(fullest))

@@ -63,6 +63,7 @@ pub fn explained(now: &Period, goal: &Goal, finding: &Finding) -> Diagnosis {
     let before = baseline.map(|window| period_before(now, window + 1));
     let cause = headline::cause(now, finding);
     let mut diagnosis = with_headline(now, headline::headline(now, finding), before.as_ref());
+
     let report = &mut diagnosis.tiers[finding.bottleneck.tier];
     if finding.phase == Phase::Backlog
         && finding.bottleneck.limit != Limit::Pool
@@ -70,6 +71,7 @@ pub fn explained(now: &Period, goal: &Goal, finding: &Finding) -> Diagnosis {
     {
         report.footer = fill(&["Working off a backlog", "正在消化积压"], &[]);
     }
+
     diagnosis.chain = chain::chain(now, before.as_ref(), finding);
     diagnosis.path =
         finding.bottleneck.path.iter().map(|&edge| now.topology.edges[edge].to).collect();
@@ -85,6 +87,7 @@ pub fn explained(now: &Period, goal: &Goal, finding: &Finding) -> Diagnosis {
             diagnosis.path.push(tier);
         }
     }
+
     Diagnosis {
         cause: Some(cause),
         symptom: Some(goals::symptom(now, goal)),

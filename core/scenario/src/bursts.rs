@@ -23,7 +23,9 @@ impl Bursts {
 
     /// Appends an I/O burst, unless it takes no time.
     pub fn push_io(&mut self, length: Duration, device: &str) {
-        self.io.extend((!length.is_zero()).then(|| IoBurst::new(self.work, length, device)));
+        if !length.is_zero() {
+            self.io.push(IoBurst::new(self.work, length, device));
+        }
     }
 
     /// Parses the text form, using `parse_time` for each number. Returns `None` if it is malformed
@@ -58,14 +60,15 @@ impl Bursts {
         let mut parts = Vec::new();
         let mut work_done = Duration::ZERO;
         for IoBurst { after, length, device } in &self.io {
-            parts
-                .extend((*after > work_done).then(|| format_time(after.saturating_sub(work_done))));
+            if *after > work_done {
+                parts.push(format_time(after.saturating_sub(work_done)));
+            }
             parts.push(format!("({})", [device, " ", &format_time(*length)].concat().trim_start()));
             work_done = *after;
         }
-        parts.extend(
-            (self.work > work_done).then(|| format_time(self.work.saturating_sub(work_done))),
-        );
+        if self.work > work_done {
+            parts.push(format_time(self.work.saturating_sub(work_done)));
+        }
         parts.join(" ")
     }
 }

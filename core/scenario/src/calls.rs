@@ -207,7 +207,10 @@ impl CallGraph {
     /// Finds `order` and `depths` by Kahn's algorithm.
     fn sort(&mut self, scenario: &Scenario) -> Result<(), Problem> {
         let mut caller_counts = vec![0_usize; self.stages.len()];
-        self.stages.iter().flatten().flatten().for_each(|call| caller_counts[call.callee] += 1);
+        for call in self.stages.iter().flatten().flatten() {
+            caller_counts[call.callee] += 1;
+        }
+
         let mut ready: Vec<_> =
             (0..caller_counts.len()).rev().filter(|source| caller_counts[*source] == 0).collect();
         while let Some(source) = ready.pop() {
@@ -215,18 +218,25 @@ impl CallGraph {
             for &ResolvedCall { callee, .. } in self.stages[source].iter().flatten().rev() {
                 self.depths[callee] = self.depths[callee].max(self.depths[source] + 1);
                 caller_counts[callee] -= 1;
-                ready.extend((caller_counts[callee] == 0).then_some(callee));
+                if caller_counts[callee] == 0 {
+                    ready.push(callee);
+                }
             }
         }
-        let mut unsorted = (0..caller_counts.len()).filter(|source| caller_counts[*source] > 0);
+
+        let unsorted = (0..caller_counts.len()).filter(|source| caller_counts[*source] > 0);
         let Some(first) = unsorted.clone().next() else { return Ok(()) };
+
         // Every unsorted source has an unsorted caller, so following the callers must end in a
         // cycle.
         let mut caller_of = vec![0; caller_counts.len()];
-        unsorted.by_ref().for_each(|source| {
-            self.callees(source).for_each(|(callee, _)| caller_of[callee] = source)
-        });
+        for source in unsorted {
+            for (callee, _) in self.callees(source) {
+                caller_of[callee] = source;
+            }
+        }
         let start = (0..caller_counts.len()).fold(first, |source, _| caller_of[source]);
+
         let cycle = std::iter::successors(Some(caller_of[start]), |source| {
             (*source != start).then(|| caller_of[*source])
         });
@@ -282,6 +292,7 @@ fn resolve_stages(
     // The position of the latest finished call to each cache.
     let mut lookups = BTreeMap::new();
     let mut position = 0;
+
     for written in Call::stages(&calls) {
         let mut stage = CallStage::new();
         for call in written {
@@ -293,6 +304,7 @@ fn resolve_stages(
                 );
                 return Err(problem(caller, text));
             }
+
             let on_miss = call.on_miss.as_deref().map(|cache| {
                 lookups.get(cache).copied().ok_or_else(|| {
                     let path = format!("workload.{caller}.calls.{position}.on_miss");
@@ -310,6 +322,7 @@ fn resolve_stages(
             });
             position += 1;
         }
+
         for call in &stage {
             if !call.is_async && additions.source(call.callee).cache.is_some() {
                 lookups.insert(scenario.workload[call.callee].class.as_str(), call.position);

@@ -133,6 +133,7 @@ impl Scenario {
             ));
         }
         self.check_sizes()?;
+
         let names = self.check_nodes()?;
         let control_node_names = self.check_control(&names)?;
         // Autoscalers and sharded data.
@@ -141,9 +142,11 @@ impl Scenario {
         }
         self.check_logs(&control_node_names)?;
         compare::check(self)?;
+
         let regions = Regions::from_scenario(self);
         self.check_network(&regions)?;
         self.check_policies()?;
+
         let largest = LargestNodes::from_scenario(self);
         let mut tasks = 0;
         for (index, source) in self.workload.iter().enumerate() {
@@ -154,6 +157,7 @@ impl Scenario {
         if let Some(spec) = &self.batch {
             batch::check(self, spec, &largest, &regions)?;
         }
+
         self.check_class_count()?;
         services::check(self)?;
         self.check_graph()?;
@@ -161,6 +165,7 @@ impl Scenario {
         // Most scenarios select no nodes, and need no index of them.
         let index = LazyCell::new(|| self.node_index());
         resilience::check(self, names.len(), &|text| !index.select(text).is_empty())?;
+
         let check_steps = |steps| {
             script::check(
                 self,
@@ -178,6 +183,7 @@ impl Scenario {
             check_steps(&alarm.then)
                 .map_err(|problem| problem.within("then").within(index).within("alarms"))?;
         }
+
         self.check_expectations()
     }
 
@@ -272,6 +278,7 @@ impl Scenario {
                 Ok(())
             }
         };
+
         check_len("workload", self.workload.len(), WORKLOAD_SOURCES_MAX)?;
         check_len("services", self.services.len(), SCENARIO_SERVICES_MAX)?;
         check_len("script", self.script.len(), SCENARIO_STEPS_MAX)?;
@@ -285,6 +292,7 @@ impl Scenario {
         check_len("lanes", self.lanes.len(), 6)?;
         check_len("notes", self.notes.len(), 10_000)?;
         check_len("expect", self.expect.len(), 500)?;
+
         if self.nodes.is_empty() && !(self.is_replicated() && self.workload.is_empty()) {
             Err(Problem::new(
                 "nodes",
@@ -334,6 +342,7 @@ impl Scenario {
         common::check_range("loss", network.loss, 0.0, 0.9).map_err(add_path)?;
         common::check_range("bandwidth", network.bandwidth.unwrap_or(1.0), 0.001, 1e12)
             .map_err(add_path)?;
+
         for (from, row) in &network.regions {
             regions
                 .check_used(from)
@@ -354,6 +363,7 @@ impl Scenario {
                 }
             }
         }
+
         for (region, coordinates) in &network.places {
             let add_path = |problem: Problem| problem.within(region).within("network.places");
             regions.check_used(region).map_err(add_path)?;
@@ -375,6 +385,7 @@ impl Scenario {
                 .within(key)
                 .within("control"));
         }
+
         let count = plan.nodes();
         let names: Vec<_> = (1..=count).map(|number| format!("n{number}")).collect();
         if let Some(name) = workers.iter().find(|name| {
@@ -388,6 +399,7 @@ impl Scenario {
                 ),
             );
         }
+
         if self.network.control.len() > count {
             let listed = self.network.control.len();
             return fail(
@@ -456,6 +468,7 @@ impl Scenario {
                     Ok(()) => {}
                 }
             }
+
             match (bounds.min, bounds.max) {
                 (None, None) => {
                     return fail(message!("expected min, max or both", "应有 min、max 或两者"));

@@ -39,9 +39,11 @@ impl super::Scenario {
     /// empty if the scenario names no others.
     pub fn compared_protocols(&self) -> Vec<ControlPolicy> {
         let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
-        let Some(current) = self.control.as_ref().filter(|_| !others.is_empty()) else {
+        let Some(current) = &self.control else { return Vec::new() };
+        if others.is_empty() {
             return Vec::new();
-        };
+        }
+
         std::iter::once(current.clone())
             .chain(others.iter().map(|other| other.clone().with_settings_of(current)))
             .collect()
@@ -63,14 +65,20 @@ impl super::Scenario {
         let mut scenario =
             Self { control: Some(control), compare, summary: String::new(), ..self.clone() };
         scenario.expect.clear();
+
         for abilities in protocols.iter().filter_map(ControlPolicy::abilities) {
             scenario.script.retain(|step| step.input.check_supported(abilities).is_ok());
             // `logs` are the initial logs that the scenario gives to replicas.
-            scenario.logs.retain(|_, _| abilities.logs);
-            if let Some(faults) = scenario.faults.as_mut().filter(|_| !abilities.corruption) {
+            if !abilities.logs {
+                scenario.logs.clear();
+            }
+            if !abilities.corruption
+                && let Some(faults) = &mut scenario.faults
+            {
                 faults.random.corrupt_disk = 0.0;
             }
         }
+
         if !others.is_empty()
             && !scenario.script.iter().any(|step| matches!(step.input, Input::Timeout(_)))
         {

@@ -257,8 +257,9 @@ impl Serialize for Document<'_> {
             return map.end();
         }
         let texts = [serde_json::to_string(self.scenario), serde_json::to_string(self.additions)];
-        let [scenario, additions] =
-            texts.map(|json| escape_json(&json.expect("both have text keys")).into_owned());
+        let [scenario, additions] = texts.map(|json| {
+            escape_json(&json.expect("a scenario and its additions have text keys")).into_owned()
+        });
         let mut root = parse_trusted(&scenario);
         added_keys::ADDED_KEYS.merge(&mut root, parse_trusted(&additions));
         root.serialize(serializer)

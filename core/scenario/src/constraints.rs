@@ -24,11 +24,13 @@ pub fn pod_template(
     let preferred = affinity.node.preferred.iter().map(|preference| {
         Ok(Weighted { weight: preference.weight.into(), term: node_term(&preference.labels)? })
     });
+
     let terms =
         |rules: &crate::PodAffinity| rules.required.iter().map(pod_term).collect::<Result<_, _>>();
     let preferences = |rules: &crate::PodAffinity| {
         rules.preferred.iter().map(preference).collect::<Result<_, _>>()
     };
+
     Ok(PodTemplate {
         node_selector: spec.node_selector.clone(),
         node_affinity: NodeAffinity {

@@ -22,6 +22,7 @@ impl Scenario {
         let mut workers = self.node_names();
         let nodes = self.control.as_ref().map_or(0, |control| control.build().nodes());
         let mut control: Vec<_> = (1..=nodes).map(|number| format!("n{number}")).collect();
+
         let mut add_control = |name: &String| {
             if !control.contains(name) {
                 control.push(name.clone());
@@ -30,11 +31,16 @@ impl Scenario {
         for step in &self.script {
             match &step.input {
                 Input::AddNode(spec) => spec.append_names(&mut workers),
-                Input::SetReplicas { voters, .. } => voters.iter().for_each(&mut add_control),
+                Input::SetReplicas { voters, .. } => {
+                    for voter in voters {
+                        add_control(voter);
+                    }
+                }
                 Input::AddLearner(name) => add_control(name),
                 _ => {}
             }
         }
+
         let tasks = self
             .workload
             .iter()

@@ -138,8 +138,12 @@ impl RunConfig {
         let mut past: Vec<_> =
             scenario.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
         Step::sort_by_time(&mut past);
+
         let mut policies = scenario.policies.clone();
-        past.iter().for_each(|step| _ = policies.apply_input(&step.input));
+        for step in past {
+            policies.apply_input(&step.input);
+        }
+
         let others = scenario.script_steps(inputs).filter(|(_, input)| !input.sets_policy());
         Context::new(scenario, &self.additions, &policies, others.chain(scenario.alarm_steps()))
             .notes()
@@ -192,6 +196,7 @@ impl<'a> Context<'a> {
         let steps: Vec<_> = steps.collect();
         let graph = CallGraph::new(scenario, additions).ok();
         let (graph, tiers) = graph.zip(Tiers::new(scenario, additions).ok()).unwrap_or_default();
+
         let has_step =
             |predicate: fn(&Input) -> bool| steps.iter().any(|(_, input)| predicate(input));
         let has_tasks =
@@ -206,10 +211,12 @@ impl<'a> Context<'a> {
         let has_io = scenario.workload.iter().any(does_io)
             || additions.workload.iter().any(|source| !source.tasks.is_empty())
             || has_step(|input| matches!(input, Input::Submit(task) if task.io.is_some()));
+
         let policy_uses = policies::policy_uses(scenario, additions, policies, &steps);
         let has_policy = |family, predicate: &dyn Fn(&str) -> bool| {
             policy_uses.iter().any(|policy| policy.family == family && predicate(policy.key))
         };
+
         Self {
             scenario,
             additions,
@@ -240,7 +247,9 @@ impl<'a> Context<'a> {
 
     fn notes(&self) -> Vec<Note> {
         let mut notes = Vec::new();
-        RULES.iter().for_each(|rule| rule(self, &mut notes));
+        for rule in RULES {
+            rule(self, &mut notes);
+        }
         notes.truncate(NOTES_MAX);
         notes
     }

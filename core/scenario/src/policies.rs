@@ -169,6 +169,7 @@ impl Policies {
             standby,
             ..
         } = policies;
+
         let required = [
             Input::SetQueue(queue),
             Input::SetBalance(balance),

@@ -214,6 +214,7 @@ fn apply_overrides(
     // The additions hold the keys that `Scenario` lacks. Each must still belong to its own task
     // source.
     config.additions.check_owners(&config.scenario).map_err(to_error)?;
+
     // Set the task lists aside if possible, so that they skip the round trip through JSON.
     let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
     let take = |source: &mut Source| std::mem::take(&mut source.tasks);
@@ -221,24 +222,24 @@ fn apply_overrides(
         let tasks: Vec<_> = config.scenario.workload.iter_mut().map(take).collect();
         (tasks, std::mem::take(&mut config.additions.workload))
     });
+
     let _keeps_custom_policies = RoundTrip::begin();
     let json = serde_json::to_string(&config).expect("scenarios have text keys");
     let json = escape_json(&json);
     let changed =
         read_with(&mut yaml::parse_trusted(&json), overrides, keys).and_then(|mut config| {
             if let Some((tasks, additions)) = set_aside {
-                config
-                    .scenario
-                    .workload
-                    .iter_mut()
-                    .zip(tasks)
-                    .for_each(|(source, tasks)| source.tasks = tasks);
+                for (source, tasks) in config.scenario.workload.iter_mut().zip(tasks) {
+                    source.tasks = tasks;
+                }
                 config.additions.workload = additions;
                 config.join_sources();
             }
             config.check().map_err(to_error)?;
             Ok(config)
         });
+
+    // Positions refer to the generated JSON, which the user never sees.
     changed.map_err(|error| ScenarioError { line: 0, column: 0, ..error })
 }
 
@@ -274,6 +275,7 @@ fn read_with<'a>(
         set_at_path(root, path, value)?;
     }
     migrate(root)?;
+
     // Take out the keys that only `RunConfig` has.
     let added = ADDED_KEYS.split(root);
     let scenario = Scenario::deserialize(NodeDeserializer(root)).map_err(|error| {
@@ -281,6 +283,7 @@ fn read_with<'a>(
         explain_missing_nodes(error).with_extra_valid_fields(&added_keys)
     })?;
     let Some(added) = added else { return Ok(scenario.into()) };
+
     if keys == AcceptedKeys::ScenarioOnly {
         let Pair { key, key_mark, .. } =
             ADDED_KEYS.first_added_key(&added).expect("a split takes at least one key");
@@ -290,6 +293,7 @@ fn read_with<'a>(
         );
         return Err(ReadError::at(*key_mark, message).into());
     }
+
     let mut additions = AddedScenarioKeys::deserialize(NodeDeserializer(&added))?;
     additions.trim();
     // Restore the full tree, so that validation errors can be mapped to their lines.
@@ -364,6 +368,7 @@ fn migrate(root: &Node) -> Result<(), ReadError> {
             ),
         ));
     }
+
     let Some(version) = root.get("version") else {
         return Err(ReadError::at(
             root.mark,
@@ -408,6 +413,7 @@ fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<()
         to_error(localise!("{:?}: {error}", "“{}”：{error}", truncate_for_message(value)))
     })?;
     clear_positions(&mut value);
+
     let dotted = normalise_path(path);
     let mut rest = dotted.as_str();
     if rest.split('.').any(str::is_empty) {
@@ -416,6 +422,7 @@ fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<()
             "替换值时要写明路径，如 policies.queue=sjf"
         )));
     }
+
     let mut current = root;
     while !rest.is_empty() {
         expand_call(current, &dotted[..dotted.len() - rest.len()]);
@@ -424,6 +431,7 @@ fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<()
             // `policies.queue: fcfs`.
             current.value = Value::Map(Vec::new());
         }
+
         let step = current.split_path(rest);
         current = match &mut current.value {
             Value::Map(pairs) => match step {
@@ -438,7 +446,7 @@ fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<()
                     let key_mark = SourcePosition::default();
                     let key = Cow::Owned(key.to_owned());
                     pairs.push(Pair { key, key_mark, node: Node { mark, value: Value::Null } });
-                    &mut pairs.last_mut().expect("one was pushed").node
+                    &mut pairs.last_mut().expect("a pair was just pushed").node
                 }
             },
             Value::List(items) => {
@@ -455,9 +463,10 @@ fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<()
                 rest = remainder;
                 &mut items[index]
             }
-            _ => unreachable!("made a map above"),
+            _ => unreachable!("a scalar was replaced with a map above"),
         };
     }
+
     *current = value;
     Ok(())
 }
@@ -482,7 +491,11 @@ fn expand_call(node: &mut Node, path: &str) {
 fn clear_positions(node: &mut Node) {
     node.mark = SourcePosition::default();
     match &mut node.value {
-        Value::List(items) => items.iter_mut().for_each(|item| clear_positions(item)),
+        Value::List(items) => {
+            for item in items {
+                clear_positions(item);
+            }
+        }
         Value::Map(pairs) => {
             for pair in pairs {
                 pair.key_mark = SourcePosition::default();

@@ -12,11 +12,10 @@ use switchyard_base::yaml;
 /// Returns `text` with common copy-and-paste damage repaired.
 pub fn repair_yaml(text: &str) -> Cow<'_, str> {
     let is_json = text.trim_start().starts_with(['{', '[']);
-    if let Some(escaped) =
-        is_json.then(|| escape_json(text)).filter(|text| matches!(text, Cow::Owned(_)))
-    {
+    if is_json && let Cow::Owned(escaped) = escape_json(text) {
         return Cow::Owned(repair_yaml(&escaped).into_owned());
     }
+
     let indent_len = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
     let has_tabs =
         text.contains('\t') && text.lines().any(|line| line[..indent_len(line)].contains('\t'));
@@ -26,6 +25,7 @@ pub fn repair_yaml(text: &str) -> Cow<'_, str> {
     {
         return Cow::Borrowed(text);
     }
+
     let text = strip_fence(text).replace(NO_BREAK_SPACE, " ");
     let replace_tabs = has_tabs
         && is_tab_width_irrelevant(text.lines().map(|line| (line, &line[..indent_len(line)])));

@@ -105,7 +105,9 @@ impl Scenario {
             .retain(|step| step.input.replaced_role().is_none_or(|(replaced, _)| replaced != role));
         scenario.expect.clear();
         if role == Role::Retry {
-            scenario.workload.iter_mut().for_each(|source| source.retry = None);
+            for source in &mut scenario.workload {
+                source.retry = None;
+            }
         }
         scenario
     }

@@ -129,7 +129,9 @@ impl Scenario {
 
     fn index_nodes(&self, names: &[String]) -> NodeIndex {
         let mut index = NodeIndex::default();
-        names.iter().zip(self.worker_specs()).for_each(|(name, spec)| index.push(name, spec));
+        for (name, spec) in names.iter().zip(self.worker_specs()) {
+            index.push(name, spec);
+        }
         index
     }
 }

@@ -113,7 +113,7 @@ fn write_block(out: &mut String, indent: usize, node: &Node) {
                 }
             }
         }
-        _ => unreachable!("scalars stand in one line"),
+        _ => unreachable!("a scalar is always written inline"),
     }
 }
 
@@ -194,6 +194,7 @@ fn format_string(value: &str) -> String {
     if can_omit_quotes {
         value.to_owned()
     } else {
-        escape_json(&serde_json::to_string(value).expect("text is JSON")).into_owned()
+        escape_json(&serde_json::to_string(value).expect("every string can be written as JSON"))
+            .into_owned()
     }
 }

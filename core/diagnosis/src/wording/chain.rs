@@ -19,6 +19,7 @@ pub fn chain(now: &Period, before: Option<&Period>, finding: &Finding) -> Vec<Ch
     if let Some(trigger) = finding.blamed_trigger() {
         push(&mut steps, trigger.tier, Role::Cause, trigger_clause(now, before, finding, trigger));
     }
+
     let role = if steps.is_empty() { Role::Cause } else { Role::Saturated };
     // The tier behind a full pool may be idle, so the caller is the one that is saturated.
     let is_pool = bottleneck.limit == Limit::Pool;
@@ -35,7 +36,11 @@ pub fn chain(now: &Period, before: Option<&Period>, finding: &Finding) -> Vec<Ch
     if let Some(clause) = clause {
         push(&mut steps, tier, role, clause);
     }
-    if let Some(caller) = edge.from.filter(|_| !edge.is_async && now.is_delayed(bottleneck.edge)) {
+
+    if let Some(caller) = edge.from
+        && !edge.is_async
+        && now.is_delayed(bottleneck.edge)
+    {
         let template = match (bottleneck.limit, now.window.tiers[caller].total.threads) {
             (Limit::Pool, _) => &["{0} waits for connections", "{0} 在等待连接"],
             (_, Some(_)) if !now.tier_name(caller).ends_with('s') => {
@@ -76,6 +81,7 @@ fn trigger_clause(
             &[&old_rate, &format_flow(peak)],
         );
     };
+
     let is_hit = |name: &str| trigger.subject == name || trigger.subject == now.tier_name(tier);
     let mut replicas = now.window.tiers[tier].replicas.iter();
     let faulty = replicas.find(|replica| is_hit(&replica.name) && relative_speed(replica) < 1.0);
@@ -143,6 +149,7 @@ fn limit_clause(now: &Period, bottleneck: &Bottleneck, is_first: bool) -> Option
         ],
         Limit::Work => &["{0} needs {5} on average", "{0} 平均需要 {5}"],
     };
+
     let failed = edge.failed_tries.total();
     let values: [&str; 6] = [
         name,

@@ -24,6 +24,7 @@ impl Goal {
             }
             GoalKind::BacklogLength => &["Backlog at most {2}", "积压不超过 {2} 个"],
         };
+
         let quantile = match self.kind {
             GoalKind::Latency { quantile: Some(quantile) } => percent(quantile),
             _ => String::new(),
@@ -37,6 +38,7 @@ impl Goal {
                 &quantile,
             ],
         );
+
         match self.class() {
             Some(class) => fill(&["{1} for {0}", "{0}：{2}"], &[class, &label.en, &label.zh]),
             None => label,
@@ -51,6 +53,7 @@ pub fn symptom(now: &Period, goal: &Goal) -> Text {
     let tier = goal.tier(now.topology).map(|tier| &now.window.tiers[tier]);
     let p99 = clients.p99.map(|request| request.latency).unwrap_or_default();
     let mean = ratio(outcomes.total_seconds, outcomes.ended);
+
     let (template, figure) = match (goal.kind, tier) {
         (GoalKind::BacklogAge, Some(tier)) => (
             &["the oldest has waited {0}", "最早的请求已等待 {0}"],

@@ -29,22 +29,24 @@ pub fn report(now: &Period, before: Option<&Period>, tier: usize) -> TierReport 
         ),
     };
     let is_short = need > cores;
+
     let load = &now.window.tiers[tier].total;
     let is_blocked = !is_short
         && now.is_out_of_threads(tier)
         && load.awaiting_call > load.working
         && load.cpu() < BUSY;
     let awaited = now.worst_call(tier, &|call| now.window.edges[call].mean_open);
-    let (footer, arithmetic) = match awaited.filter(|_| is_blocked) {
-        Some(call) => (
+    let (footer, arithmetic) = match awaited {
+        Some(call) if is_blocked => (
             fill(&["More cores would not help", "增加核数无济于事"], &[]),
             thread_arithmetic(now, tier, call),
         ),
-        None => (
+        _ => (
             fill(template, &[&format_amount(need), &format_amount(cores)]),
             core_arithmetic(now, before, tier, overloaded),
         ),
     };
+
     TierReport {
         badge: None,
         needed_cores,
@@ -84,6 +86,7 @@ fn core_arithmetic(
     let flow = now.demand.tiers[tier];
     let cores = format_amount(flow.cores);
     let mut lines = vec![remark(&["If every request got through:", "假如每个请求都能到达："], &[])];
+
     for (index, edge) in now.topology.edges_to(tier) {
         let Some(caller) = edge.from else { continue };
         let template = if edge.is_on_miss || now.topology.tiers[caller].cache.is_some() {
@@ -101,6 +104,7 @@ fn core_arithmetic(
             is_result: false,
         });
     }
+
     lines.push(result(flow.rate, flow.work(), fill(CORES, &[&cores])));
     if let Some(replica) = overloaded {
         let need = now.replica_need(tier, replica);
@@ -112,6 +116,7 @@ fn core_arithmetic(
         let at = format_seconds(before.window.end.as_secs_f64());
         lines.push(remark(&["Before {0} it needed {1}.", "{0} 之前需要 {1} 核。"], &[&at, &cores]));
     }
+
     Arithmetic {
         title: fill(&["Why it needs {0} {0|core|cores}", "为什么需要 {0} 核"], &[&cores]),
         lines,

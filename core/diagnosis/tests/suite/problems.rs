@@ -67,10 +67,16 @@ impl Case {
         let yaml = system.yaml();
         let mut alone = system.clone();
         alone.script.drain(..decoy_count);
-        let broken = Some(Run::new(&yaml, &[])).filter(|run| !run.meets_goals)?;
+        let broken = Run::new(&yaml, &[]);
+        if broken.meets_goals {
+            return None;
+        }
+
         if kind == CauseKind::Retries {
             // The retries are to blame only if the system would recover without them.
-            system.tiers.iter_mut().for_each(|tier| tier.attempts = 1);
+            for tier in &mut system.tiers {
+                tier.attempts = 1;
+            }
             if final_error_rate(&broken) < 0.1
                 || final_error_rate(&Run::new(&system.yaml(), &[])) > 0.01
             {
@@ -80,7 +86,11 @@ impl Case {
         if decoy_count > 0 && (!meets_goal(&decoy_yaml) || meets_goal(&alone.yaml())) {
             return None;
         }
-        let healthy = Some(Run::new(&healthy_yaml, &[])).filter(|run| run.meets_goals)?;
+        let healthy = Run::new(&healthy_yaml, &[]);
+        if !healthy.meets_goals {
+            return None;
+        }
+
         Some(Self { kind, subject, decoy_count, healthy, broken, yaml })
     }
 }
@@ -105,6 +115,7 @@ fn plant(system: &mut System, kind: CauseKind, at: f64, dice: &mut Dice) -> Opti
     let node = tier.random_replica(dice);
     let end = at + dice.between(4.0, 15.0);
     let mut step = |at: f64, input: String| system.script.push(format!("{{at: {at:.1}, {input}}}"));
+
     match kind {
         CauseKind::SlowReplica => {
             step(at, format!("slow: {{node: {node}, factor: {:.2}}}", dice.between(0.05, 0.3)));
@@ -135,8 +146,11 @@ fn plant(system: &mut System, kind: CauseKind, at: f64, dice: &mut Dice) -> Opti
             let position = dice.index(tier.calls.len().max(1));
             let call = tier.calls.get(position)?;
             let need = tier.rate * call.share * system.latency(call.callee) / tier.replicas as f64;
-            let connections =
-                Some((need * dice.between(0.6, 1.1)) as usize).filter(|count| *count > 0)?;
+            let connections = (need * dice.between(0.6, 1.1)) as usize;
+            if connections == 0 {
+                return None;
+            }
+
             system.tiers[index].calls[position].connections = Some(connections);
             Some(system.tiers[call.callee].name.into())
         }

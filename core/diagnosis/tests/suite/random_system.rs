@@ -104,10 +104,12 @@ impl System {
             cancels: dice.chance(0.4),
             has_detector: dice.chance(0.7),
         };
+
         let count = 2 + dice.index(NAMES.len() - 2);
         while system.tiers.len() < count {
             system.grow(dice);
         }
+
         for caller in 0..system.tiers.len() {
             for call in system.tiers[caller].calls.clone() {
                 system.tiers[call.callee].rate += system.tiers[caller].rate * call.share;
@@ -116,6 +118,7 @@ impl System {
         for index in (0..system.tiers.len()).rev() {
             system.size_tier(index, dice);
         }
+
         let longest_work = system.tiers.iter().map(|tier| tier.work).fold(0.0, f64::max);
         system.goal = dice.between(4.0, 6.0) * (system.latency(0) + longest_work);
         system
@@ -155,6 +158,7 @@ impl System {
         if self.tiers[caller].hit_ratio.is_some() {
             return;
         }
+
         match dice.index(7) {
             0 | 1 if self.tiers.iter().all(|tier| tier.hit_ratio.is_none()) => {
                 let hit_ratio = dice.between(0.7, 0.9);

@@ -18,6 +18,7 @@ pub(crate) fn check(additions: &AddedScenarioKeys, scenario: &Scenario) -> Check
         ));
     }
     additions.autoscale.check(scenario)?;
+
     if additions.workload.len() > scenario.workload.len() {
         return Err(Problem::new(
             "workload",
@@ -30,6 +31,7 @@ pub(crate) fn check(additions: &AddedScenarioKeys, scenario: &Scenario) -> Check
             .and_then(|()| check_served_by(additions, scenario, source))
             .map_err(|problem| problem.within(source).within("workload"))?;
     }
+
     if additions.workload.iter().any(|source_additions| !source_additions.calls.is_empty()) {
         CallGraph::new(scenario, additions)?;
     }
@@ -37,6 +39,7 @@ pub(crate) fn check(additions: &AddedScenarioKeys, scenario: &Scenario) -> Check
     if let Some(multiprogramming) = additions.multiprogramming {
         check_multiprogramming(multiprogramming, scenario, &tiers)?;
     }
+
     for (source, added) in additions.workload.iter().enumerate() {
         let is_shared = tiers.of_source(source).has_shared_queue;
         let binding = if is_shared { Binding::Late } else { tiers.binding };
@@ -50,6 +53,7 @@ pub(crate) fn check(additions: &AddedScenarioKeys, scenario: &Scenario) -> Check
                 })?;
         }
     }
+
     super::tiers::check(scenario, &tiers)
 }
 
@@ -93,6 +97,7 @@ fn check_served_by(
     let mut pairs = additions
         .served_classes(scenario)
         .chain(scalers.map(|scaler| (&scaler.service, &scaler.class)));
+
     let message = match scenario.services.iter().find(|service| service.name == *name) {
         None => message!("there is no service {name:?}", "没有服务“{name}”"),
         Some(service) if service.kind == ServiceKind::Job => {
@@ -125,10 +130,13 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
             phrase!("a task has io or io_bursts, not both", "io 和 io_bursts 只能设置一个"),
         ));
     }
+
     let mut previous = None;
     for (index, burst @ &IoBurst { after, length, .. }) in bursts.iter().enumerate() {
         let path = format!("io_bursts.{index}.after");
-        if let Some(previous) = previous.replace(after).filter(|previous| after <= *previous) {
+        if let Some(previous) = previous.replace(after)
+            && after <= previous
+        {
             return Err(Problem::new(
                 path,
                 message!(
@@ -137,6 +145,7 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
                 ),
             ));
         }
+
         if after > task.work {
             return Err(Problem::new(
                 path,

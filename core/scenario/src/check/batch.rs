@@ -68,11 +68,13 @@ fn check_rules(batch: &Batch) -> CheckResult {
         };
         check().map_err(|problem| problem.within(index).within("queues"))?;
     }
+
     // `late` configures LATE (Longest Approximate Time to End) speculative execution.
     check_range("late.every", batch.late.every.as_secs_f64(), 0.1, 1e6)?;
     check_range("late.slow", batch.late.slow, 0.0, 1.0)?;
     check_range("late.copies", batch.late.copies, 0.0, 1.0)?;
     check_range("locality_wait", batch.locality_wait.as_secs_f64(), 0.0, 1e6)?;
+
     let Some(stragglers) = batch.stragglers else { return Ok(()) };
     check_range("stragglers.share", stragglers.share, 0.0, 1.0)?;
     check_range("stragglers.slowdown", stragglers.slowdown, 1.0, 1_000.0)
@@ -112,6 +114,7 @@ fn check_job(batch: &Batch, job: &BatchJob, earlier_jobs: &[BatchJob]) -> CheckR
     }
     check_range("priority", job.priority.into(), -1e6, 1e6)?;
     check_range("stages", job.stages.len() as f64, 1.0, STAGES_MAX)?;
+
     let Some(name) = job.queue.as_deref() else {
         return if batch.queues.is_empty() {
             Ok(())
@@ -125,6 +128,7 @@ fn check_job(batch: &Batch, job: &BatchJob, earlier_jobs: &[BatchJob]) -> CheckR
             ))
         };
     };
+
     if batch.queue_index(Some(name)).is_none() {
         let candidates: Vec<_> = batch.queues.iter().map(|queue| queue.name.as_str()).collect();
         return Err(Problem::new(
@@ -156,6 +160,7 @@ fn check_stage(scenario: &Scenario, stage: &BatchStage) -> CheckResult {
     check_range("gang", stage.gang.into(), 1.0, stage.tasks.into())?;
     check_range("skew", stage.skew, 0.0, 10.0)?;
     check_range("output", stage.output, 0.0, 1e9)?;
+
     if let Some(input) = stage.input {
         check_range("input.size", input.size, 0.0, 1e9)?;
         check_range("input.replicas", input.replicas.into(), 1.0, 10.0)?;
@@ -169,6 +174,7 @@ fn check_stage(scenario: &Scenario, stage: &BatchStage) -> CheckResult {
             checkpoint.every.as_secs_f64(),
         )?;
     }
+
     // The epsilon offsets rounding errors, so that a capacity of 0.3 holds three tasks of 0.1.
     let tasks_that_fit = |capacity: f64, demand: f64| {
         if demand > 0.0 { (capacity / demand + 1e-9).floor() } else { TASKS_MAX }

@@ -99,6 +99,7 @@ impl Source {
         check_name("class", Some(&self.class))?;
         let defaults = self.declared_attributes();
         check_attributes(&defaults, regions)?;
+
         // A source's tasks may call other sources. `Scenario` stores only the first of those calls,
         // so any caller might reach this source. One that is never called gets a warning instead of
         // an error.
@@ -177,6 +178,7 @@ impl Source {
                 ),
             ));
         }
+
         *tasks += self.tasks.len();
         if *tasks > LISTED_TASKS_MAX {
             return Err(Problem::new(
@@ -187,6 +189,7 @@ impl Source {
                 ),
             ));
         }
+
         let mut last_demand = None;
         for (index, task) in self.tasks.iter().enumerate() {
             let add_path = |problem: Problem| problem.within(index).within("tasks");
@@ -199,6 +202,7 @@ impl Source {
                 )));
             }
             check_range("output", task.output, 0.0, 1e12).map_err(add_path)?;
+
             let attributes = task.declared_attributes();
             check_attributes(&attributes, regions).map_err(add_path)?;
             let attributes = attributes.or(*defaults);
@@ -239,6 +243,7 @@ impl Source {
             ));
         };
         check_distribution("service", service)?;
+
         if self.limit == Some(0) {
             return Err(Problem::new(
                 "limit",

@@ -25,6 +25,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             ),
         ));
     }
+
     if let Some(abilities) = abilities {
         if !abilities.corruption
             && scenario.faults.as_ref().is_some_and(|faults| faults.random.corrupt_disk > 0.0)
@@ -47,6 +48,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             })?;
         }
     }
+
     scenario
         .compare
         .as_ref()
@@ -73,11 +75,13 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
             ),
         ));
     }
+
     // `probe` is the interval between a test client's writes, and 0 turns it off.
     if !compare.probe.is_zero() {
         common::check_range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
     }
     common::check_range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
+
     for (index, other) in scenario.compared_protocols().iter().skip(1).enumerate() {
         let to_problem = |(param, reason)| {
             Problem::new(param, Message::verbatim(reason))
@@ -86,6 +90,7 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
                 .within("compare.with")
         };
         other.build().check().map_err(to_problem)?;
+
         // A lane may lack a node that the script (the scenario's timed inputs) names, or an ability
         // that it needs.
         let lane = Scenario {

@@ -79,6 +79,7 @@ fn check_horizontal(
             phrase!("jobs and daemons are not scaled", "作业和守护进程不能自动伸缩"),
         ));
     }
+
     check_served_class(scenario, &scaler.class).map_err(|problem| problem.within("class"))?;
     if earlier.iter().any(|other| other.service == *name || other.class == scaler.class) {
         return Err(Problem::new(
@@ -100,6 +101,7 @@ fn check_horizontal(
             ),
         ));
     }
+
     let others =
         scenario.services.iter().filter(|other| other.name != *name).map(|other| other.replicas);
     let reserved: f64 = others.chain(earlier.iter().map(|other| other.max)).map(f64::from).sum();
@@ -111,6 +113,7 @@ fn check_horizontal(
     )?;
     // A minimum of 0 needs a shared queue, which is checked with the tiers.
     check_range("min", scaler.min.into(), 0.0, scaler.max.into())?;
+
     check_range(
         "target",
         scaler.target,
@@ -121,12 +124,14 @@ fn check_horizontal(
     check_range("every", every.as_secs_f64(), 0.1, 1e6)?;
     check_scaling_behavior(&scaler.up, *every, u8::MAX).map_err(|problem| problem.within("up"))?;
     check_scaling_behavior(&scaler.down, *every, 100).map_err(|problem| problem.within("down"))?;
+
     check_each("schedule", schedule.len(), &|index| {
         let entry = &schedule[index];
         check_positive("for", entry.length)?;
         check_positive("every", entry.every.unwrap_or(entry.length))?;
         check_range("min", entry.min.into(), 1.0, scaler.max.into())
     })?;
+
     let Some(predict) = scaler.predict else { return Ok(()) };
     check_window("predict.lead", predict.lead, *every)?;
     check_window("predict.season", predict.season.unwrap_or(*every), *every)

@@ -26,28 +26,6 @@ pub(super) fn check_node(node: &NodeSpec) -> CheckResult {
 
 /// Checks the names and amounts of extended resources, such as GPUs.
 pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
-    let check = |(name, amount): (&String, &u64)| {
-        check_name("", Some(name))?;
-        if BUILT_IN_RESOURCES.contains(&name.as_str()) {
-            Err(Problem::new(
-                name,
-                phrase!(
-                    "this is not an extended resource: it has a field of its own",
-                    "这不是扩展资源：它有自己的字段"
-                ),
-            ))
-        } else if *amount > EXTENDED_MAX {
-            Err(Problem::new(
-                name,
-                message!(
-                    "{amount} is out of range: expected 0 to {EXTENDED_MAX}",
-                    "{amount} 超出范围：应为 0 到 {EXTENDED_MAX}"
-                ),
-            ))
-        } else {
-            Ok(())
-        }
-    };
     if amounts.len() > ENTRIES_MAX {
         return Err(Problem::new(
             "extended",
@@ -58,14 +36,41 @@ pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
             ),
         ));
     }
-    // `within` prefixes the path of the invalid field.
-    amounts.iter().try_for_each(check).map_err(|problem| problem.within("extended"))
+
+    for (name, amount) in amounts {
+        check_extended_amount(name, *amount).map_err(|problem| problem.within("extended"))?;
+    }
+    Ok(())
+}
+
+fn check_extended_amount(name: &str, amount: u64) -> CheckResult {
+    check_name("", Some(name))?;
+    if BUILT_IN_RESOURCES.contains(&name) {
+        Err(Problem::new(
+            name,
+            phrase!(
+                "this is not an extended resource: it has a field of its own",
+                "这不是扩展资源：它有自己的字段"
+            ),
+        ))
+    } else if amount > EXTENDED_MAX {
+        Err(Problem::new(
+            name,
+            message!(
+                "{amount} is out of range: expected 0 to {EXTENDED_MAX}",
+                "{amount} 超出范围：应为 0 到 {EXTENDED_MAX}"
+            ),
+        ))
+    } else {
+        Ok(())
+    }
 }
 
 pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
     check_labels("labels", &service.labels)?;
     check_labels("node_selector", &service.node_selector)?;
     check_list_at("tolerations", &service.tolerations, check_toleration)?;
+
     let node = &service.affinity.node;
     let add_path = |problem: Problem| problem.within("node").within("affinity");
     check_list_at("required", &node.required, |labels| check_match("", labels, true))
@@ -78,6 +83,7 @@ pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
     for (path, affinity) in [("pod", &service.affinity.pod), ("anti", &service.affinity.anti)] {
         check_pod_affinity(affinity).map_err(|problem| problem.within(path).within("affinity"))?;
     }
+
     check_list_at("spread", &service.spread, |spread| {
         check_name("topology", Some(&spread.topology))?;
         // An `optional` constraint tolerates nodes that lack its topology label.
@@ -161,6 +167,7 @@ fn check_match(path: &str, labels: &[Expression], allow_numeric: bool) -> CheckR
 
 fn check_expression(expression: &Expression, allow_numeric: bool) -> CheckResult {
     check_name("key", Some(&expression.key))?;
+
     let fail = |message: Message| Err(Problem::new("values", message));
     let values = &expression.values;
     match expression.operator {

@@ -129,16 +129,18 @@ pub(super) fn check(
     if scenario.has_clients() && context.has_dependencies {
         return Err(Problem::new("workload", CLIENTS_WITH_DEPENDENCIES));
     }
+
     for (path, input) in [
         ("policies.client", policies.client.map(Input::SetClient)),
         ("policies.detect", policies.detector.clone().map(Input::SetDetect)),
         ("policies.standby", policies.standby.clone().map(Input::SetStandby)),
         ("errors", scenario.errors.clone().map(Input::SetErrors)),
     ] {
-        input
-            .map_or(Ok(()), |input| context.check_input(&input))
-            .map_err(|problem| problem.within(path))?;
+        if let Some(input) = input {
+            context.check_input(&input).map_err(|problem| problem.within(path))?;
+        }
     }
+
     let mut clients_left = CLIENTS_MAX;
     for (index, source) in scenario.workload.iter().enumerate() {
         let clients = f64::from(source.clients.unwrap_or(1));
@@ -148,6 +150,7 @@ pub(super) fn check(
         clients_left -= clients;
     }
     CallGraph::new(scenario, &AddedScenarioKeys::default())?;
+
     for (index, alarm) in scenario.alarms.iter().enumerate() {
         check_alarm(alarm).map_err(|problem| problem.within(index).within("alarms"))?;
     }

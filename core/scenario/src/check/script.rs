@@ -34,11 +34,12 @@ pub(super) fn check(
     if steps.is_empty() {
         return Ok(());
     }
+
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
     // The prefixes of node names that are only determined at run time, such as those in pools.
     let prefixes = dynamic_prefixes(scenario);
     let specs = scenario.worker_specs().collect();
-    let mut roster = KnownNames {
+    let mut known_names = KnownNames {
         names,
         controls,
         classes,
@@ -49,9 +50,12 @@ pub(super) fn check(
         pools: scenario.pools(),
         network: &scenario.network,
     };
-    for name in &roster.names {
-        roster.lifetimes.insert(name.clone(), NodeLifetime { joined: Time::ZERO, removed: None });
+    for name in &known_names.names {
+        known_names
+            .lifetimes
+            .insert(name.clone(), NodeLifetime { joined: Time::ZERO, removed: None });
     }
+
     let mut order: Vec<(usize, &Step)> = steps.iter().enumerate().collect();
     sort_by_key(&mut order, |(_, step)| (step.at.0, 0));
     for &(index, step) in &order {
@@ -63,60 +67,62 @@ pub(super) fn check(
             )));
         }
         match &step.input {
-            Input::SetReplicas { voters, .. } => roster.add_voters(voters),
-            Input::AddLearner(name) => roster.add_voters(std::slice::from_ref(name)),
+            Input::SetReplicas { voters, .. } => known_names.add_voters(voters),
+            Input::AddLearner(name) => known_names.add_voters(std::slice::from_ref(name)),
             _ => {}
         }
         if let Input::AddNode(spec) = &step.input {
-            roster.add(spec, step.at).map_err(|problem| add_path(problem.within("add_node")))?;
+            known_names
+                .add(spec, step.at)
+                .map_err(|problem| add_path(problem.within("add_node")))?;
         }
     }
+
     let mut tasks = tasks;
-    let workers: BTreeSet<_> = roster.names.iter().cloned().collect_ordered();
+    let workers: BTreeSet<_> = known_names.names.iter().cloned().collect_ordered();
     let is_worker = |name: &str| workers.contains(name) || has_prefix(name, &prefixes);
     // The checker for the inputs that concern resilience, such as injected errors.
     let resilience = scenario.resilience_context(workers.len(), &is_worker);
     for (index, step) in order {
         match &step.input {
             input if let Some(Intervention::MendLink(first, second)) = input.intervention() => {
-                roster
+                known_names
                     .check_endpoint("cancel", first, step.at)
-                    .and_then(|()| roster.check_endpoint("cancel", second, step.at))
+                    .and_then(|()| known_names.check_endpoint("cancel", second, step.at))
             }
             input if let Some(Intervention::FlushCache(target)) = input.intervention() => {
-                roster.check_class_or_worker("flush", target, step.at)
+                known_names.check_class_or_worker("flush", target, step.at)
             }
             input if input.intervention().is_some() => Ok(()),
-            Input::Crash(name) => roster.check_worker_or_control("crash", name, step.at),
-            Input::Restart(name) => roster.check_worker_or_control("restart", name, step.at),
-            Input::Pause(name) => roster.check_worker_or_control("pause", name, step.at),
-            Input::Resume(name) => roster.check_worker_or_control("resume", name, step.at),
-            Input::Timeout(name) => roster.check_control("timeout", name),
-            Input::Transfer(name) => roster.check_control("transfer", name),
-            Input::Cut(link) => roster
+            Input::Crash(name) => known_names.check_worker_or_control("crash", name, step.at),
+            Input::Restart(name) => known_names.check_worker_or_control("restart", name, step.at),
+            Input::Pause(name) => known_names.check_worker_or_control("pause", name, step.at),
+            Input::Resume(name) => known_names.check_worker_or_control("resume", name, step.at),
+            Input::Timeout(name) => known_names.check_control("timeout", name),
+            Input::Transfer(name) => known_names.check_control("transfer", name),
+            Input::Cut(link) => known_names
                 .check_link_ends(&link.from, &link.to)
-                .and_then(|()| roster.check_endpoint("from", &link.from, step.at))
-                .and_then(|()| roster.check_endpoint("to", &link.to, step.at))
+                .and_then(|()| known_names.check_endpoint("from", &link.from, step.at))
+                .and_then(|()| known_names.check_endpoint("to", &link.to, step.at))
                 .map_err(|problem| problem.within("cut")),
-            Input::Partition(groups) => roster.check_groups(groups, step.at),
-            Input::Isolate(name) => roster.check_endpoint("isolate", name, step.at),
-            Input::Impair(impair) => {
-                check_impair(&roster, impair, step.at).map_err(|problem| problem.within("impair"))
-            }
-            Input::Drift { node, rate } => roster
+            Input::Partition(groups) => known_names.check_groups(groups, step.at),
+            Input::Isolate(name) => known_names.check_endpoint("isolate", name, step.at),
+            Input::Impair(impair) => check_impair(&known_names, impair, step.at)
+                .map_err(|problem| problem.within("impair")),
+            Input::Drift { node, rate } => known_names
                 .check_control("node", node)
                 .and_then(|()| check_range("rate", *rate, 0.1, 10.0))
                 .map_err(|problem| problem.within("drift")),
-            Input::SlowDisk { node, .. } => {
-                roster.check_control("node", node).map_err(|problem| problem.within("slow_disk"))
-            }
-            Input::LyingDisk { node, writes } => roster
+            Input::SlowDisk { node, .. } => known_names
+                .check_control("node", node)
+                .map_err(|problem| problem.within("slow_disk")),
+            Input::LyingDisk { node, writes } => known_names
                 .check_control("node", node)
                 .and_then(|()| check_range("writes", f64::from(*writes), 0.0, LOST_WRITES_MAX))
                 .map_err(|problem| problem.within("lying_disk")),
-            Input::CorruptDisk { node, .. } => {
-                roster.check_control("node", node).map_err(|problem| problem.within("corrupt_disk"))
-            }
+            Input::CorruptDisk { node, .. } => known_names
+                .check_control("node", node)
+                .map_err(|problem| problem.within("corrupt_disk")),
             Input::CorruptResults(_) if scenario.disks.is_none() => Err(Problem::new(
                 "corrupt_results",
                 phrase!(
@@ -124,25 +130,27 @@ pub(super) fn check(
                     "工作节点不保存结果：需要设置 disks.results"
                 ),
             )),
-            Input::CorruptResults(name) => roster.check_worker("corrupt_results", name, step.at),
-            Input::FillDisk(name) => roster.check_control("fill_disk", name),
-            Input::FreeDisk(name) => roster.check_control("free_disk", name),
-            Input::Snapshot(name) => roster.check_control("snapshot", name),
+            Input::CorruptResults(name) => {
+                known_names.check_worker("corrupt_results", name, step.at)
+            }
+            Input::FillDisk(name) => known_names.check_control("fill_disk", name),
+            Input::FreeDisk(name) => known_names.check_control("free_disk", name),
+            Input::Snapshot(name) => known_names.check_control("snapshot", name),
             // Every replicated control plane has `n1`, so this checks that there is one.
-            Input::Write(_) => roster.check_control("write", "n1"),
-            Input::Read(name) => roster.check_control("read", name),
+            Input::Write(_) => known_names.check_control("write", "n1"),
+            Input::Read(name) => known_names.check_control("read", name),
             Input::ReadAs { node, way: mode } => {
                 let lease = |()| check_lease(scenario, *mode);
-                roster
+                known_names
                     .check_control("node", node)
                     .and_then(lease)
                     .map_err(|problem| problem.within("read_as"))
             }
-            Input::AddLearner(name) => roster.check_control("add_learner", name),
-            Input::Promote(name) => roster.check_control("promote", name),
-            Input::RemoveMember(name) => roster.check_control("remove_member", name),
+            Input::AddLearner(name) => known_names.check_control("add_learner", name),
+            Input::Promote(name) => known_names.check_control("promote", name),
+            Input::RemoveMember(name) => known_names.check_control("remove_member", name),
             Input::SetReplicas { voters, .. } => {
-                roster.check_voters(voters).map_err(|problem| problem.within("set_replicas"))
+                known_names.check_voters(voters).map_err(|problem| problem.within("set_replicas"))
             }
             Input::Update(rollout) => {
                 check_rollout(scenario, rollout).map_err(|problem| problem.within("update"))
@@ -150,8 +158,8 @@ pub(super) fn check(
             Input::Scale { service, replicas } => service_named(scenario, "service", service)
                 .and_then(|found| check_scale(found, *replicas))
                 .map_err(|problem| problem.within("scale")),
-            Input::Drain(name) => roster.check_worker("drain", name, step.at),
-            Input::Uncordon(name) => roster.check_worker("uncordon", name, step.at),
+            Input::Drain(name) => known_names.check_worker("drain", name, step.at),
+            Input::Uncordon(name) => known_names.check_worker("uncordon", name, step.at),
             // These inputs name no node: they act on all services (`Down`, `Up`), on election
             // timers, on one message, or on the whole network.
             Input::Down(_)
@@ -164,9 +172,9 @@ pub(super) fn check(
             | Input::Deliver(_)
             | Input::Heal(_) => Ok(()),
             Input::Slow(slow) => {
-                roster.check_slow(slow, step.at).map_err(|problem| problem.within("slow"))
+                known_names.check_slow(slow, step.at).map_err(|problem| problem.within("slow"))
             }
-            Input::RemoveNode(name) => roster.remove(name, step.at),
+            Input::RemoveNode(name) => known_names.remove(name, step.at),
             Input::Submit(submit) => {
                 check_submit(submit, scenario, largest_nodes, regions, &mut tasks)
                     .map_err(|problem| problem.within("submit"))
@@ -179,16 +187,16 @@ pub(super) fn check(
             | Input::SetQueue(_)
             | Input::SetBalance(_)
             | Input::SetPredict(_) => Ok(()),
-            Input::Cancel(class) if !roster.classes.contains(class) => Err(Problem::new(
+            Input::Cancel(class) if !known_names.classes.contains(class) => Err(Problem::new(
                 "cancel",
                 message!("there is no class {class:?}", "没有类别“{class}”"),
             )),
             // `Stall` pauses a worker for a while. `Warn` makes it show signs of failure, and then
             // crash.
             input @ (Input::Stall(condition) | Input::Warn(condition))
-                if roster.selector(&condition.node).is_some() =>
+                if known_names.selector(&condition.node).is_some() =>
             {
-                roster
+                known_names
                     .check_worker("node", &condition.node, step.at)
                     .and_then(|()| {
                         scenario.resilience_context(workers.len(), &|_| true).check_input(input)
@@ -198,8 +206,8 @@ pub(super) fn check(
             input @ Input::SetErrors(_) => {
                 let selects_worker = |text: &str| {
                     is_worker(text)
-                        || roster.selector(text).is_some()
-                            && roster.check_worker("", text, step.at).is_ok()
+                        || known_names.selector(text).is_some()
+                            && known_names.check_worker("", text, step.at).is_ok()
                 };
                 let context = scenario.resilience_context(workers.len(), &selects_worker);
                 context.check_input(input).map_err(|problem| problem.within("set_errors"))
@@ -232,8 +240,8 @@ fn check_lease(scenario: &Scenario, mode: ControlReadMode) -> CheckResult {
     }
 }
 
-fn check_impair(roster: &KnownNames, impair: &Impair, at: Time) -> CheckResult {
-    roster.check_link_ends(&impair.from, &impair.to)?;
+fn check_impair(known_names: &KnownNames, impair: &Impair, at: Time) -> CheckResult {
+    known_names.check_link_ends(&impair.from, &impair.to)?;
     match (impair.from == ALL_PEERS, impair.to == ALL_PEERS) {
         (true, true) => {
             return Err(Problem::new(
@@ -246,10 +254,10 @@ fn check_impair(roster: &KnownNames, impair: &Impair, at: Time) -> CheckResult {
         }
         (from_all, to_all) => {
             if !from_all {
-                roster.check_endpoint("from", &impair.from, at)?;
+                known_names.check_endpoint("from", &impair.from, at)?;
             }
             if !to_all {
-                roster.check_endpoint("to", &impair.to, at)?;
+                known_names.check_endpoint("to", &impair.to, at)?;
             }
         }
     }

@@ -26,6 +26,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             ),
         ));
     }
+
     let mut by_name = BTreeMap::new();
     let mut containers = 0;
     let nodes = scenario.node_names();
@@ -34,6 +35,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
         let add_path = |problem: Problem| problem.within(index).within("services");
         service.check().map_err(add_path)?;
         service.check_placement(&names).map_err(add_path)?;
+
         containers += match service.kind {
             ServiceKind::Daemon => nodes.len(),
             _ => usize::from(service.replicas),
@@ -54,6 +56,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             )));
         }
     }
+
     for (index, service) in services.iter().enumerate() {
         for (name, condition) in &service.depends_on {
             let to_problem = |message: Message| {
@@ -83,6 +86,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             }
         }
     }
+
     // Ordering the services by their dependencies fails if those form a cycle.
     match scenario.start_waves() {
         Ok(_) => Ok(()),
@@ -152,6 +156,7 @@ impl ServiceSpec {
         check_name("name", Some(&self.name))?;
         self.image.check().map_err(|problem| problem.within("image"))?;
         self.check_kind()?;
+
         self.requests.check().map_err(|problem| problem.within("requests"))?;
         self.limits.check().map_err(|problem| problem.within("limits"))?;
         for ((resource, request), (_, limit)) in
@@ -167,6 +172,7 @@ impl ServiceSpec {
                 return Err(Problem::new(resource, message).within("requests"));
             }
         }
+
         for (path, time) in [("start", self.start), ("stop", self.stop)] {
             if time.0 > LONGEST_MICROS {
                 return Err(Problem::new(
@@ -175,6 +181,7 @@ impl ServiceSpec {
                 ));
             }
         }
+
         let at_path = |path: &'static str, result: Option<CheckResult>| {
             result.unwrap_or(Ok(())).map_err(|problem| problem.within(path))
         };
@@ -197,6 +204,7 @@ impl ServiceSpec {
                 return Err(Problem::new("unhealthy", message).within(path));
             }
         }
+
         at_path("fails", self.fails.as_ref().map(Fails::check))?;
         at_path("restart", Some(self.restart.check()))?;
         if self.update.surge.is_zero() && self.update.unavailable.is_zero() {
@@ -235,6 +243,7 @@ impl ServiceSpec {
             );
             return Err(Problem::new("placed_on", message));
         }
+
         let mut used_nodes = BTreeSet::new();
         for (index, name) in self.placed_on.iter().enumerate().filter(|(_, name)| !name.is_empty())
         {

@@ -26,11 +26,13 @@ fn check_queues(scenario: &Scenario, tiers: &Tiers) -> CheckResult {
     if tiers.has_shared_queue() && scenario.has_dependencies() {
         return Err(Problem::new("workload", CLIENTS_WITH_DEPENDENCIES));
     }
+
     let needs_central_queue = scenario.needs_central_queue();
     for (index, source) in scenario.workload.iter().enumerate() {
-        if let Some(key) = tiers.keys[index].first_shared_key().filter(|_| needs_central_queue) {
+        if needs_central_queue && let Some(key) = tiers.keys[index].first_shared_key() {
             return Err(Problem::new(format!("workload.{index}.{key}"), NEEDS_CENTRAL_QUEUE));
         }
+
         let reads_shards =
             scenario.data.as_ref().is_some_and(|data| data.read_by.contains(&source.class));
         if reads_shards && tiers.of_source(index).has_shared_queue {
@@ -70,6 +72,7 @@ fn check_caches(scenario: &Scenario, tiers: &Tiers, nodes: &NodeIndex) -> CheckR
         let Some(cache @ CacheSpec { capacity, ttl, .. }) = tiers.keys[index].cache else {
             continue;
         };
+
         let path = format!("workload.{index}.cache");
         let first = first_sources[source.class.as_str()];
         if tiers.keys[first].cache != Some(cache) {
@@ -82,6 +85,7 @@ fn check_caches(scenario: &Scenario, tiers: &Tiers, nodes: &NodeIndex) -> CheckR
         check_range("capacity", capacity.into(), 1.0, CACHED_KEYS_MAX)
             .and(ttl.map_or(Ok(()), |ttl| check_positive("ttl", ttl)))
             .map_err(|problem| problem.within(&path))?;
+
         if index == first || tiers.tier_of[index] != tiers.tier_of[first] {
             let replicas = tiers.of_source(index).replicas_max(scenario, nodes) as f64;
             total += f64::from(capacity) * replicas;

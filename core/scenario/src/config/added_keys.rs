@@ -74,6 +74,8 @@ impl AddedKeys {
             Value::Map(pairs) => {
                 let mut extracted: Vec<_> =
                     pairs.extract_if(.., |pair| self.is_added(pair)).collect();
+
+                // The released field holds at most 255 %, which stands in for a larger value.
                 for pair in extracted
                     .iter()
                     .filter(|pair| matches!(self.form(&pair.key), Some(AddedForm::LargePercent)))
@@ -81,6 +83,7 @@ impl AddedKeys {
                     let node = Node { mark: pair.node.mark, value: Value::Text("255%".into()) };
                     pairs.push(Pair { node, ..pair.clone() });
                 }
+
                 for Pair { key, key_mark, node } in pairs {
                     let nested = self.child(key).and_then(|level| level.split(node));
                     extracted.extend(nested.map(|node| Pair {
@@ -112,10 +115,11 @@ impl AddedKeys {
     /// released key's value.
     pub fn merge<'a>(&self, node: &mut Node<'a>, additions: Node<'a>) {
         match (&mut node.value, additions.value) {
-            (Value::List(items), Value::List(added_entries)) => items
-                .iter_mut()
-                .zip(added_entries)
-                .for_each(|(item, added)| self.merge(item, added)),
+            (Value::List(items), Value::List(added_entries)) => {
+                for (item, added) in items.iter_mut().zip(added_entries) {
+                    self.merge(item, added);
+                }
+            }
             (Value::Map(pairs), Value::Map(added_entries)) => {
                 for added in added_entries {
                     match (

@@ -90,6 +90,7 @@ fn endless_backlog(cx: &Context, tier: &TierSetup, load: f64) -> Option<Note> {
     if !cx.scenario.pools().is_empty() || cx.steps.iter().any(|(_, input)| grows(input)) {
         return None;
     }
+
     let specs: Vec<_> = cx.scenario.worker_specs().collect();
     let workers = tier.workers(cx.node_index());
     let nodes = workers.iter().map(|worker| specs[*worker]);
@@ -105,6 +106,7 @@ fn endless_backlog(cx: &Context, tier: &TierSetup, load: f64) -> Option<Note> {
             fastest * tier.replicas_max(cx.scenario, cx.node_index()) as f64
         }
     };
+
     (cores > 0.0 && load > cores).then(|| {
         let percent = (100.0 * load / cores + 0.5) as u64;
         let reason = message!(

@@ -21,22 +21,24 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let scenario = cx.scenario;
     let mut root = Section { path: String::new(), notes };
     note_general(cx, &mut root);
-    root.for_each("workload", &scenario.workload, |section, spec| note_source(cx, section, spec));
+    root.note_items("workload", &scenario.workload, |section, spec| note_source(cx, section, spec));
     note_warm_up(cx, &mut root);
-    scenario
-        .faults
-        .iter()
-        .for_each(|spec| note_faults(cx, &mut root.within("faults.random"), spec));
-    scenario
-        .autoscale
-        .iter()
-        .for_each(|spec| note_autoscale(cx, &mut root.within("autoscale"), spec));
-    scenario.batch.iter().for_each(|spec| note_batch(cx, &mut root.within("batch"), spec));
-    cx.steps
-        .iter()
-        .for_each(|(path, input)| note_step(cx, &mut root.within(&path.to_string()), input));
-    root.for_each("services", &scenario.services, note_service);
-    root.for_each("nodes", &scenario.nodes, |section, spec| note_node(cx, section, spec));
+
+    if let Some(faults) = &scenario.faults {
+        note_faults(cx, &mut root.within("faults.random"), faults);
+    }
+    if let Some(autoscale) = &scenario.autoscale {
+        note_autoscale(cx, &mut root.within("autoscale"), autoscale);
+    }
+    if let Some(batch) = &scenario.batch {
+        note_batch(cx, &mut root.within("batch"), batch);
+    }
+
+    for (path, input) in &cx.steps {
+        note_step(cx, &mut root.within(&path.to_string()), input);
+    }
+    root.note_items("services", &scenario.services, note_service);
+    root.note_items("nodes", &scenario.nodes, |section, spec| note_node(cx, section, spec));
 }
 
 fn note_general(cx: &Context, section: &mut Section) {
@@ -57,6 +59,7 @@ fn note_general(cx: &Context, section: &mut Section) {
         let is_set = policies.client.is_some_and(|client| client.timeout.is_some());
         section.note_if("policies.client.timeout", is_set, OVERRIDDEN_REASON);
     }
+
     if scenario.autoscale.as_ref().is_none_or(|autoscale| autoscale.services.is_empty()) {
         section.note_if(
             "policies.autoscaler",
@@ -64,6 +67,7 @@ fn note_general(cx: &Context, section: &mut Section) {
             phrase!("autoscale.services is empty", "没有设置 autoscale.services"),
         );
     }
+
     // The section `data` describes sharded data.
     if let Some(data) = scenario.data.as_ref().filter(|data| data.partitioner != Partitioner::Ring)
     {
@@ -144,6 +148,7 @@ fn note_service(section: &mut Section, service: &ServiceSpec) {
         is_delayed && service.kind == ServiceKind::Daemon,
         phrase!("a daemon is never evicted", "守护服务不会被驱逐"),
     );
+
     let ServiceSpec { health, startup, liveness, readiness, .. } = service;
     for (field, probe) in
         [("health", health), ("startup", startup), ("liveness", liveness), ("readiness", readiness)]
@@ -157,12 +162,14 @@ fn note_service(section: &mut Section, service: &ServiceSpec) {
             phrase!("there is no start_period", "没有设置 start_period"),
         );
     }
+
     let is_ignored = liveness.as_ref().is_some_and(|probe| probe.successes != 1);
     section.note_if(
         "liveness.successes",
         is_ignored,
         phrase!("a liveness probe does not decide readiness", "存活探针不决定容器是否就绪"),
     );
+
     let is_ignored = readiness.as_ref().is_some_and(|probe| !is_default(&probe.unhealthy));
     section.note_if(
         "readiness.unhealthy",
@@ -193,7 +200,8 @@ fn note_autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
         !is_default(&autoscale.nodes) && autoscale.pools.is_empty(),
         phrase!("autoscale.pools is empty", "没有设置 autoscale.pools"),
     );
-    section.for_each("services", &autoscale.services, |section, scaler| {
+
+    section.note_items("services", &autoscale.services, |section, scaler| {
         let is_ignored = scaler.tolerance != elastic::default_tolerance()
             && cx.policies.script(Role::Autoscaler).is_some();
         section.note_if(
@@ -205,7 +213,8 @@ fn note_autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
             ),
         );
     });
-    section.for_each("pools", &autoscale.pools, |section, pool| {
+
+    section.note_items("pools", &autoscale.pools, |section, pool| {
         let is_ignored = pool.priority != 0 && autoscale.nodes.expander != Expander::Priority;
         section.note_if(
             "priority",
@@ -235,9 +244,10 @@ fn note_batch(cx: &Context, section: &mut Section, batch: &Batch) {
         !batch.locality_wait.is_zero() && !has_input,
         phrase!("no stage has an input", "各阶段都没有输入数据"),
     );
+
     if cx.scenario.network.bandwidth.is_none() {
-        section.for_each("jobs", &batch.jobs, |section, job| {
-            section.for_each("stages", &job.stages, |section, stage| {
+        section.note_items("jobs", &batch.jobs, |section, job| {
+            section.note_items("stages", &job.stages, |section, stage| {
                 section.note_if("output", stage.output > 0.0, NO_BANDWIDTH)
             });
         });
@@ -262,7 +272,7 @@ impl Section<'_> {
         Section { path: format!("{}{field}.", self.path), notes: self.notes }
     }
 
-    fn for_each<T>(&mut self, field: &str, list: &[T], rule: impl Fn(&mut Section, &T)) {
+    fn note_items<T>(&mut self, field: &str, list: &[T], rule: impl Fn(&mut Section, &T)) {
         for (index, item) in list.iter().enumerate() {
             rule(&mut self.within(&format!("{field}.{index}")), item);
         }

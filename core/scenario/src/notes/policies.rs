@@ -123,6 +123,7 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<Messag
         ("phi_accrual", "pause" | "min_deviation") => ("formula", &["cassandra"]),
         _ => return None,
     };
+
     let value =
         policy.param_text(controlling_param).filter(|value| disabling_values.contains(value))?;
     Some(message!(
@@ -287,6 +288,7 @@ pub(super) fn policy_uses<'a>(
     uses.extend(PolicyUse::from_stack("policies.guard", &policies.guard));
     uses.extend(PolicyUse::from_stack("policies.admit", &policies.admit));
     uses.extend(PolicyUse::from_stack("policies.heal", &policies.heal));
+
     for (index, source) in scenario.workload.iter().enumerate() {
         let added = additions.source(index);
         let path = |family: &str| format!("workload.{index}.{family}");
@@ -300,8 +302,11 @@ pub(super) fn policy_uses<'a>(
         if let Some(stack) = &added.admit {
             uses.extend(PolicyUse::from_stack(&path("admit"), stack));
         }
-        uses[first..].iter_mut().for_each(|policy| policy.source = Some(index));
+        for policy in &mut uses[first..] {
+            policy.source = Some(index);
+        }
     }
+
     for (step, input) in steps {
         let path = |family: &str| format!("{step}.set_{family}");
         match input {

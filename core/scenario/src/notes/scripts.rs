@@ -29,6 +29,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             ));
         }
     }
+
     let entries = scripts(cx);
     for (path, role, script) in &entries {
         if let Some(line) = xor_line(*role, script) {
@@ -40,6 +41,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             // A note with a field path would mark the script as a setting without effect.
             notes.push(Note::new("", reason));
         }
+
         // One file may serve several roles.
         let same_source_roles = entries
             .iter()

@@ -33,6 +33,7 @@ fn note_global_limits(cx: &Context, notes: &mut Vec<Note>) {
     if cx.graph.stages.iter().all(Vec::is_empty) {
         return;
     }
+
     let keys = &cx.tiers.keys;
     let has_own_admit = keys.iter().any(|keys| keys.admit.is_some());
     let has_own_guard = keys.iter().any(|keys| keys.guard.is_some());
@@ -41,7 +42,7 @@ fn note_global_limits(cx: &Context, notes: &mut Vec<Note>) {
         |key: &str| !["none", "backpressure"].contains(&key) && !key.ends_with("_budget");
     for (family, has_own) in [("admit", has_own_admit), ("guard", has_own_guard)] {
         let limit = cx.policy_uses.iter().find(|used| used.family == family && is_limit(used.key));
-        if let Some(limit) = limit.filter(|_| !has_own) {
+        if !has_own && let Some(limit) = limit {
             let reason = message!(
                 "this applies to the calls between tiers as well as to clients' requests; to \
                  limit one tier, set {family} on its class instead",
@@ -76,6 +77,7 @@ fn undetected_crash(cx: &Context) -> Option<Note> {
     if cx.has_detector || cx.tiers.binding != Binding::Early {
         return None;
     }
+
     let mut crashed = BTreeSet::new();
     for step in &cx.scenario.script {
         if let Input::Crash(target) = &step.input {
@@ -85,6 +87,7 @@ fn undetected_crash(cx: &Context) -> Option<Note> {
     if crashed.is_empty() {
         return None;
     }
+
     let calls = cx.graph.stages.iter().flatten().flatten();
     let callees: BTreeSet<usize> = calls.map(|call| call.callee).collect_ordered();
     let keeps_failing = |source: usize| {
@@ -98,6 +101,7 @@ fn undetected_crash(cx: &Context) -> Option<Note> {
         let workers = tier.workers(cx.node_index());
         workers.len() > 1 && workers.iter().any(|worker| crashed.contains(worker))
     };
+
     cx.sources().any(keeps_failing).then(|| {
         let line = "detect: {heartbeat: 100ms, timeout: 300ms}";
         let reason = message!(

@@ -55,6 +55,7 @@ fn note_source(cx: &Context, section: &mut Section, index: usize) {
             "这个类别只会被调用，而这些调用在副本宕机时总会失败"
         ),
     );
+
     let retries = |owner: Option<usize>| {
         owner.is_none_or(|owner| cx.scenario.workload[owner].class == source.class)
     };
@@ -139,6 +140,7 @@ fn note_caches(cx: &Context, root: &mut Section) {
         .steps
         .iter()
         .any(|(_, input)| matches!(input, Input::Submit(task) if task.key.is_some()));
+
     // Both lists are kept at the first source of each class, which has its cache.
     let mut has_keys = vec![submits_key; workload.len()];
     let mut is_filled = vec![false; workload.len()];
@@ -150,6 +152,7 @@ fn note_caches(cx: &Context, root: &mut Section) {
             || source.key.is_some()
             || source.tasks.iter().any(|task| task.key.is_some());
         has_keys[first] |= is_keyed;
+
         let calls = cx.graph.stages[index].concat();
         is_filled[first] |= !calls.is_empty();
         for call in &calls {
@@ -159,6 +162,7 @@ fn note_caches(cx: &Context, root: &mut Section) {
             }
         }
     }
+
     for index in
         cx.sources().filter(|index| first_sources[workload[*index].class.as_str()] == *index)
     {

@@ -21,6 +21,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     else {
         return;
     };
+
     let network = &cx.scenario.network;
     let latency =
         network.latency.as_ref().map_or(Network::REPLICATED_LATENCY, |latency| latency.mean());
@@ -36,14 +37,14 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     };
     let round_trip = one_way + one_way + write + write;
     let limit = params.round_trip_max();
-    let heartbeat_gap = control.entry().params.iter().zip(&control.values().0).find_map(
-        |(param, value)| match value {
-            Value::Duration(heartbeat) if param.key == "heartbeat" => {
-                Some(*heartbeat + latency_range(network))
-            }
-            _ => None,
-        },
-    );
+
+    let heartbeat_gap = control.params().find_map(|(param, value)| match value {
+        Value::Duration(heartbeat) if param.key == "heartbeat" => {
+            Some(*heartbeat + latency_range(network))
+        }
+        _ => None,
+    });
+
     let cause = if round_trip >= limit {
         message!(
             "a round trip with its disk writes takes {round_trip}, and has to take less than \

@@ -36,14 +36,17 @@ impl Serialize for EvictionDelay {
 impl<'de> Deserialize<'de> for EvictionDelay {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         struct DelayVisitor;
+
         impl Visitor<'_> for DelayVisitor {
             type Value = EvictionDelay;
+
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str(
                     phrase!("a length of time such as 300s, or never", "时长，如 300s，或者 never")
                         .localised(),
                 )
             }
+
             fn visit_str<E: de::Error>(self, text: &str) -> Result<EvictionDelay, E> {
                 match text {
                     NEVER => Ok(EvictionDelay::Never),
@@ -52,17 +55,21 @@ impl<'de> Deserialize<'de> for EvictionDelay {
                     }),
                 }
             }
+
             fn visit_f64<E: de::Error>(self, seconds: f64) -> Result<EvictionDelay, E> {
                 let delay = Duration::from_secs_f64(seconds).map(EvictionDelay::After);
                 delay.ok_or_else(|| E::invalid_value(de::Unexpected::Float(seconds), &self))
             }
+
             fn visit_u64<E: de::Error>(self, seconds: u64) -> Result<EvictionDelay, E> {
                 self.visit_f64(seconds as f64)
             }
+
             fn visit_i64<E: de::Error>(self, seconds: i64) -> Result<EvictionDelay, E> {
                 self.visit_f64(seconds as f64)
             }
         }
+
         deserializer.deserialize_any(DelayVisitor)
     }
 }

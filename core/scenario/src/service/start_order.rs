@@ -25,6 +25,7 @@ impl Scenario {
                 .keys()
                 .filter_map(|name| index_by_name.get(name.as_str()))
         };
+
         let mut waves: Vec<Option<u16>> = vec![None; self.services.len()];
         // One wave at a time: there are at most as many waves as services.
         for wave in 0..=self.services.len() as u16 {
@@ -38,11 +39,14 @@ impl Scenario {
             if ready.is_empty() {
                 break;
             }
-            ready.iter().for_each(|index| waves[*index] = Some(wave));
+            for index in ready {
+                waves[index] = Some(wave);
+            }
         }
         if let Some(waves) = waves.iter().copied().collect() {
             return Ok(waves);
         }
+
         // A service without a wave depends on another without one: following these leads into a
         // cycle.
         let blocked_by =
@@ -53,6 +57,7 @@ impl Scenario {
             path.push(index);
             current = blocked_by(index);
         }
+
         let start = path.iter().position(|index| Some(*index) == current).unwrap_or(0);
         let cycle = &path[start..];
         let names =

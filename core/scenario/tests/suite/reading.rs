@@ -8,7 +8,7 @@ const TASK: &str = "workload: [{tasks: [{work: 1s}]}]\n";
 
 fn parse_error(text: &str) -> String {
     match Scenario::parse(text) {
-        Ok(scenario) => panic!("this was taken:\n{text}\nas {scenario:?}"),
+        Ok(scenario) => panic!("this invalid scenario was accepted:\n{text}\nas {scenario:?}"),
         Err(error) => error.to_string(),
     }
 }
@@ -61,6 +61,7 @@ fn malformed_documents_are_rejected() {
         "version: 2",
         "line 1, column 10, version: this program reads format version 1 only",
     );
+
     assert_error(
         "a: {b: ]",
         "line 1, column 4, a: this is not YAML: mismatched bracket '{' closed by ']'",
@@ -69,6 +70,7 @@ fn malformed_documents_are_rejected() {
         "version: 1\n---\nversion: 1\n",
         "line 2, column 1: a second document starts here: expected one only",
     );
+
     let nested = format!("{}{}", "[".repeat(100), "]".repeat(100));
     assert_error(
         &nested,
@@ -159,6 +161,7 @@ fn wrong_types_are_named_in_plain_words() {
         "workload: [{tasks: [{arrival: 0}]}]",
         "line 3, column 21, workload.0.tasks.0: \"work\" is missing",
     );
+
     assert_error(
         "version: 1\nnodes: [{cpu: .nan}]",
         "line 2, column 15, nodes.0.cpu: NaN where a finite number was expected",
@@ -211,6 +214,7 @@ fn numbers_out_of_range_are_refused() {
         "version: 1\nnodes: [{name: w2}, {}]",
         "line 2, column 21, nodes.1.name: two nodes are called \"w2\"",
     );
+
     assert_error_after_node(
         "workload: [{tasks: [{work: 1, cpu: 8}]}]",
         "line 3, column 36, workload.0.tasks.0.cpu: no node can ever hold 8: the largest has 4",
@@ -219,6 +223,7 @@ fn numbers_out_of_range_are_refused() {
         "workload: [{tasks: [{work: 1, priority: 2000000}]}]",
         "line 3, column 41, workload.0.tasks.0.priority: 2000000 is out of range: expected -1000000 to 1000000",
     );
+
     assert_error_after_node(
         "network: {loss: 1}",
         "line 3, column 17, network.loss: 1 is out of range: expected 0 to 0.9",
@@ -233,6 +238,7 @@ fn numbers_out_of_range_are_refused() {
 fn incomplete_or_contradictory_sources_are_rejected() {
     let source = |text: &str| format!("workload:\n- {{{text}}}\n");
     let exponential = "service: {exponential: {mean: 1}}";
+
     assert_error_after_node(
         &source("class: web"),
         "line 4, column 3, workload.0: a source has tasks, or arrivals and service: this one has neither",
@@ -241,6 +247,7 @@ fn incomplete_or_contradictory_sources_are_rejected() {
         &source("tasks: [{work: 1}], arrivals: {poisson: {rate: 1}}"),
         "line 4, column 34, workload.0.arrivals: a source has tasks or arrivals, not both: write two sources",
     );
+
     assert_error_after_node(
         &source("arrivals: {poisson: {rate: 1}}"),
         "line 4, column 3, workload.0: \"service\" is missing: how much work is a task? such as service: {exponential: {mean: 1s}}",
@@ -277,6 +284,7 @@ fn references_to_unknown_names_are_rejected() {
         "script:\n- {at: 3, remove_node: A}\n- {at: 4, pause: A}\n",
         "line 5, column 18, script.1.pause: A was taken out of service at 3s",
     );
+
     assert_error_after_node(
         "script: [{at: 1, submit: {class: web, work: 1}}]",
         "line 3, column 34, script.0.submit.class: there is no class \"web\": the classes are none",
@@ -285,6 +293,7 @@ fn references_to_unknown_names_are_rejected() {
         "script: [{at: 1}]",
         "line 3, column 10, script.0: a step needs something to do beside `at`, such as crash: w1",
     );
+
     assert_error_after_node(
         "workload: [{region: eu, tasks: [{work: 1}]}]",
         "line 3, column 21, workload.0.region: there is no region \"eu\": the regions are none: no node has one",
@@ -293,6 +302,7 @@ fn references_to_unknown_names_are_rejected() {
         "network: {regions: {eu: {us: 80ms}}}",
         "line 3, column 25, network.regions.eu: there is no region \"eu\": the regions are none: no node has one",
     );
+
     assert_error_after_node(
         "expect: {all.turnaround: {max: 3}}",
         "line 3, column 26, expect.all.turnaround: turnaround has several statistics: write turnaround.mean, or another of mean, \
@@ -327,6 +337,7 @@ fn routing_keys_and_coordinates_are_checked() {
         "workload: [{tasks: [{work: 1, key: \"\"}]}]",
         "line 3, column 36, workload.0.tasks.0.key: a name has 1 to 4000 characters, none of them a control character",
     );
+
     assert_error(
         "version: 1\nnodes: [{region: eu}]\nnetwork: {places: {us: {latitude: 1, longitude: 2}}}",
         "line 3, column 24, network.places.us: there is no region \"us\": the regions are eu",
@@ -352,6 +363,7 @@ fn overrides_replace_values_and_name_their_path() {
         with("policies.balance", "round_robin").unwrap().policies.balance.key(),
         "round_robin"
     );
+
     let error = |path, value| with(path, value).unwrap_err().to_string();
     let unknown = error("policies.queue", "fifo");
     assert!(

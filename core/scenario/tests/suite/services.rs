@@ -13,7 +13,7 @@ fn scenario_text(services: &[&str]) -> String {
 fn assert_error(services: &[&str], expected: &str) {
     let text = scenario_text(services);
     match Scenario::parse(&text) {
-        Ok(scenario) => panic!("this was taken:\n{text}\nas {scenario:?}"),
+        Ok(scenario) => panic!("this invalid scenario was accepted:\n{text}\nas {scenario:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{text}"),
     }
 }
@@ -29,7 +29,7 @@ fn service_round_trips_and_omits_defaults() {
         "name: db, image: {name: postgres, size: 400}, health: {interval: 5s}",
         "name: web, image: nginx, replicas: 3, depends_on: {db: healthy}, update: {surge: 1, unavailable: 0%}",
     ]);
-    let [db, web] = &scenario.services[..] else { panic!("there are two") };
+    let [db, web] = &scenario.services[..] else { panic!("expected two services") };
     assert_eq!(db.image, Image { name: "postgres".to_owned(), size: 400.0 });
     assert_eq!(web.depends_on["db"], Condition::Healthy);
     assert_eq!(web.update.unavailable, Portion::Percent(0));
@@ -96,6 +96,7 @@ fn invalid_service_fields_are_reported_with_their_position() {
         &["name: a, replicas: 4000", "name: b, replicas: 1001"],
         "line 6, column 23, services.1.replicas: more than 5000 containers in all",
     );
+
     assert_error(
         &["name: a, requests: {cpu: -1}"],
         "line 5, column 29, services.0.requests.cpu: -1 is out of range: expected 0 to 4000000",
@@ -104,6 +105,7 @@ fn invalid_service_fields_are_reported_with_their_position() {
         &["name: a, requests: {cpu: 2}, limits: {cpu: 1}"],
         "line 5, column 29, services.0.requests.cpu: 2 is more than its limit of 1",
     );
+
     assert_error(
         &["name: a, update: {surge: 0, unavailable: 0%}"],
         "line 5, column 21, services.0.update: surge and unavailable are both 0: then no container could ever be replaced",
@@ -116,6 +118,7 @@ fn invalid_service_fields_are_reported_with_their_position() {
         &["name: a, budget: {}"],
         "line 5, column 21, services.0.budget: expected min_available or max_unavailable",
     );
+
     assert_error(
         &["name: a, kind: job"],
         "line 5, column 3, services.0: \"work\" is missing: how much work is each container of the job?",
@@ -124,6 +127,7 @@ fn invalid_service_fields_are_reported_with_their_position() {
         &["name: a, work: 3s"],
         "line 5, column 19, services.0.work: work belongs to a job, and this is a service: set kind: job",
     );
+
     assert_error(
         &["name: a, health: {interval: 0s}"],
         "line 5, column 32, services.0.health.interval: 0s is out of range: expected a length of time above 0",
@@ -132,6 +136,7 @@ fn invalid_service_fields_are_reported_with_their_position() {
         &["name: a, restart: {backoff: 20s, max: 10s}"],
         "line 5, column 42, services.0.restart.max: 10s is less than the backoff of 20s",
     );
+
     assert_error(
         &["name: a, image: [x]"],
         "line 5, column 20, services.0.image: a list where the name of an image, or its name and size was expected",
@@ -140,6 +145,7 @@ fn invalid_service_fields_are_reported_with_their_position() {
         &["name: a, image: {name: x, syze: 1}"],
         "line 5, column 30, services.0.image: there is no field \"syze\": expected one of name, size (did you mean \"size\"?)",
     );
+
     assert_error(
         &["name: a, tolerations: [{value: x}]"],
         "line 5, column 27, services.0.tolerations.0.key: a toleration without a key tolerates everything: set operator: exists",

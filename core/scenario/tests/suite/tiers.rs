@@ -149,6 +149,7 @@ fn a_bad_setting_is_refused_at_its_path_in_both_languages() {
         let error = shop_with(overrides).expect_err(overrides);
         assert_eq!(error.path, full_path(path), "{overrides}: {error}");
         assert!(error.message.contains(text), "{overrides}: {error}");
+
         let chinese = with_language(Language::Zh, || shop_with(overrides).unwrap_err());
         assert_ne!(chinese.message, error.message);
     }

@@ -80,7 +80,9 @@ fn separating_a_source_from_its_additions_is_refused() {
         },
         |sources| {
             sources.swap(0, 1);
-            sources.iter_mut().for_each(|source| source.limit = Some(9));
+            for source in sources.iter_mut() {
+                source.limit = Some(9);
+            }
         },
     ];
     // Among sources of one class, the last two changes look like edits in place.
@@ -106,7 +108,11 @@ fn edits_that_move_no_source_are_accepted() {
         |sources| sources[0] = new_source(),
         |sources| sources[0].class = "renamed".to_owned(),
         |sources| sources[0].think = sources[1].think.clone(),
-        |sources| sources.iter_mut().for_each(|source| source.limit = Some(9)),
+        |sources| {
+            for source in sources {
+                source.limit = Some(9);
+            }
+        },
         |sources| sources.push(sources[0].clone()),
         |sources| sources.truncate(2),
     ];

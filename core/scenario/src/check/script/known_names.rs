@@ -46,16 +46,21 @@ impl<'a> KnownNames<'a> {
     /// bare word that selects neither a worker nor a pool is treated as a mistyped name and gives
     /// `None`.
     pub fn selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
-        Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text)).filter(|selector| {
+        self.parse_selector(text).filter(|selector| {
             matches!(selector, Selector::Label(..))
                 || !self.index.select(text).is_empty()
                 || self.pools.iter().any(|pool| selector.matches_node("", &pool.node))
         })
     }
 
+    /// Parses `text` as a selector, unless it is a worker's name.
+    fn parse_selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
+        if self.lifetimes.contains_key(text) { None } else { Selector::parse(text) }
+    }
+
     /// Returns the control nodes in the region that `text` names.
     fn controls_in(&self, text: &str) -> impl Iterator<Item = &String> {
-        let selector = Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text));
+        let selector = self.parse_selector(text);
         let is_in_region = move |index| {
             selector.is_some_and(|selector| {
                 selector.matches_control(self.network.control_region(index))
@@ -131,6 +136,7 @@ impl<'a> KnownNames<'a> {
         if let Some(selector) = self.selector(name) {
             return self.check_selector(path, name, selector, at);
         }
+
         let message = match self.lifetimes.get(name) {
             _ if has_prefix(name, &self.prefixes) => return Ok(()),
             Some(NodeLifetime { removed: Some(removed), .. }) => {
@@ -288,6 +294,7 @@ impl<'a> KnownNames<'a> {
                 (None, Some(delay)) => check_range("delay", delay.as_secs_f64(), 0.0, 3_600.0),
             };
         }
+
         self.check_worker("node", node, at)?;
         match (factor, delay) {
             (_, Some(_)) => fail(
@@ -319,6 +326,7 @@ impl<'a> KnownNames<'a> {
                 if !self.is_role(name, OTHER_CONTROL_NODES) {
                     self.check_endpoint("", name, at).map_err(add_path)?;
                 }
+
                 // Selectors may overlap within a group.
                 let selected =
                     self.selector(name).into_iter().flat_map(|_| self.selected(name, at));
@@ -332,6 +340,7 @@ impl<'a> KnownNames<'a> {
                 }
             }
         }
+
         match groups.len() {
             0 | 1 => Err(Problem::new(
                 "partition",
