@@ -19,8 +19,9 @@ use switchyard_policies::guard::Guard;
 use switchyard_policies::internals::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::TaskFeatures;
+use switchyard_scenario::model::Model;
 use switchyard_scenario::{
-    AddedScenarioKeys, CacheSpec, DeclaredAttributes, IoBurst, Policies, Scenario, Tiers,
+    AddedScenarioKeys, CacheSpec, DeclaredAttributes, IoBurst, Policies, Scenario,
 };
 use switchyard_text::localise;
 
@@ -34,7 +35,7 @@ pub(in crate::world) struct Setup {
     pub seed: u64,
     /// Number of steps in the scenario's script.
     pub script_steps: usize,
-    /// The policies at the start.
+    /// The policies at the start, for the sources that set none of their own.
     pub policies: Policies,
     /// The names of the task classes.
     pub classes: Vec<String>,
@@ -154,13 +155,21 @@ pub(in crate::world) struct TaskAttributes {
 
 impl Setup {
     pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys) -> Result<Self, String> {
-        let tiers = Tiers::new(scenario, additions).map_err(|problem| problem.message)?;
+        Self::from_model(&Model::from_parts(scenario, additions))
+    }
+
+    /// Converts the model of a valid configuration to the simulation's units.
+    pub fn from_model(model: &Model) -> Result<Self, String> {
+        let network = model.network();
         let mut setup = Self {
-            until: scenario.until.unwrap_or(Time::NEVER),
-            warm_up_end: Time::ZERO + additions.warm_up,
-            seed: scenario.seed,
-            script_steps: scenario.script.len(),
-            policies: Policies { binding: tiers.binding, ..scenario.policies.clone() },
+            until: model.until().unwrap_or(Time::NEVER),
+            warm_up_end: Time::ZERO + model.warm_up(),
+            seed: model.seed(),
+            script_steps: model.script().len(),
+            policies: Policies {
+                binding: model.tiers().binding,
+                ..model.default_policies().clone()
+            },
             classes: Vec::new(),
             class_indices: BTreeMap::new(),
             tenants: vec![String::new()],
@@ -172,42 +181,37 @@ impl Setup {
             coordinates: Vec::new(),
             sources: Vec::new(),
             named_tasks: OnceLock::new(),
-            tiers: Vec::new(),
-            has_clients: scenario.has_clients() || tiers.has_shared_queue(),
-            has_calls: scenario.workload.iter().any(|source| source.calls.is_some()),
+            tiers: model.tiers().tiers.clone(),
+            has_clients: model.has_clients(),
+            has_calls: model.has_calls(),
             bursts: Vec::new(),
-            services: ServiceSetup::from_scenario(scenario)?,
-            graph: scenario.dependency_graph().map_err(|(.., message)| message)?,
+            services: ServiceSetup::from_scenario(model.written_scenario())?,
+            graph: model.written_scenario().dependency_graph().map_err(|(.., message)| message)?,
             vertices: Vec::new(),
             vertex_work: Vec::new(),
             vertex_demand: Vec::new(),
             vertex_fetch_time: Vec::new(),
-            bandwidth: scenario.network.bandwidth.map(|rate| (rate * 1_000.0 + 0.5) as u64),
-            latency: scenario
-                .network
-                .latency
-                .as_ref()
-                .map_or(Duration::ZERO, |latency| latency.mean()),
-            loss: scenario.network.loss,
-            locality_wait: scenario
-                .batch
+            bandwidth: network.bandwidth.map(|rate| (rate * 1_000.0 + 0.5) as u64),
+            latency: network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean()),
+            loss: network.loss,
+            locality_wait: model
+                .batch()
                 .as_ref()
                 .map_or(Duration::ZERO, |batch| batch.locality_wait),
         };
 
-        setup.read_regions(scenario);
-        for class in scenario.classes() {
+        setup.read_regions(model);
+        for class in model.classes() {
             setup.class_indices.insert(class.to_owned(), setup.classes.len());
             setup.classes.push(class.to_owned());
         }
-        for (index, source) in scenario.workload.iter().enumerate() {
-            setup.add_source(source, additions.source(index), &tiers)?;
+        for source in model.sources() {
+            setup.add_source(source)?;
         }
-        setup.tiers = tiers.tiers;
 
         if setup.graph.is_some() {
             setup.vertices = setup.vertex_sources();
-            let predictor = scenario.policies.predict.build();
+            let predictor = model.predict().build();
             let work = |vertex| {
                 let (class, listed) = setup.listed_task(vertex);
                 predictor.predict(&listed.attributes.features(class)).unwrap_or(listed.work)
@@ -296,22 +300,24 @@ impl Setup {
         }
     }
 
-    fn read_regions(&mut self, scenario: &Scenario) {
-        let network = &scenario.network;
+    fn read_regions(&mut self, model: &Model) {
+        let network = model.network();
         let named =
             network.regions.iter().flat_map(|(a, row)| std::iter::once(a).chain(row.keys()));
         let nodes =
-            scenario.nodes.iter().filter_map(|node| node.region.as_ref()).chain(&network.control);
+            model.nodes().iter().filter_map(|node| node.region.as_ref()).chain(&network.control);
         for name in network.region.iter().chain(named).chain(nodes) {
             intern(&mut self.regions, name);
         }
-        for name in scenario.pools().iter().filter_map(|pool| pool.node.region.as_ref()) {
+        for name in model.pools().iter().filter_map(|pool| pool.node.region.as_ref()) {
             intern(&mut self.regions, name);
         }
+
         let coordinates = |name: &String| {
             network.places.get(name).map(|location| [location.latitude, location.longitude])
         };
         self.coordinates = self.regions.iter().map(coordinates).collect();
+
         let count = self.regions.len();
         self.control_region = self.region(network.region.as_deref());
         self.region_latencies = vec![Duration::ZERO; count * count];

@@ -5,51 +5,43 @@ use crate::world::workers::io::IoPlan;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
+use switchyard_base::dist::KeySampler;
 use switchyard_base::ids::{ClassId, TenantId};
 use switchyard_base::order::{Sort as _, sort_by_key};
-use switchyard_scenario::{Arrivals, OnCrash, Source, SourceAdditions, TaskSpec, Tiers};
+use switchyard_scenario::model::{ArrivalProcess, ServiceModel, SourceModel};
+use switchyard_scenario::{Arrivals, OnCrash, TaskSpec};
 use switchyard_text::localise;
 
 impl Setup {
     /// Appends the next source of the workload.
-    pub(super) fn add_source(
-        &mut self,
-        source: &Source,
-        added: &SourceAdditions,
-        tiers: &Tiers,
-    ) -> Result<(), String> {
+    pub(super) fn add_source(&mut self, source: SourceModel) -> Result<(), String> {
         self.add_tenants_and_keys(source)?;
-        let class = self.class_by_name(&source.class).expect("the scenario lists every class");
+        let class = self.class_by_name(source.class()).expect("the scenario lists every class");
         let mut attributes =
             self.task_attributes(source.declared_attributes(), TaskAttributes::DEFAULT);
-        if let Some(Arrivals::Deterministic { every }) = source.arrivals {
+        if let Some(ArrivalProcess::Basic(&Arrivals::Deterministic { every })) = source.arrivals() {
             attributes.period = attributes.period.or(Some(every));
         }
 
-        let service = match &added.service {
-            Some(time) => Some(time.sampler().map_err(|(_, message)| message)?),
-            None => source.service.as_ref().map(Sampler::new).transpose()?,
-        };
-        let generator = task_generator(source, added)?;
-        let listed_tasks = self.list_tasks(source, added, class, attributes);
+        let service = source.service().map(ServiceModel::sampler).transpose()?;
+        let generator = task_generator(source)?;
+        let listed_tasks = self.list_tasks(source, class, attributes);
 
-        let keys = &tiers.keys[self.sources.len()];
         self.sources.push(SourceSetup {
             class,
             generator,
             service,
-            mean_work: mean_work(source, added, &listed_tasks),
+            mean_work: mean_work(source, &listed_tasks),
             listed_tasks,
             attributes,
-            tier: tiers.tier_of[self.sources.len()],
-            holds_worker: added.holds_worker,
-            has_followup: source.calls.is_some() || keys.cache.is_some(),
-            fails_on_crash: keys.on_crash == Some(OnCrash::Fail),
-            avoids_failed: keys.avoid_failed,
-            cache: keys.cache,
-            admit: keys.admit.clone(),
-            guard: keys.guard.clone(),
+            tier: source.tier_index(),
+            holds_worker: source.holds_worker(),
+            has_followup: source.has_calls() || source.cache().is_some(),
+            fails_on_crash: source.on_crash() == OnCrash::Fail,
+            avoids_failed: source.avoid_failed(),
+            cache: source.cache(),
+            admit: source.admit().overriding().cloned(),
+            guard: source.guard().overriding().cloned(),
         });
         Ok(())
     }
@@ -81,9 +73,9 @@ impl Setup {
         &positions[start..end]
     }
 
-    fn add_tenants_and_keys(&mut self, source: &Source) -> Result<(), String> {
-        for tenant in std::iter::once(&source.tenant)
-            .chain(source.tasks.iter().map(|task| &task.tenant))
+    fn add_tenants_and_keys(&mut self, source: SourceModel) -> Result<(), String> {
+        for tenant in std::iter::once(source.tenant())
+            .chain(source.tasks().iter().map(|task| &task.tenant))
             .flatten()
         {
             if !self.tenant_ids.contains_key(tenant) {
@@ -93,8 +85,9 @@ impl Setup {
                 self.tenants.push(tenant.clone());
             }
         }
-        for key in
-            std::iter::once(&source.key).chain(source.tasks.iter().map(|task| &task.key)).flatten()
+        for key in std::iter::once(source.key())
+            .chain(source.tasks().iter().map(|task| &task.key))
+            .flatten()
         {
             Arc::make_mut(&mut self.keys).intern(key);
         }
@@ -104,20 +97,20 @@ impl Setup {
     /// Returns the tasks that `source` lists, with `class` and `attributes` as their defaults.
     fn list_tasks(
         &mut self,
-        source: &Source,
-        added: &SourceAdditions,
+        source: SourceModel,
         class: ClassId,
         attributes: TaskAttributes,
     ) -> Vec<ListedTask> {
-        if source.tasks.is_empty() {
+        if source.tasks().is_empty() {
             return Vec::new();
         }
 
         let mut io_plans = BTreeMap::new();
-        for (index, extra) in added.tasks.iter().enumerate() {
-            if !extra.io_bursts.is_empty() {
+        for index in 0..source.tasks().len() {
+            let bursts = source.io_bursts(index);
+            if !bursts.is_empty() {
                 io_plans.insert(index, IoPlan::Bursts(self.bursts.len()));
-                self.bursts.push(extra.io_bursts.clone());
+                self.bursts.push(bursts.to_vec());
             }
         }
 
@@ -126,7 +119,7 @@ impl Setup {
         };
         let first_vertex =
             self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
-        let listed_tasks = source.tasks.iter().enumerate().map(|(index, task)| ListedTask {
+        let listed_tasks = source.tasks().iter().enumerate().map(|(index, task)| ListedTask {
             vertex: (first_vertex + index) as u32,
             name: task.name.clone(),
             class: class_of(task),
@@ -148,28 +141,21 @@ impl Setup {
     }
 }
 
-fn task_generator(
-    source: &Source,
-    added: &SourceAdditions,
-) -> Result<Option<TaskGenerator>, String> {
-    let Some(arrivals) = &source.arrivals else { return Ok(None) };
+fn task_generator(source: SourceModel) -> Result<Option<TaskGenerator>, String> {
+    let Some(arrivals) = source.arrivals() else { return Ok(None) };
     Ok(Some(TaskGenerator {
-        arrivals: match &added.arrivals {
-            Some(table) => ArrivalSampler::from_table(table)?,
-            None => ArrivalSampler::new(arrivals)?,
-        },
-        keys: source.keys.as_ref().map(KeySampler::new),
-        limit: source.limit.unwrap_or(u64::MAX),
-        start: source.start,
-        end: source.end.unwrap_or(Time::NEVER),
+        arrivals: arrivals.sampler()?,
+        keys: source.keys().as_ref().map(KeySampler::new),
+        limit: source.limit().unwrap_or(u64::MAX),
+        start: source.start(),
+        end: source.end().unwrap_or(Time::NEVER),
     }))
 }
 
-fn mean_work(source: &Source, added: &SourceAdditions, listed: &[ListedTask]) -> Duration {
-    match (&added.service, &source.service) {
-        (Some(time), _) => time.mean(),
-        (None, Some(distribution)) => distribution.mean(),
-        (None, None) => {
+fn mean_work(source: SourceModel, listed: &[ListedTask]) -> Duration {
+    match source.service() {
+        Some(service) => service.mean(),
+        None => {
             let total: Duration = listed.iter().map(|task| task.work).sum();
             Duration(total.0 / listed.len().max(1) as u64)
         }
