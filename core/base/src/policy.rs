@@ -5,6 +5,7 @@
 //! page's menus, `switchyard list`, scenario parsing, the schema, the docs and the tests all read
 //! that table and nothing else. A program adds a policy of its own with [`Policy::custom`].
 
+mod builtin;
 mod custom;
 mod keyed;
 mod param;
@@ -146,7 +147,9 @@ impl<F: Family> Policy<F> {
         Some(Self::with_defaults(index, &F::TABLE[index]))
     }
 
-    fn with_defaults(index: usize, entry: &'static Entry<F::Object>) -> Self {
+    /// Creates the policy of `entry` with default parameters. `index` is its [`Policy::index`].
+    #[doc(hidden)]
+    pub fn with_defaults(index: usize, entry: &'static Entry<F::Object>) -> Self {
         let values = Values(entry.params.iter().map(|param| param.kind.default()).collect());
         Self { index, values, script: None, entry }
     }

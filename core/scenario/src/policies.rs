@@ -8,8 +8,8 @@ use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, DeserializeSeed, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 use std::fmt;
-use switchyard_base::custom_keys;
 use switchyard_base::policy::{Family as _, Policy, Stack};
+use switchyard_base::{builtin_policy, custom_keys};
 use switchyard_policies::admit::Admit;
 use switchyard_policies::balance::BalancePolicy;
 use switchyard_policies::detect::{DetectPolicy, Detection};
@@ -191,10 +191,10 @@ impl Default for Policies {
     fn default() -> Self {
         Self {
             binding: Binding::Early,
-            queue: QueuePolicy::new("fcfs").expect("the table has fcfs"),
-            balance: BalancePolicy::new("round_robin").expect("the table has round_robin"),
-            place: PlacePolicy::new("balancer").expect("the table has balancer"),
-            predict: PredictPolicy::new("exact").expect("the table has exact"),
+            queue: builtin_policy!(QueuePolicy, "fcfs"),
+            balance: builtin_policy!(BalancePolicy, "round_robin"),
+            place: builtin_policy!(PlacePolicy, "balancer"),
+            predict: builtin_policy!(PredictPolicy, "exact"),
             detect: None,
             detector: None,
             queue_limit: None,
