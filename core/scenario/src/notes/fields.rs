@@ -2,6 +2,7 @@
 //! read, with one function per section.
 
 use super::{Context, NO_TASKS_REASON, Note, OVERRIDDEN_REASON};
+use crate::model::PolicyKey;
 use crate::{
     Autoscale, Batch, EvictionDelay, Faults, Input, NodeSpec, ServiceKind, ServiceSpec, Source,
     elastic, is_default,
@@ -81,7 +82,14 @@ fn note_general(cx: &Context, section: &mut Section) {
 
 fn note_step(cx: &Context, section: &mut Section, input: &Input) {
     match input {
-        Input::SetClient(_) => section.note_if("set_client", !cx.has_tasks, NO_TASKS_REASON),
+        Input::SetClient(_) if !cx.has_tasks => {
+            section.note_if("set_client", true, NO_TASKS_REASON)
+        }
+        Input::SetClient(client) => section.note_if(
+            "set_client.timeout",
+            client.timeout.is_some() && cx.tiers.is_overridden(PolicyKey::Timeout),
+            OVERRIDDEN_REASON,
+        ),
         Input::SetErrors(_) => section.note_if("set_errors", !cx.has_tasks, NO_TASKS_REASON),
         _ if input.intervention().is_some() => {}
         Input::Cancel(_) if !cx.has_tasks => section.note_if("cancel", true, NO_TASKS_REASON),

@@ -64,9 +64,7 @@ fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<Phrase> {
 /// Returns whether `policy` is one of the whole run, and every source has its own instead.
 fn is_overridden(cx: &Context, policy: &PolicyUse) -> bool {
     let key = PolicyKey::ALL.iter().find(|key| key.name() == policy.family);
-    policy.source.is_none()
-        && (policy.family != "retry" || policy.path == "policies.retry")
-        && key.is_some_and(|key| cx.tiers.is_overridden(*key))
+    policy.source.is_none() && key.is_some_and(|key| cx.tiers.is_overridden(*key))
 }
 
 /// Returns whether every tier that follows the queue discipline of the source at index `owner`, or

@@ -229,3 +229,23 @@ fn the_node_index_agrees_with_matching_each_node() {
         );
     }
 }
+
+#[test]
+fn a_step_gets_a_note_if_every_source_overrides_its_policy() {
+    for (own, step, path) in [
+        ("retry: fixed", "set_retry: exponential", "set_retry"),
+        ("timeout: 1s", "set_client: {timeout: 1ms}", "set_client.timeout"),
+    ] {
+        let notes_with = |key: &str| -> Vec<String> {
+            let text = format!(
+                "version: 1\nuntil: 5s\nnodes: [{{}}]\nscript: [{{at: 1s, {step}}}]\n\
+                 workload: [{{arrivals: {{poisson: {{rate: 9}}}}, service: 10ms, {key}}}]"
+            );
+            RunConfig::parse(&text).unwrap().notes().iter().map(ToString::to_string).collect()
+        };
+
+        let note = format!("script.0.{path}: has no effect, because every source sets its own");
+        assert_eq!(notes_with(own), [note]);
+        assert!(notes_with("class: web").is_empty(), "{step}");
+    }
+}
