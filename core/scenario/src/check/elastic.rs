@@ -102,9 +102,11 @@ fn check_horizontal(
         ));
     }
 
-    let others =
-        scenario.services.iter().filter(|other| other.name != *name).map(|other| other.replicas);
-    let reserved: f64 = others.chain(earlier.iter().map(|other| other.max)).map(f64::from).sum();
+    let mut reserved = 0.0;
+    for other in scenario.services.iter().filter(|other| other.name != *name) {
+        let scaler = earlier.iter().find(|scaler| scaler.service == other.name);
+        reserved += f64::from(other.replicas.max(scaler.map_or(0, |scaler| scaler.max)));
+    }
     check_range(
         "max",
         scaler.max.into(),

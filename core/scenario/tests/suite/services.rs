@@ -212,3 +212,19 @@ fn restart_delay_doubles_up_to_the_maximum() {
     assert_eq!(Restart::default().delay(u32::MAX), Duration::from_secs(300));
     assert_eq!(Restart::default().delay(0), Duration::from_secs(10));
 }
+
+#[test]
+fn a_scaled_service_counts_once_towards_the_container_limit() {
+    let text = "
+version: 1
+until: 1s
+nodes: [{}]
+services: [{name: a, replicas: 2000, requests: {cpu: 1}}, {name: b, requests: {cpu: 1}}]
+workload: [{class: a, tasks: [{work: 1}]}, {class: b, tasks: [{work: 1}]}]
+autoscale: {services: [{service: a, class: a, max: 2000, target: 50}, {service: b, class: b, max: 2000, target: 50}]}
+";
+    let with_max = |max| Scenario::parse_with(text, &[("autoscale.services.1.max", max)]);
+
+    with_max("3000").unwrap();
+    assert_eq!(with_max("3001").unwrap_err().message, "3001 is out of range: expected 1 to 3000");
+}
