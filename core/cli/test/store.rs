@@ -91,28 +91,8 @@ impl RunFolder {
 
 /// Formats a Unix time as a UTC timestamp such as `20270115T080000Z`.
 fn timestamp(seconds: u64) -> String {
-    let mut days = seconds / 86_400;
-    let mut year = 1970_u64;
-    let mut month = 0;
-    loop {
-        let is_leap =
-            year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-        let days_in_month =
-            [31, 28 + u64::from(is_leap), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month];
-        if days < days_in_month {
-            let hour = seconds / 3_600 % 24;
-            let minute = seconds / 60 % 60;
-            let second = seconds % 60;
-            return format!(
-                "{year}{:02}{:02}T{hour:02}{minute:02}{second:02}Z",
-                month + 1,
-                days + 1
-            );
-        }
-        days -= days_in_month;
-        year += month as u64 / 11;
-        month = (month + 1) % 12;
-    }
+    let (year, month, day, hour, minute, second) = datealgo::secs_to_datetime(seconds as i64);
+    format!("{year}{month:02}{day:02}T{hour:02}{minute:02}{second:02}Z")
 }
 
 #[cfg(test)]
