@@ -273,7 +273,7 @@ pub fn scenario(key: &str) -> Option<Scenario> {
 /// Returns the first built-in scenario, `playground`.
 pub fn default_scenario() -> Scenario {
     let (key, _) = ALL_TITLES[0];
-    scenario(key).expect("it is in the table")
+    scenario(key).expect("the scenario is built in")
 }
 
 /// Returns the key of the built-in scenario that equals `scenario`, if there is one.

@@ -267,6 +267,7 @@ impl Exercise {
         let mut config = RunConfig::new(self.scenario.clone(), additions.clone());
         config.scenario.script.extend_from_slice(inputs);
         let mut world = create_world(&config).map_err(RuleViolation::Wrong)?;
+
         let mut grade =
             Grade { reached: Vec::new(), broken: None, end: Vec::new(), fingerprint: 0 };
         let mut sink = StepSink::default();
@@ -283,6 +284,7 @@ impl Exercise {
             }
         }
         world.check_scripts().map_err(RuleViolation::Wrong)?;
+
         grade.end = self
             .end
             .iter()

@@ -134,7 +134,11 @@ impl Seconds {
         /// The index of the decimal point in the buffer, which leaves six digits for the
         /// microseconds.
         const POINT: usize = 9;
-        let mut rest = Some(self.0.0).filter(|micros| *micros < 1_000_000_000_000_000)?;
+        let mut rest = self.0.0;
+        if rest >= 1_000_000_000_000_000 {
+            return None;
+        }
+
         let mut start = buffer.len();
         while rest > 0 || start >= POINT {
             start -= 1;

@@ -180,6 +180,7 @@ impl Race {
             Ok(seed_run.outcome(lanes, added))
         };
         let outcomes = parallel::run_all(self.seeds as usize, run_seed, on_progress)?;
+
         let table = Table::new(lanes, &outcomes);
         let shortfalls = table.shortfalls();
         let row = |(index, metric)| {

@@ -151,6 +151,7 @@ fn kind_from_policies(model: &Model) -> PictureKind {
     let has_failing_containers = model.services().iter().any(|service| service.fails.is_some());
     let has_detector_policy = model.detector().is_some();
     let has_heartbeat_timeout = model.detect().is_some();
+
     if has_failing_containers {
         PictureKind::Autoscale
     } else if !model.services().is_empty() {

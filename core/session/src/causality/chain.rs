@@ -145,10 +145,9 @@ impl<'a> CausalHistory<'a> {
                 }
             };
             links.push(Link { seq: event.seq, how: edge, beside: contributing });
-            match self.trace.get(earlier).filter(|_| earlier < event.seq && links.len() < LINKS_MAX)
-            {
-                Some(next) => event = next,
-                None => return Some(Chain { links, origin: Origin::Forgotten }),
+            match self.trace.get(earlier) {
+                Some(next) if earlier < event.seq && links.len() < LINKS_MAX => event = next,
+                _ => return Some(Chain { links, origin: Origin::Forgotten }),
             }
         }
     }
@@ -255,6 +254,7 @@ impl<'a> CausalHistory<'a> {
                     | EventKind::NodeAdded { .. }
             )
         };
+
         match (&event.kind, event.site) {
             (EventKind::MessageSent { task: None, .. }, Site::Worker(_)) => since_last(is_join),
             (EventKind::MessageSent { task: Some(task), .. }, _) => {

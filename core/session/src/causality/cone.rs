@@ -30,13 +30,12 @@ impl Cone {
 
     /// Returns whether `event` is in the causal future of the cone's event.
     pub fn future_contains(&self, event: &Event, trace: &Trace) -> bool {
-        match send_seq(&event.kind)
-            .filter(|_| is_loss(&event.kind))
-            .and_then(|sent| trace.get(sent))
+        if is_loss(&event.kind)
+            && let Some(sent) = send_seq(&event.kind).and_then(|sent| trace.get(sent))
         {
-            Some(sent) => sent.seq == self.of || self.future_contains(sent, trace),
-            None => self.future.get(&event.site).is_some_and(|first| event.seq >= *first),
+            return sent.seq == self.of || self.future_contains(sent, trace);
         }
+        self.future.get(&event.site).is_some_and(|first| event.seq >= *first)
     }
 }
 

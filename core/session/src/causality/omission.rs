@@ -90,6 +90,7 @@ fn explain_silence(
     let from = sent.map_or(trace.first_seq(), |sent| Seq(sent.0 + 1));
     let events_since =
         || trace.until(event.seq).rev().take_while(|later| later.seq >= from).take(LOOK_BACK_MAX);
+
     let silences_sender = |later: &&Event| match later.kind {
         EventKind::NetworkCut { .. } => true,
         EventKind::LinkImpaired { to } => later.site == sender && to == event.site,
@@ -102,6 +103,7 @@ fn explain_silence(
     if let Some(fault) = events_since().filter(silences_sender).last() {
         return Some((EdgeKind::Silence, fault.seq, contributing));
     }
+
     let is_lost_message = |later: &&Event| {
         later.site == event.site
             && matches!(later.kind, EventKind::MessageDropped { message, .. }
@@ -110,6 +112,7 @@ fn explain_silence(
     if let Some(lost) = events_since().filter(is_lost_message).last() {
         return Some((EdgeKind::Silence, lost.seq, contributing));
     }
+
     last_received.map(|last_received| (EdgeKind::LastHeard, last_received.seq, None))
 }
 

@@ -144,8 +144,11 @@ impl Assignment {
 
     /// Returns the encoded exercise file in a link, or in a URL that contains a link.
     fn link_payload(text: &str) -> Option<&str> {
+        if text.contains('\n') {
+            return None;
+        }
         let value = text.rsplit("exercise=").next()?.split(['&', '#']).next()?;
-        value.strip_prefix(LINK_PREFIX).filter(|_| !text.contains('\n'))
+        value.strip_prefix(LINK_PREFIX)
     }
 
     /// Returns whether `text` looks like an exercise file, valid or not. A scenario file never has
@@ -170,9 +173,12 @@ impl Assignment {
         let config = RunConfig::new(exercise.scenario.clone(), additions);
         let coding =
             file.write.map(|role| CodeExerciseRules::new(role, &file, &config)).transpose()?;
+
         let mut world =
             crate::start::create_world(&config).map_err(|problem| problem.to_string())?;
-        file.changes.iter().try_for_each(|change| change.check(&config))?;
+        for change in &file.changes {
+            change.check(&config)?;
+        }
         // The length of a brief's run depends on the design, so each check limits it.
         if brief.is_none() && !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
             return Err(localise!(
@@ -181,6 +187,7 @@ impl Assignment {
             ));
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
+
         let choices = parse_goals(&file.choices, &exercise.scenario)?;
         let name = custom::name(&file)?;
         let assignment = Self {
@@ -261,8 +268,11 @@ impl Assignment {
 
     /// Returns the index of a prediction's correct choice, and the time at which it becomes true.
     pub fn correct_choice(&self) -> Option<(usize, Time)> {
-        let mut session =
-            Session::from_config(self.config()).ok().filter(|_| !self.choices.is_empty())?;
+        if self.choices.is_empty() {
+            return None;
+        }
+
+        let mut session = Session::from_config(self.config()).ok()?;
         session.seek(self.file.at);
         match session.advance_until(
             session.until(),
@@ -282,11 +292,14 @@ impl Assignment {
     pub fn for_student(mut self, id: &str) -> Self {
         let id: String =
             id.trim().chars().filter(|ch| !ch.is_control()).take(STUDENT_ID_LENGTH_MAX).collect();
-        self.student = Some(id).filter(|id| !id.is_empty());
-        let seed = self
-            .student()
-            .filter(|_| self.has_completion_codes())
-            .and_then(|id| completion_code::student_seed(id, &self.file.student_seeds));
+        self.student = if id.is_empty() { None } else { Some(id) };
+
+        let seed = match self.student() {
+            Some(id) if self.has_completion_codes() => {
+                completion_code::student_seed(id, &self.file.student_seeds)
+            }
+            _ => None,
+        };
         self.exercise.scenario.seed = seed.unwrap_or(self.seed);
         if let Some(brief) = &mut self.brief {
             brief.set_first_seed(self.exercise.scenario.seed);
@@ -302,8 +315,10 @@ impl Assignment {
     /// Returns the rules for a run of `scenario`, if that is this exercise's scenario with its own
     /// or any student's seed. A design brief has no such rules, since no single run solves it.
     pub fn exercise_in(&self, scenario: &Scenario) -> Option<Exercise> {
+        if self.brief.is_some() {
+            return None;
+        }
         super::adapt_to_run(self.exercise.clone(), &self.file.student_seeds, scenario)
-            .filter(|_| self.brief.is_none())
     }
 
     fn has_completion_codes(&self) -> bool {

@@ -66,6 +66,7 @@ impl DesignBrief {
         if file.budget.is_some_and(|cores| !cores.is_finite() || cores <= 0.0) {
             return Err(localise!("the budget must be above 0 cores", "预算必须大于 0 核"));
         }
+
         start.scenario.expect.clear();
         for test in &file.tests {
             start.scenario.expect.insert(test.metric.clone(), test.checked_bounds()?);
@@ -82,6 +83,7 @@ impl DesignBrief {
             ));
         }
         start.check().map_err(|problem| problem.message)?;
+
         Ok(Self {
             start: start.clone(),
             changes: file.changes.clone(),

@@ -76,6 +76,7 @@ impl CodeExerciseRules {
                 "编程练习至少要有一项不是 guard 的测试"
             ));
         }
+
         let variant = |overrides: &[String]| {
             let overrides = overrides
                 .iter()
@@ -97,6 +98,7 @@ impl CodeExerciseRules {
                 .collect::<Result<_, _>>()?;
             Ok(Variant { baseline, references })
         };
+
         let variants = [&[][..]].into_iter().chain(file.variants.iter().map(Vec::as_slice));
         let variants: Vec<_> = variants.map(variant).collect::<Result<_, String>>()?;
         if variants.len() > seeds as usize {
@@ -105,6 +107,7 @@ impl CodeExerciseRules {
                 "编程练习的种子数必须多于 variants 的数量，才能每种都运行到"
             ));
         }
+
         Ok(Self {
             role,
             starter_script: file.start.clone(),

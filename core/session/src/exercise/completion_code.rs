@@ -252,6 +252,7 @@ pub(super) fn verify_among(
     let Rules { mut exercise, ref additions, student_seeds, brief } =
         lookup(name).ok_or_else(|| CodeError::Unknown(truncate_for_message(name)))?;
     let content = unpack(text).ok_or(CodeError::Changed)?;
+
     exercise.scenario.seed = content
         .student
         .as_ref()
@@ -260,6 +261,7 @@ pub(super) fn verify_among(
     if let Some(brief) = brief {
         return verify_design(exercise, brief, &content);
     }
+
     let inputs: Vec<Step> = from_text(&content.json).map_err(|_| CodeError::Changed)?;
     let grade = exercise.grade_with(additions, &inputs).map_err(CodeError::Foul)?;
     let is_same_run = low_bytes(grade.fingerprint) == content.fingerprint;
@@ -311,6 +313,7 @@ fn solved_nearby(
             ..step.clone()
         };
         let inputs: Vec<Step> = inputs.iter().map(shift).collect();
+
         let grade_if_solved = |inputs: &[Step]| {
             let grade = exercise
                 .grade_in(additions, inputs, |config| {
@@ -319,7 +322,8 @@ fn solved_nearby(
                 .ok()?;
             grade.is_solved(exercise).then_some(grade)
         };
-        grade_if_solved(&inputs).filter(|_| grade_if_solved(&[]).is_none())
+        let grade = grade_if_solved(&inputs)?;
+        if grade_if_solved(&[]).is_some() { None } else { Some(grade) }
     })
 }
 
@@ -419,7 +423,7 @@ mod tests {
         assert_eq!(divergence, None);
         let (perturbed, divergence) =
             with_perturbed_seeds(|| decode(&link).unwrap().open()).unwrap();
-        let divergence = divergence.expect("it says that it is another run");
+        let divergence = divergence.expect("the run diverges from the recorded one");
         assert_eq!(perturbed.now(), session.now());
         assert!(perturbed.fingerprint() != session.fingerprint(), "{divergence}");
         let diverged_by_event = divergence.by;

@@ -14,7 +14,12 @@ const PARTS_MAX: usize = 32;
 /// Gives the numbers in `file` one spelling, and checks its size and its combination of keys.
 pub(super) fn normalize_and_check(file: &mut ExerciseFile) -> Result<(), String> {
     normalize_integers(&mut file.scenario);
-    file.changes.iter_mut().flat_map(|change| &mut change.choices).for_each(normalize_integers);
+    for change in &mut file.changes {
+        for choice in &mut change.choices {
+            normalize_integers(choice);
+        }
+    }
+
     check_limits(file)?;
     if !file.is_brief() {
         check_kind(file)?;
@@ -63,6 +68,7 @@ fn check_kind(file: &ExerciseFile) -> Result<(), String> {
             "start、seeds 和 tests 需要 write：queue、balance、place、retry 或 autoscaler"
         ));
     }
+
     // `may` lists the inputs that the student may use.
     if let Some(name) = file.may.iter().find(|name| !SUPPORTED_INPUTS.contains(&name.as_str())) {
         let name = hint::truncate_for_message(name);
@@ -72,6 +78,7 @@ fn check_kind(file: &ExerciseFile) -> Result<(), String> {
             "may 中有“{name}”：可用的有 {allowed}"
         ));
     }
+
     let goal_count = file.goals().count();
     let choice_count = file.choices.len();
     let is_exercise =
@@ -118,8 +125,16 @@ pub(super) fn name(file: &ExerciseFile) -> Result<String, String> {
 /// exercise's file and link must hash to the same name.
 fn normalize_integers(value: &mut Value) {
     match value {
-        Value::Array(items) => items.iter_mut().for_each(normalize_integers),
-        Value::Object(fields) => fields.values_mut().for_each(normalize_integers),
+        Value::Array(items) => {
+            for item in items {
+                normalize_integers(item);
+            }
+        }
+        Value::Object(fields) => {
+            for field in fields.values_mut() {
+                normalize_integers(field);
+            }
+        }
         _ => {
             if let Some(integer) =
                 value.as_f64().filter(|number| value.is_f64() && *number == (*number as i64) as f64)

@@ -164,7 +164,8 @@ pub struct LocalisedText {
 
 impl LocalisedText {
     fn translate_or<'a>(&'a self, language: &str, fallback: &'a str) -> &'a str {
-        Some(self.translate(language)).filter(|text| !text.is_empty()).unwrap_or(fallback)
+        let text = self.translate(language);
+        if text.is_empty() { fallback } else { text }
     }
 
     /// Returns the text for the tag `language`, falling back to the other language if it is
@@ -248,7 +249,7 @@ impl TryFrom<Value> for Goal {
         let has_valid_keys = value
             .as_object()
             .is_none_or(|fields| fields.keys().all(|key| key == "when" || key == "say"));
-        let when = value.as_str().or(value["when"].as_str()).filter(|_| has_valid_keys);
+        let when = if has_valid_keys { value.as_str().or(value["when"].as_str()) } else { None };
         let when = when
             .ok_or(
                 phrase!(
@@ -258,6 +259,7 @@ impl TryFrom<Value> for Goal {
                 .localised(),
             )?
             .to_owned();
+
         Ok(Self {
             when,
             say: value

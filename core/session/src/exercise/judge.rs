@@ -197,6 +197,7 @@ impl Trial {
                 ));
             }
         }
+
         let measured = |config: &RunConfig| {
             let (_, measurement) = runs.iter().find(|(run_config, _)| *run_config == config)?;
             measurement.as_ref()
@@ -212,6 +213,7 @@ impl Trial {
                 })
             },
         );
+
         Self {
             seed,
             baseline_completed: measured(&variant.baseline).map_or(0.0, |baseline| baseline.done),
@@ -239,6 +241,7 @@ impl Trial {
             grading.run = Some(run);
             return Ok(None);
         };
+
         let needed = libm::ceil(self.baseline_completed * COMPLETED_PERCENT_MIN / 100.0);
         if done < needed {
             return Err(script_error(
@@ -274,6 +277,7 @@ fn measure(
     } else {
         world.run_with_step_limit(Time::NEVER, steps, &mut ())
     };
+
     if let Some(halt) = world.script_fault() {
         return Err(halt.fault.clone());
     }
@@ -289,6 +293,7 @@ fn measure(
     if !has_ended {
         return Ok(None);
     }
+
     let view = world.view();
     // In a scenario with clients, each task is one attempt at a request, so count answered requests
     // instead.

@@ -48,6 +48,7 @@ impl ExerciseFile {
             },
             None => self.scenario.to_string(),
         };
+
         let overrides: Vec<_> = self.set.iter().filter_map(|set| set.split_once('=')).collect();
         let mut config =
             RunConfig::parse_with(&text, &overrides).map_err(|error| error.to_string())?;
@@ -59,6 +60,7 @@ impl ExerciseFile {
                 "练习要有结束时间，并以 path=value 的形式替换值"
             ));
         }
+
         let [reach, never, end] =
             [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
         let version = self.version.unwrap_or(1);

@@ -47,10 +47,11 @@ fn expression(alarm: &AlarmRule) -> String {
     };
     let rate = |series| rate_over(series, alarm.over);
     let answered = rate("requests_total{outcome='answered'}");
-    let (comparison, conjunction) = alarm.above.map_or_else(
-        || (format!("< {}", alarm.below.unwrap_or(0.0)), "or"),
-        |above| (format!("> {above}"), "and"),
-    );
+    let (comparison, conjunction) = match alarm.above {
+        Some(above) => (format!("> {above}"), "and"),
+        None => (format!("< {}", alarm.below.unwrap_or(0.0)), "or"),
+    };
+
     let value = match alarm.metric {
         AlarmMetric::Waiting => "switchyard_tasks_waiting".to_owned(),
         AlarmMetric::WorkersDown => "switchyard_workers_down".to_owned(),

@@ -41,6 +41,7 @@ pub(super) fn write_control(
             out,
             "{protocol}: {leaders}, {term}, {leaderless} without a leader, {entries} {noun} committed"
         )?;
+
         if progress.unavailable_us > leaderless_us {
             let outage = format_seconds(progress.unavailable_us as f64 / 1e6);
             writeln!(
@@ -61,6 +62,7 @@ pub(super) fn write_control(
             writeln!(out, "{stale} of {} requested", progress.reads)?;
         }
     }
+
     if let Some(probe @ ProbeMetrics { answered, lost, messages, disk_writes, round_trips, .. }) =
         view.metrics.probe
     {
@@ -70,7 +72,8 @@ pub(super) fn write_control(
             out,
             "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}"
         )?;
-        if let Some(probe_settings) = model.compare().as_ref().filter(|_| probe.total_outage > 0.0)
+        if let Some(probe_settings) = model.compare()
+            && probe.total_outage > 0.0
         {
             writeln!(
                 out,
@@ -86,6 +89,7 @@ pub(super) fn write_control(
             "per command: {messages:.1} messages, {disk_writes:.1} disk writes, {round_trips:.1} round trips"
         )?;
     }
+
     if out.len() > initial_len {
         out.push('\n');
     }
@@ -93,7 +97,9 @@ pub(super) fn write_control(
 }
 
 fn write_failovers(out: &mut String, progress: &Progress) -> Result {
-    if let Some(times) = progress.failover.as_ref().filter(|_| progress.failovers > 0) {
+    if let Some(times) = &progress.failover
+        && progress.failovers > 0
+    {
         let failovers = count_with_noun(progress.failovers, "failover");
         if progress.leader_failed_at.is_some() {
             writeln!(out, "{failovers} and 1 unfinished: {}", describe_times(times))?;
@@ -107,6 +113,7 @@ fn write_failovers(out: &mut String, progress: &Progress) -> Result {
             writeln!(out, "{failovers}: {}", describe_times(times))?;
         }
     }
+
     if let Some(time) = progress.leader_failed_at {
         writeln!(
             out,

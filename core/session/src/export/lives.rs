@@ -103,9 +103,9 @@ impl LifecycleTracker {
                 self.open.insert(task, Box::new(lifecycle));
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                self.open.values_mut().for_each(|lifecycle| {
-                    lifecycle.stop(|(running_on, _)| running_on == node, event.at)
-                });
+                for lifecycle in self.open.values_mut() {
+                    lifecycle.stop(|(running_on, _)| running_on == node, event.at);
+                }
             }
             EventKind::TaskCompleted { task, late, .. } => {
                 self.end(task, event.at, "completed", late)

@@ -30,7 +30,7 @@ pub fn write_with_layers(
 ) -> io::Result<()> {
     let mut table = Table { csv: csv::Writer::from_writer(out), now };
     table.csv.write_record(["from", "to", "figure", "value"]).map_err(io_error)?;
-    let latency = &series.latency;
+
     table.write_rows(
         "waiting",
         series.width,
@@ -51,6 +51,8 @@ pub fn write_with_layers(
         series.width,
         series.completed.iter().map(|count| Some(f64::from(*count))),
     )?;
+
+    let latency = &series.latency;
     for (name, values) in [
         ("turnaround_p50", &latency.p50),
         ("turnaround_p95", &latency.p95),
@@ -63,6 +65,7 @@ pub fn write_with_layers(
             values.iter().map(|value| (*value > 0.0).then_some(f64::from(*value))),
         )?;
     }
+
     for (name, value) in named_values(layers) {
         table.write_rows(&name, now.since(Time::ZERO), std::iter::once(Some(value)))?;
     }
@@ -85,10 +88,13 @@ impl<W: Write> Table<W> {
         for (index, value) in values.enumerate() {
             let from = interval_start(index);
             let to = interval_start(index + 1).min(self.now);
-            let Some(value) = value.filter(|_| from < to) else { continue };
-            let [from_seconds, to_seconds] = [from, to].map(|at| at.as_secs_f64().to_string());
-            let row = [from_seconds.as_str(), &to_seconds, name, &format!("{value:.6}")];
-            self.csv.write_record(row).map_err(io_error)?;
+            if let Some(value) = value
+                && from < to
+            {
+                let [from_seconds, to_seconds] = [from, to].map(|at| at.as_secs_f64().to_string());
+                let row = [from_seconds.as_str(), &to_seconds, name, &format!("{value:.6}")];
+                self.csv.write_record(row).map_err(io_error)?;
+            }
         }
         Ok(())
     }

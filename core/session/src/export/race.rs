@@ -71,12 +71,14 @@ fn write_text(
         table.lanes.len(),
         describe_seeds(scenario.seed, table.seeds)
     )?;
+
     // In a scenario with clients, show the clients' metrics instead of the servers' task metrics.
     // There may be no tasks at all if it compares consensus protocols or is supervised (has failure
     // detection, healing, alarms or redundancy).
     let has_tasks = !scenario.has_clients()
         && (scenario.compare.is_none() && !scenario.is_supervised()
             || !scenario.workload.is_empty());
+
     let names: Vec<_> = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
     let width = if table.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
     let headings = column_headings(out, &names, width)?;
@@ -94,6 +96,7 @@ fn write_text(
         add_metric_rows(&mut lines, table, row, label);
     }
     writeln!(out, "{lines}\n{}", if table.seeds > 1 { INTERVAL_LEGEND } else { "* best" })?;
+
     write_shortfalls(out, table, &headings)?;
     // `probe` is the interval of the test writes that measure outages.
     if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.probe.is_zero()) {
@@ -114,6 +117,7 @@ fn write_text(
     if scenario.autoscale.is_some() {
         write_cost_against_p99(out, table, &headings)?;
     }
+
     if !has_tasks {
         return Ok(());
     }
@@ -132,6 +136,7 @@ fn write_text(
             writeln!(out, "{PAIRED_NOTE}")?;
         }
     }
+
     writeln!(out, "\nfirst difference from {}", headings[0])?;
     for (lane, heading) in other_lanes() {
         // `parted` is the lane's first difference from the first lane.
@@ -394,8 +399,11 @@ pub fn csv_with_rows(table: &Table, rows: &[MetricRow], out: impl Write) -> io::
     for row in with_percentiles() {
         header.extend(Percentiles::NAMES.map(|name| format!("{}_{name}", row.metric.key())));
     }
-    header.extend(has_undone.then(|| "undone".to_owned()));
+    if has_undone {
+        header.push("undone".to_owned());
+    }
     csv.write_record(header).map_err(io_error)?;
+
     for (lane_index, (lane, shortfall)) in table.lanes.iter().zip(shortfalls).enumerate() {
         let estimates = rows
             .iter()
@@ -403,6 +411,7 @@ pub fn csv_with_rows(table: &Table, rows: &[MetricRow], out: impl Write) -> io::
             .chain([lane.paired.map(|paired| paired.difference)]);
         let mut row = vec![text_cell(&lane.setting.name).into_owned(), table.seeds.to_string()];
         row.extend(estimates.flat_map(interval_cells));
+
         // `alike` counts the tasks completed at the same time as in the first lane.
         let counts = lane.paired.map(|paired| [paired.faster, paired.alike, paired.slower]);
         row.extend(counts.map_or_else(
@@ -414,10 +423,13 @@ pub fn csv_with_rows(table: &Table, rows: &[MetricRow], out: impl Write) -> io::
         }));
         // The fingerprint is a hash of the lane's events.
         row.push(format!("{:016x}", lane.fingerprint));
+
         let values =
             with_percentiles().flat_map(|row| Percentiles::values(row.percentiles[lane_index]));
         row.extend(values.map(|value| value.map_or_else(String::new, |value| value.to_string())));
-        row.extend(has_undone.then(|| undone_cell(shortfall)));
+        if has_undone {
+            row.push(undone_cell(shortfall));
+        }
         csv.write_record(row).map_err(io_error)?;
     }
     csv.flush()
@@ -485,6 +497,7 @@ fn lane_json(lane: &Row, index: usize, shortfall: Option<WorkCounts>, rows: &[Me
         (row.metric.key().to_owned(), value)
     };
     let rows = rows.iter().filter(|row| !row.is_optional() || row.estimates[index].is_some());
+
     let paired = lane.paired.map(|paired| {
         let PairedComparison { difference, faster, alike, slower } = paired;
         json!({"turnaround": estimate_json(Some(difference)), "sooner": faster, "alike": alike, "later": slower})
@@ -493,6 +506,7 @@ fn lane_json(lane: &Row, index: usize, shortfall: Option<WorkCounts>, rows: &[Me
         let or_null = |action: &str| (!action.is_empty()).then(|| action.to_owned());
         json!({"at": divergence.difference.at, "here": or_null(&divergence.here), "first": or_null(&divergence.first)})
     });
+
     json!({
         "name": lane.setting.name,
         "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).collect_ordered::<Map<_, _>>(),

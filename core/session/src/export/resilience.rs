@@ -22,6 +22,7 @@ pub(super) fn write_resilience(
         write_clients(out, view, metrics, progress.degraded)?;
         write_layers(out, layers)?;
     }
+
     if let Some(detector @ DetectorMetrics { detected, false_alarms, messages, .. }) =
         &resilience.detector
     {
@@ -35,6 +36,7 @@ pub(super) fn write_resilience(
             "failures detected: {detected}{delay_text}; false alarms: {false_alarms}; {messages:.2} messages per node per second\n"
         )?;
     }
+
     if let Some(healing) = resilience.healing {
         let actions: Vec<_> = healing
             .named_counts()
@@ -48,6 +50,7 @@ pub(super) fn write_resilience(
             if actions.is_empty() { "nothing to do".to_owned() } else { actions.join(", ") }
         )?;
     }
+
     for alarm in &resilience.alarms {
         writeln!(
             out,
@@ -57,6 +60,7 @@ pub(super) fn write_resilience(
             count_with_noun(alarm.fired, "time")
         )?;
     }
+
     resilience.availability.as_ref().map_or(Ok(()), |metrics| write_availability(out, metrics))
 }
 

@@ -114,11 +114,13 @@ impl Sink for VectorClockLog {
         if self.entries.is_empty() {
             self.first = event.seq;
         }
+
         let count = self.hosts.len();
         let host = *self.hosts.entry(event.site).or_insert(count);
         if host == self.latest.len() {
             self.latest.push(Vec::new());
         }
+
         let mut clock = std::mem::take(&mut self.latest[host]);
         let message = match event.kind {
             EventKind::MessageDelivered { message, .. } => Some(message),
@@ -131,6 +133,7 @@ impl Sink for VectorClockLog {
             clock.resize(host + 1, 0);
         }
         clock[host] += 1;
+
         self.component_count += clock.len();
         self.latest[host].clone_from(&clock);
         let kind = serde_json::to_string(&event.kind).unwrap_or_default();

@@ -64,18 +64,21 @@ pub fn text_from_model(
     }
     let _ = super::outcome::write_outcome(&mut out, model, view, progress, &report.claims);
     let _ = write_setup(&mut out, model, view);
+
     let _ = super::control::write_control(&mut out, model, view, progress);
     let _ = super::resilience::write_resilience(&mut out, view, progress, layers);
     let _ = super::elastic::write_elastic(&mut out, view);
     let _ = super::batch::write_batch(&mut out, view);
     let _ = super::disks::write_disks(&mut out, view);
     let _ = write_services(&mut out, view);
+
     if view.tally.arrived > 0 {
         end_paragraph(&mut out);
         let _ = write_task_table(&mut out, view);
         let _ = write_task_counts(&mut out, view, progress);
         let _ = write_task_metrics(&mut out, model, view);
     }
+
     let _ = write_workers(&mut out, model, &view.workers);
     let _ = write_queue_sparkline(&mut out, &view.metrics.series);
     end_paragraph(&mut out);
@@ -152,6 +155,7 @@ fn write_task_counts(out: &mut String, view: &View, progress: &Progress) -> std:
         preempted,
     } = view.tally;
     let reclaims = view.queue_policy.params.contains(&("reclaim", Value::Flag(true)));
+
     write!(out, "tasks: {arrived} arrived, {completed} completed")?;
     for (count, label) in [
         (submitting, "in transit"),
@@ -159,7 +163,7 @@ fn write_task_counts(out: &mut String, view: &View, progress: &Progress) -> std:
         (running, "running"),
         (progress.cancelled, "cancelled"),
         (rejected.saturating_sub(progress.cancelled), "rejected"),
-        (preempted * u64::from(reclaims), "preempted"),
+        (if reclaims { preempted } else { 0 }, "preempted"),
         (requeued, "requeued"),
         (fenced, "fenced off as stale"),
         (moved, "remapped to another node"),
@@ -184,6 +188,7 @@ fn write_task_metrics(out: &mut String, model: &Model, view: &View) -> std::fmt:
             metrics.throughput, metrics.mean_in_system
         )?;
     }
+
     let TaskSummary { due: tasks_with_deadline, late, max_lateness, mean_tardiness, .. } =
         metrics.all;
     if tasks_with_deadline > 0 || metrics.missed > 0 {
@@ -202,6 +207,7 @@ fn write_task_metrics(out: &mut String, model: &Model, view: &View) -> std::fmt:
             "{missed} missed{undone}, {lateness}, mean tardiness {qualifier}{tardiness}"
         )?;
     }
+
     if view.predict_policy.key != "exact" {
         let error = format_seconds(metrics.prediction_error);
         writeln!(

@@ -42,6 +42,7 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
         "the same tasks in {lanes} lanes at rising load, {}\n",
         describe_seeds(scenario.seed, curves.seeds)
     )?;
+
     let names: Vec<_> = curves.lanes.iter().map(String::as_str).collect();
     let width = if curves.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
     let headings = column_headings(out, &names, width)?;
@@ -67,6 +68,7 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
         }
         writeln!(out)?;
     }
+
     let legend = if curves.seeds > 1 {
         " by a significant margin; ± is the 95 % confidence interval of the mean"
     } else {
@@ -152,8 +154,11 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
     }
     let has_undone =
         curves.points.iter().flat_map(LoadPoint::shortfalls).any(|shortfall| shortfall.is_some());
-    header.extend(has_undone.then(|| "undone".to_owned()));
+    if has_undone {
+        header.push("undone".to_owned());
+    }
     csv.write_record(header).map_err(io_error)?;
+
     let winners = TURNAROUND_STATISTICS.map(|measure| curves.significant_winners(measure));
     for (point_index, point) in curves.points.iter().enumerate() {
         let shortfalls = point.shortfalls();
@@ -168,7 +173,9 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
                 row.extend(interval_cells(lane.estimate(measure)));
                 row.push((winners[measure as usize][point_index] == Some(lane_index)).to_string());
             }
-            row.extend(has_undone.then(|| undone_cell(shortfalls[lane_index])));
+            if has_undone {
+                row.push(undone_cell(shortfalls[lane_index]));
+            }
             csv.write_record(row).map_err(io_error)?;
         }
     }

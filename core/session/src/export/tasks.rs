@@ -187,15 +187,19 @@ impl Row {
         cells.record.clear();
         let completed = self.completed.map(|(at, _)| at);
         let turnaround = completed.map(|at| at.since(self.arrival));
-        let slowdown = turnaround
-            .filter(|_| !self.work.is_zero())
-            .map(|turnaround| turnaround.0 as f64 / self.work.0 as f64);
+        let slowdown = match turnaround {
+            Some(turnaround) if !self.work.is_zero() => {
+                Some(turnaround.0 as f64 / self.work.0 as f64)
+            }
+            _ => None,
+        };
         let outcome = match (self.rejected, completed, self.first_run) {
             (true, ..) => "rejected",
             (_, Some(_), _) => "completed",
             (_, None, Some(_)) => "begun",
             (_, None, None) => "waiting",
         };
+
         match &self.name {
             Some(name) => cells.write_text(name),
             None => cells.write(task),

@@ -106,6 +106,7 @@ impl LinkPayload {
         // The key stands for the scenario alone, and the additions are always written out.
         let builtin =
             builtin::find(&link.scenario.title, &|builtin| builtin.scenario == link.scenario);
+
         let branch = |branch: &SharedBranch| PackedBranch {
             name: branch.name.clone(),
             parent: branch.parent.map(|(parent, _)| parent),
@@ -114,6 +115,12 @@ impl LinkPayload {
             inputs: branch.inputs.clone(),
         };
         let is_default_tree = link.tree == BranchTree::single_branch(Vec::new());
+        let branches = if is_default_tree {
+            Vec::new()
+        } else {
+            link.tree.branches.iter().map(branch).collect()
+        };
+
         Self {
             engine: link.engine.clone(),
             scenario: builtin.is_none().then(|| link.scenario.clone()),
@@ -124,7 +131,7 @@ impl LinkPayload {
                 .err()
                 .map(|problem| problem.path),
             inputs: Vec::new(),
-            branches: link.tree.branches.iter().filter(|_| !is_default_tree).map(branch).collect(),
+            branches,
             branch: link.tree.present,
             compared: link.tree.beside,
             at: link.at,
@@ -179,6 +186,7 @@ impl LinkPayload {
                     "{path}.parent：除第一个以外，每个分支都应源自前面的某个分支"
                 )));
             }
+
             let parent = packed.parent.map(|parent| (parent, packed.from));
             branches.push(SharedBranch {
                 name: packed.name,
@@ -190,6 +198,7 @@ impl LinkPayload {
         if branches.is_empty() {
             branches.push(SharedBranch::default());
         }
+
         let count = branches.len();
         if count > BRANCHES_MAX {
             return Err(invalid_content(localise!(
@@ -222,6 +231,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
             "链接超过 {LINK_LIMIT} 个字符"
         ));
     }
+
     let (format, payload) = payload(text)?;
     let json = match unpack(payload) {
         Ok(json) => json,
@@ -241,6 +251,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
     };
     let mut packed = from_text::<LinkPayload>(&json).map_err(invalid_content)?.migrated(format)?;
     let tree = packed.tree()?;
+
     let scenario = match (packed.scenario, packed.builtin) {
         (Some(scenario), _) => scenario,
         (None, Some(key)) => match builtin::config(&key) {
@@ -258,6 +269,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
             return fail(localise!("there is no scenario in the link", "链接中没有场景"));
         }
     };
+
     let config = RunConfig::new(scenario, packed.additions);
     config.check().map_err(invalid_content)?;
     let RunConfig { scenario, additions, .. } = config;
@@ -266,6 +278,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
             .check()
             .map_err(invalid_content)?;
     }
+
     let fingerprint = match packed.fingerprint.map(|hex| u64::from_str_radix(&hex, 16)) {
         None => None,
         Some(Ok(hash)) => Some(hash),
@@ -295,6 +308,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
             "view：最多 {VIEW_ENTRIES_MAX} 个词，每个 {VIEW_BYTES_MAX} 字节"
         )));
     }
+
     let link = Link {
         scenario,
         tree,
@@ -336,6 +350,7 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
             "链接的格式是“{version}”，而本程序读取 {FORMAT_1} 和 {FORMAT}"
         ));
     };
+
     let Some((count, rest)) = rest.split_once('.') else {
         return fail(localise!(
             "the link ends after {} characters, before its content",
@@ -346,6 +361,7 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
     let Ok(count) = count.parse::<usize>() else {
         return fail(format!("the link's length was expected after {format}."));
     };
+
     match rest.get(..count) {
         Some(payload) => Ok((format, payload)),
         None if rest.len() < count => fail(localise!(

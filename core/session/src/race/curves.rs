@@ -214,6 +214,7 @@ impl Curves {
                     clear: true,
                 });
             }
+
             // The new winner's value minus the old winner's, which falls from at least 0 to
             // below 0.
             let gap_at =
@@ -223,6 +224,7 @@ impl Curves {
             if from == to || gap_before.mean < 0.0 || gap_after.mean >= 0.0 {
                 return None;
             }
+
             let fraction = gap_before.mean / (gap_before.mean - gap_after.mean);
             Some(Crossing {
                 rho: before.rho + (after.rho - before.rho) * fraction,

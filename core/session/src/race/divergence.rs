@@ -137,7 +137,9 @@ mod tests {
     fn first_difference(lanes: [&[Event]; 2], end: u64) -> Option<Difference> {
         let mut divergence = DivergenceDetector::default();
         for (lane, events) in lanes.into_iter().enumerate() {
-            events.iter().for_each(|event| divergence.record_event(lane, event));
+            for event in events {
+                divergence.record_event(lane, event);
+            }
         }
         divergence.compare_until(Time(end));
         divergence.first_difference()

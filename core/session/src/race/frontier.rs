@@ -24,7 +24,7 @@ pub fn frontier_without_shortfalls(
     let eligible = points
         .iter()
         .zip(shortfalls)
-        .map(|(point, shortfall)| point.filter(|_| shortfall.is_none()));
+        .map(|(point, shortfall)| if shortfall.is_none() { *point } else { None });
     frontier(&eligible.collect::<Vec<_>>())
 }
 

@@ -160,6 +160,7 @@ mod tests {
         let error_for = |nodes: &str, workload: &str| {
             offered_load(&scenario(nodes, workload)).unwrap_err().to_string()
         };
+
         assert_eq!(
             error_for(
                 "[{}]",
@@ -182,6 +183,7 @@ mod tests {
             error_for("[{}]", "[{arrivals: {poisson: {rate: 1}}, service: {fixed: 0s}}]"),
             "workload: the tasks need no processor, so there is no load to change"
         );
+
         let fast =
             scenario("[{}]", "[{arrivals: {deterministic: {every: 1us}}, service: {fixed: 1us}}]");
         assert_eq!(

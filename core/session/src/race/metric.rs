@@ -184,7 +184,8 @@ pub(super) fn best_among(
     may_win: impl Iterator<Item = bool>,
 ) -> Vec<bool> {
     let lanes = estimates.iter().zip(may_win);
-    let eligible: Vec<_> = lanes.map(|(estimate, may_win)| estimate.filter(|_| may_win)).collect();
+    let eligible: Vec<_> =
+        lanes.map(|(estimate, may_win)| if may_win { *estimate } else { None }).collect();
     mark_best_estimates(better, estimates, &eligible)
 }
 

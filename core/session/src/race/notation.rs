@@ -130,37 +130,16 @@ pub fn settings_from_policies(lanes: &[Policies]) -> Vec<Setting> {
         serialized.iter().any(|policies| policies.get(**key) != serialized[0].get(**key))
     };
     let differing_keys: Vec<&str> = POLICIES.iter().filter(differs).copied().collect();
-    let names = |omit_params: bool| {
-        let value = |value: &Value| match value {
-            Value::String(key) => key.clone(),
-            // A policy with parameters. Its key is enough if that distinguishes the lanes.
-            Value::Object(fields) if omit_params && fields.len() == 1 => {
-                fields.keys().cloned().collect()
-            }
-            value => value.to_string(),
-        };
-        let describe_policy = |policies: &Value, key: &str| {
-            policies.get(key).map_or_else(|| "default".to_owned(), value)
-        };
-        let name = |policies| {
-            named_setting(
-                differing_keys
-                    .iter()
-                    .map(|key| ((*key).to_owned(), describe_policy(policies, key)))
-                    .collect(),
-            )
-            .name
-        };
-        serialized.iter().map(name).collect::<Vec<String>>()
-    };
+
     let is_unique =
         |names: &[String], name: &String| names.iter().filter(|other| *other == name).count() == 1;
-    let short_names = names(true);
+    let short_names = lane_names(&serialized, &differing_keys, true);
     let names = if short_names.iter().all(|name| is_unique(&short_names, name)) {
         short_names
     } else {
-        names(false)
+        lane_names(&serialized, &differing_keys, false)
     };
+
     let setting = |(index, policies): (usize, &Value)| {
         let name = &names[index];
         // Lanes with equal names are told apart by a letter from A to Z.
@@ -171,6 +150,24 @@ pub fn settings_from_policies(lanes: &[Policies]) -> Vec<Setting> {
         }
     };
     serialized.iter().enumerate().map(setting).collect()
+}
+
+/// Names each lane after the values that its serialised policies have for `keys`.
+fn lane_names(lanes: &[Value], keys: &[&str], omit_params: bool) -> Vec<String> {
+    let describe = |policy: Option<&Value>| match policy {
+        None => "default".to_owned(),
+        Some(Value::String(key)) => key.clone(),
+        // A policy with parameters. Its key is enough if that distinguishes the lanes.
+        Some(Value::Object(fields)) if omit_params && fields.len() == 1 => {
+            fields.keys().cloned().collect()
+        }
+        Some(value) => value.to_string(),
+    };
+    let names = lanes.iter().map(|policies| {
+        let values = keys.iter().map(|key| ((*key).to_owned(), describe(policies.get(*key))));
+        named_setting(values.collect()).name
+    });
+    names.collect()
 }
 
 /// Returns the settings of a link's lanes, from their policies and each lane's `(path, value)`
@@ -253,7 +250,7 @@ fn split_commas(text: &str) -> Vec<String> {
             (c, Some(open)) if c == open => quote = None,
             _ => {}
         }
-        parts.last_mut().expect("it begins with one").push(c);
+        parts.last_mut().expect("`parts` starts with one element").push(c);
     }
     parts.into_iter().map(|part| part.trim().to_owned()).collect()
 }
@@ -324,16 +321,19 @@ mod tests {
                 .map(|setting| setting.name)
                 .collect::<Vec<_>>()
         };
+
         assert_eq!(
             names(&["{queue: sjf}", "{queue: {round_robin: {quantum: 2s}}}"]),
             ["sjf", "round_robin"]
         );
+
         let quanta = names(&[
             "{queue: {round_robin: {quantum: 2s}}}",
             "{queue: {round_robin: {quantum: 3s}}}",
         ]);
         assert!(quanta[0].contains("quantum:2s"), "{quanta:?}");
         assert!(quanta[1].contains("quantum:3s"), "{quanta:?}");
+
         assert_eq!(
             names(&["{queue: sjf, balance: geo}", "{queue: fcfs, balance: geo}"]),
             ["sjf", "fcfs"]

@@ -110,7 +110,9 @@ impl PairedTasks {
     /// Returns each lane's totals, over the tasks that both it and the first lane have completed.
     pub fn totals(&self) -> Vec<PairedTotals> {
         let mut sums = self.totals.clone();
-        self.open.iter().for_each(|pair| pair.add_to(&mut sums));
+        for pair in &self.open {
+            pair.add_to(&mut sums);
+        }
         sums
     }
 
@@ -143,7 +145,7 @@ impl PairedTasks {
             .front()
             .is_some_and(|pair| pair.lanes.iter().all(|(_, end)| *end != TaskOutcome::Open))
         {
-            let pair = self.open.pop_front().expect("there is a front");
+            let pair = self.open.pop_front().expect("the queue of open pairs is not empty");
             pair.add_to(&mut self.totals);
             self.first += 1;
         }
@@ -194,7 +196,9 @@ mod tests {
     fn only_tasks_done_in_both_lanes_are_compared() {
         let mut pairs = PairedTasks::new(2);
         for lane in 0..2 {
-            (0..4).for_each(|task| pairs.on_event(lane, &arrives(task, 5)));
+            for task in 0..4 {
+                pairs.on_event(lane, &arrives(task, 5));
+            }
         }
         for (lane, task, turnaround) in
             [(0, 0, 10), (0, 1, 20), (0, 2, 30), (1, 3, 5), (1, 1, 15), (1, 0, 12)]

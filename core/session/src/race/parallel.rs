@@ -27,6 +27,7 @@ pub(super) fn run_all<T: Send, E: Send>(
             if index >= count {
                 break;
             }
+
             let report = |fraction: f64| {
                 let Ok(mut progress) = progress.lock() else { return };
                 progress[index] = fraction;
@@ -39,6 +40,7 @@ pub(super) fn run_all<T: Send, E: Send>(
         }
         done
     };
+
     let cores = thread::available_parallelism().map_or(1, NonZero::get).min(count);
     let mut results: Vec<_> = thread::scope(|scope| {
         let handles: Vec<_> = (1..cores).map(|_| scope.spawn(work)).collect();
@@ -48,6 +50,7 @@ pub(super) fn run_all<T: Send, E: Send>(
         }
         results
     });
+
     results.order_by_key(|(index, _)| *index);
     results.into_iter().map(|(_, result)| result).collect()
 }

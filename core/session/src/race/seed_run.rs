@@ -75,6 +75,7 @@ impl SeedRun {
         let Some(leader) = self.runners.iter().position(|runner| !runner.is_finished) else {
             return Ok(true);
         };
+
         let is_leader_finished = self.run(leader, Time::NEVER, steps.max(1));
         self.runners[leader].is_finished = is_leader_finished;
         let now = self.runners[leader].world.now();
@@ -84,6 +85,7 @@ impl SeedRun {
         for (runner, lane) in self.runners.iter().zip(lanes) {
             runner.world.check_scripts().map_err(|problem| RaceError::for_lane(lane, problem))?;
         }
+
         let all_finished = self.runners.iter().all(|runner| runner.is_finished);
         self.compare(if all_finished { Time::NEVER } else { now });
         let mismatch =
@@ -140,11 +142,11 @@ impl SeedRun {
         for lane in 1..self.runners.len() {
             let divergence = &mut self.divergences[lane - 1];
             divergence.compare_until(end);
-            let Some(difference) =
-                divergence.first_difference().filter(|_| self.first_differences[lane].is_none())
-            else {
+            if self.first_differences[lane].is_some() {
                 continue;
-            };
+            }
+            let Some(difference) = divergence.first_difference() else { continue };
+
             let name = |lane: usize, action: Option<super::TaskTransition>| {
                 let world = &self.runners[lane].world;
                 action.map(|action| (world.node_name(action.node), world.task_name(action.task)))

@@ -114,6 +114,7 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
             settings.len()
         )));
     }
+
     let base = base.with_scenario(Scenario { expect: BTreeMap::new(), ..base.scenario.clone() });
     let lane = |setting: &Setting| {
         let overrides: Vec<_> =
@@ -126,6 +127,7 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
                 .into_overridden(&overrides)
                 .map_err(|error| problem(Problem { path: error.path, message: error.message }))?
         };
+
         let scenario = &config.scenario;
         let base_scenario = &base.scenario;
         let checks = [
@@ -146,6 +148,7 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
             }
         }
     };
+
     let mut lanes = settings.iter().map(lane).collect::<Result<Vec<_>, _>>()?;
     remove_policy_changes(&mut lanes);
     Ok(lanes)

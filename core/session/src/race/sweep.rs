@@ -188,9 +188,12 @@ impl Sweep {
             execute_run,
             on_progress,
         )?;
+
         self.run = 0;
         self.curves.points.clear();
-        outcomes.into_iter().for_each(|outcome| self.record_outcome(outcome));
+        for outcome in outcomes {
+            self.record_outcome(outcome);
+        }
         Ok(self.curves())
     }
 
@@ -251,6 +254,7 @@ fn create_world(
             },
         )
     };
+
     let scaled = scale_arrivals(&lane.config.scenario, rho / base_load).map_err(at_rho)?;
     let mut config = lane.config.clone();
     config.scenario.seed = scaled.seed.wrapping_add(seed as u64);

@@ -89,7 +89,7 @@ impl Table {
                 .collect(),
             best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
-            paired: (index > 0).then(|| paired(outcomes, index)).flatten(),
+            paired: if index > 0 { paired(outcomes, index) } else { None },
             parted: outcomes
                 .first()
                 .and_then(|first| first.first_differences[index].as_ref())
@@ -99,6 +99,7 @@ impl Table {
             seeds: outcomes.len() as u32,
             lanes: lanes.iter().enumerate().map(row).collect(),
         };
+
         let shortfalls = table.shortfalls();
         for (index, metric) in RACE_METRICS.iter().enumerate() {
             let values = metric_values(outcomes, lanes.len(), index);

@@ -138,6 +138,7 @@ impl Branch {
         let until = first_differing
             .map(|step| Time(step.at.0 - 1))
             .fold(until.min(self.simulated_until), Time::min);
+
         let is_past = |checkpoint: &&Rc<Checkpoint>| {
             checkpoint.input_count <= shared && checkpoint.snapshot.world.now() <= until
         };
@@ -152,6 +153,7 @@ impl Branch {
             record: self.record.clone(),
             ..self.empty_copy()
         };
+
         let mut snapshot = branch.restore_checkpoint(|_| true);
         branch.advance(&mut snapshot, until, u64::MAX);
         let next = snapshot.world.next_seq();
@@ -275,8 +277,8 @@ impl Branch {
             .iter()
             .rev()
             .find(|checkpoint| checkpoint.snapshot.world.now() <= to)?;
-        let ahead = last.snapshot.world.steps().checked_sub(current.world.steps())?;
-        (ahead >= self.spacing / 2).then(|| last.snapshot.clone())
+        let steps_saved = last.snapshot.world.steps().checked_sub(current.world.steps())?;
+        (steps_saved >= self.spacing / 2).then(|| last.snapshot.clone())
     }
 
     /// Advances `snapshot` by one step. Returns `false` if nothing is left to happen.

@@ -73,12 +73,14 @@ pub fn diff_views(left: &View, right: &View) -> ViewDiff {
         (Some(left), Some(right)) => !same_worker(left, right),
         _ => true,
     };
+
     let control = left.control.len().max(right.control.len());
     let control_differs =
         |index: &usize| match (left.control.get(*index), right.control.get(*index)) {
             (Some(left), Some(right)) => !same_control(left, right),
             _ => true,
         };
+
     let left_locations = task_locations(left);
     let right_locations = task_locations(right);
     let mut tasks: Vec<_> = left_locations
@@ -88,6 +90,7 @@ pub fn diff_views(left: &View, right: &View) -> ViewDiff {
     tasks.extend(right_locations.iter().filter(|(task, _)| !left_locations.contains_key(task)));
     let mut tasks: Vec<_> = tasks.into_iter().map(|(task, _)| *task).collect();
     tasks.order_by(Ord::cmp);
+
     let metrics = METRICS.iter().map(|(metric, value)| MetricDiff {
         figure: metric,
         here: value(left),

@@ -160,6 +160,7 @@ impl Session {
         available.extend(old.into_iter().map(|branch| (self.run_id, branch)));
         self.run_id = spec.run;
         self.set_config(spec.config);
+
         // Claim all unchanged branches first, before any of the others is rebuilt.
         let mut take = |branch_spec: &BranchSpec| {
             let is_unchanged = |(run, branch): &(u32, Branch)| {
@@ -174,6 +175,7 @@ impl Session {
                 .map(|(_, branch)| branch)
         };
         let found: Vec<_> = spec.branches.iter().map(&mut take).collect();
+
         for (branch_spec, found) in spec.branches.iter().zip(found) {
             let mut branch = match found {
                 Some(branch) => branch,
@@ -184,9 +186,11 @@ impl Session {
             branch.simulate_until(branch_spec.simulated_until, REPLAY_STEPS_MAX);
             self.branches.push(branch);
         }
+
         for (run, branch) in available {
             self.history.keep_for_undo(run, vec![branch]);
         }
+
         self.current = self.index_of(spec.current).unwrap_or(0);
         self.snapshot = self.branches[self.current].snapshot_at(spec.position);
         // The branch that the current one is compared with may have been added or removed.
@@ -214,7 +218,8 @@ impl Session {
                 branch
             }
             None => {
-                let start = Snapshot::start(&self.config).expect("it ran before");
+                let start = Snapshot::start(&self.config)
+                    .expect("the session has already started from this configuration");
                 let mut branch = Branch::new(branch_spec.id, revision, start, self.events_max);
                 branch.inputs.clone_from(&branch_spec.inputs);
                 branch

@@ -62,6 +62,7 @@ impl BranchPointSearch {
                 branch_point: None,
             };
         };
+
         let is_past = |snapshot: &Snapshot| {
             snapshot.world.now() < at && snapshot.world.added_input_count() <= shared
         };
@@ -72,6 +73,7 @@ impl BranchPointSearch {
         } else {
             current_start
         };
+
         let next_seq = start.world.next_seq();
         let side = |branch: &Branch| Side {
             branch: branch.beginning_at(&start, EVENTS_MAX),

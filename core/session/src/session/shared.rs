@@ -187,6 +187,7 @@ impl Session {
             );
             return Err(Problem { path: format!("branches.{position}.inputs"), message });
         }
+
         let id = |position: usize| BranchId(u32::try_from(position).unwrap_or(u32::MAX));
         let branches = tree.branches.into_iter().enumerate().map(|(position, mut branch)| {
             Step::sort_by_time(&mut branch.inputs);
@@ -199,6 +200,7 @@ impl Session {
             }
         });
         let branches = branches.collect::<Vec<_>>();
+
         session.next_ids = NextIds { branch: id(branches.len()).0, ..session.next_ids };
         let config = Rc::clone(&session.config);
         let position = Position { steps: 0, now: Time::ZERO };
@@ -209,6 +211,7 @@ impl Session {
             current: id(tree.present),
             position,
         });
+
         if !session.advance(at.min(session.until()), OPENING_STEPS_MAX) {
             let message = localise!(
                 "{at} takes more than {} million steps to reach",

@@ -107,23 +107,23 @@ impl Spans {
         }
     }
 
-    /// Adds a bar for a task's I/O, in the node's first free I/O lane (row of the chart).
+    /// Adds a bar for a task's I/O, in the node's first free I/O row of the chart.
     fn block(&mut self, task: TaskId, node: NodeId, attempt: u32, until: Time, event: &Event) {
         if self.bars.len() == SPANS_MAX {
             self.evict_oldest();
         }
         self.io.retain(|index| self.bars[*index].end > Some(event.at));
-        let is_occupied = |lane: u16| {
+        let is_occupied = |row: u16| {
             self.io
                 .iter()
-                .any(|index| self.bars[*index].node == node && self.bars[*index].lane == lane)
+                .any(|index| self.bars[*index].node == node && self.bars[*index].lane == row)
         };
-        let lane = (0..u16::MAX).find(|lane| !is_occupied(*lane)).unwrap_or(u16::MAX);
+        let row = (0..u16::MAX).find(|row| !is_occupied(*row)).unwrap_or(u16::MAX);
         let bar = self.bar(task, node, attempt, event);
         self.io.push(self.bars.len());
         let end = Some(until);
         let outcome = Outcome::Finished;
-        self.bars.push(Span { stretch: TaskPhase::Io, end, outcome, lane, ..bar });
+        self.bars.push(Span { stretch: TaskPhase::Io, end, outcome, lane: row, ..bar });
     }
 
     /// Returns an open-ended bar that starts at `event`.
@@ -153,13 +153,13 @@ impl Spans {
         debug_assert_eq!(event.site, Site::Worker(node));
         let open_bars = std::mem::take(self.open_on(node));
         let is_occupied =
-            |lane: u16| open_bars.iter().any(|(_, index)| self.bars[*index].lane == lane);
-        let lane = (0..u16::MAX).find(|lane| !is_occupied(*lane)).unwrap_or(u16::MAX);
+            |row: u16| open_bars.iter().any(|(_, index)| self.bars[*index].lane == row);
+        let row = (0..u16::MAX).find(|row| !is_occupied(*row)).unwrap_or(u16::MAX);
         *self.open_on(node) = open_bars;
         let index = self.bars.len();
         self.open_on(node).push((task, index));
         let bar = self.bar(task, node, attempt, event);
-        self.bars.push(Span { lane, ..bar });
+        self.bars.push(Span { lane: row, ..bar });
     }
 
     fn end(&mut self, node: NodeId, task: TaskId, at: Time, outcome: Outcome) {

@@ -50,18 +50,18 @@ impl Session {
     /// Returns an error if the input is not possible now. The session is then unchanged.
     pub fn apply_input(&mut self, input: Input) -> Result<Seq, ActionRejected> {
         let now = self.now();
-        let mut ahead = self.snapshot.clone();
-        self.branches[self.current].advance(&mut ahead, now, u64::MAX);
-        ahead
+        let mut advanced = self.snapshot.clone();
+        self.branches[self.current].advance(&mut advanced, now, u64::MAX);
+        advanced
             .world
             .validate_input(&input)
             .map_err(|reason| ActionRejected(hint::truncate_chars(&reason, REASON_MAX)))?;
         let at = now + Duration(1);
-        if at > ahead.world.end_time() {
+        if at > advanced.world.end_time() {
             return Err(ActionRejected(localise!("the run is over", "运行已经结束")));
         }
         self.push_undo(UserAction::Acted(Box::new(input.clone())));
-        self.snapshot = ahead;
+        self.snapshot = advanced;
         if self.snapshot.world.next_seq() < self.branches[self.current].first_unseen_seq()
             || self.has_later_inputs()
         {

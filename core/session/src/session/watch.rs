@@ -96,10 +96,12 @@ impl Session {
         if first == next {
             return None;
         }
+
         let step_events = || self.trace().since(first).take_while(move |event| event.seq < next);
         let categories = step_events()
             .map(EventCategories::from_event)
             .fold(EventCategories::default(), EventCategories::union);
+
         let mut hit = None;
         for (index, condition) in watch.conditions.iter_mut().enumerate() {
             let holds = condition.predicate.holds(&self.snapshot.world, categories);
@@ -108,6 +110,7 @@ impl Session {
             let triggers =
                 holds && (!condition.held || condition.predicate.event_category().is_some());
             condition.held = holds;
+
             if triggers && hit.is_none() {
                 let kind = condition.predicate.event_category();
                 let is_relevant = |event: &&Event| match kind {

@@ -31,6 +31,7 @@ mod tests {
         let mut running = 0;
         let mut timers = 0;
         let mut crashed = 0;
+
         for frame in 1..80 {
             session.seek(Time(frame * 500_000 + 37_000));
             let view = session.view();
@@ -42,6 +43,7 @@ mod tests {
                 view.now
             );
             messages += in_flight.len();
+
             for worker in &view.workers {
                 for task in &worker.running {
                     let done = 1.0 - task.remaining.0 as f64 / task.work.0 as f64;
@@ -49,6 +51,7 @@ mod tests {
                     running += 1;
                 }
             }
+
             for node in &view.control {
                 assert_eq!(session.world().election_timer(node.id), node.election);
                 assert_eq!(session.world().current_term(node.id), node.replica.current_term.0);
@@ -56,6 +59,7 @@ mod tests {
                 crashed += usize::from(node.health == switchyard_world::view::Health::Crashed);
             }
         }
+
         assert!(messages > 100);
         assert!(running > 100);
         assert!(timers > 100);

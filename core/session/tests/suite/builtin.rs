@@ -66,7 +66,7 @@ fn copy_with_a_former_title_has_an_origin() {
 
 #[test]
 fn every_metric_allowed_in_expectations_has_a_value() {
-    let view = run_to_end(&config("playground").expect("it is in the table")).view();
+    let view = run_to_end(&config("playground").expect("the scenario is built in")).view();
     let mut names: Vec<String> = RUN_METRICS.iter().map(|name| (*name).to_owned()).collect();
     for prefix in ["all", "classes.web"] {
         names.extend(
@@ -89,15 +89,20 @@ fn every_metric_allowed_in_expectations_has_a_value() {
         }
     }
     names.extend(["workers.w1.utilisation".to_owned(), "workers.w1.finished".to_owned()]);
+
     for name in names {
         assert!(metric_value(&view, &name).is_some(), "{name}");
         let expectation_yaml = format!("expect:\n  {name}: {{min: 0}}\n");
         let (_, playground_yaml) = ALL_SCENARIOS[0];
-        let text =
-            playground_yaml.split("expect:").next().expect("a text has a beginning").to_owned()
-                + &expectation_yaml;
+        let text = playground_yaml
+            .split("expect:")
+            .next()
+            .expect("`split` yields at least one part")
+            .to_owned()
+            + &expectation_yaml;
         assert!(Scenario::parse(&text).is_ok(), "{name}");
     }
+
     assert_eq!(metric_value(&view, "all.turnaround"), None);
     assert_eq!(metric_value(&view, "workers.w99.finished"), None);
 }

@@ -153,6 +153,7 @@ fn every_chain_goes_back_and_ends_at_an_origin() {
             // `Forgotten` would mean that the earlier events are no longer retained.
             assert_ne!(chain.origin, Origin::Forgotten, "{key} {}: {chain:?}", event.seq);
             *origin_counts.entry(format!("{:?}", chain.origin)).or_insert(0) += 1;
+
             let last = session.trace().get(chain.links.last().unwrap().seq).unwrap();
             let from_workload = matches!(last.kind, EventKind::TaskArrived { .. });
             assert_eq!(
@@ -177,6 +178,7 @@ fn cone_contains_causes_and_its_past_mirrors_the_future() {
         if let Some(cause) = event.cause.and_then(|cause| trace.get(cause)) {
             assert!(event_cone.past_contains(cause), "{} of {}", cause.seq, event.seq);
         }
+
         for (site, last) in &event_cone.past {
             let earlier_cone = cone(trace, *last, all.clone()).unwrap();
             assert!(
@@ -185,6 +187,7 @@ fn cone_contains_causes_and_its_past_mirrors_the_future() {
                 last,
                 event.seq
             );
+
             let after = trace
                 .since(Seq(last.0 + 1))
                 .find(|later| later.site == *site && later.seq < event.seq);
@@ -197,6 +200,7 @@ fn cone_contains_causes_and_its_past_mirrors_the_future() {
             }
         }
     }
+
     assert!(seen > 20, "{seen}");
     assert!(trace.iter().any(|event| matches!(event.site, Site::Control(_))));
 }

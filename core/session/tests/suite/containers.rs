@@ -188,6 +188,7 @@ services:
   health: {interval: 5s, timeout: 2s, retries: 3}
   fails: {after: {fixed: 21s}, how: hang, times: 1}
 ");
+
     // The check at 5 s passes, and more follow every 5 s. The container hangs at 21 s, so the
     // checks at 25, 32 and 39 s each time out after 2 s.
     assert_eq!(
@@ -372,6 +373,7 @@ services:
    tolerations: [{key: dedicated, operator: exists}]}
 script: [{at: 10s, remove_node: full}]
 ");
+
     let view = world.view();
     let big = view.containers.iter().find(|container| container.name == "big-1").unwrap();
     assert_eq!(big.status, ContainerStatus::Pending);
@@ -383,6 +385,7 @@ script: [{at: 10s, remove_node: full}]
             (CandidateVerdict::Unmatched, 1)
         ]
     );
+
     let first = trace
         .iter()
         .find(|event| matches!(event.kind, EventKind::ContainerUnplaced { .. }))
@@ -397,6 +400,7 @@ script: [{at: 10s, remove_node: full}]
             CandidateVerdict::Unmatched
         ]
     );
+
     let filler = view.containers.iter().find(|container| container.name == "filler-1").unwrap();
     assert_eq!(filler.status, ContainerStatus::Pending, "its node is gone");
     assert_eq!(filler.attempt, 1, "its node is gone");
@@ -637,6 +641,7 @@ script:
 "
         );
         let (world, trace) = run(&text);
+
         let view = world.view();
         let web = &view.services[0];
         let job = &view.services[1];
@@ -647,6 +652,7 @@ script:
             "seed {seed}, to see it paste:\n{}",
             scenario(&text).to_yaml()
         );
+
         for worker in &view.workers {
             let on_worker =
                 view.containers.iter().filter(|container| container.node == Some(worker.id));
@@ -658,6 +664,7 @@ script:
             let unacknowledged_reports = worker.unacknowledged;
             assert_eq!(unacknowledged_reports, 0);
         }
+
         for event in trace.iter() {
             let label = match event.kind {
                 EventKind::ContainerDisplaced { .. } => "displaced",
@@ -669,6 +676,7 @@ script:
             *seen.entry(label).or_default() += 1;
         }
     }
+
     for label in ["displaced", "evicted"] {
         assert!(seen.contains_key(label), "the faults were too mild: no {label} in {seen:?}");
     }

@@ -80,6 +80,7 @@ fn random_fault_script(seed: u64, nodes: u8) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "faults");
     let control = |rng: &mut Rng| format!("n{}", rng.below(nodes.into()) + 1);
     let worker = |rng: &mut Rng| format!("w{}", rng.below(4) + 1);
+
     let mut steps = Vec::new();
     for _ in 0..40 {
         let at = Time(300_000 + rng.below(9_700_000));
@@ -134,6 +135,7 @@ fn random_fault_script(seed: u64, nodes: u8) -> Vec<Step> {
         };
         steps.push(Step { at, input });
     }
+
     let repair_time = Time(10_000_000);
     let all_voters = (1..=5).map(|number| format!("n{number}"));
     steps.push(Step {
@@ -167,11 +169,13 @@ fn run_with_faults(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<
     let mut scenario = parse_scenario(&text);
     scenario.seed = seed;
     scenario.script = random_fault_script(seed, nodes);
+
     let mut world = World::new(&scenario).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
     let reproduction = || format!("seed {seed}, to see it paste:\n{}", scenario.to_yaml());
     assert_eq!(count_unique_completions(&trace), 50, "{} {:?}", reproduction(), world.tally());
+
     let mut seen = BTreeMap::new();
     for event in trace.iter() {
         // `Fenced` refuses an outdated attempt, and `OrderRefused` a deposed leader's command.
@@ -334,6 +338,7 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
         for latency in [[1, 3], [5, 15], [10, 60]] {
             for down in ["n2", "n3"] {
                 let (_, trace) = run_traced(&with_crashed_follower(down, seed, latency, 8));
+
                 let mut done = BTreeMap::new();
                 let mut reports = 0;
                 for event in trace.iter() {

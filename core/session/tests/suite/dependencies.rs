@@ -167,9 +167,11 @@ fn the_order_holds_however_leaders_and_workers_fail() {
              faults: {{random: {{crash: 0.4, partition: 0.2}}, until: 15s, length: 2s}}",
             ["early", "late"][seed % 2]
         );
+
         let (world, trace) = run(&header, &format!("\n    tasks:\n{tasks}"));
         assert_eq!(world.tally().completed, 40, "seed {seed}");
         assert_eq!(world.violation(), None, "seed {seed}");
+
         let times = start_and_end_times(&world, &trace);
         for vertex in world.dependency_graph() {
             for dependency in vertex.after {

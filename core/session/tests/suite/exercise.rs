@@ -17,8 +17,8 @@ fn inputs(text: &str) -> Vec<Step> {
 fn exercise_and_solution(key: &str) -> (Exercise, Vec<Step>) {
     let file = format!("{}/../../tests/solutions/{key}.yaml", env!("CARGO_MANIFEST_DIR"));
     (
-        exercise(key).expect("it is in the table"),
-        inputs(&std::fs::read_to_string(file).expect("it has a solution")),
+        exercise(key).expect("the exercise is built in"),
+        inputs(&std::fs::read_to_string(file).expect("the exercise has a solution")),
     )
 }
 

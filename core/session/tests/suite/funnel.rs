@@ -81,6 +81,7 @@ fn containers_that_avoid_each_other_are_one_to_a_node_and_the_rest_wait() {
 "
     ));
     assert_eq!(placements(&world), ["a db-1", "b db-2", "c db-3"]);
+
     let [pending] = &funnels(&world, &trace, "db-4")[..] else {
         panic!("it is tried once, as nothing changes")
     };
@@ -90,6 +91,7 @@ fn containers_that_avoid_each_other_are_one_to_a_node_and_the_rest_wait() {
     );
     assert_eq!(pending.chosen, None);
     assert_eq!(pending.looked_at, 4);
+
     // A funnel has one stage for each filter, in the order in which they run.
     let left: Vec<_> = pending.stages.iter().map(|stage| (stage.filter, stage.left)).collect();
     assert_eq!(left[2], (Filter::TaintToleration, 3));
@@ -102,6 +104,7 @@ fn containers_that_avoid_each_other_are_one_to_a_node_and_the_rest_wait() {
         matches!(&reasons[0].reason, Reason::Refused { domain, .. } if domain == "a"),
         "{reasons:?}"
     );
+
     let view = world.view();
     let waiting = view.containers.iter().find(|container| container.name == "db-4").unwrap();
     assert_eq!(
@@ -158,6 +161,7 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
 - {{name: db, replicas: 2, requests: {{cpu: 1, memory: 0.5}}, spread: [{{topology: zone, unsatisfied: schedule_anyway}}]}}
 "
     ));
+
     let mut seen = 0;
     for event in trace.iter() {
         let EventKind::ContainerPlaced { node, why: reason, .. } = event.kind else { continue };
@@ -165,6 +169,7 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
         assert_eq!(funnel.chosen, Some(node));
         // `among` is the total number of candidates.
         assert_eq!(funnel.looked_at, reason.among);
+
         let totals = funnel.nodes.iter().filter_map(|candidate| match &candidate.outcome {
             Outcome::Scored { plugins, total } => {
                 assert_eq!(
@@ -184,6 +189,7 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
             "the first of the best"
         );
         assert_eq!(funnel.score, max_total);
+
         let first = trace.candidates(event.seq).next().unwrap();
         assert_eq!(first.who, CandidateId::Node(node));
         assert_eq!(first.score, max_total);

@@ -157,6 +157,7 @@ fn read_uses_the_requested_mode() {
         read(&mut session, "n2", ControlReadMode::Lease),
         (Some(ReadRule::Lease), Some(false))
     );
+
     act_and_run_one_second(
         &mut session,
         Input::Partition(vec![

@@ -200,22 +200,26 @@ fn messages_of_every_kind_are_held_dropped_and_delivered() {
             .find(|message| message.what == kind)
             .map(|message| message.id)
     };
+
     let submit = find_in_flight(&session, MessageKind::Submit).unwrap();
     session.apply_input(Input::Drop(submit.0)).unwrap();
     session.seek(Time(230_000));
     // An order is the control plane's command to a worker to run a task.
     let order = find_in_flight(&session, MessageKind::Order);
     assert_eq!(order, None, "the second task's submission was lost");
+
     session.seek(Time(425_000));
     let retransmission = find_in_flight(&session, MessageKind::Submit).unwrap();
     assert!(retransmission > submit);
     assert!(session.apply_input(Input::Drop(submit.0)).is_err(), "that try is over");
+
     session.apply_input(Input::Hold(retransmission.0)).unwrap();
     session.seek(Time(2_050_000));
     let held =
         session.view().messages.into_iter().find(|message| message.id == retransmission).unwrap();
     assert_eq!(held.due, Time::NEVER);
     assert_eq!(session.view().tally.submitting, 1);
+
     session.apply_input(Input::Deliver(retransmission.0)).unwrap();
     session.seek(Time(2_050_001));
     assert_eq!(session.view().tally.submitting, 0);
@@ -241,6 +245,7 @@ script:
     let (world, trace) = run(text);
     assert_eq!(world.tally().completed, 40);
     assert_eq!(world.violation(), None);
+
     let duplicates = drop_events(&trace, DropReason::Duplicate);
     assert!(duplicates.len() > 10, "{}", duplicates.len());
     for site in [Site::Gateway, Site::Worker(switchyard_base::ids::NodeId(0))] {
@@ -249,6 +254,7 @@ script:
             "nothing lost at {site:?}"
         );
     }
+
     // Connections preserve order, so submissions reach the gateway in the order in which they were
     // sent.
     let mut last = None;
@@ -272,6 +278,7 @@ fn errors_name_unknown_sites() {
     let impair = |from: &str| {
         Input::Impair(Impair { from: from.to_owned(), to: "w1".to_owned(), ..Impair::default() })
     };
+
     for name in ["control", "gateway", "w2", "client/tasks"] {
         assert_eq!(world.validate_input(&impair(name)), Ok(()), "{name}");
     }
@@ -282,12 +289,14 @@ fn errors_name_unknown_sites() {
     for name in ["n1", "client/other", "w3"] {
         assert!(world.validate_input(&impair(name)).unwrap_err().contains(name), "{name}");
     }
+
     for (slow, expected) in [
         (Slow { node: "w1".into(), factor: None, delay: Some(Duration::SECOND) }, "worker"),
         (Slow { node: "n1".into(), factor: None, delay: Some(Duration::SECOND) }, "no node"),
     ] {
         assert!(world.validate_input(&Input::Slow(slow)).unwrap_err().contains(expected));
     }
+
     for (step, path) in [
         ("slow: {node: w1}", "script.0.slow.factor"),
         ("slow: {node: w1, factor: 0.5, delay: 1s}", "script.0.slow.delay"),

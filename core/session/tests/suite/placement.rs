@@ -67,6 +67,7 @@ fn every_task_is_done_and_no_node_overfull_under_every_rule() {
                     );
                 }
             }
+
             let task_counts = world.tally();
             assert_eq!(
                 task_counts.completed, task_counts.arrived,
@@ -110,6 +111,7 @@ fn count_bounded_and_proved_decisions(policy: &str) -> (u32, u32) {
     let scenario = switchyard_session::builtin::scenario("widths-linear-relaxation").unwrap();
     let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", policy);
     let (_, trace) = run(&text);
+
     let mut seen = 0;
     let mut proved = 0;
     for event in trace.iter() {
@@ -125,6 +127,7 @@ fn count_bounded_and_proved_decisions(policy: &str) -> (u32, u32) {
         assert_eq!(chosen.who, CandidateId::Node(node), "{policy}");
         assert_eq!(chosen.verdict, CandidateVerdict::Chosen, "{policy}");
         assert_eq!(bound.who, CandidateId::Bound, "{policy}");
+
         let reached = chosen.score == bound.score;
         assert_eq!(
             bound.verdict,
@@ -137,6 +140,7 @@ fn count_bounded_and_proved_decisions(policy: &str) -> (u32, u32) {
             chosen.score >= bound.score
         };
         assert!(within, "{policy}: {} and {}", chosen.score, bound.score);
+
         seen += 1;
         proved += u32::from(reached);
     }

@@ -62,6 +62,7 @@ fn predicates_evaluate_against_the_world() {
     ] {
         assert_eq!(parse(text).holds(&world, EventCategories::default()), holds, "{text}");
     }
+
     let same = format!(
         "queue of w3 = {queue} and tally.completed == {done} and queue of w3 >= queue of w3"
     );
@@ -234,11 +235,13 @@ fn previous_and_next_events_of_a_category_are_found() {
             .filter(|event| kind.matches(event))
             .map(|event| event.seq)
             .collect();
+
         let last = session.previous_event(kind).unwrap();
         session.seek_to_event(last);
         assert!(session.view().next > last);
         assert!(session.now() <= Time(30_000_000));
         assert!(expected.contains(&last));
+
         let next = session.next_simulated_event(kind);
         assert_eq!(
             next,
@@ -253,6 +256,7 @@ fn previous_and_next_events_of_a_category_are_found() {
             assert!(session.view().next <= next);
         }
     }
+
     session.seek(Time::ZERO);
     assert_eq!(session.previous_event(EventCategory::Completion), None);
 }
@@ -277,6 +281,7 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
         world.run(Time::NEVER, &mut ());
         check_expectations(&scenario, &world.view(), &world)
     };
+
     let all = "{one leader: true, two leaders: false, leaders: 1, tally.completed: 2, queue of w1: {max: 0},
         task A finished: true, 'queue of w2 > 3': false, finished on w1: {min: 1}, makespan: {min: 2, max: 4}}";
     for expectation in checked_expectations(all) {
@@ -284,6 +289,7 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
     }
     assert!(!checked_expectations("{two leaders: true}")[0].is_met());
     assert!(!checked_expectations("{leaders: 2}")[0].is_met());
+
     for (expect, expected) in [
         ("{queue of w3: 1}", "expect.queue of w3: character 10: there is no worker \"w3\""),
         ("{queue of w1 >: true}", "character 14: the text ends"),

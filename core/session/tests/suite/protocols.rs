@@ -119,6 +119,7 @@ fn cost_per_command_matches_the_protocol_comparison_table() {
         ("vr", 8, 0, 1),
         ("primary_backup", 2, 2, 1),
     ];
+
     for (key, messages, writes, trips) in table {
         let long_timers = if key == "primary_backup" {
             "lease: 8s"
@@ -135,6 +136,7 @@ fn cost_per_command_matches_the_protocol_comparison_table() {
             .metrics
             .probe
             .unwrap();
+
         let costs =
             [probe.messages, probe.disk_writes, probe.round_trips].map(|cost| cost.round() as i32);
         assert_eq!(costs, [messages, writes, trips], "{key}: {probe:?}");

@@ -106,6 +106,7 @@ fn every_lane_is_as_if_it_ran_alone() {
             .with(&[("workload.0.limit", "60"), ("expect", "{}")])
             .unwrap()
     };
+
     for (key, scenario) in [
         ("playground", truncated("playground")),
         ("crash-and-recovery", truncated("crash-and-recovery")),
@@ -120,6 +121,7 @@ fn every_lane_is_as_if_it_ran_alone() {
             for (lane, setting) in table.lanes.iter().zip(&settings) {
                 let (world, fingerprint) = run_alone(&scenario, setting);
                 assert_eq!(lane.fingerprint, fingerprint.value(), "{key}: {}", setting.name);
+
                 let metrics = world.metrics();
                 let task_counts = world.tally();
                 for (metric, estimate) in RACE_METRICS.iter().zip(&lane.figures) {

@@ -277,10 +277,11 @@ fn policies() -> impl Strategy<Value = Policies> {
         vec(policy(), 0..3),
     )
         .boxed();
+
     (any::<bool>(), policy(), policy(), policy(), policy(), detect, of(any::<u32>()), resilience)
         .prop_map(|(late, queue, balance, placement, predict, detect, queue_limit, resilience)| {
             let (detector, client, retry, standby, guard, admit, heal) = resilience;
-            let detector = detector.filter(|_| detect.is_none());
+            let detector = if detect.is_none() { detector } else { None };
             let guard = Stack(guard);
             let admit = Stack(admit);
             let heal = Stack(heal);
@@ -319,6 +320,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
         regions,
         places: locations,
     });
+
     let bounds = (of(real()), of(real())).prop_map(|(min, max)| Bounds { min, max });
     let head = (text(), text(), any::<u64>(), of(time()));
     let faults =
@@ -336,6 +338,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
     );
     let compare = of((vec(policy(), 0..3), duration(), duration())
         .prop_map(|(with, probe, timeout)| Compare { with, probe, timeout }));
+
     (head, body, btree_map(text(), bounds, 0..3), vec(text(), 0..3), compare).prop_map(
         |(head, body, expect, notes, compare)| {
             let (title, summary, seed, until) = head;
@@ -417,10 +420,12 @@ fn damaged_link_gives_a_specific_error() {
     let link = link::encode(&scenario, &inputs(), Time(0), None);
     let length = link.rsplit('.').next().unwrap().len();
     let error = |text: &str| link::decode(text).unwrap_err().to_string();
+
     let half = &link[..link.len() - length / 2];
     let expected =
         format!("the link ends after {} of {length} characters: it was cut", length - length / 2);
     assert_eq!(error(half), expected);
+
     assert_eq!(error("#"), "there is no run in this link: expected #v2. and what follows");
     assert_eq!(
         error("#v3.3.abc"),
@@ -432,6 +437,7 @@ fn damaged_link_gives_a_specific_error() {
         "characters of the link were changed: its checksum does not match"
     );
     assert_eq!(error("#v1.4.AÄÄA"), "the link contains invalid characters");
+
     let unknown_node = link::encode(
         &scenario,
         &[Step { at: Time(1), input: Input::Crash("w99".to_owned()) }],
@@ -478,6 +484,7 @@ fn branches() -> impl Strategy<Value = BranchTree> {
                     inputs: times.into_iter().map(crash).collect(),
                 }
             };
+
             let current = current % count;
             let compared = compared
                 .map(|compared| (current + compared % count) % count)
@@ -536,6 +543,7 @@ fn invalid_branch_trees_are_refused() {
             .to_string()
             .replace("the link's content is wrong: ", "")
     };
+
     let parent = "parent: every branch but the first must fork from an earlier one";
     assert_eq!(
         decode_error(&|link| link.tree.branches[0].parent = Some((0, Time(1)))),
@@ -549,10 +557,12 @@ fn invalid_branch_trees_are_refused() {
         decode_error(&|link| link.tree.branches[2].parent = Some((2, Time(1)))),
         format!("branches.2.{parent}")
     );
+
     let index_error = "branch, beside: two of 3 branches were expected, counted from 0";
     assert_eq!(decode_error(&|link| link.tree.present = 3), index_error);
     // `beside` is the index of the branch that the current one is compared with.
     assert_eq!(decode_error(&|link| link.tree.beside = Some(0)), index_error);
+
     let many = |link: &mut Link| link.tree.branches.extend(vec![link.tree.branches[1].clone(); 20]);
     assert_eq!(decode_error(&many), "branches: there are 23, and at most 16");
     let long = |link: &mut Link| link.tree.branches[1].name = Some("x".repeat(61));

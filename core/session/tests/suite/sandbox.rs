@@ -147,7 +147,9 @@ fn backlog_follows_a_task_until_it_is_acknowledged() {
 fn backlog_counts_unlisted_tasks_during_an_outage() {
     let session = &mut open("raft-sandbox", 4_000);
     act(session, "crash: n1");
-    (0..3).for_each(|_| send_task(session));
+    for _ in 0..3 {
+        send_task(session);
+    }
     wait(session, 500);
     let backlog = session.world().gateway_backlog(2);
     assert_eq!(backlog.count, 3);

@@ -66,6 +66,7 @@ fn any_sequence_of_moves_gives_the_state_of_a_straight_run() {
             seed => with_io(TIME_SHARING_POLICIES[seed as usize - 8]),
         };
         let mut session = Session::new(scenario).unwrap();
+
         for round in 0..40 {
             let context = format!("seed {seed}, move {round}");
             match rng.below(8) {
@@ -73,12 +74,16 @@ fn any_sequence_of_moves_gives_the_state_of_a_straight_run() {
                 2 => {
                     session.advance(session.now() + Duration::from_secs(5), rng.below(300));
                 }
-                3 => (0..rng.below(30)).for_each(|_| {
-                    session.step();
-                }),
-                4 => (0..rng.below(5)).for_each(|_| {
-                    session.step_back();
-                }),
+                3 => {
+                    for _ in 0..rng.below(30) {
+                        session.step();
+                    }
+                }
+                4 => {
+                    for _ in 0..rng.below(5) {
+                        session.step_back();
+                    }
+                }
                 5 => {
                     let node = format!("w{}", rng.below(3) + 1);
                     let inputs = [
@@ -96,6 +101,7 @@ fn any_sequence_of_moves_gives_the_state_of_a_straight_run() {
                 _ => assert_same_as_fresh(&mut session, &context),
             }
         }
+
         assert_same_as_fresh(&mut session, &format!("seed {seed}, at the end"));
         branches += session.branches().len() - 1;
     }
@@ -181,6 +187,7 @@ script: [{at: 7500ms, crash: w1}]
 ";
     let mut session = Session::new(Scenario::parse(scenario).unwrap()).unwrap();
     session.seek(Time(20_000_000));
+
     // A span is a Gantt bar. Its `stretch` is the phase (running or I/O), and its `lane` is its
     // row. Times are in tenths of a second.
     let bar = |span: &Span| {
@@ -194,6 +201,7 @@ script: [{at: 7500ms, crash: w1}]
         )
     };
     let bars: Vec<_> = session.spans().iter().map(bar).collect();
+
     let run = TaskPhase::Run;
     let io = TaskPhase::Io;
     assert_eq!(

@@ -109,6 +109,7 @@ fn random_walk(key: &str, config: RunConfig, seed: u64, coverage: &mut Coverage)
     let mut session = Session::from_config(config).unwrap();
     let mut past = Vec::new();
     let mut future = Vec::new();
+
     for round in 0..50 {
         let context = format!("{key}, seed {seed}, move {round}");
         let before = state(&session);
@@ -120,15 +121,15 @@ fn random_walk(key: &str, config: RunConfig, seed: u64, coverage: &mut Coverage)
                 false
             }
             2 => {
-                (0..rng.below(30)).for_each(|_| {
+                for _ in 0..rng.below(30) {
                     session.step();
-                });
+                }
                 false
             }
             3 => {
-                (0..rng.below(4)).for_each(|_| {
+                for _ in 0..rng.below(4) {
                     session.step_back();
-                });
+                }
                 false
             }
             4..7 => {
@@ -173,6 +174,7 @@ fn random_walk(key: &str, config: RunConfig, seed: u64, coverage: &mut Coverage)
             future.clear();
         }
     }
+
     assert_same_as_fresh(&mut session, &format!("{key}, seed {seed}"));
     for branch in session.branches() {
         session.switch_branch(branch.id);

@@ -87,6 +87,7 @@ fn one_worker_schedules_like_the_textbook_under_both_bindings() {
             ],
         ),
     ];
+
     for (queue, bars) in cases {
         // Early binding assigns a task to a node on arrival, and late binding once a node has room.
         for binding in ["early", "late"] {
@@ -352,6 +353,7 @@ workload:
             [(0, 0, 2), (1, 2, 6), (0, 6, 8), (1, 8, 10), (0, 11, 12)],
             "{binding}"
         );
+
         let mut halfway = World::new(&parse_scenario(&text.replace("BINDING", binding))).unwrap();
         halfway.run(Time(3_000_000), &mut ());
         let detail = halfway.task_detail(TaskId(0)).unwrap();
@@ -366,6 +368,7 @@ workload:
             .collect();
         assert_eq!(names, vec![("A", 5_000_000)], "{binding}");
         assert_eq!(queue.length, 0, "{binding}");
+
         // A waits from 5 to 6, B from 0 to 2 and from 6 to 8.
         assert_eq!(world.metrics().all.wait.mean, 2.5);
         let io_events: Vec<_> = trace
@@ -472,6 +475,7 @@ script: [{script}]
         };
         trace.iter().filter_map(end).collect::<Vec<_>>()
     };
+
     // Both run at half speed from 1 s to 3 s, and then the first runs alone.
     assert_eq!(
         finish_times("{}", "{work: 3s}, {arrival: 1s, work: 1s}", ""),
@@ -487,6 +491,7 @@ script: [{script}]
         finish_times("{cpu: 2}", "{work: 2s, cpu: 2}, {work: 2s}", ""),
         [(0, 3_000_000), (1, 3_000_000)]
     );
+
     // The node is paused for 2 s, and later slowed to half speed.
     let script =
         "{at: 1s, pause: w1}, {at: 3s, resume: w1}, {at: 4s, slow: {node: w1, factor: 0.5}}";
@@ -494,11 +499,13 @@ script: [{script}]
         finish_times("{}", "{work: 3s}, {work: 1500ms}", script),
         [(1, 6_000_000), (0, 9_000_000)]
     );
+
     // Memory suffices for only one task at a time, so nothing is shared.
     assert_eq!(
         finish_times("{memory: 1}", "{work: 2s, memory: 1}, {work: 2s, memory: 1}", ""),
         [(0, 2_000_000), (1, 4_000_000)]
     );
+
     // No work is lost to rounding when tasks end between two microseconds.
     let thirds: Vec<_> =
         (0..7).map(|index| format!("{{arrival: {}us, work: 1s}}", index * 333_333)).collect();

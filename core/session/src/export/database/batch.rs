@@ -116,7 +116,9 @@ impl Batch {
 
     /// Removes all rows and keeps the allocated memory.
     pub fn clear(&mut self) {
-        self.slots.iter_mut().for_each(Vec::clear);
+        for slots in &mut self.slots {
+            slots.clear();
+        }
         self.texts.clear();
     }
 

@@ -61,6 +61,7 @@ impl Outages {
             }
             _ => return,
         };
+
         self.set_outage_cause(Some(site), cause, event.at);
         if matches!(site, Site::Control(_)) {
             self.check_leader(event.at);

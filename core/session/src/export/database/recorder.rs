@@ -83,7 +83,7 @@ impl RunInputs<'_> {
         let policies = Model::from_parts(scenario, additions).policy_record();
         let [overrides, policies] =
             [serde_json::to_string(overrides), serde_json::to_string(&policies)]
-                .map(|json| json.expect("both are plain data"));
+                .map(|json| json.expect("overrides and policies serialise to JSON"));
         let seed = scenario.seed.to_string();
         let version = env!("CARGO_PKG_VERSION");
         let mut batch = Batch::default();
@@ -151,12 +151,14 @@ impl Recorder {
         for lifecycle in self.lifecycles.take_open() {
             self.add_task(world, &lifecycle);
         }
+
         self.add_metrics(world);
         for (name, value) in layers::named_values(&world.layers()) {
             self.batch.add(Table::Metrics, &row![&name, Time::ZERO, world.now(), value]);
         }
         self.batch.add(Table::Documents, &row!["text", &results.text]);
         self.batch.add(Table::Documents, &row!["json", &results.json]);
+
         // Expectations apply only to the end of a run.
         if results.is_early {
             return RunStatus { state: "stopped", ..RunStatus::from_world(world, fingerprint) };
@@ -178,12 +180,16 @@ impl Recorder {
     /// every thousand steps.
     pub fn add_pending_rows(&mut self, world: &World) {
         let mut lifecycles = std::mem::take(&mut self.lifecycles);
-        lifecycles.take_ended(world).for_each(|lifecycle| self.add_task(world, &lifecycle));
+        for lifecycle in lifecycles.take_ended(world) {
+            self.add_task(world, &lifecycle);
+        }
         self.lifecycles = lifecycles;
+
         for (seq, at, replica, role, term) in std::mem::take(&mut self.pending_role_changes) {
             let node = self.replica_name(world, replica);
             self.batch.add(Table::RoleChanges, &row![seq.0, at, &node, role, term]);
         }
+
         for outage in std::mem::take(&mut self.outages.unwritten_changes) {
             let (kind, node) = match outage.site {
                 Some(Site::Worker(node)) => ("worker", Some(world.node_name(node))),
@@ -220,6 +226,7 @@ impl Recorder {
             late: missed_deadline,
             ..
         } = *lifecycle;
+
         if self.classes.insert(class) {
             self.batch.add(Table::Names, &row!["class", class.0, &world.class_name(class)]);
         }
@@ -228,6 +235,7 @@ impl Recorder {
                 self.batch.add(Table::Names, &row!["node", node.0, &world.node_name(node)]);
             }
         }
+
         let cells = row![
             task.0,
             &lifecycle.name,
@@ -244,6 +252,7 @@ impl Recorder {
         self.batch.add(Table::Tasks, &cells);
         self.batch
             .add(Table::Tasks, &lifecycle.last.as_ref().map_or([Cell::Null; 9], attempt_cells));
+
         for (index, earlier) in (0_u32..).zip(&lifecycle.earlier) {
             self.batch.add(Table::EarlierAttempts, &row![task.0, index]);
             self.batch.add(Table::EarlierAttempts, &attempt_cells(earlier));
@@ -255,7 +264,7 @@ impl Recorder {
     pub fn add_metrics(&mut self, world: &World) {
         let mut table = Vec::new();
         metrics::write(&world.metrics().series, world.now(), &mut table)
-            .expect("memory takes every write");
+            .expect("writing to memory cannot fail");
         for line in String::from_utf8_lossy(&table).lines().skip(1) {
             let [from, to, metric, value] = line.split(',').collect::<Vec<_>>()[..] else {
                 continue;

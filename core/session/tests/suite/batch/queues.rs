@@ -57,6 +57,7 @@ workload:
         assert!(preempted == 20.0, "{policy}");
         assert!(run.metric("classes.b.tasks") == 20.0, "{policy}");
     }
+
     let run = Run::to_end(&parse(&format!(
         "{cluster_yaml}
 batch:
@@ -66,6 +67,7 @@ batch:
     - {{name: a, queue: a, stages: [{{tasks: 40, {hour}}}]}}
     - {{name: b, queue: b, arrival: 60s, stages: [{{tasks: 40, {hour}}}]}}"
     )));
+
     let waited = run.metric("queues.b.starved");
     let wasted = run.metric("batch.wasted");
     println!(

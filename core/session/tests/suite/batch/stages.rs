@@ -55,6 +55,7 @@ fn speculative_copies_cut_the_makespan() {
             .round(),
         362.0
     );
+
     let mut ratios = Vec::new();
     for seed in 1..=20 {
         let seed = seed.to_string();
@@ -66,6 +67,7 @@ fn speculative_copies_cut_the_makespan() {
         };
         let with_copies = run("true");
         let without_copies = run("false");
+
         // Each of the 76 tasks counts once, whichever copy did it.
         assert_eq!(with_copies.view.tally.completed, 76, "seed {seed}");
         assert_eq!(
@@ -77,6 +79,7 @@ fn speculative_copies_cut_the_makespan() {
         assert_eq!(without_copies.batch().wasted, 0.0);
         ratios.push(with_copies.metric("makespan") / without_copies.metric("makespan"));
     }
+
     ratios.sort_by(f64::total_cmp);
     println!(
         "makespan with copies over that without: {:.2} ({:.2} to {:.2})",

@@ -10,6 +10,7 @@ use switchyard_world::world::World;
 fn random_scenario_yaml(seed: u64) -> String {
     let mut rng = Rng::stream(seed, "jobs");
     let mut pick = |options: &[&'static str]| options[rng.below(options.len() as u64) as usize];
+
     let mut jobs = String::new();
     for job in 0..5 {
         let mut stage = || {
@@ -35,6 +36,7 @@ fn random_scenario_yaml(seed: u64) -> String {
             "    - {{name: j{job}, queue: {queue}, arrival: {arrival}, stages: [{stages}]}}\n"
         );
     }
+
     let queue = pick(&[
         "fcfs",
         "srtf",
@@ -55,6 +57,7 @@ fn random_scenario_yaml(seed: u64) -> String {
         }
     };
     let latency = if seed.is_multiple_of(8) { "" } else { ", latency: {exponential: {mean: 3ms}}" };
+
     format!(
         "seed: {seed}
 until: 4m
@@ -98,6 +101,7 @@ fn every_job_ends_and_every_task_ends_once() {
         assert_eq!(central_queue.length, 0, "seed {seed}");
         assert_eq!(tally.running, 0, "seed {seed}");
         assert!(tally.rejected <= run.batch().copies.into(), "seed {seed}");
+
         let mut ends = BTreeMap::new();
         for event in run.trace.iter() {
             if let EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. } =
@@ -106,9 +110,11 @@ fn every_job_ends_and_every_task_ends_once() {
                 assert_eq!(ends.insert(task, event.at), None, "seed {seed}");
             }
         }
+
         preempted += run.batch().preempted;
         speculative_copies += run.batch().copies;
     }
+
     assert!(preempted > 0);
     assert!(speculative_copies > 0);
 }

@@ -26,6 +26,7 @@ script: [{{at: 1s, add_node: {{}}}}]"
         )))
         .unwrap();
         world.run(world.end_time(), &mut ());
+
         let shard_metrics = world.metrics().elastic.unwrap().data.unwrap();
         println!(
             "{partitioner}: {:.4} moved, imbalance {:.3}",
@@ -52,6 +53,7 @@ fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
         let primaries = |layout: &ShardLayout| {
             (0..200).map(|shard| layout.holders(shard, 1)[0]).collect::<Vec<_>>()
         };
+
         for new in (1..40).map(NodeId) {
             let before = primaries(&layout);
             let members = layout.members().to_vec();
@@ -66,6 +68,7 @@ fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
             } else {
                 layout.join(new)
             }
+
             for (before, after) in
                 before.into_iter().zip(primaries(&layout)).filter(|(before, after)| before != after)
             {
@@ -74,6 +77,7 @@ fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
                     "{partitioner:?}"
                 );
             }
+
             let mut holders = layout.holders(7, 3);
             holders.sort();
             holders.dedup();

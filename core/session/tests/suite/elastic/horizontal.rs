@@ -27,6 +27,7 @@ fn scenario_for_case(case: &Value) -> String {
     let unready = pods.iter().filter(|pod| pod["state"] == "unready").count() as u64;
     let missing = pods.iter().filter(|pod| pod["usage"].is_null()).count() as u64;
     let ready = replicas - unready - missing;
+
     let (metric, target, requests) = if pods.is_empty() {
         let sum: f64 =
             case["values"].as_array().unwrap().iter().map(|value| value.as_f64().unwrap()).sum();
@@ -43,6 +44,7 @@ fn scenario_for_case(case: &Value) -> String {
             .filter_map(|pod| pod["usage"].as_u64());
         ("cpu", case["target_percent"].as_f64().unwrap(), used.sum::<u64>() / 100)
     };
+
     let late_nodes = "{at: 14s, add_node: {cpu: 10, containers: 1}},".repeat(missing as usize);
     // `placed_on` names the nodes on which a service's containers start out running.
     format!(

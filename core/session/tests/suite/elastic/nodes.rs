@@ -176,6 +176,7 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
         let overrides =
             [("seed", &*seed), (paths[0], "1000.01"), (paths[1], "2345.67"), (paths[2], "612.34")];
         let run = Run::to_end(&built_in("spot-and-consolidation", &overrides));
+
         let mut lifetimes = vec![0..run.view.now.0; run.view.workers.len()];
         for event in run.trace.iter() {
             match event.kind {
@@ -184,6 +185,7 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
                 _ => {}
             }
         }
+
         let cents = |name: &str| match name.split('-').next() {
             Some("steady") => 234_567,
             Some("spot") => 61_234,
@@ -198,6 +200,7 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
             .sum();
         // Divide by the microseconds in an hour, rounding to the nearest cent.
         let expected = (sum + 1_800_000_000) / 3_600_000_000;
+
         let bill = &run.view.metrics.elastic.as_ref().unwrap().bill;
         let sum_of_lines = bill.lines.iter().map(|line| line.hours * line.price).sum();
         assert_eq!(

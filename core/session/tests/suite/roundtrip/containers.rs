@@ -185,6 +185,7 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
         duration(),
         duration(),
     );
+
     let update = (portion(), portion())
         .prop_map(|(surge, unavailable)| UpdateStrategy { surge, unavailable });
     let budget = (option::of(portion()), option::of(portion()));
@@ -203,10 +204,12 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
         any::<i32>(),
         scheduling,
     );
+
     let placement =
         (amounts(), amounts(), labels(), affinity(), vec(toleration(), 0..2), vec(spread(), 0..2))
             .boxed();
     let lifecycle = lifecycle.boxed();
+
     (names, counts, lifecycle, placement).prop_map(|(names, counts, lifecycle, placement)| {
         let (name, kind, image, depends_on, labels) = names;
         let (replicas, parallelism, work, ordered, start, stop) = counts;
