@@ -38,7 +38,7 @@ policies: {{binding: late, balance: round_robin}}
 workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{exponential: {{mean: 1s}}}}, limit: {TASKS}}}]
 "
     ))
-    .expect("the scenario is sound")
+    .expect("the scenario is valid")
 }
 
 /// Simulates a minimal queue with `servers` servers, as the baseline. Returns the 99th percentile
@@ -52,6 +52,7 @@ fn run_baseline(servers: u64) -> f64 {
     let service = Sampler::new(&mean(1.0)).expect("a mean is above 0");
     let mut arrival_rng = Rng::stream(1, "arrivals");
     let mut service_rng = Rng::stream(1, "service");
+
     // An event has its time, a sequence number, and the customer who is done (`None` for an
     // arrival).
     let mut heap: BinaryHeap<Reverse<(u64, u64, Option<Customer>)>> = BinaryHeap::new();
@@ -62,6 +63,7 @@ fn run_baseline(servers: u64) -> f64 {
     let mut stats = ClassStats::default();
     // The numbers of waiting and running tasks over time.
     let mut flow = TaskFlow::default();
+
     heap.push(Reverse((interarrival.sample(&mut arrival_rng).0, sequence, None)));
     while let Some(Reverse((now, _, done))) = heap.pop() {
         match done {
@@ -91,6 +93,7 @@ fn run_baseline(servers: u64) -> f64 {
                 );
             }
         }
+
         while idle > 0
             && let Some((arrived, work)) = waiting.pop_front()
         {
@@ -100,6 +103,7 @@ fn run_baseline(servers: u64) -> f64 {
             heap.push(Reverse((now + work, sequence, Some(Customer { arrived, started: now }))));
         }
     }
+
     black_box(&flow);
     stats.summary().turnaround.p99
 }
@@ -112,7 +116,7 @@ struct Customer {
 
 /// Creates the world for an M/M/`servers` queue at time zero.
 fn initial_world(servers: u64) -> World {
-    World::new(&scenario(servers)).expect("the scenario is sound")
+    World::new(&scenario(servers)).expect("the scenario is valid")
 }
 
 fn run_untraced(start: &World) -> f64 {

@@ -138,7 +138,8 @@ fn decisions(rule: &'static str) -> Vec<Instance> {
 
 fn decision(rule: &str, seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "decision");
-    let policy = PlacePolicy::new(rule).expect("the table has it");
+    let policy = PlacePolicy::new(rule).expect("the policy is built in");
+
     let node = |rng: &mut Rng, id: u16| {
         let capacity =
             Resources { cpu: 4_000 << draw(rng, 0, 2), memory: 8_000 << draw(rng, 0, 2), disk: 0 };
@@ -154,6 +155,7 @@ fn decision(rule: &str, seed: u64) -> Instance {
         node
     };
     let nodes: Vec<NodeState> = (0..8).map(|id| node(rng, id)).collect();
+
     let max = [3_000, 4_000, 6_000][seed as usize % 3];
     let task = |rng: &mut Rng, id: u32| Request {
         task: TaskId(id),
@@ -170,6 +172,7 @@ fn decision(rule: &str, seed: u64) -> Instance {
         weight: draw(rng, 1, 9) as u32,
     };
     let waiting: Vec<Request<'static>> = (0..ITEMS as u32).map(|id| task(rng, id)).collect();
+
     Box::new(move || {
         let mut rng = Rng::stream(0, "place");
         let mut cx = Context {

@@ -26,7 +26,7 @@ const SEEK_MS_MAX: f64 = 100.0;
 const SEEKS: usize = 300;
 
 fn scenarios() -> [(&'static str, Scenario); 2] {
-    let mut playground = builtin::scenario("playground").expect("it is built in");
+    let mut playground = builtin::scenario("playground").expect("the scenario is built in");
     playground.until = Some(Time(HOUR));
     playground.expect.clear();
     let tasks = Scenario::parse(
@@ -38,7 +38,7 @@ policies: {queue: srtf, balance: least_connections}
 workload: [{arrivals: {poisson: {rate: 45}}, service: {exponential: {mean: 1s}}}]
 ",
     );
-    [("playground", playground), ("tasks", tasks.expect("the scenario is sound"))]
+    [("playground", playground), ("tasks", tasks.expect("the scenario is valid"))]
 }
 
 /// The measurements of one run.
@@ -56,12 +56,13 @@ struct Measurements {
 }
 
 fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measurements {
-    let mut session = Session::new(scenario).expect("the scenario is sound");
+    let mut session = Session::new(scenario).expect("the scenario is valid");
     let began = clock();
     session.seek(Time(HOUR));
     let simulating_ms = clock() - began;
     // The sequence number of the next event equals the number of events so far.
     let events = session.view().next.0;
+
     let mut rng = Rng::stream(1, "moments");
     let mut sum = 0.0;
     let mut longest = 0.0;
@@ -74,12 +75,14 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
         sum += elapsed;
         longest = f64::max(longest, elapsed);
     }
+
     // Branch off in the middle. The branch shares the earlier history.
     session.seek(Time(HOUR / 2));
     let began = clock();
     session.apply_input(Input::Crash("w1".to_owned())).expect("w1 is up");
     let branch_ms = clock() - began;
     session.seek(Time(HOUR));
+
     Measurements {
         events,
         simulating_ms,

@@ -66,6 +66,7 @@ fn plain_scan(nodes: &mut [[ResourceUsage; 2]]) -> Vec<u32> {
             if lacks(0) || lacks(1) {
                 continue;
             }
+
             let taken = |resource: usize| usages[resource].taken + requested[resource];
             let least_allocated = |resource: usize| {
                 (usages[resource].allocatable - taken(resource)) * 100
@@ -82,11 +83,11 @@ fn plain_scan(nodes: &mut [[ResourceUsage; 2]]) -> Vec<u32> {
                 winner = id;
             }
         }
+
         assert!(best >= 0, "there is room for all");
-        nodes[winner]
-            .iter_mut()
-            .zip(requested)
-            .for_each(|(usage, requested)| usage.taken += requested);
+        for (usage, requested) in nodes[winner].iter_mut().zip(requested) {
+            usage.taken += requested;
+        }
         winner as u32
     };
     (0..PODS).map(place_pod).collect()
@@ -102,19 +103,19 @@ fn rows() -> Vec<[ResourceUsage; 2]> {
 /// pod. `Search::Index` selects the tournament tree.
 fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) {
     let profile = Profile { search, remembered, ..Profile::default() };
-    let mut scheduler = Scheduler::new(profile).expect("the profile is sound");
+    let mut scheduler = Scheduler::new(profile).expect("the profile is valid");
     let quantities = |[cpu, memory]: CpuAndMemory| {
         [("cpu".to_owned(), cpu), ("memory".to_owned(), memory)].into()
     };
     for node in 0..NODES {
         let allocatable = quantities(node_capacity(node));
         let node = Node { name: format!("node-{node}"), allocatable, ..Node::default() };
-        scheduler.add_node(node).expect("the node is sound");
+        scheduler.add_node(node).expect("the node is valid");
     }
     let template = |kind| {
         let container = Container { requests: quantities(request(kind)), ..Container::default() };
         let pod = PodTemplate { containers: vec![container], ..PodTemplate::default() };
-        scheduler.add_template(pod).expect("the pod is sound")
+        scheduler.add_template(pod).expect("the pod is valid")
     };
     let templates = (0..10).map(template).collect();
     (scheduler, templates)
@@ -124,8 +125,9 @@ fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) 
 fn place_pods(scheduler: &mut Scheduler, templates: &[TemplateId], pods: usize) -> Vec<u32> {
     let place_pod = |pod| {
         let template = templates[pod_kind(pod) % templates.len()];
-        let NodeId(node) = scheduler.schedule(template).node.expect("there is room for all");
-        scheduler.bind(template, NodeId(node), pod as i64).expect("the node is there");
+        let NodeId(node) =
+            scheduler.schedule(template).node.expect("the nodes have capacity for all pods");
+        scheduler.bind(template, NodeId(node), pod as i64).expect("the node exists");
         node
     };
     (0..pods).map(place_pod).collect()
@@ -165,7 +167,7 @@ fn with_selective_pods(search: Search) -> (Scheduler, Vec<TemplateId>) {
     let (mut scheduler, _) = scheduler(search, 1_000);
     let zone = |number: u32| ("zone".to_owned(), format!("zone-{number}"));
     for id in 0..NODES {
-        let mut node = scheduler.cluster().node(NodeId(id)).expect("it is there").clone();
+        let mut node = scheduler.cluster().node(NodeId(id)).expect("the node exists").clone();
         node.labels = [zone(id % 3)].into();
         if id % 5 == 0 {
             node.labels.insert("disk".to_owned(), "fast".to_owned());
@@ -177,8 +179,9 @@ fn with_selective_pods(search: Search) -> (Scheduler, Vec<TemplateId>) {
                 effect: Effect::PreferNoSchedule,
             }];
         }
-        scheduler.update_node(NodeId(id), node).expect("the node is sound");
+        scheduler.update_node(NodeId(id), node).expect("the node is valid");
     }
+
     let fast = NodeTerm {
         labels: [Requirement::equals("disk", "fast")].into_iter().collect(),
         ..NodeTerm::default()
@@ -194,7 +197,7 @@ fn with_selective_pods(search: Search) -> (Scheduler, Vec<TemplateId>) {
         let node_selector = [zone(kind % 3)].into();
         let pod =
             PodTemplate { containers, node_selector, node_affinity, ..PodTemplate::default() };
-        scheduler.add_template(pod).expect("the pod is sound")
+        scheduler.add_template(pod).expect("the pod is valid")
     };
     let templates = (0..6).map(template).collect();
     (scheduler, templates)
@@ -211,8 +214,9 @@ fn with_anti_affinity() -> (Scheduler, Vec<TemplateId>) {
         let allocatable = [("cpu".to_owned(), 8_000), ("memory".to_owned(), 32 << 30)].into();
         scheduler
             .add_node(Node { name, labels, allocatable, ..Node::default() })
-            .expect("the node is sound");
+            .expect("the node is valid");
     }
+
     let template = |app: &str| {
         let selector = Some([Requirement::equals("app", app)].into_iter().collect::<Selector>());
         let spread = vec![SpreadConstraint {
@@ -231,7 +235,7 @@ fn with_anti_affinity() -> (Scheduler, Vec<TemplateId>) {
         })
     };
     let templates =
-        ["a", "b", "c"].map(template).map(|template| template.expect("the pod is sound")).to_vec();
+        ["a", "b", "c"].map(template).map(|template| template.expect("the pod is valid")).to_vec();
     (scheduler, templates)
 }
 

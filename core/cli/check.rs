@@ -91,24 +91,25 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     };
     parsed.history.model = options.model.unwrap_or(parsed.history.model);
     parsed.history.initial = options.initial.clone().unwrap_or(parsed.history.initial);
+
     let history = &parsed.history;
     let consistency_check = options.consistency_check(&parsed.history);
     // A criterion is a plain `Consistency` model or one of two further isolation levels.
     let criterion = options.consistency.unwrap_or(Criterion::Plain(consistency_check.consistency));
     let verdict = criterion.judge(history, &consistency_check).with_context(name)?;
+
     let (consistency, display_name) = criterion.name_and_adjective();
     let mut sentences = describe_as(history, consistency_check.consistency, display_name, &verdict);
     let ignores_real_time = verdict.holds == Holds::Yes
         && matches!(consistency_check.consistency, Consistency::Isolation(_));
     // Insert the notes after the first two sentences, which give the verdict and the number of
     // operations.
-    sentences.splice(
-        2..2,
-        parsed
-            .skipped_lines_message()
-            .into_iter()
-            .chain(ignores_real_time.then(|| options.stale_read_note(history, consistency_check))),
-    );
+    let mut notes = Vec::from_iter(parsed.skipped_lines_message());
+    if ignores_real_time {
+        notes.push(options.stale_read_note(history, consistency_check));
+    }
+    sentences.splice(2..2, notes);
+
     let text = match options.format {
         Format::Text => sentences.join("\n"),
         Format::Json => output::to_escaped_json(&Report {
@@ -123,6 +124,7 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     };
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &(text + "\n"))?;
+
     Ok(match verdict.holds {
         Holds::Yes => ExitCode::SUCCESS,
         Holds::No => ExitCode::from(EXIT_NEGATIVE_VERDICT),

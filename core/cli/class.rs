@@ -86,7 +86,10 @@ pub fn class(options: &Options) -> Result<ExitCode> {
     };
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
-    notes.iter().for_each(output::print_note);
+
+    for note in &notes {
+        output::print_note(note);
+    }
     if class.unchecked_count() > 0 {
         output::print_note(format_args!(
             "not read: {} of {} entries; they count neither as solved nor as 0",

@@ -90,22 +90,24 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     memory::allow_extra_bytes(4 * DUMP_LIMIT as u64);
     let mut files = Vec::new();
     for source in &input::expand_patterns(&options.files) {
-        input::manifest_paths(source)?
-            .iter()
-            .try_for_each(|source| add_source(source, &mut files))?;
+        for path in &input::manifest_paths(source)? {
+            add_source(path, &mut files)?;
+        }
     }
     let snapshot = Snapshot::read(&files)?;
+
     // Of the notes (warnings about the dump), the one about missing disruption budgets matters only
     // if pods are evicted.
     let evicts = matches!(
         options.question,
         None | Some(Question::Drain(_) | Question::Upgrade(_) | Question::Repack)
     );
-    snapshot
-        .notes()
-        .iter()
-        .filter(|note| evicts || note.phrase != Phrase::NoBudgets)
-        .for_each(output::print_note);
+    for note in snapshot.notes().iter() {
+        if evicts || note.phrase != Phrase::NoBudgets {
+            output::print_note(note);
+        }
+    }
+
     let format = options.format;
     let what_if = |change| {
         snapshot
@@ -156,6 +158,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
             (cluster::export_for_sharing(&files, NameHandling::Anonymous)?, true)
         }
     };
+
     if !matches!(options.question, Some(Question::Anonymize)) {
         output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     }

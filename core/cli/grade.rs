@@ -128,6 +128,7 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
         "Gradescope's results are those of 1 submission, and {} were given",
         sources.len()
     );
+
     let mut report = report(options, &sources)?;
     let text = match options.format {
         Format::Text => report.table(),
@@ -143,7 +144,10 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
     };
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
-    report.notes.iter().for_each(output::print_note);
+
+    for note in &report.notes {
+        output::print_note(note);
+    }
     if report.unreadable_count() > 0 {
         output::print_note(format_args!(
             "not read: {} of {} submissions; they have no score",
@@ -151,6 +155,7 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
             report.submissions.len()
         ));
     }
+
     Ok(if report.submissions.iter().all(GradedSubmission::has_passed) {
         ExitCode::SUCCESS
     } else {
@@ -166,7 +171,7 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         .unwrap_or_default();
     let seed = options.seed.unwrap_or_else(random_grading_seed);
     let is_gradescope = options.format == Format::Gradescope;
-    let report = |exercise: &str, seed, grader: &dyn Grader| {
+    let grade_with = |exercise: &str, seed, grader: &dyn Grader| {
         let mut notes = Notes::default();
         let (submissions, roster) = submissions::read(sources, grader, is_gradescope, &mut notes);
         let mut graded = grade_all(grader, &submissions, &roster, is_gradescope);
@@ -180,33 +185,38 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
             notes: notes.messages(Lang::En),
         }
     };
+
     // In a puzzle, the student configures an experiment with a few choices.
     if let Some(key) = puzzle::keys().find(|key| *key == options.exercise) {
-        return Ok(report(key, None, &codes::PuzzleGrader(key)));
+        return Ok(grade_with(key, None, &codes::PuzzleGrader(key)));
     }
+
     // A challenge is one of the Gossip Glomers, for which the student writes a node.
     #[cfg(unix)]
     if let Some(challenge) = switchyard::lab::workbench::CHALLENGES
         .iter()
         .find(|challenge| challenge.name == options.exercise)
     {
-        return Ok(report(
+        return Ok(grade_with(
             challenge.name,
             Some(seed),
             &programs::ProgramGrader { challenge: *challenge, seed },
         ));
     }
+
     let assignment = verify::read_assignment(&options.exercise)?;
     let untitled = match assignment.coding() {
         Some(code_exercise) => {
             let tests = &assignment.file().tests;
-            report(
+            grade_with(
                 assignment.name(),
                 Some(seed),
                 &scripts::ScriptGrader::new(code_exercise, tests, seed, &page_url)?,
             )
         }
-        None => report(assignment.name(), None, &codes::CodeGrader::new(&assignment, &page_url)?),
+        None => {
+            grade_with(assignment.name(), None, &codes::CodeGrader::new(&assignment, &page_url)?)
+        }
     };
     let title = assignment.file().title.translate("en");
     let shows_title = assignment.is_custom() && !title.is_empty();

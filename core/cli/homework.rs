@@ -147,20 +147,25 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     settings.levels = options.levels.clone();
     settings.cpus = options.cpus;
     settings.memory_limit = options.memory_limit;
-    settings.admission = AdmissionOrder::from_key(&options.admission).expect("clap has checked it");
+    settings.admission = AdmissionOrder::from_key(&options.admission)
+        .expect("clap accepts only known admission orders");
     settings.next_burst = options.next_burst;
     settings.preempted_to_back = options.preempted_to_back;
     settings.sheets = options.sheets;
     settings.seed = options.seed;
+
     let homework = Homework::new(&settings).map_err(Error::msg)?;
     // The notes say what was guessed or omitted while the table was parsed.
-    homework.notes().iter().for_each(output::print_note);
+    for note in homework.notes() {
+        output::print_note(note);
+    }
     for option in homework.unused_options() {
         output::print_note(format_args!(
             "--{} has no effect on this table under the policies of --policy",
             option.replace('_', "-")
         ));
     }
+
     let text = match (options.format, options.only) {
         (Format::Json, _) => output::to_escaped_json(&homework.json())? + "\n",
         (Format::Html, Some(Pages::Sheets)) => homework.html(&homework.sheets()),

@@ -107,7 +107,10 @@ fn import(format: Format, file: &str) -> Result<ImportedConfig> {
 /// Reads `path` relative to the directory of `file`. Returns `None` if `file` is standard input or
 /// reading fails.
 pub fn read_relative(file: &str, path: &str) -> Option<Vec<u8>> {
-    let folder = Path::new(file).parent().filter(|_| file != "-")?;
+    if file == "-" {
+        return None;
+    }
+    let folder = Path::new(file).parent()?;
     read_bytes(folder.join(path).to_str()?).ok()
 }
 
@@ -237,16 +240,18 @@ fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> 
     if link::is_link(source) || source.starts_with('#') {
         return load_link(source, overrides);
     }
+
     let builtin = builtin::ALL_SCENARIOS.iter().find(|(key, _)| *key == source);
     // A built-in scenario takes precedence over a folder, because names such as `playground` are
     // common for folders. The folder can still be passed as `./playground`.
-    if let Some((_, text)) =
-        builtin.filter(|_| !Path::new(source).exists() || multi_file::is_folder(source))
+    if let Some((_, text)) = builtin
+        && (!Path::new(source).exists() || multi_file::is_folder(source))
     {
         return Ok(LoadedScenario::new(
             RunConfig::parse_with(text, overrides).with_context(|| source.to_owned())?,
         ));
     }
+
     if source != "-" && !Path::new(source).exists() {
         let keys: Vec<_> = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key).collect();
         let hint = switchyard::hint::spelling_hint(source, &keys);
@@ -277,11 +282,13 @@ fn load_file(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
         }
         None => read_all(source, opened.incoming)?,
     };
+
     if bytes.len() > TEXT_LIMIT {
         return Ok(LoadedScenario::from_parsed(
             import::open_long_config(&bytes, overrides).with_context(|| display_name(source))?,
         ));
     }
+
     let text = import::decode_file(&bytes).with_context(|| display_name(source))?;
     if link::is_link(text.trim()) {
         // The file holds the link of a saved run.
@@ -293,6 +300,7 @@ fn load_file(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
             RunConfig::parse_with(&text, overrides).with_context(|| display_name(source))?,
         ));
     }
+
     let imported =
         import::open_with_loader(None, source, &bytes, &|path| read_relative(source, path))
             .with_context(|| display_name(source))?;
@@ -313,10 +321,14 @@ fn load_folder(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenari
 fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let run_link = RunLink::decode(source)?;
     let link = &run_link.link;
-    let shared_run = link
-        .fingerprint
-        .filter(|_| overrides.is_empty())
-        .map(|fingerprint| SharedRun { at: link.at, fingerprint, link: run_link.clone() });
+    // Overrides change the run, so the link's fingerprint no longer applies.
+    let shared_run = match link.fingerprint {
+        Some(fingerprint) if overrides.is_empty() => {
+            Some(SharedRun { at: link.at, fingerprint, link: run_link.clone() })
+        }
+        _ => None,
+    };
+
     let current_version = env!("CARGO_PKG_VERSION");
     let notes = if link.engine == current_version {
         Vec::new()
@@ -326,6 +338,7 @@ fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
             switchyard::hint::truncate_for_message(&link.engine)
         )]
     };
+
     Ok(LoadedScenario {
         config: with_overrides(run_link.to_config(), overrides)?,
         notes,

@@ -42,7 +42,9 @@ impl Source {
         // A trace can be drawn, but not searched.
         import::UnsupportedFormat::reject_if_detected(lab_input.about().text.as_bytes())
             .with_context(|| input::display_name(&self.subject))?;
-        lab_input.notes().iter().for_each(output::print_note);
+        for note in lab_input.notes() {
+            output::print_note(note);
+        }
         Ok(lab_input)
     }
 }

@@ -109,14 +109,20 @@ pub fn list(options: &Options) -> Result<ExitCode> {
     if items.is_empty() {
         output::print_note("no entry has all these words");
     }
+
     if options.json {
         let items: Vec<_> =
             items.into_iter().map(|item| item.json).filter(|json| !json.is_null()).collect();
         output::write(None, &(serde_json::to_string_pretty(&items)? + "\n"))?;
         return Ok(ExitCode::SUCCESS);
     }
+
     let is_brief = options.what == Listing::Scenario && items.len() > SUMMARIES_MAX;
-    items.iter_mut().filter(|_| is_brief).for_each(|item| item.detail_lines.clear());
+    if is_brief {
+        for item in &mut items {
+            item.detail_lines.clear();
+        }
+    }
     output::write(None, &format_items(items))?;
     if is_brief {
         output::print_note(format_args!(
@@ -264,11 +270,13 @@ fn exercises() -> Vec<Item> {
             &format!("Gossip Glomers: {}", challenge.tests()[0].workload.name()),
         )
     };
+
+    let challenges: &[_] = if cfg!(unix) { &lab::workbench::CHALLENGES[..] } else { &[] };
     (EXERCISES.iter().map(|entry| exercise_item("completion code", entry)))
         .chain(puzzle::keys().map(|key| item("completion code", key, "A puzzle in a lesson")))
         .chain(BRIEFS.iter().map(|entry| exercise_item("completion code", entry)))
         .chain(CODE_EXERCISES.iter().map(|entry| exercise_item("script", entry)))
-        .chain(lab::workbench::CHALLENGES.iter().filter(|_| cfg!(unix)).map(challenge))
+        .chain(challenges.iter().map(challenge))
         .collect()
 }
 

@@ -237,9 +237,10 @@ impl Command {
 
 fn solve(file: &str) -> Result<ExitCode> {
     let (answers, warnings) = switchyard::solve::solve_with_notes(&input::read_utf8(file)?);
-    warnings
-        .iter()
-        .for_each(|warning| output::print_note(output::escape_controls(&warning.to_string())));
+    for warning in &warnings {
+        output::print_note(output::escape_controls(&warning.to_string()));
+    }
+
     let mut out = output::open(None)?;
     out.write_all(answers.text.as_bytes())?;
     out.flush()?;

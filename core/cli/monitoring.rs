@@ -127,7 +127,9 @@ impl Monitor {
             .map(MetricsHistory::next_sample_time)
             .chain(self.live.iter().map(MetricsServer::next_sample_time))
             .min()?;
-        self.live.iter().for_each(|live| live.wait_for(due));
+        if let Some(live) = &self.live {
+            live.wait_for(due);
+        }
         Some(due)
     }
 
@@ -145,10 +147,12 @@ impl Monitor {
 
     /// Takes the final sample.
     pub fn finish(&mut self, world: &World) {
-        self.history.iter_mut().for_each(|history| history.add_sample(world));
-        self.live
-            .iter_mut()
-            .for_each(|live| live.publish(families::scrape_text(&self.info_labels, world)));
+        if let Some(history) = &mut self.history {
+            history.add_sample(world);
+        }
+        if let Some(live) = &mut self.live {
+            live.publish(families::scrape_text(&self.info_labels, world));
+        }
     }
 
     pub fn write_history(&self, start_micros: u64, out: &mut impl Write) -> io::Result<()> {
@@ -159,6 +163,8 @@ impl Monitor {
 
     /// Blocks for the `--linger` time, so that the final values can still be scraped.
     pub fn linger(&self) {
-        self.live.iter().for_each(MetricsServer::linger);
+        if let Some(live) = &self.live {
+            live.linger();
+        }
     }
 }

@@ -28,7 +28,9 @@ pub struct WithNotes<'a, T> {
 /// settings that have no effect.
 pub fn report_run_notes(input: &[String], scenario_notes: Vec<Note>) -> Vec<Note> {
     let notes: Vec<_> = input_notes(input).chain(scenario_notes).collect();
-    notes.iter().for_each(output::print_note);
+    for note in &notes {
+        output::print_note(note);
+    }
     notes
 }
 

@@ -28,6 +28,6 @@ fn new(length: Option<u64>, template: &str) -> ProgressBar {
     if !io::stderr().is_terminal() {
         return ProgressBar::hidden();
     }
-    let style = ProgressStyle::with_template(template).expect("the template is in the program");
+    let style = ProgressStyle::with_template(template).expect("the template is a valid constant");
     ProgressBar::with_draw_target(length, ProgressDrawTarget::stderr_with_hz(5)).with_style(style)
 }

@@ -89,18 +89,20 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let runs =
         if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::raise_limit_for_threads(super::available_cores().min(runs));
+
     let mut loaded =
         options.columns.load_scenario(&options.scenario, &options.overrides.pairs())?;
     let config = &loaded.config;
     let scenario = &loaded.config.scenario;
     let model = Model::new(config);
     let name = || input::display_name(&options.scenario);
+
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     // Read script files only for lanes from the user's flags. The lanes of a link or a scenario are
     // untrusted.
-    settings.iter_mut().try_for_each(|setting| {
-        scripts::inline_script_files(setting, input::read_text_any_encoding)
-    })?;
+    for setting in &mut settings {
+        scripts::inline_script_files(setting, input::read_text_any_encoding)?;
+    }
     if settings.is_empty() {
         settings = loaded.lanes;
     }
@@ -118,34 +120,36 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
         super::exit_with_usage("race", ErrorKind::MissingRequiredArgument, message);
     }
+
     let metrics =
         options.added_metrics(scenario).map_err(anyhow::Error::msg).context("--metric")?;
     // Each output records the input and flags that produced it.
     let provenance = Provenance::new(&options.scenario, &options.overrides, Some(&model))
         .with_columns(&options.columns);
     let lanes = race::lane_configs(config, &settings).with_context(name)?;
+
     // Notes are warnings for the user, such as about a script that no lane uses.
     let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
     loaded.notes.extend(scripts::unused_script_notes(&options.overrides.scripts, scenarios));
-    let configs = lanes.iter().map(|lane| &lane.config);
-    loaded
-        .notes
-        .extend(scripts::suppressed_output_note(configs).filter(|_| options.sweep.is_some()));
+    if options.sweep.is_some() {
+        let configs = lanes.iter().map(|lane| &lane.config);
+        loaded.notes.extend(scripts::suppressed_output_note(configs));
+    }
     let notes = notes::report_lane_notes(
         &loaded.notes,
         &options.overrides.pairs(),
         lanes.iter().map(|lane| (&lane.setting, &lane.config)),
     );
+
     let mut out;
     match &options.sweep {
         None => {
             if backlog::check_offered_load(&model).is_err() {
                 // The base scenario is overloaded, but each lane's policies may still shed the
                 // load.
-                lanes
-                    .iter()
-                    .try_for_each(|lane| backlog::check_offered_load(&Model::new(&lane.config)))
-                    .with_context(name)?;
+                for lane in &lanes {
+                    backlog::check_offered_load(&Model::new(&lane.config)).with_context(name)?;
+                }
             }
             scripts::show_output_of_lanes(&lanes).with_context(name)?;
             drop(lanes); // Frees memory: each lane holds a copy of the tasks.
@@ -155,6 +159,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
                 race.run_to_end_with_rows(&metrics, options.percentiles, on_progress)
             })
             .with_context(name)?;
+
             out = output::open(options.output.as_deref())?;
             match options.format {
                 Format::Text => writeln!(
@@ -186,6 +191,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             let sweep = sweep.with_context(name)?;
             let curves =
                 with_progress(|on_progress| sweep.run_to_end(on_progress)).with_context(name)?;
+
             out = output::open(options.output.as_deref())?;
             match options.format {
                 Format::Text => {

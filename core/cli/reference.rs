@@ -17,20 +17,23 @@ fn section(command: &mut Command, name: &str, level: &str, inherited: &[Id]) -> 
     let usage =
         command.render_usage().to_string().replace("Usage: ", "").replace("\n       ", "\n");
     let mut text = format!("{level} {name}\n\n{}\n\n```text\n{usage}\n```\n\n", sentence(&about));
-    let is_top = name == "switchyard";
-    text.extend(command.get_before_help().map(|examples| format!("```text\n{examples}\n```\n\n")));
+    if let Some(examples) = command.get_before_help() {
+        text += &format!("```text\n{examples}\n```\n\n");
+    }
+
     let is_listed = |arg: &&Arg| !arg.is_hide_set() && !inherited.contains(arg.get_id());
     let rows: String = command.get_arguments().filter(is_listed).map(row).collect();
     if !rows.is_empty() {
         text += &format!("| Argument | Meaning |\n| --- | --- |\n{rows}\n");
     }
+
     // Omit the link to the manual, whose URL depends on the build.
     let after = command.get_after_help().map(ToString::to_string).unwrap_or_default();
-    text.extend(
-        after
-            .rsplit_once(&format!("\n\n{DOCUMENTATION_PREFIX}"))
-            .map(|(details, _)| format!("```text\n{details}\n```\n\n")),
-    );
+    if let Some((details, _)) = after.rsplit_once(&format!("\n\n{DOCUMENTATION_PREFIX}")) {
+        text += &format!("```text\n{details}\n```\n\n");
+    }
+
+    let is_top = name == "switchyard";
     let is_shared = |arg: &&Arg| arg.is_global_set() || arg.get_id() == "help";
     let shared: Vec<_> =
         command.get_arguments().filter(is_shared).map(|arg| arg.get_id().clone()).collect();

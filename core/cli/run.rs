@@ -102,6 +102,7 @@ fn run_experiment(options: &Options, source: &str) -> Result<ExitCode> {
         options.has_only_output(),
         "--store, --metrics and --stop-when are for scenarios of the scheduler"
     );
+
     let lab_input = lab::open_lab_input(source, &options.overrides.pairs())?;
     let file = options.output.as_deref();
     match options.format {
@@ -113,7 +114,9 @@ fn run_experiment(options: &Options, source: &str) -> Result<ExitCode> {
         Format::EtcdTrace => {
             let switchyard::lab::EtcdTrace { text: trace, warning, .. } =
                 lab_input.try_etcd_trace().map_err(anyhow::Error::msg)?;
-            warning.iter().for_each(output::print_note);
+            if let Some(warning) = warning {
+                output::print_note(warning);
+            }
             output::write(file, &trace).map(|()| ExitCode::SUCCESS)
         }
         _ => bail!("an experiment is printed as text or JSON: for a diagram, use switchyard draw"),
@@ -128,6 +131,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         ensure!(options.columns.is_empty(), "--column applies to a table, not to an experiment");
         return run_experiment(options, source);
     }
+
     let mut loaded =
         options.columns.load_combined_scenario(&sources, &options.overrides.pairs())?;
     loaded.notes.extend(scripts::unused_script_notes(
@@ -139,11 +143,13 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         &loaded.notes,
         loaded.config.notes_after_overrides(&options.overrides.pairs()),
     );
+
     let world = World::from_config(&loaded.config).with_context(|| input::display_name(source))?;
     let model = Model::new(&loaded.config);
     if options.stop_when.is_none() {
         super::backlog::check_offered_load(&model).with_context(|| input::display_name(source))?;
     }
+
     let progress_bar = match world.end_time() {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),
@@ -181,6 +187,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         store_writer,
         monitor,
     };
+
     match options.format {
         Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => {
             run.run_to_end(&mut (), |_, ()| Ok(()))?
@@ -249,6 +256,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             }
         }
     }
+
     // The run is abandoned if only its output matters and the reader has closed the pipe.
     if run.is_abandoned() {
         return Ok(if run.world.violation().is_some() {
@@ -257,7 +265,10 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             ExitCode::SUCCESS
         });
     }
-    run.world.skipped_steps().iter().for_each(output::print_note);
+
+    for step in run.world.skipped_steps() {
+        output::print_note(step);
+    }
     let notes = run.world.append_skipped_step_notes(notes);
     let view = run.world.view();
     let report = Report::new(&loaded.config.scenario, &view, &run.world, run.fingerprint);
@@ -276,6 +287,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             .with_notes(&notes)
             .to_json()
     };
+
     if let Some((store_writer, file)) = run.store_writer.take().zip(options.store.as_ref()) {
         let end = RunResults { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = store_writer.finish(&run.world, run.fingerprint, &end)?;
@@ -303,6 +315,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     out.flush()?;
     // Keep serving the final metrics for a while, so that they can be scraped.
     run.monitor.linger();
+
     if let Some(condition) = &run.stop_condition {
         let now = run.world.now();
         let next_seq = run.world.next_seq().0;
@@ -319,6 +332,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             condition.text()
         ));
     }
+
     let violates_liveness =
         run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken);
     // Expectations apply to the end of a run, so they are not checked after an early stop.
@@ -385,6 +399,7 @@ fn exit_code(
         .filter(|expectation| canonical_metric_key(&expectation.name) == "control.broken");
     let is_expected = violation_expectations.any(|expectation| expectation.bounds.min > Some(0.0));
     let is_violated = (report.broken.is_some() || is_stalled) && !is_expected;
+
     if options.format != Format::Text || options.output.is_some() {
         for expectation in checked.iter().filter(|expectation| !expectation.is_met()) {
             output::eprint_line(format_args!("unmet: {expectation}"));
@@ -398,6 +413,7 @@ fn exit_code(
             None => output::eprint_line("liveness violated: no progress"),
         }
     }
+
     match (checked.iter().all(ExpectationResult::is_met), is_violated) {
         (false, _) => ExitCode::FAILURE,
         (true, true) => ExitCode::from(super::EXIT_NEGATIVE_VERDICT),

@@ -60,11 +60,14 @@ impl ScriptFile {
     ) -> Result<Option<Self>> {
         let name = serde_json::from_str(value)
             .unwrap_or_else(|_| value.trim().trim_matches('\'').to_owned());
+        if !name.ends_with(".rhai") {
+            return Ok(None);
+        }
+
         let role = path
             .strip_prefix("policies.")
             .or_else(|| Some(path.strip_prefix("workload.")?.split_once('.')?.1))
-            .and_then(Role::from_key)
-            .filter(|_| name.ends_with(".rhai"));
+            .and_then(Role::from_key);
         role.map(|role| Self::new(role, &name, &read(&name)?)).transpose()
     }
 

@@ -42,6 +42,7 @@ pub fn spans(options: &Options) -> Result<ExitCode> {
         &loaded.notes,
         loaded.config.notes_after_overrides(&options.overrides.pairs()),
     );
+
     let world = World::from_config(&loaded.config).with_context(name)?;
     let mut replay = SpanReplay::new(world, options.request).with_context(name)?;
     let spinner = progress::spinner();
@@ -52,6 +53,7 @@ pub fn spans(options: &Options) -> Result<ExitCode> {
     }
     spinner.finish_and_clear();
     replay.world().check_scripts()?;
+
     let tree = replay.finish().with_context(name)?;
     if tree.is_truncated {
         output::print_note(format_args!("only the first {SPANS_MAX} spans are shown"));

@@ -137,6 +137,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let threads = options.threads.map_or_else(super::available_cores, NonZeroUsize::get);
     memory::raise_limit_for_threads(threads);
     let sweep = LoadedSweep::read(&options.plan, &options.scripts, &options.columns)?;
+
     if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) =
         (options.on, &options.image, &options.volume)
     {
@@ -146,6 +147,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         )?;
         return Ok(ExitCode::SUCCESS);
     }
+
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     let file = options.database_path();
     let file_name = || file.display().to_string();
@@ -156,6 +158,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     if options.on == Some(Cluster::Slurm) && !slurm::advance_job(&sweep, &mut db, options)? {
         return Ok(ExitCode::SUCCESS);
     }
+
     let mut trials =
         Trials::register_and_read(&mut db, &sweep.design, &sweep.scenario_yaml, options.no_expect)
             .with_context(file_name)?;
@@ -168,12 +171,14 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         // part that exits with a failure.
         return Ok(ExitCode::SUCCESS);
     }
+
     let mut conclusion =
         result::from_trials(&sweep.design, &trials).context("trials are missing")?;
     if options.percentiles {
         conclusion.add_percentiles(&trials);
     }
     conclusion.save(&mut db, trials.sweep_number).with_context(file_name)?;
+
     let plan = options.plan.to_string_lossy();
     let provenance = Provenance::from_plan(&plan).with_columns(&options.columns);
     let add_provenance = |table: String| -> Result<String> {
@@ -193,8 +198,9 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     if let Some(file) = &options.chart {
         output::write(Some(file), &chart::svg(&conclusion))?;
     }
-    match conclusion.first_unmet.filter(|_| !options.no_expect) {
-        Some(first) => {
+
+    match conclusion.first_unmet {
+        Some(first) if !options.no_expect => {
             let count = conclusion.unmet_trial_count;
             let first = output::escape_controls(&first);
             output::eprint_line(format_args!(
@@ -202,7 +208,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
             ));
             Ok(ExitCode::FAILURE)
         }
-        None => Ok(ExitCode::SUCCESS),
+        _ => Ok(ExitCode::SUCCESS),
     }
 }
 

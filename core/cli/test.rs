@@ -78,16 +78,17 @@ fn run(options: &Options, tests: &[TestSettings], script: Option<&Script>) -> Re
     let rules = if options.strict { Rules::Strict } else { Rules::Maelstrom };
     let mut session =
         Session { options, runner, rules, console: String::new(), reports: Vec::new() };
-    options
-        .misplaced_flag_note()
-        .into_iter()
-        .for_each(|note| session.eprint(&format!("note: {note}")));
+
+    if let Some(note) = options.misplaced_flag_note() {
+        session.eprint(&format!("note: {note}"));
+    }
     if options.clock == Clock::Real {
         output::print_note(format_args!(
             "running in real time: operations are issued for {}",
             tests[0].time_limit
         ));
     }
+
     let code = run_all(&mut session, tests, script, folder)?;
     if options.json {
         output::write(
@@ -111,6 +112,7 @@ fn run_all(
     let options = session.options;
     let mut first = Some(folder);
     let create = || RunFolder::create(&options.store, tests[0].workload.name());
+
     for (test, offset) in (0..options.test_count.get())
         .flat_map(|offset| tests.iter().map(move |test| (test, offset)))
     {
@@ -125,8 +127,11 @@ fn run_all(
             return Ok(code);
         }
     }
+
     // Warn if the program cannot handle two lines that arrive in one read.
-    session.runner.check_line_splitting(&tests[0])?.into_iter().for_each(output::print_note);
+    if let Some(failure) = session.runner.check_line_splitting(&tests[0])? {
+        output::print_note(failure);
+    }
     let is_one_seed = options.hunt.is_none() && script.is_none() && options.test_count.get() == 1;
     if is_one_seed && tests.iter().any(|test| !test.nemeses.is_empty()) {
         output::print_note("the same seed gives the same faults again: --hunt 20 tries 20 seeds");
@@ -226,7 +231,10 @@ impl Session<'_> {
         }
 
         let mut trial = |script: &Script| {
-            self.runner.run_once(test, script, None).expect("no file is written").run
+            self.runner
+                .run_once(test, script, None)
+                .expect("a run without logs creates no log file")
+                .run
         };
         let (shrunk, _) = shrink(outcome.run, verdict, self.rules, &mut trial);
         let size = shrunk.script.size_text();
@@ -266,10 +274,14 @@ impl Session<'_> {
     ) -> Result<u8> {
         let ProcessRun { run, crash, notes, .. } = outcome;
         if self.options.log_net_send {
-            run.message_lines()
-                .for_each(|line| output::eprint_line(output::escape_controls(&line)));
+            for line in run.message_lines() {
+                output::eprint_line(output::escape_controls(&line));
+            }
         }
-        notes.iter().for_each(|note| self.eprint(&format!("note: {note}")));
+        for note in notes {
+            self.eprint(&format!("note: {note}"));
+        }
+
         let clock = self.clock_summary(outcome, stopwatch);
         let path = folder.path();
         let mut report = json!({
@@ -280,11 +292,13 @@ impl Session<'_> {
             "notes": notes,
             "crash": crash,
         });
+
         if let Some(crash) = crash {
             self.reports.push(report);
             self.eprint(&format!("error: {crash}\n{clock}\nLogs and history: {}", path.display()));
             return folder.save(run, None, &self.console).map(|()| EXIT_CRASH);
         }
+
         let judge_stopwatch = Stopwatch::start();
         let verdict = run.judge();
         let timing_line = format!(
@@ -292,6 +306,7 @@ impl Session<'_> {
             judge_stopwatch.elapsed().as_secs_f64(),
             path.display()
         );
+
         let [lenient, strict] =
             [Rules::Maelstrom, Rules::Strict].map(|rules| verdict.describe(rules));
         let holds = |rules| verdict.failure_reason(rules).map_or(Holds::Yes, |reason| reason.holds);
@@ -302,6 +317,7 @@ impl Session<'_> {
         // The facts are sentences with the run's counts and latencies.
         report["facts"] = json!(verdict.facts);
         self.reports.push(report);
+
         let verdicts_differ = holds(Rules::Maelstrom) != holds(Rules::Strict);
         let lines = match (verdicts_differ, self.rules) {
             (true, Rules::Strict) => {
@@ -315,6 +331,7 @@ impl Session<'_> {
                 .concat()
                 .join("\n"),
         )?;
+
         let reason =
             verdict.failure_reason(if verdicts_differ { Rules::Strict } else { self.rules });
         folder.save(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;

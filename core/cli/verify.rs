@@ -85,6 +85,7 @@ fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
             ..Report::default()
         });
     }
+
     let VerifiedSolution { exercise, inputs, grade, replayed } =
         match (&custom_exercise, exercise::exercise_name_in_code(code)) {
             (Some(custom_exercise), _) => custom_exercise
@@ -95,6 +96,7 @@ fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
             }
             (None, _) => exercise::verify(code)?,
         };
+
     let note = match replayed {
         ReplayMatch::Same => None,
         ReplayMatch::Changed => Some(
@@ -130,10 +132,13 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     let assignment = Assignment::parse(&text)
         .map_err(with_advice)
         .with_context(|| format!("the exercise {source:.60}"))?;
+
     // Skip the warnings about the scenario for a coding exercise, whose scenario is incomplete
     // without a student's script.
     if assignment.coding().is_none() {
-        assignment.config().notes().iter().for_each(output::print_note);
+        for note in assignment.config().notes() {
+            output::print_note(note);
+        }
     }
     Ok(assignment)
 }
@@ -141,7 +146,10 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
 /// Grades the run of a link. The report has the completion code if the run solves the exercise with
 /// the exercise's default seed.
 fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
-    custom_exercise.iter().try_for_each(check_accepts_links)?;
+    if let Some(assignment) = &custom_exercise {
+        check_accepts_links(assignment)?;
+    }
+
     // `additions` holds the scenario keys that were added after the first release.
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
     let config = RunConfig::new(link.scenario.clone(), additions);
@@ -155,11 +163,13 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
             "the link's scenario belongs to no exercise: start from an exercise's own link, and give inputs by hand"
         );
     };
+
     let exercise = &exercise;
     let grade = exercise
         .grade_with(&config.additions, link.inputs())
         .map_err(|violation| anyhow::anyhow!("{}: {violation}", exercise.key))?;
     let solved = grade.is_solved(exercise);
+
     // A completion code for a per-student seed needs the student's ID, which a link does not
     // contain.
     let earns_code = solved && exercise.scenario.seed == assignment.exercise().scenario.seed;

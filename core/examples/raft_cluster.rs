@@ -70,7 +70,9 @@ impl Cluster {
             network: VecDeque::new(),
             rng: Rng::stream(1, "timers"),
         };
-        ReplicaSet::first_n(REPLICAS).iter().for_each(|id| cluster.start(id));
+        for id in ReplicaSet::first_n(REPLICAS).iter() {
+            cluster.start(id);
+        }
         cluster
     }
 
@@ -82,7 +84,9 @@ impl Cluster {
             StartupConfig { id, params: Params::default(), membership, storage: node.disk.clone() };
         let mut out = Outbox::default();
         node.replica = Some(Replica::start(startup, &mut out));
-        out.drain().for_each(|effect| self.perform(id, effect));
+        for effect in out.drain() {
+            self.perform(id, effect);
+        }
     }
 
     /// Stops a replica, which loses everything but its disk.
@@ -122,7 +126,9 @@ impl Cluster {
         let Some(replica) = &mut self.nodes[id.index()].replica else { return };
         let mut out = Outbox::default();
         handler(replica, &mut out);
-        out.drain().for_each(|effect| self.perform(id, effect));
+        for effect in out.drain() {
+            self.perform(id, effect);
+        }
     }
 
     fn perform(&mut self, id: ReplicaId, effect: Effect<Replica>) {

@@ -76,7 +76,7 @@ fn peak_bytes_per_task(name: &str, lines: usize, line: impl Fn(usize) -> String)
         buffer: Vec::new(),
     }))
     .expect("a log begins");
-    let format = incoming.log_format(None, name).expect("it is a log");
+    let format = incoming.log_format(None, name).expect("the file is a log");
     let scenario = import::open_log(format, name, incoming).expect("the log is whole").scenario;
     let mut world = World::new(&scenario).expect("the log makes a scenario");
     let mut event_hasher = Fingerprint::default();

@@ -66,6 +66,7 @@ pub fn explanation(explanation: &Explanation) -> String {
             ruled_out.collect::<Vec<_>>().join(", "),
         ]
     });
+
     let remedies = explanation.remedies.iter().map(|remedy| {
         vec![
             remedy.change.to_string(),
@@ -73,17 +74,16 @@ pub fn explanation(explanation: &Explanation) -> String {
             remedy.effect.to_string(),
         ]
     });
-    format!(
-        "{}\n{}\n",
-        format!("{}  {}", explanation.pod, join_sentences(&explanation.about)).trim_end(),
-        explanation.cause
-    ) + &table(&["filter", &format!("left of {}", explanation.nodes), "ruled out"], rows.collect())
-        + &table(&["each alone would help", "node", "effect"], remedies.collect())
-        + &explanation
-            .message
-            .as_ref()
-            .map(|message| format!("\nkubectl describe says: {message}\n"))
-            .unwrap_or_default()
+
+    let heading = format!("{}  {}", explanation.pod, join_sentences(&explanation.about));
+    let mut text = format!("{}\n{}\n", heading.trim_end(), explanation.cause);
+    text +=
+        &table(&["filter", &format!("left of {}", explanation.nodes), "ruled out"], rows.collect());
+    text += &table(&["each alone would help", "node", "effect"], remedies.collect());
+    if let Some(message) = &explanation.message {
+        text += &format!("\nkubectl describe says: {message}\n");
+    }
+    text
 }
 
 pub fn what_if(result: &WhatIf) -> String {

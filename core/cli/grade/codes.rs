@@ -36,6 +36,7 @@ impl<'a> CodeGrader<'a> {
     fn grade_run(&self, run_link: &RunLink) -> Result<TestResult> {
         let RunLink { link, additions, .. } = run_link;
         let config = RunConfig::new(link.scenario.clone(), additions.clone());
+
         // A run of an earlier version of the exercise is accepted too.
         let earlier_version = || {
             // The `additions` are the scenario keys added after the first release.
@@ -44,12 +45,15 @@ impl<'a> CodeGrader<'a> {
                 .exercise_in(&link.scenario)
                 .filter(|earlier| earlier.key == self.assignment.exercise().key)
         };
-        let exercise = self
-            .assignment
-            .exercise_in(&link.scenario)
-            .filter(|_| additions == self.assignment.additions())
+        let current_version = if additions == self.assignment.additions() {
+            self.assignment.exercise_in(&link.scenario)
+        } else {
+            None
+        };
+        let exercise = current_version
             .or_else(earlier_version)
             .ok_or_else(|| anyhow!("the link's scenario is not that of the exercise"))?;
+
         if exercise
             .grade_with(additions, link.inputs())
             .map_err(|violation| anyhow!("{violation}"))?
@@ -57,6 +61,7 @@ impl<'a> CodeGrader<'a> {
         {
             return Ok(solved_result());
         }
+
         let mut replay_link = RunLink::from_config(config);
         replay_link.link.tree = BranchTree::single_branch(link.inputs().to_vec());
         let url = format!("{}#{}", self.page_url, replay_link.encode());

@@ -32,6 +32,7 @@ fn suite(report: &Report, graded: &GradedSubmission) -> String {
         xml +=
             &format!("    <properties><property name=\"seed\" value=\"{seed}\"/></properties>\n");
     }
+
     for (index, test) in report.test_names.iter().enumerate() {
         let result = match graded.graded_work.as_ref().map(|work| &work.results[index]) {
             Ok(test_result) if test_result.has_passed() => {

@@ -150,6 +150,7 @@ impl Report {
             .chain(numbers)
             .chain(identical)
             .collect();
+
         let row = |(graded, group): (&GradedSubmission, &Option<usize>)| {
             let result_cells = graded.results().iter().map(|result| result.table_cell().to_owned());
             let score = graded.graded_work.as_ref().map_or("not read".to_owned(), |work| {
@@ -164,29 +165,28 @@ impl Report {
         let mut rows: Vec<Vec<_>> =
             [header].into_iter().chain(self.submissions.iter().zip(&groups).map(row)).collect();
         let width = rows[0].len();
-        rows.iter_mut().for_each(|row| row.resize(width, String::new()));
+        for row in &mut rows {
+            row.resize(width, String::new());
+        }
         let table = TextTable::uniform(Column::left(0).gap(2).max_width(60), rows);
+
         let mut text = format!("{table}\n");
-        text.extend(
-            (1..)
-                .zip(&self.test_names)
-                .map(|(number, test)| format!("test {number}: {}\n", one_line(test))),
-        );
+        for (number, test) in (1..).zip(&self.test_names) {
+            text += &format!("test {number}: {}\n", one_line(test));
+        }
+
         for graded in self.submissions.iter().filter(|graded| !graded.has_passed()) {
             text += &format!("\n{}\n", one_line(&graded.name));
-            text.extend(
-                graded
-                    .graded_work
-                    .as_ref()
-                    .err()
-                    .map(|reason| format!("  not read: {}\n", one_line(reason))),
-            );
+            if let Err(reason) = &graded.graded_work {
+                text += &format!("  not read: {}\n", one_line(reason));
+            }
             text += &describe_failures(graded.results());
         }
         let results = self.submissions.iter().flat_map(GradedSubmission::results);
         if results.filter_map(|result| result.run_link.as_ref()).any(|run| run.starts_with('#')) {
             text += &format!("\n{REPLAY_HINT}\n");
         }
+
         let passed = self.submissions.iter().filter(|graded| graded.has_passed()).count();
         format!(
             "{text}\n{}: {passed} of {} passed every test.{}\n",
@@ -218,6 +218,7 @@ impl Report {
             self.submissions.iter().any(|graded| !graded.student.moodle_participant.is_empty());
         let header = header.chain(has_participants.then_some("moodle_participant"));
         writer.write_record(header.map(|cell| text_cell(cell).into_owned()))?;
+
         for (graded, group) in self.submissions.iter().zip(self.duplicate_groups()) {
             let work = graded.graded_work.as_ref();
             let failed = graded.results().iter().find(|result| !result.has_passed());
@@ -228,6 +229,7 @@ impl Report {
             );
             // The three columns before the tests are `submission`, `score` and `max_score`.
             row.resize(3 + self.test_names.len(), String::new());
+
             let Student { name, id, mail, moodle_participant, .. } = graded.student.clone();
             let trailing_cells = [
                 self.seed.map(|seed| seed.to_string()),
@@ -241,7 +243,9 @@ impl Report {
                 group.map(|group| group.to_string()),
             ];
             row.extend(trailing_cells.map(Option::unwrap_or_default));
-            row.extend(has_participants.then_some(moodle_participant));
+            if has_participants {
+                row.push(moodle_participant);
+            }
             writer.write_record(row.iter().map(|cell| text_cell(cell).into_owned()))?;
         }
         Ok(String::from_utf8(writer.into_inner()?)?)
@@ -309,8 +313,10 @@ impl Report {
             .zip(self.submissions.iter().flat_map(GradedSubmission::results))
             .map(test)
             .collect();
+
         let summary = format!("Exercise {}.{}", self.exercise, self.seed_hint());
         let mut results = json!({ "output": summary, "output_format": "text", "tests": tests });
+
         // Gradescope does not display results without a score.
         if let Some(reason) =
             self.submissions.iter().find_map(|graded| graded.graded_work.as_ref().err())

@@ -69,9 +69,12 @@ impl Columns {
 
     /// Converts `file` into a scenario. The file must be a table if any `--column` was passed.
     pub fn import(&self, format: Option<Format>, file: &str) -> Result<ImportedConfig> {
-        if let Some(format) = format.filter(|_| self.is_empty()) {
+        if let Some(format) = format
+            && self.is_empty()
+        {
             return super::import(format, file);
         }
+
         let not_a_table_message = || {
             format!(
                 "--column applies to a table, but {} is not a table",
@@ -83,6 +86,7 @@ impl Columns {
             "{}: there is no such file",
             not_a_table_message()
         );
+
         let map = self.column_map()?;
         let opened = TableFile::open(file, TableContent::Tasks(&map))?;
         ensure!(
@@ -106,9 +110,12 @@ impl Columns {
         if self.is_empty() && !needs_mapping() {
             return Ok(text);
         }
+
         let table = PastedTable::with_header(&text, &map, unit);
         let table = table.map_err(with_column_advice).with_context(|| display_name(file))?;
-        table.homework_notes().iter().for_each(output::print_note);
+        for note in table.homework_notes() {
+            output::print_note(note);
+        }
         Ok(table.to_text())
     }
 }

@@ -30,25 +30,30 @@ fn files(path: &str) -> Result<Vec<File>> {
         }
         files = unpack(path, &bytes, &mut budget)?;
     }
-    let walk = WalkDir::new(path).min_depth(1).sort_by_file_name().into_iter();
-    let walk =
-        walk.filter_entry(|entry| !UnpackBudget::is_ignored(&entry.file_name().to_string_lossy()));
-    // Skip symbolic links, which could point to the teacher's own files.
-    for entry in walk
-        .take_while(|_| path != "-")
-        .filter(|entry| entry.as_ref().map_or(true, |entry| entry.file_type().is_file()))
-    {
-        let entry = entry?;
-        let bytes = read(entry.path()).map_err(|error| format!("{error:#}"));
-        // An archive is charged by its unpacked size instead, so an oversized archive does not
-        // affect the other students.
-        let size = bytes.as_ref().ok().filter(|bytes| !is_archive(bytes)).map_or(0, Vec::len);
-        budget.charge(1, size as u64).context("the folder is refused")?;
-        files.extend(budget.unpack_if_archive(File {
-            path: entry.path().to_string_lossy().replace(MAIN_SEPARATOR, "/"),
-            bytes,
-        }));
+
+    if path != "-" {
+        let walk = WalkDir::new(path).min_depth(1).sort_by_file_name().into_iter();
+        let walk = walk
+            .filter_entry(|entry| !UnpackBudget::is_ignored(&entry.file_name().to_string_lossy()));
+        for entry in walk {
+            let entry = entry?;
+            // Skip symbolic links, which could point to the teacher's own files.
+            if !entry.file_type().is_file() {
+                continue;
+            }
+
+            let bytes = read(entry.path()).map_err(|error| format!("{error:#}"));
+            // An archive is charged by its unpacked size instead, so an oversized archive does not
+            // affect the other students.
+            let size = bytes.as_ref().ok().filter(|bytes| !is_archive(bytes)).map_or(0, Vec::len);
+            budget.charge(1, size as u64).context("the folder is refused")?;
+            files.extend(budget.unpack_if_archive(File {
+                path: entry.path().to_string_lossy().replace(MAIN_SEPARATOR, "/"),
+                bytes,
+            }));
+        }
     }
+
     ensure!(!files.is_empty(), "it holds no file");
     Ok(files)
 }

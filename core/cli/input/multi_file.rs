@@ -56,7 +56,7 @@ pub(super) fn main_file(folder: &str) -> Result<Option<String>> {
     let compose = COMPOSE_FILES
         .iter()
         .find_map(|name| files.iter().find(|file| has_name(file, name)).cloned());
-    Ok(compose.or_else(|| files.pop().filter(|_| files.is_empty())))
+    Ok(if compose.is_none() && files.len() == 1 { files.pop() } else { compose })
 }
 
 struct File {
@@ -75,6 +75,7 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
     let Some((first, format)) = files.iter().find_map(|file| Some((file, file.format?))) else {
         bail!("there are no Kubernetes manifests or Compose files in {}", sources.join(", "));
     };
+
     let mut accepted = Vec::new();
     let mut skipped_file_warnings = Vec::new();
     for file in &files {
@@ -108,6 +109,7 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
             ),
         }
     }
+
     let texts: Vec<_> =
         accepted.iter().map(|(name, file)| (name.as_str(), file.text.as_str())).collect();
     let mut imported = import::open_several(format, &title(sources), &texts, &|path| {
@@ -128,6 +130,7 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
             if !seen_paths.insert(fs::canonicalize(&path).unwrap_or_else(|_| path.clone().into())) {
                 continue;
             }
+
             // A file in an unsupported format is an error if it was named explicitly. If it was
             // only found in a folder, it is skipped later.
             let content = if path == *source {
@@ -143,6 +146,7 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
                 "the files have more than {} MB in all",
                 TEXT_LIMIT / 1_000_000
             );
+
             let is_recognised =
                 |format: &Format| *format != Format::Scenario || RunConfig::is_readable(&text);
             let format = import::format_of(&path, &text).filter(is_recognised);
@@ -176,10 +180,10 @@ fn format_description(format: Option<Format>) -> &'static str {
 fn title(sources: &[String]) -> String {
     const SHOWN_MAX: usize = 3;
     let base_name = |source: &String| {
-        let path = fs::canonicalize(source)
-            .ok()
-            .filter(|_| is_folder(source))
-            .unwrap_or_else(|| display_name(source).into());
+        let path = match fs::canonicalize(source) {
+            Ok(path) if is_folder(source) => path,
+            _ => display_name(source).into(),
+        };
         path.file_name().unwrap_or_default().to_string_lossy().into_owned()
     };
     let ellipsis = (sources.len() > SHOWN_MAX).then(|| "...".to_owned());

@@ -52,7 +52,9 @@ impl<'a> TableFile<'a> {
 
     /// Prints the note about the sheet, and returns the content.
     pub fn into_incoming(self) -> InputStream<'static> {
-        self.note.iter().for_each(output::print_note);
+        if let Some(note) = &self.note {
+            output::print_note(note);
+        }
         self.incoming
     }
 
@@ -68,11 +70,16 @@ impl<'a> TableFile<'a> {
     pub fn import_rows(self, format: Format, column_map: &ColumnMap) -> Result<ImportedConfig> {
         let Self { file, incoming, note, .. } = self;
         let incoming = size_limits::load_log(incoming).with_context(|| display_name(file))?;
-        let mut contents = import::open_log_with_columns(format, file, incoming, column_map)
-            .inspect_err(|_| note.iter().for_each(output::print_note))
-            .map_err(columns::with_column_advice)
-            .with_context(|| display_name(file))?;
+        let contents = import::open_log_with_columns(format, file, incoming, column_map);
+        if contents.is_err()
+            && let Some(note) = &note
+        {
+            output::print_note(note);
+        }
+        let mut contents =
+            contents.map_err(columns::with_column_advice).with_context(|| display_name(file))?;
         memory::raise_limit_for_tasks(&contents.config.scenario);
+
         if let Some(note) = note {
             contents.config.scenario.notes.insert(0, note.clone());
             // `ignored` tells the user which parts of the file the import left out.

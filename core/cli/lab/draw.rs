@@ -87,10 +87,11 @@ fn open_recording(source: &str, overrides: &[(&str, &str)]) -> Result<Recording>
 impl Draw {
     pub fn run(&self) -> Result<ExitCode> {
         let mut overrides = self.source.overrides.pairs();
-        let shiviz_overrides = [("execution", &self.execution), ("pattern", &self.pattern)];
-        overrides.extend(
-            shiviz_overrides.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))),
-        );
+        for (key, value) in [("execution", &self.execution), ("pattern", &self.pattern)] {
+            if let Some(value) = value {
+                overrides.push((key, value));
+            }
+        }
         let recording = open_recording(&self.source.subject, &overrides)?;
         let judged = JudgedRecording::with_criterion(recording, self.consistency)?;
         if !self.source.overrides.scripts.is_empty() {
@@ -98,6 +99,7 @@ impl Draw {
                 "--script has no effect, because a recorded history or trace has no policies",
             );
         }
+
         let view = self
             .view
             .or_else(|| judged.views().first().copied())
@@ -107,6 +109,7 @@ impl Draw {
         let theme = self.theme;
         let key = self.key.clone();
         let options = Options { view, width, language, theme, key, window: None };
+
         // Paginate lazily, because it requires drawing the recording once more.
         let pages = LazyCell::new(|| judged.pages(&options));
         let page = |page: NonZero<usize>| {
@@ -123,6 +126,7 @@ impl Draw {
                 pages.len()
             ));
         }
+
         output::write(self.output.as_deref(), &(drawing.svg + "\n"))?;
         Ok(ExitCode::SUCCESS)
     }
@@ -157,11 +161,8 @@ pub fn report_experiment(
 /// allows that operation, but released versions have always reported it.
 fn verdict(judged: &JudgedRecording) -> Option<Verdict> {
     let mut verdict = judged.verdict.clone()?;
-    if let Some(history) = judged
-        .recording
-        .history
-        .as_ref()
-        .filter(|_| judged.consistency == Some(Consistency::EVENTUAL))
+    if judged.consistency == Some(Consistency::EVENTUAL)
+        && let Some(history) = &judged.recording.history
     {
         let question = ConsistencyCheck {
             consistency: Consistency::Linearizable,

@@ -51,6 +51,7 @@ impl Explore {
             "only an experiment with a model or a schedule can be explored, such as two-phase-commit or \
              raft-two-campaigns: to search the runs of a scenario or a store, use switchyard hunt"
         );
+
         let limits = SearchLimits {
             depth: self.depth,
             states: self.states,
@@ -64,6 +65,7 @@ impl Explore {
         };
         let exploration = experiment.explore(&limits, &mut show_progress).map_err(Error::msg)?;
         spinner.finish_and_clear();
+
         let refuted =
             || exploration.properties.iter().filter(|outcome| outcome.holds == Some(false));
         // A refuted property's `text` is its shortest counterexample, as a scenario.
@@ -81,6 +83,7 @@ impl Explore {
             let table = TextTable::uniform(Column::left(12), rows).to_string();
             [summary].into_iter().chain(table.lines().map(str::to_owned)).collect()
         })?;
+
         Ok(if refuted().next().is_some() {
             ExitCode::from(EXIT_NEGATIVE_VERDICT)
         } else if exploration.properties.iter().any(|outcome| outcome.holds.is_none()) {

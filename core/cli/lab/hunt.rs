@@ -57,10 +57,12 @@ impl Hunt {
         let lab_input = self.source.open()?;
         let lab_input = if self.as_given { lab_input.with_fixed_parameters() } else { lab_input };
         let condition = condition_or_default(self.condition.as_deref(), &lab_input);
+
         let stopwatch = Stopwatch::start();
         let (counterexample, tried) =
             self.search(&lab_input, &condition, &stopwatch).map_err(Error::msg)?;
         let seconds = stopwatch.elapsed().as_secs_f64();
+
         let Some(found) = &counterexample else {
             let limit = if tried < self.seed_limit() { ", time limit reached" } else { "" };
             let summary = format!(
@@ -77,6 +79,7 @@ impl Hunt {
             })?;
             return Ok(ExitCode::SUCCESS);
         };
+
         save_if_requested(self.output.as_deref(), &found.text)?;
         print_json_or_lines(self.json, &counterexample, || {
             let Counterexample { seed, steps_before, steps, link, .. } = found;
@@ -120,6 +123,7 @@ impl Hunt {
         } else {
             progress::bar(self.seed_limit())
         };
+
         let has_time =
             || self.time_limit.is_none_or(|limit| stopwatch.elapsed().as_micros() < limit.0.into());
         let search_batches = || loop {
@@ -135,11 +139,13 @@ impl Hunt {
                 seed_bound.fetch_min(counterexample.seed, Relaxed);
                 return Ok(Some(counterexample));
             }
+
             tried.fetch_add(batch_size, Relaxed);
             if first.saturating_add(SEEDS_PER_BATCH) >= seed_bound.load(Relaxed) || !has_time() {
                 return Ok(None);
             }
         };
+
         let results: Result<Vec<_>, String> = std::thread::scope(|scope| {
             let handles: Vec<_> =
                 (0..reserve_threads(self.threads)).map(|_| scope.spawn(search_batches)).collect();
@@ -151,6 +157,7 @@ impl Hunt {
                 .collect()
         });
         bar.finish_and_clear();
+
         Ok((
             results?.into_iter().flatten().min_by_key(|counterexample| counterexample.seed),
             tried.into_inner(),

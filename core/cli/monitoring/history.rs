@@ -47,11 +47,11 @@ impl MetricsHistory {
             self.interval = self.interval * 2;
             let is_retained = |at: Time| at.0.is_multiple_of(self.interval.0);
             self.sample_times.retain(|at| is_retained(*at));
-            self.series
-                .iter_mut()
-                .flat_map(BTreeMap::values_mut)
-                .for_each(|points| points.retain(|(at, _)| is_retained(*at)));
+            for points in self.series.iter_mut().flat_map(BTreeMap::values_mut) {
+                points.retain(|(at, _)| is_retained(*at));
+            }
         }
+
         let view = world.view();
         let layers = world.layers();
         let at = Time(world.now().0.next_multiple_of(1_000));

@@ -63,6 +63,7 @@ impl Host {
         let node_count = members.node_ids.len();
         let protocol = config.policy.key();
         let disk = Disk::open(&config.data_dir, protocol, &members)?;
+
         let membership = Membership::from_voters(ReplicaSet::first_n(node_count));
         let start_config = StartupConfig {
             id,
@@ -76,6 +77,7 @@ impl Host {
         if let Some(injected_bug) = config.policy.injected_bug() {
             replica.break_rule(injected_bug);
         }
+
         let [_, max_election_timeout] = config.params.patience();
         let mut host = Self {
             id,
@@ -97,6 +99,7 @@ impl Host {
             members,
             disk,
         };
+
         host.perform_effects(outbox);
         host.fire_timers(|_| true);
         if node_count == 1 {

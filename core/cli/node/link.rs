@@ -175,10 +175,12 @@ mod tests {
         let mut ends = [Link::new(1, TIMEOUT), Link::new(1, TIMEOUT)];
         let mut network = BTreeMap::<u64, Vec<(usize, Frame<u64>)>>::new();
         let mut delivered = Vec::new();
+
         for now in 0..PAYLOADS + TIMEOUT.0 {
             if now < PAYLOADS {
                 ends[0].send(now);
             }
+
             for (index, end) in ends.iter_mut().enumerate() {
                 if now < outages_until && rng.below(200) == 0 {
                     *end = Link::new(end.local_start_count + 1, TIMEOUT);
@@ -195,6 +197,7 @@ mod tests {
                     }
                 }
             }
+
             for (to, frame) in network.remove(&now).unwrap_or_default() {
                 delivered.extend(ends[to].receive(frame));
             }
@@ -221,7 +224,9 @@ mod tests {
     #[test]
     fn a_link_to_a_silent_peer_is_bounded_and_becomes_idle() {
         let mut link = Link::new(1, TIMEOUT);
-        (0..2 * WINDOW).for_each(|payload| link.send(payload));
+        for payload in 0..2 * WINDOW {
+            link.send(payload);
+        }
         let frames: usize =
             (0..=ATTEMPTS).map(|round| link.poll(Time(round * TIMEOUT.0)).len()).sum();
         assert_eq!(frames as u64, WINDOW * ATTEMPTS);

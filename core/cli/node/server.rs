@@ -43,6 +43,7 @@ impl Server {
             Ok(envelope) => envelope,
             Err(error) => return ignore(error),
         };
+
         if let Some(host) = &mut self.host {
             host.advance_clock(now);
         }
@@ -53,6 +54,7 @@ impl Server {
                 .as_mut()
                 .map_or(Ok(()), |host| host.on_peer_message(envelope).or_else(ignore));
         }
+
         match envelope.return_address() {
             Ok(address) if envelope.kind() == "init" => self.on_init(now, address, &envelope.body),
             Ok(address) => {

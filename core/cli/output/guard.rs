@@ -35,6 +35,7 @@ pub fn declare_outputs(matches: &ArgMatches) {
     if let Some((_, inner)) = matches.subcommand() {
         return declare_outputs(inner);
     }
+
     let paths: Vec<&PathBuf> =
         OUTPUT_ARGUMENTS.iter().filter_map(|id| matches.try_get_one(id).ok()?).collect();
     if let [first, second] = paths[..]
@@ -42,7 +43,9 @@ pub fn declare_outputs(matches: &ArgMatches) {
     {
         refuse(&format!("{} is named for two outputs", first.display()));
     }
-    paths.into_iter().for_each(|path| protect(path, FileRole::Output));
+    for path in paths {
+        protect(path, FileRole::Output);
+    }
 }
 
 /// Records that the command uses `path` in this `role`. Exits with an error if the command also

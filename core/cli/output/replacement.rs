@@ -31,10 +31,12 @@ impl ReplacementFile {
         if is_descriptor || exists && !path.is_file() {
             return Ok(None);
         }
+
         let target = if exists { fs::canonicalize(path)? } else { std::path::absolute(path)? };
         // Renaming would get around the write protection of the old file, so this tests it first.
         let old_metadata =
             exists.then(|| File::options().write(true).open(&target)?.metadata()).transpose()?;
+
         let (file, temp_path) = match create_temporary(target.parent().unwrap_or(&target)) {
             Err(error)
                 if exists

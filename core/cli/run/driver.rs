@@ -98,12 +98,14 @@ impl RunDriver {
             {
                 break;
             }
+
             self.run_until(sample_time, sink, on_pause)?;
             if self.world.script_fault().is_some() {
                 return Ok(());
             }
             self.monitor.sample(&self.world);
         }
+
         self.run_until(to, sink, on_pause)
     }
 
@@ -122,6 +124,7 @@ impl RunDriver {
                 self.show_progress();
             }
         }
+
         while !self.stopped {
             // Skip the sink once nobody reads the output, because formatting an event costs many
             // times as much as simulating it.
@@ -146,8 +149,11 @@ impl RunDriver {
         let before = self.world.next_seq();
         let mut seen = CategorySink::default();
         let reached_target = self.advance(to, 1, &mut (&mut seen, &mut *sink))?;
-        let stop = self.stop_condition.as_ref().filter(|_| self.world.next_seq() > before);
-        self.stopped = stop.is_some_and(|condition| condition.holds(&self.world, seen.0));
+        self.stopped = self.world.next_seq() > before
+            && self
+                .stop_condition
+                .as_ref()
+                .is_some_and(|condition| condition.holds(&self.world, seen.0));
         Ok(reached_target)
     }
 

@@ -32,6 +32,7 @@ impl ServedItem {
         if let Some(store) = TestResultStore::open(path) {
             return Ok(Self::Store(store));
         }
+
         // Scenarios open on the simulator's page, `play`, and experiments on the laboratory page,
         // `lab`.
         let scenarios = builtin::ALL_SCENARIOS.iter().map(|(key, _)| ("play", *key));
@@ -43,6 +44,7 @@ impl ServedItem {
         if let Some(page) = page_of_link(source.trim()) {
             return Ok(Self::Page(page));
         }
+
         if path.exists() {
             bail!(
                 "{source} is neither a file nor a store of `switchyard test` with a finished run"

@@ -39,7 +39,8 @@ struct Run {
 impl TestResultStore {
     /// Opens the store in `folder`, or returns `None` if it contains no finished run.
     pub fn open(folder: &Path) -> Option<Self> {
-        Some(Self(folder.to_owned())).filter(|store| !store.runs().is_empty())
+        let store = Self(folder.to_owned());
+        if store.runs().is_empty() { None } else { Some(store) }
     }
 
     /// Returns the response for `path`, or `None` if the path does not belong to the store.

@@ -84,6 +84,7 @@ impl Rows<'_> {
             rows_per_statement == 1 || self.rows.clone().any(|row| cell(row, *column) != first)
         };
         let (varying, constant): (Vec<_>, Vec<_>) = (0..width).partition(varies);
+
         let parameter = |row_offset: usize, column: usize| 1 + row_offset * width + column;
         let row = |row_offset: usize| {
             let number =
@@ -100,6 +101,7 @@ impl Rows<'_> {
         let conflict = if self.table == Table::Outages { "REPLACE" } else { "FAIL" };
         let mut insert =
             db.prepare_cached(&format!("INSERT OR {conflict} INTO {target} VALUES {values}"))?;
+
         for &column in &constant {
             insert.raw_bind_parameter(parameter(0, column), sql_value(cell(first, column)))?;
         }

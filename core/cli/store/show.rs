@@ -100,7 +100,9 @@ impl Options {
     }
 
     fn text(&self, db: &Connection) -> Result<String> {
-        if let Some(number) = self.sweep.filter(|_| self.format != Format::Scenario) {
+        if let Some(number) = self.sweep
+            && self.format != Format::Scenario
+        {
             return sweep::stored::format_result(
                 db,
                 number,
@@ -108,6 +110,7 @@ impl Options {
                 self.percentiles,
             );
         }
+
         let runs = read_runs(db, self.run)?;
         let Some(number) = self.run else {
             return match self.format {
@@ -122,6 +125,7 @@ impl Options {
                 Format::Scenario => bail!("--format scenario needs the number of a run"),
             };
         };
+
         let run = runs.first().with_context(|| format!("there is no run {number}"))?;
         let document = |format: &str| {
             let query = "SELECT content FROM documents WHERE run = ? AND format = ?";

@@ -48,6 +48,7 @@ impl StoreWriter {
         let mut db = super::open_or_create(file)?;
         let run = insert::insert_run(&mut db, inputs, additions)
             .with_context(|| file.display().to_string())?;
+
         let (batches, batch_receiver) = mpsc::sync_channel::<(Batch, RunStatus)>(BACKLOG_MAX);
         let (recycle_sender, recycled) = mpsc::channel();
         let write = move || {
@@ -64,6 +65,7 @@ impl StoreWriter {
             }
             Ok(())
         };
+
         Ok(Self {
             file: file.to_owned(),
             run,

@@ -46,6 +46,7 @@ pub fn svg(result: &SweepResult) -> String {
 fn draw_panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
     let text_style = TextStyle::new(FONT_SIZE, Colour::Text);
     builder.text(MARGIN, 0.0, text_style.bold(), &report::headline(comparison));
+
     let Some(axis) = Axis::from_estimates(comparison.rows.iter().map(|row| row.estimate)) else {
         return;
     };
@@ -60,6 +61,7 @@ fn draw_panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
             label,
         );
     }
+
     for (index, row) in comparison.rows.iter().enumerate() {
         let y = ROW_HEIGHT * (index + 1) as f64;
         let colour = match comparison.winner {

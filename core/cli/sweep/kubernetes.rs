@@ -21,10 +21,12 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
         plan.len() + sweep.scenario_yaml.len() < CONFIG_MAP_BYTES_MAX,
         "the scenario is too large for a ConfigMap, which holds 1 MiB"
     );
+
     // A Job is immutable, so a different number of seeds or parts needs a new Job and ConfigMap.
     // The databases' names omit both numbers, so that the new Job finds the completed trials.
     let name = format!("switchyard-{key}-{}-{parts}", sweep.design.seeds);
     let metadata = json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard", "app.kubernetes.io/instance": key}});
+
     let index = "metadata.annotations['batch.kubernetes.io/job-completion-index']";
     let part = format!("$(PART)/{parts}");
     let store = format!("/results/{key}-$(PART).db");
@@ -39,6 +41,7 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
         "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true, "capabilities": {"drop": ["ALL"]}},
         "volumeMounts": [{"name": "plan", "mountPath": "/plan", "readOnly": true}, {"name": "results", "mountPath": "/results"}],
     });
+
     let pod = json!({
         "restartPolicy": "Never",
         "automountServiceAccountToken": false,
@@ -56,6 +59,7 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
         "podFailurePolicy": {"rules": [{"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget", "status": "True"}]}]},
         "template": {"spec": pod},
     });
+
     let data = json!({"plan.yaml": plan, "scenario.yaml": sweep.scenario_yaml});
     let items = [
         json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}),

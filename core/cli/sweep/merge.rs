@@ -48,6 +48,7 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
                 file.display()
             ));
         }
+
         for (number, mut design, scenario) in trials::read_sweeps(&part)? {
             let incoming = Trials::read(&part, number, &design)?;
             let existing = trials::find_sweep(db, &design, &scenario)?;
@@ -63,13 +64,10 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
                 .unwrap_or(design);
             super::stored::warn_of_other_program_versions(db, &design, &scenario)?;
             let mut merged = Trials::register_and_read(db, &design, &scenario, no_expect)?;
+
             let mut new_trials = Vec::new();
-            for (index, trial) in incoming
-                .all
-                .into_iter()
-                .enumerate()
-                .filter_map(|(index, trial)| Some((index, trial?)))
-            {
+            for (index, trial) in incoming.all.into_iter().enumerate() {
+                let Some(trial) = trial else { continue };
                 match &merged.all[index] {
                     None => new_trials.push((index, trial)),
                     Some(existing_trial) if existing_trial.agrees_with(&trial) => {}

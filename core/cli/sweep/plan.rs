@@ -107,9 +107,13 @@ impl LoadedSweep {
             "version: this program reads plans of version 1, not {}",
             plan.version
         );
+
         let relative_path = folder.join(&plan.scenario);
-        let source =
-            relative_path.to_str().filter(|_| relative_path.is_file()).unwrap_or(&plan.scenario);
+        let source = match relative_path.to_str() {
+            Some(path) if relative_path.is_file() => path,
+            _ => &plan.scenario,
+        };
+
         let mut read = |name: &str| {
             if let Some(text) = plan.scripts.get(name) {
                 return Ok(text.clone());
@@ -123,10 +127,10 @@ impl LoadedSweep {
         scripts::inline_script_files(&mut common, &mut read).context("set")?;
         // The design has the scripts' texts, so an edited script starts a new sweep.
         let mut settings = expand_settings(&plan.vary).context("vary")?;
-        settings
-            .iter_mut()
-            .try_for_each(|setting| scripts::inline_script_files(setting, &mut read))
-            .context("vary")?;
+        for setting in &mut settings {
+            scripts::inline_script_files(setting, &mut read).context("vary")?;
+        }
+
         let overrides: Vec<_> = script_files
             .iter()
             .flat_map(ScriptFile::overrides)
@@ -134,6 +138,7 @@ impl LoadedSweep {
             .collect();
         let input::LoadedScenario { config: base, mut notes, .. } =
             columns.load_scenario(source, &overrides).context("scenario")?;
+
         let title = [&plan.title, &base.scenario.title]
             .into_iter()
             .find(|title| !title.is_empty())
@@ -157,6 +162,7 @@ impl LoadedSweep {
         memory::allow_extra_bytes(
             (design.max_trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES,
         );
+
         let metrics = design
             .figures
             .iter()
@@ -166,6 +172,7 @@ impl LoadedSweep {
             config_for(&base, setting).with_context(|| format!("vary: {}", setting.name))
         };
         let configs = design.settings.iter().map(configure).collect::<Result<Vec<_>>>()?;
+
         let scenarios = configs.iter().map(|config| &config.scenario);
         notes.extend(scripts::unused_script_notes(script_files, scenarios));
         notes.extend(scripts::suppressed_output_note(configs.iter()));
@@ -204,6 +211,7 @@ fn expand_settings(vary: &OrderedMap<Value>) -> Result<Vec<Setting>> {
             .with_context(|| format!("{path}: expected a list of values, or a range such as 5..9"))
     };
     let axes = vary.0.iter().map(axis).collect::<Result<Vec<_>>>()?;
+
     let mut combinations = vec![Vec::new()];
     for ((path, _), values) in vary.0.iter().zip(&axes) {
         ensure!(
@@ -222,6 +230,7 @@ fn expand_settings(vary: &OrderedMap<Value>) -> Result<Vec<Setting>> {
             })
             .collect();
     }
+
     let settings = combinations
         .into_iter()
         .map(|overrides| build_setting(overrides.into_iter()))

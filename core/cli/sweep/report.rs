@@ -14,6 +14,7 @@ pub fn text(result: &SweepResult) -> String {
     if let Some(sentence) = sizing_sentence(result) {
         text += &format!("\n{sentence}\n");
     }
+
     for comparison in &result.comparisons {
         let line = |row: &Row| {
             let note = row_note(row, result.seeds);
@@ -35,6 +36,7 @@ pub fn text(result: &SweepResult) -> String {
             text += &format!("\n{}", percentile_table(comparison));
         }
     }
+
     let notes = unfinished_work_warnings(result);
     if !notes.is_empty() {
         text += &format!("\n{}\n", notes.join("\n"));
@@ -135,11 +137,11 @@ pub fn unfinished_work_warnings(result: &SweepResult) -> Vec<String> {
 
 /// Returns a line with the seeds, the confidence level and the program version behind the result.
 pub fn provenance_line(SweepResult { design, seeds, .. }: &SweepResult) -> String {
-    let stopped = match design.stop.filter(|_| *seeds < design.seeds as usize) {
-        Some(stopping_rule) => {
+    let stopped = match design.stop {
+        Some(stopping_rule) if *seeds < design.seeds as usize => {
             format!(" (enough for intervals within {} of their means)", stopping_rule.within)
         }
-        None => String::new(),
+        _ => String::new(),
     };
     format!(
         "{seeds} seeds starting at {}{stopped}, 95 % confidence intervals, switchyard {}",
@@ -177,10 +179,15 @@ pub fn csv(result: &SweepResult) -> Result<String> {
     let mut csv = csv::Writer::from_writer(Vec::new());
     let header = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
     let has_undone = result.shortfalls().next().is_some();
-    let percentile_names = Percentiles::NAMES.into_iter().filter(|_| result.has_percentiles);
-    csv.write_record(
-        header.split(',').chain(percentile_names).chain(has_undone.then_some("undone")),
-    )?;
+    let mut header: Vec<_> = header.split(',').collect();
+    if result.has_percentiles {
+        header.extend(Percentiles::NAMES);
+    }
+    if has_undone {
+        header.push("undone");
+    }
+    csv.write_record(header)?;
+
     for Comparison { metric_key: metric, baseline, winner, rows, .. } in &result.comparisons {
         for (Row { setting, seeds, estimate, percentiles, difference, .. }, shortfall) in
             rows.iter().zip(&result.shortfalls)
@@ -192,7 +199,9 @@ pub fn csv(result: &SweepResult) -> Result<String> {
             if result.has_percentiles {
                 extra.extend(Percentiles::values(*percentiles));
             }
-            extra.extend(has_undone.then(|| shortfall.map(WorkCounts::share_undone)));
+            if has_undone {
+                extra.push(shortfall.map(WorkCounts::share_undone));
+            }
             csv.serialize((
                 metric,
                 setting,

@@ -155,15 +155,18 @@ pub fn from_trials<'a>(design: &'a SweepDesign, trials: &Trials) -> Option<Sweep
             trial.as_ref()?.unmet_expectations.as_ref()?,
         ))
     });
+
     let work: Vec<_> =
         (0..design.settings.len()).map(|setting| trials.mean_work(setting, seeds)).collect();
     let shortfalls = shortfalls(&work);
+
     let passing_seed_counts: Vec<_> = (0..design.settings.len())
         .map(|setting| trials.passing_seed_count(setting, seeds))
         .collect();
     let are_binding = !trials.no_expect || passing_seed_counts.contains(&seeds);
     let failing: Vec<_> =
         passing_seed_counts.iter().map(|count| are_binding && *count < seeds).collect();
+
     Some(SweepResult {
         passing_seed_counts: if failing.contains(&true) { passing_seed_counts } else { Vec::new() },
         design,
@@ -203,6 +206,7 @@ fn compare<'a>(
     let by_setting: Vec<Vec<_>> =
         (0..design.settings.len()).map(|setting| values(setting).collect()).collect();
     let gaps = UnusableSeeds::by_setting(key, &by_setting);
+
     let means = estimates
         .iter()
         .enumerate()
@@ -217,6 +221,7 @@ fn compare<'a>(
             },
         )
         .map_or(0, |(setting, _)| setting);
+
     let row = |(setting, setting_estimate): (usize, _)| Row {
         setting: &design.settings[setting].name,
         seeds: values(setting).flatten().count(),
@@ -233,6 +238,7 @@ fn compare<'a>(
         unusable_seeds: gaps[setting],
     };
     let rows: Vec<_> = estimates.into_iter().enumerate().map(row).collect();
+
     let is_beaten = |row: &&Row| {
         !row.may_win()
             || row.difference.is_some_and(|difference| {
@@ -244,6 +250,7 @@ fn compare<'a>(
         && rows[best].may_win()
         && rows[best].estimate.is_some();
     let wins = may_win && rows.iter().filter(is_beaten).count() == rows.len() - 1;
+
     let baseline = rows[best].setting;
     let is_reserved = trials.has_reserved_utilisation && key == "utilisation";
     Comparison {
@@ -299,10 +306,12 @@ impl SweepResult<'_> {
         };
         let add_shortfall = insert("shortfalls", 3)?;
         let add_estimate = insert("estimates", 12)?;
+
         transaction.execute("DELETE FROM shortfalls WHERE sweep = ?", [sweep])?;
         for (setting, share) in self.shortfalls() {
             transaction.execute(&add_shortfall, params![sweep, setting, share])?;
         }
+
         transaction.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;
         for Comparison { metric_key: metric, baseline, winner, rows, .. } in &self.comparisons {
             for row in rows {

@@ -45,6 +45,7 @@ pub fn run_missing_trials(
     if is_enough(trials) {
         return Ok(0);
     }
+
     let is_pending = |index: &usize| {
         trials.all[*index].is_none()
             && part.is_none_or(|part| {
@@ -56,6 +57,7 @@ pub fn run_missing_trials(
         .filter(is_pending)
         .map(|index| (index, trials.replication_and_setting(index)))
         .collect();
+
     let next = AtomicUsize::new(0);
     let is_cancelled = AtomicBool::new(false);
     let bar = progress::bar(pending.len() as u64);
@@ -77,6 +79,7 @@ pub fn run_missing_trials(
             })?;
         }
         drop(sender);
+
         let mut store_results = || -> Result<()> {
             while let Ok(first) = receiver.recv() {
                 thread::sleep(BATCH_WINDOW);
@@ -97,6 +100,7 @@ pub fn run_missing_trials(
         is_cancelled.store(true, Relaxed);
         result
     });
+
     bar.finish_and_clear();
     result.map(|()| completed_count)
 }
@@ -113,6 +117,7 @@ fn run_trial(
     let trial_name = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
     let mut world = World::from_config(&config).with_context(trial_name)?;
     backlog::check_offered_load(&Model::new(&config)).with_context(trial_name)?;
+
     let mut event_hash = Fingerprint::default();
     while !world.run_with_step_limit(Time::NEVER, STEPS_PER_CHECK, &mut event_hash) {
         if is_cancelled.load(Relaxed) {
@@ -121,6 +126,7 @@ fn run_trial(
         backlog::check_waiting_tasks(&world).with_context(trial_name)?;
     }
     world.check_scripts().with_context(trial_name)?;
+
     let view = world.view();
     let expectations = expect::check_expectations(&config.scenario, &view, &world);
     let unmet: Vec<_> = expectations
@@ -128,6 +134,7 @@ fn run_trial(
         .filter(|expectation| !expectation.is_met())
         .map(ToString::to_string)
         .collect();
+
     // Normalise NaN and negative zero, which SQLite does not preserve, so that a stored trial reads
     // back unchanged.
     let storable = |value: f64| (!value.is_nan()).then_some(value + 0.0);

@@ -29,6 +29,7 @@ pub(super) fn advance_job(
         std::path::absolute(options.database_path().with_extension("parts"))?.join(sweep.key());
     fs::create_dir_all(&folder).with_context(|| format!("{} cannot be made", folder.display()))?;
     let name = format!("switchyard-{}", sweep.key());
+
     let mut previous_job = None;
     if !options.dry_run {
         previous_job = SubmittedJob::read(&folder);
@@ -42,11 +43,13 @@ pub(super) fn advance_job(
         merge_parts(db, &folder)?;
         SubmittedJob::delete_record(&folder);
     }
+
     let trials =
         Trials::register_and_read(db, &sweep.design, &sweep.scenario_yaml, options.no_expect)?;
     if StoppingRule::new(&sweep.design).sufficient_seeds(&trials).is_some() {
         return Ok(true);
     }
+
     let missing = (0..trials.all.len()).filter(|index| trials.all[*index].is_none());
     let parts: BTreeSet<_> = missing
         .map(|index| trials.replication_and_setting(index))
@@ -70,6 +73,7 @@ pub(super) fn advance_job(
         );
         output::print_note(failure_message);
     }
+
     output::write(Some(&folder.join("scenario.yaml")), &sweep.scenario_yaml)?;
     output::write(Some(&folder.join("plan.yaml")), &sweep.portable_plan()?)?;
     let file = folder.join("array.sh");

@@ -134,6 +134,7 @@ impl Trials {
                 setting < setting_count && metric_index < metric_count,
                 "sweep {sweep_number} has a trial that is not in its design"
             );
+
             let fingerprint =
                 u64::from_str_radix(&fingerprint, 16).context("a trial's fingerprint")?;
             let empty = || Trial {
@@ -145,6 +146,7 @@ impl Trials {
             all[replication as usize * setting_count + setting].get_or_insert_with(empty).values
                 [metric_index] = value;
         }
+
         let (key, scenario): (_, String) = db.query_row(
             "SELECT key, scenario FROM sweeps WHERE sweep = ?",
             [sweep_number],
@@ -237,6 +239,7 @@ impl Trials {
             .prepare_cached("SELECT 1 FROM sweeps WHERE sweep = ? AND key = ?")?
             .exists(params![self.sweep_number, self.key])?;
         ensure!(sweep_exists, "sweep {} was deleted meanwhile", self.sweep_number);
+
         transaction.execute_batch(WORK_TABLES)?;
         let insert = |table, column_count| {
             transaction.prepare_cached(&format!(
@@ -247,6 +250,7 @@ impl Trials {
         let mut inserts =
             [insert("trial_rows", 6)?, insert("trial_values", 5)?, insert("trial_work", 8)?];
         let [add_trial, add_value, add_work] = &mut inserts;
+
         for (index, trial) in new_trials {
             let (replication, setting) = self.replication_and_setting(index);
             let seed = design.seed(replication).to_string();
@@ -286,6 +290,7 @@ impl Trials {
             }
             self.all[index] = Some(trial);
         }
+
         drop(inserts);
         Ok(transaction.commit()?)
     }

@@ -113,8 +113,11 @@ impl<'a> Cluster<'a> {
     /// Returns how far the machine has lagged behind during a real-time run, or `None` in virtual
     /// time and before client operations begin. Must be called while the nodes are still running.
     pub fn lag(&self) -> Option<MachineLag> {
-        let length =
-            self.stopwatch.elapsed() - self.operations_start.filter(|_| !self.is_virtual())?;
+        if self.is_virtual() {
+            return None;
+        }
+
+        let length = self.stopwatch.elapsed() - self.operations_start?;
         let waits: Vec<_> = self
             .nodes
             .iter()
@@ -123,6 +126,7 @@ impl<'a> Cluster<'a> {
         let (total, count) = waits.iter().fold((0, 0), |(total, count), wait| {
             (total + wait.total.as_micros() as u64, count + wait.count)
         });
+
         let mut lag = MachineLag::default();
         lag.host_delay_max = clock::Duration(self.max_lateness.as_micros() as u64);
         lag.mean_wait = clock::Duration(total / count.max(1));
@@ -140,11 +144,12 @@ impl<'a> Cluster<'a> {
 
     /// Kills all nodes, and completes their logs.
     pub fn stop(&mut self) {
-        self.nodes
-            .iter()
-            .flat_map(|member| &member.process)
-            .for_each(|process| process.signal(libc::SIGKILL));
-        self.nodes.iter_mut().for_each(ClusterNode::stop);
+        for member in &self.nodes {
+            member.signal(libc::SIGKILL);
+        }
+        for member in &mut self.nodes {
+            member.stop();
+        }
     }
 
     /// Returns an `Abort` for a node that exited unnoticed, because one of its children keeps its
@@ -180,6 +185,7 @@ impl<'a> Cluster<'a> {
 
     fn write(&mut self, now: Time, node: usize, line: Option<&str>) -> Result<(), String> {
         self.start_from(node)?;
+
         self.input_count += 1;
         if self.setup.clock == Clock::Auto
             && self.input_count
@@ -191,12 +197,18 @@ impl<'a> Cluster<'a> {
                 "and its peers wake more than {INPUTS_PER_SECOND_MAX} times a second"
             ));
         }
-        self.nodes_to_read.extend(self.is_virtual().then_some((node, now)));
+
+        if self.is_virtual() {
+            self.nodes_to_read.push_back((node, now));
+        }
         let member = &mut self.nodes[node];
-        line.inspect(|line| member.last_input = Some(truncate_chars(line, 300)));
+        if let Some(line) = line {
+            member.last_input = Some(truncate_chars(line, 300));
+        }
         self.last_input_at = self.stopwatch.elapsed();
+
         let process =
-            member.process.as_mut().expect("the host tells nothing to a node that is down");
+            member.process.as_mut().expect("the host sends no input to a node that is down");
         match (line, member.uses_virtual_time) {
             (Some(line), false) => process.write_line(&[line]),
             // Insert `now` as the first field, in place of the line's opening brace.
@@ -247,11 +259,14 @@ impl<'a> Cluster<'a> {
                 member.service_pipes(node, ready[0])?;
                 continue;
             };
+
             // A line with a body is an ordinary message, which the host parses. Other lines may be
             // clock control messages.
-            let control =
-                (!line.contains("\"body\"")).then(|| serde_json::from_str::<Value>(&line).ok());
-            let control = control.flatten().unwrap_or_default();
+            let control = if line.contains("\"body\"") {
+                Value::Null
+            } else {
+                serde_json::from_str(&line).unwrap_or_default()
+            };
             match (control["clock"].as_str(), control.get("idle")) {
                 (Some("virtual"), _) => member.uses_virtual_time = true,
                 (Some(_), _) => {
@@ -297,7 +312,7 @@ impl Nodes for Cluster<'_> {
                 format!("seed {} is at {:.1} s of its run", self.setup.seed, now.as_secs_f64())
             });
         }
-        let process = self.nodes[node].process.as_ref();
+
         match input {
             Input::Start(seed) => self.prepare_command(now, node, seed),
             Input::Line(line) => {
@@ -306,8 +321,8 @@ impl Nodes for Cluster<'_> {
             Input::Alarm => {
                 self.write(now, node, None).map_err(|reason| Abort::new(node, reason))?
             }
-            Input::Pause => process.into_iter().for_each(|process| process.signal(libc::SIGSTOP)),
-            Input::Resume => process.into_iter().for_each(|process| process.signal(libc::SIGCONT)),
+            Input::Pause => self.nodes[node].signal(libc::SIGSTOP),
+            Input::Resume => self.nodes[node].signal(libc::SIGCONT),
             Input::Kill => self.nodes[node].stop(),
             _ => unreachable!("the host has no other input"),
         }
@@ -327,9 +342,9 @@ impl Nodes for Cluster<'_> {
             // All nodes are initialised, and the client operations begin.
             RunNotification::Operating if !self.is_virtual() => {
                 self.operations_start = Some(self.stopwatch.elapsed());
-                self.nodes
-                    .iter_mut()
-                    .for_each(|member| member.initial_waits = member.current_cpu_waits());
+                for member in &mut self.nodes {
+                    member.initial_waits = member.current_cpu_waits();
+                }
             }
             RunNotification::MessageStorm(node, _) if self.setup.clock == Clock::Auto => {
                 return Err(
@@ -379,6 +394,15 @@ impl ClusterNode {
 
     fn stop(&mut self) {
         self.command = None;
-        self.process.take().into_iter().for_each(|process| process.stop(&mut self.log));
+        if let Some(process) = self.process.take() {
+            process.stop(&mut self.log);
+        }
+    }
+
+    /// Sends `signal` to the node's process, if it has one.
+    fn signal(&self, signal: libc::c_int) {
+        if let Some(process) = &self.process {
+            process.signal(signal);
+        }
     }
 }

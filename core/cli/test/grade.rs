@@ -33,6 +33,7 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
         progress: None,
     };
     let tests = challenge.tests();
+
     let mut message = String::new();
     let mut unknown = None;
     for (seed, test) in
@@ -51,6 +52,7 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
                 message: format!("Crashed: {}.", first_line(&crash)),
             });
         }
+
         let verdict = outcome.run.judge();
         message = [vec![verdict.describe(Rules::Strict)], verdict.hints.clone()].concat().join(" ");
         match verdict.failure_reason(Rules::Strict).map_or(Holds::Yes, |reason| reason.holds) {
@@ -67,6 +69,7 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
     if let Some(unknown) = unknown {
         bail!(unknown);
     }
+
     // The program must also handle two lines that arrive in one read.
     Ok(match runner.check_line_splitting(&tests[0])? {
         Some(failure) => {

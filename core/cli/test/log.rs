@@ -52,7 +52,9 @@ impl NodeLog {
         }
         if let Some(name) = &self.console_prefix {
             let text = output::escape_controls(&String::from_utf8_lossy(bytes));
-            text.lines().for_each(|line| output::eprint_line(format_args!("{name}: {line}")));
+            for line in text.lines() {
+                output::eprint_line(format_args!("{name}: {line}"));
+            }
         }
     }
 

@@ -186,11 +186,14 @@ impl Options {
 
     fn apply(&self, test: &mut TestSettings, names: &[String]) {
         fn set<T>(field: &mut T, flag_value: Option<T>) {
-            flag_value.into_iter().for_each(|value| *field = value);
+            if let Some(value) = flag_value {
+                *field = value;
+            }
         }
         fn list<T: Clone>(values: &[T]) -> Option<Vec<T>> {
             (!values.is_empty()).then(|| values.to_vec())
         }
+
         // Maelstrom's default of one client per node is too few for its own default workload,
         // `lin-kv`.
         let min_per_node = if test.workload == Workload::LinKv { 2 } else { 1 };
@@ -201,6 +204,7 @@ impl Options {
             Concurrency::Total(count) => count,
             Concurrency::PerNode(count) => count.saturating_mul(test.nodes.len()),
         };
+
         set(&mut test.time_limit, self.time_limit);
         set(&mut test.rate, self.rate);
         set(&mut test.latency, self.latency);
@@ -215,8 +219,11 @@ impl Options {
         set(&mut test.max_txn_length, self.max_txn_length);
         set(&mut test.max_writes_per_key, self.max_writes_per_key);
         set(&mut test.init_timeout, self.hang_timeout);
+
         // A challenge's performance thresholds are for a network without faults.
-        test.thresholds = test.thresholds.filter(|_| test.nemeses.is_empty());
+        if !test.nemeses.is_empty() {
+            test.thresholds = None;
+        }
     }
 }
 

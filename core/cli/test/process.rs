@@ -65,10 +65,11 @@ impl Process {
                 Ok(())
             });
         }
+
         kill_children_on_exit();
         let mut child = command.spawn()?;
         let group = ProcessGroup::from_leader(child.id());
-        let stdin = child.stdin.take().expect("it is piped");
+        let stdin = child.stdin.take().expect("the child's stream is piped");
         let stdout = child.stdout.take();
         let stderr = child.stderr.take();
         let process = Self {
@@ -81,6 +82,7 @@ impl Process {
             partial: Vec::new(),
             lines: VecDeque::new(),
         };
+
         for descriptor in process.descriptors() {
             // SAFETY: the descriptor is open, and this call takes no pointer.
             unsafe { libc::fcntl(descriptor, libc::F_SETFL, libc::O_NONBLOCK) };
@@ -102,7 +104,10 @@ impl Process {
 
     /// Queues the concatenated `parts` as one line, and writes as much as the pipe accepts.
     pub fn write_line(&mut self, parts: &[&str]) -> Result<(), String> {
-        parts.iter().chain(&["\n"]).for_each(|part| self.unwritten.extend(part.as_bytes()));
+        for part in parts {
+            self.unwritten.extend(part.as_bytes());
+        }
+        self.unwritten.push_back(b'\n');
         self.flush();
         if self.unwritten.len() > UNREAD_MAX {
             Err(format!("has left more than {} MB of its input unread", UNREAD_MAX / 1_000_000))

@@ -26,7 +26,9 @@ impl Program {
     pub fn new(path: &Path, arguments: &[OsString]) -> Result<Self> {
         let name = path.display();
         let preloads = VirtualTimeShims::write_to_temp_folder()?;
-        if let Some(interpreter) = find_on_path(path).filter(|_| !path.exists()) {
+        if !path.exists()
+            && let Some(interpreter) = find_on_path(path)
+        {
             ensure!(
                 path != "go",
                 "build the node first: GOOS=wasip1 GOARCH=wasm go build -o node.wasm, then --bin node.wasm"
@@ -42,6 +44,7 @@ impl Program {
                 preloads,
             });
         }
+
         let path = fs::canonicalize(path)
             .with_context(|| format!("the program {name} cannot be found"))?;
         ensure!(path.is_file(), "{name} is not a file: expected one executable file");
@@ -97,7 +100,11 @@ fn is_executable(path: &Path) -> bool {
 }
 
 fn find_on_path(name: &Path) -> Option<PathBuf> {
-    let folders = env::var_os("PATH").filter(|_| name.parent() == Some("".as_ref()))?;
+    if name.parent() != Some("".as_ref()) {
+        return None;
+    }
+
+    let folders = env::var_os("PATH")?;
     std::path::absolute(
         env::split_paths(&folders)
             .map(|folder| folder.join(name))

@@ -57,11 +57,15 @@ impl ProgramRunner {
                 second.map(|second| second.join().expect("a run ends without a panic")),
             )
         });
+
         let mut outcome = outcome?;
-        if let Some(second) = second.transpose()?.filter(|_| outcome.real_time_reason.is_none()) {
+        if let Some(second) = second.transpose()?
+            && outcome.real_time_reason.is_none()
+        {
             outcome.divergence =
                 second.real_time_reason.or_else(|| outcome.run.divergence_from(&second.run));
         }
+
         match outcome.real_time_reason.as_ref().or(outcome.divergence.as_ref()) {
             Some(reason) if self.clock == Clock::Auto => {
                 on_fallback(reason);
@@ -133,34 +137,39 @@ impl ProgramRunner {
             progress,
         };
         let logs = test.nodes.iter().map(log).collect::<Result<_>>()?;
+
         let mut cluster = Cluster::new(setup, logs);
         let mut run = test.run(script, &mut cluster);
         run.abort = run.abort.or_else(|| cluster.unnoticed_exit());
         run.machine_lag = cluster.lag();
         cluster.stop();
+
         let describe_abort = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.reason);
-        let crash =
-            run.abort.as_ref().map(|abort| {
-                let mut message = describe_abort(abort);
-                let member = &cluster.nodes[abort.node];
-                message.extend(abort.line.iter().map(|line| format!("\n  the line: {line}")));
-                message.extend(member.last_input.iter().map(|line| {
-                    format!("\n  its last input: {line}{}", member.log.tail_section())
-                }));
-                message
-            });
+        let crash = run.abort.as_ref().map(|abort| {
+            let mut message = describe_abort(abort);
+            let member = &cluster.nodes[abort.node];
+            if let Some(line) = &abort.line {
+                message += &format!("\n  the line: {line}");
+            }
+            if let Some(line) = &member.last_input {
+                message += &format!("\n  its last input: {line}{}", member.log.tail_section());
+            }
+            message
+        });
+
         // If a node started but initialisation failed, the preloaded virtual-time shim may be the
         // cause.
-        let needs_real_time = |abort: &&Abort| {
+        let needs_real_time = |abort: &Abort| {
             cluster.needs_real_time
                 || run.initialised_at.is_none() && cluster.nodes[abort.node].last_input.is_some()
         };
-        let real_time_reason = run
-            .abort
-            .as_ref()
-            .filter(|_| clock != Clock::Real)
-            .filter(needs_real_time)
-            .map(describe_abort);
+        let real_time_reason = match &run.abort {
+            Some(abort) if clock != Clock::Real && needs_real_time(abort) => {
+                Some(describe_abort(abort))
+            }
+            _ => None,
+        };
+
         // Report at most three silent nodes, because each note quotes a log.
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
             let name = &test.nodes[node];

@@ -168,6 +168,7 @@ fn burst_columns_and_settings_take_effect_or_are_reported() {
             r#"{{"kind": "cpu_sched/cases", "cases": [{{"policy": "priority", "params": {params}, "jobs": [{job}]}}]}}"#
         )
     };
+
     let cases = [
         // If there is a `length` column, `cpu` is a number of processors and not a burst.
         ("import csv -", "name,arrival,cpu,io,length\nA,0,4,2,10\n".to_owned(), "work: 10s"),
@@ -206,6 +207,7 @@ fn burst_columns_and_settings_take_effect_or_are_reported() {
         ),
     ];
     const JOBS: &str = "name,arrival,burst\nA,0,7\nB,1,4\nC,2,9\n";
+
     for (args, input, expected) in cases {
         let (_, stdout, stderr) = crate::check_cli::run_with_stdin(args, &input);
         assert!(stdout.contains(expected) || stderr.contains(expected), "{args}: {stdout}{stderr}");

@@ -23,11 +23,11 @@ fn run_cli(args: &[&str], stdin: &[u8]) -> Output {
         .stderr(Stdio::piped())
         .spawn()
         .expect("cargo built the program");
-    let mut pipe = child.stdin.take().expect("it was piped");
+    let mut pipe = child.stdin.take().expect("standard input is piped");
     // A program that refuses its input early does not read it all.
     let _ = pipe.write_all(stdin);
     drop(pipe);
-    child.wait_with_output().expect("it ends")
+    child.wait_with_output().expect("the program exits")
 }
 
 fn text(bytes: &[u8]) -> String {
@@ -137,6 +137,7 @@ fn every_output_includes_its_provenance() {
         );
         assert_eq!(actual, (&version.into(), &"-".into(), &"sjf".into(), &"sjf".into()));
     };
+
     for (command, format) in
         [(run, "text"), (run, "funnels"), (run, "shiviz"), (run, "alert-rules"), (race, "text")]
     {
@@ -147,12 +148,14 @@ fn every_output_includes_its_provenance() {
             "{format}"
         );
     }
+
     for (command, format) in [(run, "json"), (run, "ndjson"), (race, "json")] {
         let output = output(command, format);
         let first =
             serde_json::Deserializer::from_str(&output).into_iter::<serde_json::Value>().next();
         assert_provenance(&first.expect("a document").expect("JSON")["made_by"]);
     }
+
     for (command, format) in [(run, "csv"), (run, "gantt-csv"), (run, "metrics"), (race, "csv")] {
         let column: Vec<_> =
             records(&output(command, format)).into_iter().filter_map(|mut row| row.pop()).collect();
@@ -187,6 +190,7 @@ fn values_can_be_replaced() {
         SMALL_SCENARIO,
     );
     assert!(tasks.ends_with("A,T2,tasks,1,1,,running,\n"), "{tasks}");
+
     let seeded = |seed| {
         let args = [
             "run",
@@ -204,6 +208,7 @@ fn values_can_be_replaced() {
     };
     assert_eq!(seeded("7"), seeded("7"));
     assert_ne!(seeded("7"), seeded("8"));
+
     let error_message =
         run_err(&["run", "-", "--set", "policies.queue=fifo"], SMALL_SCENARIO.as_bytes(), 1);
     assert!(
@@ -270,7 +275,7 @@ fn run_stops_when_its_condition_holds() {
 
 #[test]
 fn a_shared_link_runs() {
-    let scenario = builtin::scenario("convoy-sjf").expect("it is in the table");
+    let scenario = builtin::scenario("convoy-sjf").expect("the scenario is built in");
     let shared = link::encode(&scenario, &[], Time::ZERO, None);
     let metrics =
         |summary: String| summary.split_once("made by").expect("the last line").0.to_owned();
@@ -280,8 +285,10 @@ fn a_shared_link_runs() {
         run_ok(&["run", &format!("https://example.org/#{shared}")], "").contains(&scenario.title)
     );
     assert_eq!(metrics(run_ok(&["run", "-"], &format!("{shared}\n"))), expected, "saved as a file");
-    let mut session = Session::new(builtin::scenario("playground").expect("it is in the table"))
-        .expect("it is sound");
+
+    let mut session =
+        Session::new(builtin::scenario("playground").expect("the scenario is built in"))
+            .expect("the scenario is valid");
     session.seek(Time(3_000_000));
     session.apply_input(Input::Crash("w1".to_owned())).expect("w1 is up");
     session.seek(Time(9_000_000));
@@ -292,6 +299,7 @@ fn a_shared_link_runs() {
         run_ok(&["run", &replay_link], "").contains("requeued"),
         "the run comes to the fingerprint that was shared"
     );
+
     let other = link::encode(&scenario, &[], Time(1_000_000), Some(1));
     // A link whose fingerprint (the hash of the run's events) does not match still runs, with the
     // usual exit code.
@@ -306,17 +314,20 @@ fn a_shared_link_runs() {
         note,
         "note: this version runs the shared scenario differently: equal for 0 events\n"
     );
+
     // The note names the two of the link's `marks` (intermediate hashes) between which the runs
     // diverge.
     let mut shared = Link { fingerprint: Some(1), ..RunLink::from_session(&session).link };
     assert!(shared.marks.len() > 3, "{:?}", shared.marks);
     let [equal_count, diverged_by] = [shared.marks[1].seq.0 + 1, shared.marks[2].seq.0];
-    shared.marks[2..].iter_mut().for_each(|mark| mark.hash ^= 1);
+    for mark in &mut shared.marks[2..] {
+        mark.hash ^= 1;
+    }
     let last = session
         .trace()
         .since(switchyard::ids::Seq(equal_count - 1))
         .next()
-        .expect("it is known")
+        .expect("the trace retains the event")
         .at;
     let expected_suffix = format!(
         "equal for {equal_count} events, until {last}, and not after event {diverged_by}\n"
@@ -339,6 +350,7 @@ fn invalid_input_is_rejected_with_its_location() {
             .to_owned()
     };
     let scenario_with = |rest: &str| format!("{SMALL_SCENARIO}{rest}").into_bytes();
+
     assert!(
         error_for("policy.yaml", &scenario_with("policies:\n  queue: fifo\n"))
             .starts_with("line 6, column 10, policies.queue: there is no queue policy")
@@ -359,6 +371,7 @@ fn invalid_input_is_rejected_with_its_location() {
         error_for("cycle.yaml", &scenario_with("notes: &a [*a]\n")),
         "line 5, column 12, notes.0: this alias is inside its own anchor"
     );
+
     assert_eq!(
         error_for("cut.swf", b"; MaxProcs: 8\n1 0 -1 10 4 -1 -1 4"),
         "line 2, column 20: the line ends after 8 of 18 columns: expected the requested time here"
@@ -371,6 +384,7 @@ fn invalid_input_is_rejected_with_its_location() {
         error_for("binary.yaml", b"\x7fELF\x00\x01")
             .starts_with("line 1, column 1: a text was expected")
     );
+
     // One byte more than the 10 MB limit, of printable characters from a multiplicative hash.
     let garbage: Vec<u8> =
         (0..10_000_001_u32).map(|i| b'!' + (i.wrapping_mul(2_654_435_761) >> 27) as u8).collect();
@@ -380,8 +394,9 @@ fn invalid_input_is_rejected_with_its_location() {
         format!("error: {} has 11 MB: expected at most 10 MB\n", file.path())
     );
     error_for("garbage.yaml", &garbage[..9_999_999]);
+
     let shared = link::encode(
-        &builtin::scenario("playground").expect("it is in the table"),
+        &builtin::scenario("playground").expect("the scenario is built in"),
         &[],
         Time(5),
         None,
@@ -413,6 +428,7 @@ fn every_command_that_reads_a_table_takes_its_columns() {
         b"version: 1\nscenario: orders.txt\nseeds: 2\nmetrics: [makespan]\n",
     );
     let store = TempFile::new("orders-plan.db", b"");
+
     for (args, expected) in [
         (&["run", "-", "--until", "1h30m"][..], "makespan 7.000 s"),
         (&["race", file.path(), "--policy", "queue=fcfs,sjf"], "7.0"),
@@ -426,10 +442,12 @@ fn every_command_that_reads_a_table_takes_its_columns() {
         let printed = run_ok(&[args, &columns].concat(), table);
         assert!(printed.contains(expected), "{args:?}: {printed}");
     }
+
     assert!(
         run_ok(&["run", "-", "--column", "work=Kesto"], table)
             .contains("from standard input, column work=Kesto")
     );
+
     assert!(
         run_err(&["run", "-", "--column", "wrok=Kesto"], b"", 2).contains("did you mean \"work\"")
     );
@@ -460,12 +478,14 @@ fn imports_become_scenarios_that_run() {
     );
     assert!(scenario.starts_with("version: 1\n"), "{scenario}");
     assert!(run_ok(&["run", "-"], &scenario).contains("makespan 5.000 s"));
+
     let file = TempFile::new("imported.yaml", b"");
     let output =
         run_cli(&["import", "csv", "-", "-o", file.path()], b"arrival,length,colour\n0,2,red\n");
     assert_eq!(output.status.code(), Some(0));
     assert_eq!(text(&output.stderr).as_str(), "note: the column \"colour\" is not used\n");
     assert!(run_ok(&["run", file.path()], "").contains("1 arrived, 1 completed"));
+
     for (format, foreign, expected) in [
         ("compose", "services: {web: {image: x}}", "1 of 1 containers ready"),
         (
@@ -543,7 +563,7 @@ fn closed_output_pipe_is_not_an_error() {
             .spawn()
             .expect("cargo built the program");
         drop(child.stdout.take());
-        let output = child.wait_with_output().expect("it ends");
+        let output = child.wait_with_output().expect("the program exits");
         assert_eq!(output.status.code(), Some(0), "{format}");
         assert_eq!(text(&output.stderr).as_str(), "", "{format}");
     }
@@ -640,9 +660,11 @@ fn load_sweep_prints_every_format() {
         ];
         run_ok(&[&args[..], &["--format", format]].concat(), VARIABLE_WORK_SCENARIO)
     };
+
     let summary = call("text");
     assert!(summary.contains("at rising load, 6 seeds starting at 0"), "{summary}");
     assert!(summary.contains("turnaround p99"), "{summary}");
+
     let json: serde_json::Value = serde_json::from_str(&call("json")).expect("JSON");
     assert_eq!(json["mean"]["winners"], serde_json::json!([0, 1]));
     assert_eq!(json["mean"]["clear_winners"], json["mean"]["winners"]);
@@ -657,6 +679,7 @@ fn load_sweep_prints_every_format() {
         )),
         "{summary}"
     );
+
     let csv = without_provenance(&call("csv"));
     let rows: Vec<_> = csv.lines().collect();
     assert_eq!(
@@ -691,9 +714,9 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
 
 #[test]
 fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
-    let scenario = builtin::scenario("convoy-fcfs").expect("it is in the table");
+    let scenario = builtin::scenario("convoy-fcfs").expect("the scenario is built in");
     let policies_with = |queue: &str| {
-        scenario.with(&[("policies.queue", queue)]).expect("it is a discipline").policies
+        scenario.with(&[("policies.queue", queue)]).expect("the queue policy is built in").policies
     };
     let lanes = [policies_with("fcfs"), policies_with("sjf"), policies_with("srtf")];
     let shared = Link {
@@ -702,6 +725,7 @@ fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
         ..Link::from_scenario(scenario.clone())
     }
     .encode();
+
     let rows = without_provenance(&run_ok(&["race", &shared, "--format", "csv"], ""));
     let expected_rows = without_provenance(&run_ok(
         &["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"],
@@ -715,10 +739,12 @@ fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
     assert_eq!(rows.lines().count(), 4);
     assert_eq!(metrics(&rows), metrics(&expected_rows));
     assert!(rows.lines().nth(2).is_some_and(|row| row.starts_with("sjf,")), "{rows}");
+
     // Flags take precedence over the link's lanes.
     let overridden = run_ok(&["race", &shared, "--policy", "queue=lpt,edf", "--format", "csv"], "");
     assert!(overridden.lines().count() == 3, "{overridden}");
     assert!(overridden.contains("\nlpt,"), "{overridden}");
+
     let link_without_lanes = link::encode(&scenario, &[], Time::ZERO, None);
     assert!(
         run_err(&["race", &link_without_lanes], b"", 2)

@@ -38,6 +38,7 @@ fn two_spellings_give_the_same_output() {
     folder.write("dump.json", &folder.run_ok("cluster example anonymize"));
     folder.run_ok("sweep plan.yaml --part 1/2 --no-claims");
     folder.run_ok("sweep plan.yaml --part 2/2 --no-expect");
+
     for (call, first, second) in [
         ("homework jobs.csv --sheets 1 --policy {}", "rr", "round_robin"),
         ("homework jobs.csv --sheets 1 {} zh", "--lang", "--language"),

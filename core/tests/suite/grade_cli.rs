@@ -22,7 +22,9 @@ const ENDLESS: &str = "fn key(task, now) {\n    loop {}\n}";
 fn folder_with_files(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade").join(name);
     fs::create_dir_all(&folder).unwrap();
-    files.iter().for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
+    for (name, text) in files {
+        fs::write(folder.join(name), text).unwrap();
+    }
     folder
 }
 
@@ -81,11 +83,13 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
     let folder = folder_with_files("hundred", &files);
     let (code, xml) =
         grade(&folder, &args.chain(files.iter().map(|(name, _)| *name)).collect::<Vec<_>>());
+
     let document = roxmltree::Document::parse(&xml).unwrap();
     let root = document.root_element();
     assert_eq!(code, 3);
     assert_eq!(root.attribute("tests"), Some("200"));
     assert_eq!(root.attribute("failures"), Some("140"));
+
     let suites: Vec<_> = root.children().filter(|node| node.has_tag_name("testsuite")).collect();
     assert_eq!(suites.len(), 100);
     for ((suite, name), (source, failures)) in
@@ -153,6 +157,7 @@ tests:
     let printed = |flags: &[&str]| {
         grade(&folder, &[&["waits.yaml", "fcfs.rhai", "typo.rhai"], flags].concat()).1
     };
+
     let text = printed(&[]);
     for expected in [
         "FAIL    FAIL    no point",
@@ -166,6 +171,7 @@ tests:
         assert!(text.contains(expected), "{expected}: {text}");
     }
     assert!(!printed(&["--site", "https://example.org"]).contains("--site"));
+
     let json: Value = serde_json::from_str(&printed(&["--format", "json"])).unwrap();
     assert!(json["exercise"].as_str().unwrap().starts_with("own-"), "{json}");
     assert_eq!(json["submissions"][0]["tests"][2]["passed"], false);
@@ -213,6 +219,7 @@ fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
     let clocks_puzzle_code =
         puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
     let folder = folder_with_files("codes", &[("code.txt", &format!("{code}\n"))]);
+
     for (exercise, submission, expected_code, expected) in [
         ("queues", "code.txt", 0, "1 of 1 passed"),
         ("queues", &run(&inputs), 0, "1 of 1 passed"),
@@ -246,6 +253,7 @@ fn no_command_reports_a_run_that_a_script_has_stopped() {
             ("slip.rhai", "fn key(task, now) { task.wrok }"),
         ],
     );
+
     for line in [
         "run convoy-fcfs --script queue=slip.rhai",
         "run slip.yaml --format openmetrics",

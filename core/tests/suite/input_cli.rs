@@ -143,6 +143,7 @@ fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
             "  - work: 1\n".repeat(20_010)
         ),
     );
+
     for (file, excess) in [
         ("jobs.swf", "more than 20000 lines"),
         ("rows.csv", "more than 20000 lines"),
@@ -156,6 +157,7 @@ fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
         folder.assert_fails(&format!("run {file} --max-memory 10MB"), &expected);
         folder.run_ok(&format!("run {file} --max-memory 0.1G"));
     }
+
     folder.assert_fails("import swf jobs.swf --max-memory 10MB", "more than 20000 lines");
     assert_eq!(folder.exit_code("run jobs.swf --max-memory 8"), 2);
 }
@@ -170,6 +172,7 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
     folder.write("floods.yaml", "{version: 1, scenario: flood.yaml, seeds: 2}");
     folder.write("plan.yaml", "{version: 1, scenario: pile.yaml, seeds: 2}");
     folder.write("calm.yaml", &folder.read("flood.yaml").replace("fixed: 1s", "fixed: 1us"));
+
     let backlog_error = "more than 10000 tasks wait";
     let memory_error = "more memory than the limit of 10MB";
     let upfront_error =
@@ -195,6 +198,7 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
             .to_string_lossy()
             .starts_with("out"))
     );
+
     folder.run_ok("run flood.yaml --until 150ms --max-memory 20MB");
 }
 

@@ -41,12 +41,14 @@ pub fn workbook(sheets: &[(&str, Vec<Vec<&str>>)]) -> Vec<u8> {
             format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
         format!("<Relationship Id=\"r{id}\" Type=\"{kind}\" Target=\"{target}\"/>")
     };
+
     // Excel's built-in number formats: general, date with time, time of day, and duration.
     let styles = [0, 22, 21, 46].map(|format| format!("<xf numFmtId=\"{format}\"/>")).concat();
     let mut parts = vec![(
         "xl/styles.xml".to_owned(),
         format!("<styleSheet><cellXfs>{styles}</cellXfs></styleSheet>"),
     )];
+
     let mut tabs = String::new();
     let mut relations = String::new();
     for (id, (name, rows)) in sheets.iter().enumerate() {
@@ -59,6 +61,7 @@ pub fn workbook(sheets: &[(&str, Vec<Vec<&str>>)]) -> Vec<u8> {
         tabs += &format!("<sheet name=\"{name}\" r:id=\"r{id}\"/>");
         relations += &relation(id, "worksheet", &format!("worksheets/{id}.xml"));
     }
+
     let root = relation(0, "officeDocument", "xl/workbook.xml");
     parts.push(("_rels/.rels".to_owned(), format!("<Relationships>{root}</Relationships>")));
     parts.push((
@@ -77,7 +80,9 @@ pub fn workbook(sheets: &[(&str, Vec<Vec<&str>>)]) -> Vec<u8> {
 pub fn csv_file(rows: &[Vec<&str>], delimiter: u8) -> Vec<u8> {
     let mut writer =
         csv::WriterBuilder::new().delimiter(delimiter).flexible(true).from_writer(Vec::new());
-    rows.iter().for_each(|row| writer.write_record(row).unwrap());
+    for row in rows {
+        writer.write_record(row).unwrap();
+    }
     writer.into_inner().unwrap()
 }
 
@@ -161,6 +166,7 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
         "F|6|2|graded|",
         "G|7|2|graded|",
     ];
+
     let unpacked = folder_with_files("moodle", &files);
     let packed = folder_with_files("moodle-zip", &[("all.zip", &zip_archive(&files))]);
     for (folder, argument) in [(unpacked, "."), (packed, "all.zip")] {
@@ -190,6 +196,7 @@ fn each_student_is_one_row_whatever_the_layout() {
         ("quiz.csv", b"Name,Script\na,\"fn key(task, now) { task.remaining }\nfn preemptive() { true }\"\nb,\na,fn {"),
     ];
     let folder = folder_with_files("layouts", &files);
+
     for arguments in [
         "canvas",
         "flat",
@@ -205,6 +212,7 @@ fn each_student_is_one_row_whatever_the_layout() {
             "{arguments}"
         );
     }
+
     let results = run_in_folder(&folder, "grade write-shortest nested/a --format gradescope");
     assert_eq!(results[0].matches("\"passed\"").count(), 2, "{results:?}");
 }
@@ -315,10 +323,12 @@ fn a_script_that_a_table_may_have_damaged_has_no_score() {
         ("cut.rhai", rows[6][1].as_bytes()),
     ];
     let folder = folder_with_files("damaged-scripts", &files);
+
     for file in ["quiz.csv", "no-header.csv", "quiz.xlsx"] {
         let (scores, _) = run_grade(&folder, &format!("write-shortest {file}"), &["score"]);
         assert_eq!(scores, ["2", "0", "0", "0", "", "", "", "", ""], "{file}");
     }
+
     for (format, marker, count) in [
         ("text", "not read: the script", 5),
         ("json", "\"score\":null", 5),
@@ -331,6 +341,7 @@ fn a_script_that_a_table_may_have_damaged_has_no_score() {
         );
         assert_eq!(output.matches(marker).count(), count, "{output}");
     }
+
     assert_eq!(
         run_grade(&folder, "write-shortest cut.rhai", &["score"]).0,
         ["0"],

@@ -57,6 +57,7 @@ fn example_failures(chapter: &Path) -> Vec<String> {
         Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual").join(chapter.file_stem().unwrap());
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
+
     let mut failures = Vec::new();
     let mut output = String::new();
     for block in fs::read_to_string(chapter).unwrap().split("\n```").skip(1).step_by(2) {
@@ -66,10 +67,10 @@ fn example_failures(chapter: &Path) -> Vec<String> {
             (_, ("file", name)) => fs::write(folder.join(name), format!("{body}\n"))
                 .err()
                 .map(|error| error.to_string()),
-            ("yaml", _) => Scenario::parse(body)
-                .err()
-                .filter(|_| LabInput::open(body).is_err())
-                .map(|error| error.to_string()),
+            ("yaml", _) => match Scenario::parse(body) {
+                Err(error) if LabInput::open(body).is_err() => Some(error.to_string()),
+                _ => None,
+            },
             ("sh", (option, value)) => {
                 let script =
                     if option == "needs" { parse_only_script(body) } else { body.to_owned() };
@@ -84,8 +85,9 @@ fn example_failures(chapter: &Path) -> Vec<String> {
                 .map(|line| format!("{line:?} is not in\n{output}")),
             _ => None,
         };
-        failures
-            .extend(failure.map(|failure| format!("{}:\n{body}\n=> {failure}", chapter.display())));
+        if let Some(failure) = failure {
+            failures.push(format!("{}:\n{body}\n=> {failure}", chapter.display()));
+        }
     }
     failures
 }

@@ -437,6 +437,7 @@ fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
     let spans = traces["resourceSpans"][0]["scopeSpans"][0]["spans"].as_array().unwrap();
     let by_id: BTreeMap<_, _> =
         spans.iter().map(|span| (span["spanId"].as_str().unwrap(), span)).collect();
+
     let nanos = |span: &Value, key: &str| span[key].as_str().unwrap().parse::<u64>().unwrap();
     for span in spans {
         let from = nanos(span, "startTimeUnixNano");
@@ -453,6 +454,7 @@ fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
         assert!(parent.is_none_or(|parent| parent["traceId"] == span["traceId"]
             && nanos(parent, "startTimeUnixNano") <= from));
     }
+
     let report: Value =
         serde_json::from_str(&folder.run_ok("run watched.yaml --format json")).unwrap();
     let tasks = spans.iter().filter(|span| span["name"] == "task web").count();

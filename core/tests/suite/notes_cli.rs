@@ -21,6 +21,7 @@ fn each_command_prints_a_note_once() {
         "plan.yaml",
         "{version: 1, scenario: s.yaml, vary: {queue: [fcfs, easy]}, seeds: 2}",
     );
+
     // `race` and `sweep` compare several configurations, called lanes. A note names its lane unless
     // it applies to all.
     for (args, lane) in [
@@ -40,6 +41,7 @@ fn each_command_prints_a_note_once() {
             json!([lane, "policies.place", REASON])
         );
     }
+
     assert!(folder.stderr("hunt s.yaml --seeds 1").contains(REASON));
     assert!(
         folder

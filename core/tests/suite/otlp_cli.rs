@@ -283,7 +283,8 @@ fn a_failed_call_fails_its_caller_and_a_timeout_has_no_reply() {
         let recording = switchyard_diagram::read(&json).unwrap();
         let mut repliers = Vec::new();
         for message in &recording.messages {
-            let arrow = [message.from, message.to].map(|lane| &*recording.lanes[lane]);
+            let arrow =
+                [message.from, message.to].map(|participant| &*recording.lanes[participant]);
             if matches!(arrow, ["db", "web"] | ["web", "switchyard"]) {
                 repliers.push(arrow[0]);
             }

@@ -49,6 +49,7 @@ fn folder_with_inputs(name: &str) -> TestFolder {
     for subfolder in ["class", "compose"] {
         fs::create_dir_all(folder.0.join(subfolder)).unwrap();
     }
+
     for (fixture, copy) in [
         ("2/sweeps/shop.yaml", "shop.yaml"),
         ("2/databases/sweep.db", "runs.db"),
@@ -68,6 +69,7 @@ fn folder_with_inputs(name: &str) -> TestFolder {
         )
         .unwrap();
     }
+
     folder.write(
         "plan.yaml",
         "{version: 1, scenario: shop.yaml, seeds: 1, vary: {queue: [fcfs, queue.rhai]}}",

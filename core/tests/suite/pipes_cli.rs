@@ -33,6 +33,7 @@ fn a_closed_pipe_changes_no_exit_code() {
     folder.write("plan.yaml", "{version: 1, scenario: unmet.yaml, seeds: 2}");
     folder.write("stale.csv", "A,write,x,1,0,10\nB,read,x,2,20,30\n");
     folder.write("noted.csv", "arrival,length,colour\n0,1,red\n");
+
     for format in
         ["text", "json", "ndjson", "csv", "gantt-csv", "shiviz", "metrics", "openmetrics", "otlp"]
     {
@@ -41,6 +42,7 @@ fn a_closed_pipe_changes_no_exit_code() {
         });
         assert_eq!(codes, [Some(0), Some(1)], "{format}");
     }
+
     for (args, code) in [
         ("run lock-without-fencing", 3),
         ("hunt zab-no-trunc", 3),

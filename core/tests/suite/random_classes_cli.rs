@@ -167,6 +167,7 @@ fn random_class(rng: &mut Rng) -> Vec<Student> {
             7 => "none".to_owned(),
             _ => students[0].true_id.clone(),
         };
+
         let codes_with_id: Vec<_> = students
             .iter()
             .map(|student| &student.attempts[0])
@@ -179,6 +180,7 @@ fn random_class(rng: &mut Rng) -> Vec<Student> {
             3 => (vec![codes_with_id[draw(codes_with_id.len() as u64) as usize].clone()], false),
             _ => (vec![String::new()], false),
         };
+
         let needs_score = attempts == [&*code_without_id] || attempts == [""];
         let name = format!("Student {initial}");
         let mut student = Student {
@@ -190,6 +192,7 @@ fn random_class(rng: &mut Rng) -> Vec<Student> {
             has_solved,
             needs_score,
         };
+
         // No reader could distinguish namesakes who also have the same id.
         if draw(4) == 1 && student.written_id != students[0].true_id {
             let namesake = &mut students[index - 1];

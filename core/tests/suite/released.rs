@@ -37,7 +37,7 @@ fn releases() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
     let entries = fs::read_dir(folder)
         .expect("there are releases")
-        .map(|entry| entry.expect("it can be read").path());
+        .map(|entry| entry.expect("the file can be read").path());
     let number = |path: &PathBuf| path.file_name()?.to_str()?.parse::<u32>().ok();
     let mut releases: Vec<_> = entries.filter_map(|path| Some((number(&path)?, path))).collect();
     releases.sort();
@@ -67,6 +67,7 @@ fn links_open_where_they_did() {
             .unwrap_or_else(|error| panic!("{name}: {error}"));
         let decoded = &run.link;
         assert_eq!(decoded.scenario.title, string_field(&link, "title"), "{name}");
+
         // A race runs one scenario under several policies, each in its own lane.
         let lanes = race::settings_from_policies(&decoded.lanes);
         assert_eq!(lanes.len() as u64, link["lanes"], "{name}");
@@ -74,6 +75,7 @@ fn links_open_where_they_did() {
             race::lanes(&decoded.scenario, &lanes)
                 .unwrap_or_else(|error| panic!("{name}: {error}"));
         }
+
         if let Some(key) = link["exercise"].as_str() {
             let exercise = exercise::find_by_scenario(&decoded.scenario)
                 .unwrap_or_else(|| panic!("{name}: of no exercise"));
@@ -82,6 +84,7 @@ fn links_open_where_they_did() {
             assert!(exercise.key == key, "{name}");
             assert!(solved, "{name}");
         }
+
         // A divergence from the shared run is reported, but does not prevent opening the link.
         let (session, _) = run.open().unwrap_or_else(|problem| panic!("{name}: {problem}"));
         assert_eq!(session.now().to_string(), string_field(&link, "at"), "{name}");
@@ -202,12 +205,12 @@ fn scratch_for(release: &Path) -> PathBuf {
 fn copy_folder(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("a folder can be made");
     for entry in fs::read_dir(from).into_iter().flatten() {
-        let entry = entry.expect("it can be read");
+        let entry = entry.expect("the file can be read");
         let copy = to.join(entry.file_name());
         if entry.path().is_dir() {
             copy_folder(&entry.path(), &copy);
         } else {
-            fs::copy(entry.path(), copy).expect("it can be copied");
+            fs::copy(entry.path(), copy).expect("the file can be copied");
         }
     }
 }
@@ -219,9 +222,11 @@ fn collect_command_names(scratch: &Path, call: &Value, names: &mut BTreeSet<Stri
     let Some([code, kind, args @ ..]) = call.as_array().map(Vec::as_slice) else {
         panic!("{call}: expected a list")
     };
-    let args: Vec<_> = args.iter().map(|arg| arg.as_str().expect("words are texts")).collect();
+    let args: Vec<_> =
+        args.iter().map(|arg| arg.as_str().expect("arguments are strings")).collect();
     let stdin_file = args.iter().find_map(|arg| arg.strip_prefix('<'));
     let arguments = args.iter().filter(|arg| !arg.starts_with('<'));
+
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     command
         .args(arguments)
@@ -232,14 +237,15 @@ fn collect_command_names(scratch: &Path, call: &Value, names: &mut BTreeSet<Stri
     let mut child = command.spawn().expect("cargo built the program");
     let text = stdin_file.map(|stdin_file| read(&scratch.join(stdin_file))).unwrap_or_default();
     // A program that refuses its arguments reads nothing.
-    let _ = child.stdin.take().expect("it is piped").write_all(text.as_bytes());
-    let output = child.wait_with_output().expect("it ends");
+    let _ = child.stdin.take().expect("the child's stream is piped").write_all(text.as_bytes());
+    let output = child.wait_with_output().expect("the program exits");
     let stderr = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code().map(i64::from), code.as_i64(), "{args:?}: {stderr}");
+
     let printed = if args.contains(&"OUT") {
         read(&scratch.join("OUT"))
     } else {
-        String::from_utf8(output.stdout).expect("outputs are texts")
+        String::from_utf8(output.stdout).expect("the output is UTF-8")
     };
     let command = args.first().copied().unwrap_or_default();
     let parsed = || {
@@ -253,7 +259,7 @@ fn collect_command_names(scratch: &Path, call: &Value, names: &mut BTreeSet<Stri
         "json" => collect_json_paths(command, &parsed(), names),
         "schema" => schema_paths("schema", &parsed(), &parsed(), &mut Vec::new(), names),
         "csv" => {
-            let header = printed.lines().next().expect("a table has a head");
+            let header = printed.lines().next().expect("a table has a header");
             names.extend(
                 header
                     .split(',')
@@ -273,7 +279,7 @@ fn collect_scenario_names(release: &Path, names: &mut BTreeSet<String>) {
     let files = ["scenarios", "events"]
         .into_iter()
         .flat_map(|folder| fs::read_dir(release.join(folder)).expect("a folder"));
-    let mut files: Vec<_> = files.map(|file| file.expect("it can be read").path()).collect();
+    let mut files: Vec<_> = files.map(|file| file.expect("the file can be read").path()).collect();
     files.sort();
     let is_list = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "txt");
     for file in files.iter().filter(|path| !is_list(path)) {
@@ -358,13 +364,15 @@ fn collect_json_paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
         Value::Number(_) => "number",
         Value::String(_) => "text",
         Value::Array(items) => {
-            items.iter().for_each(|item| collect_json_paths(&format!("{path}[]"), item, names));
+            for item in items {
+                collect_json_paths(&format!("{path}[]"), item, names);
+            }
             "list"
         }
         Value::Object(fields) => {
-            fields.iter().for_each(|(key, field)| {
+            for (key, field) in fields {
                 collect_json_paths(&format!("{path}.{key}"), field, names)
-            });
+            }
             "object"
         }
     };

@@ -14,6 +14,7 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), 
     let Value::Object(rules) = schema else {
         return if schema == &json!(true) { Ok(()) } else { Err(path.to_owned()) };
     };
+
     for (rule, constraint) in rules {
         let validate = |schema: &Value| check(root, schema, value, path);
         let met = match rule.as_str() {
@@ -24,7 +25,7 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), 
                 let target = constraint
                     .as_str()
                     .and_then(|reference| root.pointer(reference.trim_start_matches('#')));
-                validate(target.expect("references lead somewhere"))?;
+                validate(target.expect("each reference has a target"))?;
                 true
             }
             "const" => value == constraint,
@@ -116,8 +117,8 @@ fn has_type(value: &Value, kind: &Value) -> bool {
 fn schema_accepts_every_builtin_scenario() {
     let schema = schema();
     for (key, text) in ALL_SCENARIOS {
-        let json =
-            serde_json::to_value(RunConfig::parse(text).expect("it is sound")).expect("plain data");
+        let json = serde_json::to_value(RunConfig::parse(text).expect("the scenario is valid"))
+            .expect("plain data");
         assert_eq!(check(&schema, &schema, &json, ""), Ok(()), "{key}");
     }
 }
@@ -180,7 +181,7 @@ fn schema_and_parser_accept_the_same_scenarios() {
         (node(r#", "script": [{"at": 1}]"#), false),
         (node(r#", "script": [{"at": 1, "crash": "w1", "pause": "w1"}]"#), false),
     ] {
-        let value = serde_json::from_str(&json).expect("it is JSON");
+        let value = serde_json::from_str(&json).expect("the text is JSON");
         let checked = check(&schema, &schema, &value, "");
         assert_eq!(checked.is_ok(), is_valid, "{json} {checked:?}");
         assert_eq!(Scenario::parse(&json).is_ok(), is_valid, "{json}");

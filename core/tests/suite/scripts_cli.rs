@@ -25,10 +25,9 @@ fn folder_with_files(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("scripts").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
-    files
-        .iter()
-        .chain(&[("three.yaml", THREE_TASKS)])
-        .for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
+    for (name, text) in files.iter().chain(&[("three.yaml", THREE_TASKS)]) {
+        fs::write(folder.join(name), text).unwrap();
+    }
     folder
 }
 
@@ -168,6 +167,7 @@ fn unused_script_item_gets_a_note_with_the_likely_function() {
         assert!(notes.iter().all(|note| note.path == "policies.queue"));
         assert_eq!(notes.into_iter().map(|note| note.reason).collect::<String>(), expected);
     }
+
     let both = format!("{SJF} fn pick(task, nodes) {{ nodes[0] }}");
     assert_eq!(
         scenario_with_script(THREE_TASKS, Role::Queue, &both)
@@ -261,6 +261,7 @@ fn script_files_are_lanes_of_a_race() {
     assert_eq!([&lanes[0]["name"], &lanes[1]["name"]], ["sjf.rhai", "ljf.rhai"]);
     assert!(lanes[0]["figures"] == lanes[2]["figures"]);
     assert!(lanes[0]["figures"] != lanes[1]["figures"]);
+
     for (line, expected) in [
         ("race three.yaml --policy queue=bad.rhai,sjf", "bad.rhai: line 1 of the script"),
         ("race three.yaml --policy queue=none.rhai,sjf", "none.rhai cannot be opened"),
@@ -284,6 +285,7 @@ fn script_files_are_lanes_of_a_race() {
         let (_, stderr) = run_cli(&folder, line);
         assert!(stderr.contains(expected), "{line}: {stderr}");
     }
+
     assert_eq!(
         run_cli(&folder, "race three.yaml --script queue=sjf.rhai --lane as-is --lane queue=fcfs")
             .1,

@@ -214,6 +214,7 @@ fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
     );
     symlink("g-set/3", folder.join("store/latest")).unwrap();
     let served = ServerProcess::start(&folder, &["store"]);
+
     // Each run's verdict under Maelstrom's rules, and under the strict ones.
     let verdicts =
         [(Holds::Yes, Holds::Yes), (Holds::Yes, Holds::No), (Holds::Unknown, Holds::Unknown)];
@@ -231,6 +232,7 @@ fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
         fs::write(folder.join("store").join(run).join("results.edn"), results_edn(&results))
             .unwrap();
     }
+
     assert!(served.get(&format!("/{}", served.page)).unwrap().contains("store.js"));
     let table: Value = serde_json::from_str(&served.get("/store.json").unwrap()).unwrap();
     let row = |run: &Value| json!([run["workload"], run["name"], run["valid"], run["strict"]]);
@@ -244,6 +246,7 @@ fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
     assert_eq!(table["runs"].as_array().unwrap().iter().map(row).collect::<Vec<_>>(), expected);
     assert_eq!(table["runs"][4]["files"], json!(["results.edn"]));
     assert_eq!(table["runs"][4]["logs"], json!(["n2.log", "n10.log"]));
+
     assert!(served.get("/store/echo/2/open.html").unwrap().contains("\"/open.js\""));
     assert!(served.get("/open.js").unwrap().contains("handover.js"));
     assert_eq!(served.get("/store/echo/2/open/0").unwrap(), "store/echo/2/recording.json");
@@ -268,6 +271,7 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
         symlink(folder.join(to), folder.join("store").join(name)).unwrap();
     }
     let served = ServerProcess::start(&folder, &["store"]);
+
     let paths = [
         "1/notes",
         "1/jepsen.log",
@@ -279,6 +283,7 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
     ];
     assert_eq!(paths.map(|path| served.get(&format!("/store/echo/{path}"))), [const { None }; 7]);
     assert_eq!(served.get("/store/kafka/1/open/0"), None);
+
     for (file, media_type) in
         [("messages.svg", "image/svg+xml"), ("node-logs/n0.html", "text/plain")]
     {

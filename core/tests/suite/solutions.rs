@@ -59,29 +59,36 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
         incorrect.insert(0, Vec::new());
         assert!(correct.len() >= 3, "{key}");
         assert!(incorrect.len() >= 5, "{key}");
+
         let mut exercise = assignment.exercise().clone();
         let [right_goals, wrong_goals] = [&correct, &incorrect].map(|solutions| {
             solutions.iter().map(|inputs| goals_met(&exercise, inputs)).collect::<Vec<_>>()
         });
-        let fails = |(index, goals): (usize, &Vec<bool>)| {
-            goals.contains(&false).then(|| format!("{key}: right {index} has {goals:?}"))
-        };
-        problems.extend(right_goals.iter().enumerate().filter_map(fails));
-        let solving = wrong_goals.iter().enumerate().filter(|(_, goals)| !goals.contains(&false));
-        problems.extend(solving.map(|(index, _)| format!("{key}: wrong {index} solves it")));
-        let met = (1..=wrong_goals[0].len())
-            .filter(|goal| wrong_goals.iter().all(|goals| goals[goal - 1]));
-        problems.extend(
-            Some(met.collect::<Vec<_>>())
-                .filter(|met| *met != always_met)
-                .map(|met| format!("{key}: none misses {met:?}")),
-        );
+        for (index, goals) in right_goals.iter().enumerate() {
+            if goals.contains(&false) {
+                problems.push(format!("{key}: right {index} has {goals:?}"));
+            }
+        }
+        for (index, goals) in wrong_goals.iter().enumerate() {
+            if !goals.contains(&false) {
+                problems.push(format!("{key}: wrong {index} solves it"));
+            }
+        }
+        let met: Vec<_> = (1..=wrong_goals[0].len())
+            .filter(|goal| wrong_goals.iter().all(|goals| goals[goal - 1]))
+            .collect();
+        if met != always_met {
+            problems.push(format!("{key}: none misses {met:?}"));
+        }
+
         for seed in assignment.file().student_seeds.iter().take(quick_or_full(1, usize::MAX)) {
             exercise.scenario.seed = *seed;
             let solves = |inputs: &Vec<Step>| !goals_met(&exercise, inputs).contains(&false);
             let is_sound = solves(&correct[0])
                 && !incorrect.iter().take(quick_or_full(1, usize::MAX)).any(solves);
-            problems.extend((!is_sound).then(|| format!("{key}: not with the seed {seed}")));
+            if !is_sound {
+                problems.push(format!("{key}: not with the seed {seed}"));
+            }
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
@@ -106,6 +113,7 @@ fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothi
         incorrect.insert(0, rules.starter_script().source().to_owned());
         assert!(correct.len() >= 3, "{key}");
         assert!(incorrect.len() >= 5, "{key}");
+
         let mut is_missed = vec![false; tests.len()];
         let before = problems.len();
         let hidden_seeds = (0..rounds).map(|round| rules.seeds_from(100_000_000 + round * 1_000));
@@ -119,6 +127,7 @@ fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothi
                 let failed = grade_script(source).flatten().find(|test| !test.passed);
                 problems.extend(failed.map(|test| format!("{key}: right {index} fails: {test:?}")));
             }
+
             for (index, source) in incorrect.iter().enumerate() {
                 let mut passes = vec![true; tests.len()];
                 // The starter code must fail every test except the guards, which only catch
@@ -128,32 +137,31 @@ fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothi
                     _ => passes.contains(&false),
                 };
                 for results in grade_script(source) {
-                    passes
-                        .iter_mut()
-                        .zip(&results)
-                        .for_each(|(passes, test)| *passes &= test.passed);
-                    is_missed
-                        .iter_mut()
-                        .zip(&results)
-                        .for_each(|(is_missed, test)| *is_missed |= !test.passed);
-                    let fault = results[0].fault.as_ref().filter(|_| index == 0 && round == 0);
-                    problems.extend(
-                        fault.map(|fault| format!("{key}: the start does not run: {fault}")),
-                    );
+                    for (test, result) in results.iter().enumerate() {
+                        passes[test] &= result.passed;
+                        is_missed[test] |= !result.passed;
+                    }
+                    if index == 0
+                        && round == 0
+                        && let Some(fault) = &results[0].fault
+                    {
+                        problems.push(format!("{key}: the start does not run: {fault}"));
+                    }
                     if is_settled(&passes) {
                         break;
                     }
                 }
-                problems.extend((!is_settled(&passes)).then(|| {
-                    format!("{key}: wrong {index} has {passes:?} from the seed {}", seeds[0])
-                }));
+                if !is_settled(&passes) {
+                    let seed = seeds[0];
+                    problems
+                        .push(format!("{key}: wrong {index} has {passes:?} from the seed {seed}"));
+                }
             }
         }
-        problems.extend(
-            is_missed
-                .contains(&false)
-                .then(|| format!("{key}: a test is never missed: {is_missed:?}")),
-        );
+        if is_missed.contains(&false) {
+            problems.push(format!("{key}: a test is never missed: {is_missed:?}"));
+        }
+
         let correct_count = correct.len();
         let incorrect_count = incorrect.len();
         let problem_count = problems.len() - before;

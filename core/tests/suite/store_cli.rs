@@ -198,6 +198,7 @@ fn sql_views_report_waiting_attempts_and_outages() {
     );
     folder.assert_fails("run crash.yaml --store runs.db", "stored as run 1");
     folder.run_ok("run leader-crash --store runs.db");
+
     for (query, rows) in [
         (
             "attempt, node, rule, outcome FROM attempts WHERE run = 1 ORDER BY 1",

@@ -51,6 +51,7 @@ fn database_saved_by_the_page_matches_the_cli_and_accepts_more_runs() {
         )
         .unwrap();
         folder.run(&format!("run {source} --store {cli_db}"));
+
         let names =
             folder.query_rows(&cli_db, "SELECT name FROM sqlite_schema WHERE type != 'index'");
         let others = [
@@ -69,6 +70,7 @@ fn database_saved_by_the_page_matches_the_cli_and_accepts_more_runs() {
             folder.run_ok(&format!("show {page_db} 1")),
             folder.run_ok(&format!("show {cli_db} 1"))
         );
+
         assert_eq!(folder.query_rows(&page_db, "PRAGMA integrity_check"), "ok");
         folder.run_ok(&format!("run convoy-fcfs --store {page_db}"));
         assert_eq!(
@@ -79,6 +81,7 @@ fn database_saved_by_the_page_matches_the_cli_and_accepts_more_runs() {
             "2,ok"
         );
     }
+
     for table in
         ["earlier_attempts", "event_rows", "role_changes", "outages", "metric_rows", "claims"]
     {

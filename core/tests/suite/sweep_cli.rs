@@ -258,11 +258,10 @@ fn the_pods_of_the_job_yield_the_local_result() {
     let job = &list["items"][1]["spec"];
     assert_eq!(&job["completionMode"], &json!("Indexed"));
     assert_eq!(&job["completions"], &json!(2));
-    list["items"][0]["data"]
-        .as_object()
-        .unwrap()
-        .iter()
-        .for_each(|(file, text)| pod.write(file, text.as_str().unwrap()));
+
+    for (file, text) in list["items"][0]["data"].as_object().unwrap() {
+        pod.write(file, text.as_str().unwrap());
+    }
     let args: Vec<String> =
         serde_json::from_value(job["template"]["spec"]["containers"][0]["args"].clone()).unwrap();
     for index in ["0", "1"] {
@@ -274,6 +273,7 @@ fn the_pods_of_the_job_yield_the_local_result() {
                 .replace("/results/", ""),
         );
     }
+
     let part = args.iter().find_map(|arg| arg.strip_prefix("/results/")).unwrap();
     pod.run_ok(&format!(
         "merge {} {} --into all.db",

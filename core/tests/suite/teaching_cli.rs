@@ -35,9 +35,9 @@ fn assert_matches_solver(sheet: &Value, answer: &Value, solved: &Value) {
             assert_close(&answer["per_job"][job][sheet_key], &solved["per_job"][job][solver_key]);
         }
     }
-    metric_keys.iter().for_each(|(sheet_key, solver_key)| {
+    for (sheet_key, solver_key) in metric_keys {
         assert_close(&answer["mean"][sheet_key], &solved["avg"][solver_key])
-    });
+    }
     let bars = |chart: &Value| {
         list(chart)
             .iter()
@@ -56,6 +56,7 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
         let sheets: Value =
             serde_json::from_str(&run_ok(&format!("homework - --quantum 2 --json {flags}"), TABLE))
                 .unwrap();
+
         let distinct = |key_fn: &dyn Fn(&Value) -> String| {
             list(&sheets).iter().map(key_fn).collect::<BTreeSet<_>>().len()
         };
@@ -64,6 +65,7 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
         for policy in 0..list(&sheets[0]["answers"]).len() {
             assert_eq!(distinct(&|sheet| sheet["answers"][policy]["per_job"].to_string()), 30);
         }
+
         let sheet_answers: Vec<_> = list(&sheets)
             .iter()
             .flat_map(|sheet| list(&sheet["answers"]).iter().map(move |answer| (sheet, answer)))
@@ -81,11 +83,12 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
             let jobs: Value = list(&sheet["jobs"]).iter().map(job).collect();
             json!({"policy": policy, "params": params, "tie_break": tie_break, "jobs": jobs})
         };
+
         let cases = json!({"kind": "cpu_sched/cases", "cases": sheet_answers.iter().map(case).collect::<Value>()});
         let solved: Value = serde_json::from_str(&run_ok("solve -", &cases.to_string())).unwrap();
-        sheet_answers.iter().enumerate().for_each(|(index, (sheet, answer))| {
-            assert_matches_solver(sheet, answer, &solved[index])
-        });
+        for (index, (sheet, answer)) in sheet_answers.iter().enumerate() {
+            assert_matches_solver(sheet, answer, &solved[index]);
+        }
     }
 }
 

@@ -35,7 +35,9 @@ impl Span {
 
     pub fn json(mut self, trace_id_prefix: u64, epoch: u64, end: Time) -> Value {
         let nanos = |at: Time| ((u128::from(epoch) + u128::from(at.0)) * 1_000).to_string();
-        self.attributes.extend(self.to.is_none().then(|| ("switchyard.unfinished", true.into())));
+        if self.to.is_none() {
+            self.attributes.push(("switchyard.unfinished", true.into()));
+        }
         let mut json = json!({
             "traceId": format!("{trace_id_prefix:016x}{:016x}", self.root),
             "spanId": format!("{:016x}", self.id),

@@ -65,7 +65,7 @@ pub fn kill_children_on_exit() {
         }
         let children_file =
             CString::new(format!("/proc/self/task/{}/children", std::process::id()))
-                .expect("it has no NUL");
+                .expect("the path has no NUL byte");
         let inherited_pids = read_pids(&children_file, &mut [0; _]).collect();
         (children_file, inherited_pids)
     });
@@ -73,7 +73,13 @@ pub fn kill_children_on_exit() {
 
 /// Kills all groups, and then the orphans. Async-signal-safe.
 pub fn kill_all_children() {
-    GROUPS.iter().map(|slot| slot.load(SeqCst)).filter(|id| *id > 0).for_each(|id| kill(-id));
+    for slot in &GROUPS {
+        let id = slot.load(SeqCst);
+        if id > 0 {
+            kill(-id);
+        }
+    }
+
     let Some((children_file, inherited_pids)) = ADOPTION.get() else { return };
     for _ in 0..ROUNDS_MAX {
         let mut buffer = [0; _];
@@ -83,7 +89,9 @@ pub fn kill_all_children() {
         if orphans.peek().is_none() {
             return;
         }
-        orphans.for_each(kill);
+        for orphan in orphans {
+            kill(orphan);
+        }
     }
 }
 

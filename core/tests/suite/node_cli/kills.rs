@@ -50,6 +50,7 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
             "write_ok"
         );
         acknowledged.push(first_key);
+
         let replies_before_kill = 1 + rng.below(10) as usize;
         let mut replies = Vec::new();
         for (index, key) in keys.by_ref().take(WRITES_IN_FLIGHT + replies_before_kill).enumerate() {
@@ -59,6 +60,7 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
             let node = rng.below(node_count as u64) as usize;
             cluster.nodes[node].send(&request(node, key, write_body(key, key)));
         }
+
         thread::sleep(Duration::from_micros(rng.below(1_000)));
         cluster.nodes.clear();
         replies.extend(cluster.output.iter().map(|mut message| message["body"].take()));
@@ -68,6 +70,7 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
             append_torn_record(&folder.join("n0.log"), &mut rng);
         }
     }
+
     let mut cluster = Cluster::start(&folder, protocol, node_count);
     for &key in &acknowledged {
         assert_eq!(
@@ -77,6 +80,7 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
             folder.display()
         );
     }
+
     let torn =
         fs::read_to_string(folder.join("stderr")).unwrap().matches("dropped a torn record").count();
     assert!(torn >= kills / 2, "{protocol} reported {torn} torn records");

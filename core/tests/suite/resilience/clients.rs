@@ -127,6 +127,7 @@ fn open_breaker_is_distinguished_from_an_unreachable_server() {
         events.iter().map(brief).collect::<Vec<_>>(),
         [r#""request_failed" "breaker_open" 0"#, r#""request_failed" "unreachable" 1"#]
     );
+
     // The causal chain of each reason's last failure leads back to the workload.
     assert!(
         failures
@@ -134,6 +135,7 @@ fn open_breaker_is_distinguished_from_an_unreachable_server() {
             .all(|reason_count| chain(&session, reason_count.last.unwrap()).unwrap().origin
                 == Origin::Workload)
     );
+
     assert!(
         Failure::ALL.iter().enumerate().all(|(index, (reason, key))| *reason as usize == index
             && serde_json::to_value(reason).unwrap() == *key)
@@ -185,6 +187,7 @@ fn configuration_errors_report_their_location() {
         format!("workload: [{{service: {{fixed: 1s}}, think: {{fixed: 1s}}, limit: 1, {fields}}}]")
     };
     let alarm = |fields: &str| format!("until: 1s\nalarms: [{{name: a, {fields}}}]");
+
     for (text, path, message) in [
         (source("calls: tasks"), "workload.0.calls", "form a cycle"),
         (source("calls: db"), "workload.0.calls", "no class"),

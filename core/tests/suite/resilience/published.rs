@@ -42,6 +42,7 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
         (10, 1, 3),
     ];
     assert_eq!(settings.clone().count(), expected.len());
+
     for (setting, (recovered, min_outage, max_outage)) in settings.zip(expected) {
         let overrides = race::parse_setting(setting).unwrap().sets;
         let scenario = scenario
@@ -56,6 +57,7 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
                 )
             })
             .collect();
+
         let [outage, goodput] =
             [1, 2].map(|metric_index| runs.iter().map(|run| run[metric_index]).sum::<f64>() / 10.0);
         // A run has recovered if its last outage was at least 5 s ago.
@@ -159,6 +161,7 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
         );
         assert_eq!(messages, 2.0, "{members} members");
         assert_eq!(false_alarms, 0.0, "{members} members");
+
         let crashed = members.div_ceil(100);
         let script: Vec<_> =
             (1..=crashed).map(|node| format!("{{at: 1s, crash: w{node}}}")).collect();
@@ -174,6 +177,7 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
                     [0]
             })
             .sum();
+
         let expected = solve_case("failure_detection/swim", &json!({"n": members}))["first_detection_expected_periods"]
             .as_f64()
             .unwrap();

@@ -57,7 +57,9 @@ fn a_seed_gives_the_same_history_under_faults_and_behind_a_shell() {
         folder.read_latest_result("history.edn")
     };
     let first = history(1);
-    (1..quick_or_full(2, 10)).for_each(|_| assert_eq!(history(1), first));
+    for _ in 1..quick_or_full(2, 10) {
+        assert_eq!(history(1), first);
+    }
     assert_ne!(history(2), first);
 }
 

@@ -36,6 +36,7 @@ fn a_wrong_node_fails_each_challenge() {
     if !has_program("python3") {
         return;
     }
+
     let folder = Folder::new();
     let skipping_node = format!("{FIXTURES_DIR}/mistakes.py");
     assert_output(
@@ -43,6 +44,7 @@ fn a_wrong_node_fails_each_challenge() {
         3,
         &["FAIL", "n0 never learned"],
     );
+
     // Each Gossip Glomers challenge, with a program that fails it, the exit code and the reason.
     let faulty_nodes = [
         ("1", "echo_wrong", 1, "to the echo of"),
@@ -75,6 +77,7 @@ fn a_node_in_go_repeats_its_history_and_is_shrunk_to_1_fault() {
     {
         return;
     }
+
     let folder = Folder::new();
     let mut build = Command::new("go");
     build
@@ -82,6 +85,7 @@ fn a_node_in_go_repeats_its_history_and_is_shrunk_to_1_fault() {
         .arg(folder.0.join("node.wasm"))
         .current_dir(format!("{EXAMPLES_DIR}/go"));
     assert_output(build.envs([("GOOS", "wasip1"), ("GOARCH", "wasm")]), 0, &[]);
+
     let flags = quick_or_full("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
     let history = |_| {
         assert_output(
@@ -93,6 +97,7 @@ fn a_node_in_go_repeats_its_history_and_is_shrunk_to_1_fault() {
     };
     let histories: Vec<_> = (0..quick_or_full(2, 10)).map(history).collect();
     assert!(histories.iter().all(|history| *history == histories[0]));
+
     assert_output(
         folder.test_command("node.wasm", flags).arg("--hunt=20"),
         1,
