@@ -148,3 +148,65 @@ tests: [{metric: turns.longest_wait, max: 2}]";
         assert_eq!(grade_script(file, &source, &[1]).value, Some(seconds), "{quantum}");
     }
 }
+
+/// Returns an exercise whose first source sets the policy of `role` to `policy`. A script passes if
+/// it has the same result as `reference`.
+fn exercise_with_source_policy(role: &str, policy: &str, reference: &str) -> String {
+    format!(
+        "task: Decide.
+scenario:
+  version: 1
+  until: 1m
+  nodes: [{{count: 2}}]
+  errors: {{rate: 0.5}}
+  workload:
+    - {{limit: 40, arrivals: {{poisson: {{rate: 3}}}}, service: 1s, {role}: {policy}}}
+write: {role}
+start: '// Write here.'
+tests: [{{metric: all.turnaround.max, min: 1, max: 1, reference: {reference}}}]"
+    )
+}
+
+#[test]
+fn script_and_reference_replace_the_policy_of_the_only_source() {
+    for (role, policy, reference, right, wrong) in [
+        (
+            "queue",
+            "lifo",
+            "fcfs",
+            "fn key(task, now) { task.arrival }",
+            "fn key(task, now) { -task.arrival }",
+        ),
+        (
+            "balance",
+            "random",
+            "{script: {source: 'fn pick(task, nodes) { nodes[0] }'}}",
+            "fn pick(task, nodes) { nodes[0] }",
+            "fn pick(task, nodes) { nodes[random(2)] }",
+        ),
+        (
+            "retry",
+            "fixed",
+            "{script: {source: 'fn delay(attempt) { if attempt < 9 { 1 } }'}}",
+            "fn delay(attempt) { if attempt < 9 { 1 } }",
+            "fn delay(attempt) { () }",
+        ),
+    ] {
+        let file = exercise_with_source_policy(role, policy, reference);
+        assert!(grade_script(&file, right, &[1]).passed, "{role}");
+        assert!(!grade_script(&file, wrong, &[1]).passed, "{role}");
+
+        let assignment = Assignment::parse(&file).unwrap();
+        assert_eq!(assignment.coding().unwrap().notes(&Script::new(right)), [], "{role}");
+    }
+}
+
+#[test]
+fn a_source_keeps_its_queue_if_another_calls_the_script() {
+    switchyard::script::install();
+    let file = exercise_with_source_policy("queue", "lifo, nodes: [w1]", "fcfs")
+        .replace("write:", "    - {class: other, think: 1s, service: 1s, nodes: [w2]}\nwrite:");
+    let assignment = Assignment::parse(&file).unwrap();
+    let config = assignment.coding().unwrap().config(&Script::new("fn key(task, now) { 0 }"), 1);
+    assert_eq!(config.additions.source(0).queue.as_ref().unwrap().key(), "lifo");
+}

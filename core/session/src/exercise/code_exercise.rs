@@ -3,13 +3,19 @@
 //!
 //! A test bounds a metric, either absolutely or relative to its value under a reference policy. It
 //! passes if the bounds hold with every seed.
+//!
+//! The script and the reference policies replace the policy under `policies`. A source keeps its
+//! own queue discipline or balancer, unless no source would then call the script. A source's own
+//! retry policy is always replaced.
 
 use super::entry;
 use super::file::{ExerciseFile, Test};
 use super::judge::{Judge, TestVerdict};
 use super::turn_waits;
 use serde_json::Value;
+use switchyard_base::policy::Policy;
 use switchyard_policies::script::{Role, Script};
+use switchyard_scenario::model::{Model, PolicyKey};
 use switchyard_scenario::{Bounds, Note, RunConfig, Scenario};
 use switchyard_text::{localise, phrase};
 
@@ -151,7 +157,22 @@ impl CodeExerciseRules {
     /// Returns the configuration that runs `script` with `seed`, including the scenario keys added
     /// after 0.1.0.
     pub fn config(&self, script: &Script, seed: u64) -> RunConfig {
-        self.variant(seed).baseline.with_scenario(self.scenario(script, seed))
+        let mut config = self.variant(seed).baseline.with_scenario(self.scenario(script, seed));
+        self.set_source_scripts(&mut config, Some(script));
+        config
+    }
+
+    /// Gives `script` to the [`replaced_sources`], or removes their own policy if it is `None`.
+    fn set_source_scripts(&self, config: &mut RunConfig, script: Option<&Script>) {
+        for index in replaced_sources(config, self.role) {
+            let added = config.additions.source_mut(index);
+            match self.role {
+                Role::Queue => added.queue = script.cloned().and_then(Policy::scripted),
+                Role::Balance => added.balance = script.cloned().and_then(Policy::scripted),
+                // `Scenario::with_script` has already removed the sources' retry policies.
+                _ => {}
+            }
+        }
     }
 
     /// Returns the warnings about likely mistakes in `script`, such as a misspelt function.
@@ -159,7 +180,11 @@ impl CodeExerciseRules {
         let path = format!("policies.{}", self.role.key());
         let baseline = &self.variants[0].baseline;
         let baseline_notes = baseline.notes();
-        let mut notes = self.config(script, baseline.scenario.seed).notes();
+
+        let mut config = self.config(script, baseline.scenario.seed);
+        // With its copies in the sources, the script at `path` would be noted as having no effect.
+        self.set_source_scripts(&mut config, None);
+        let mut notes = config.notes();
         notes.retain(|note| {
             (note.path == path || note.path.is_empty()) && !baseline_notes.contains(note)
         });
@@ -201,11 +226,29 @@ fn check_test(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunC
             .check()
             .map_err(|problem| problem.message)?;
     }
-    let with_policy = |policy: &Value| match policy.as_str() {
-        Some(AS_IS) => Ok(config.clone()),
-        _ => config
-            .clone()
-            .into_overridden(&[(&format!("policies.{}", role.key()), &policy.to_string())]),
+
+    let Some(policy) = reference else { return Ok(None) };
+    if policy.as_str() == Some(AS_IS) {
+        return Ok(Some(config.clone()));
+    }
+
+    let mut paths = vec![format!("policies.{}", role.key())];
+    for index in replaced_sources(config, role) {
+        paths.push(format!("workload.{index}.{}", role.key()));
+    }
+    let policy = policy.to_string();
+    let overrides: Vec<_> = paths.iter().map(|path| (path.as_str(), policy.as_str())).collect();
+    config.clone().into_overridden(&overrides).map(Some).map_err(|error| error.to_string())
+}
+
+/// Returns the indices of the sources whose own policy for `role` the exercise replaces.
+fn replaced_sources(config: &RunConfig, role: Role) -> Vec<usize> {
+    let model = Model::new(config);
+    let key = match role {
+        Role::Queue if model.tiers().is_overridden(PolicyKey::Queue) => PolicyKey::Queue,
+        Role::Balance if model.tiers().is_overridden(PolicyKey::Balance) => PolicyKey::Balance,
+        Role::Retry => PolicyKey::Retry,
+        _ => return Vec::new(),
     };
-    reference.as_ref().map(with_policy).transpose().map_err(|error| error.to_string())
+    model.sources().filter(|source| source.sets(key)).map(|source| source.index()).collect()
 }
