@@ -17,6 +17,7 @@ use switchyard_policies::queue::Queue;
 use switchyard_policies::retry::Retry;
 use switchyard_policies::standby::Standby;
 use switchyard_scenario::Scenario;
+use switchyard_scenario::model::Model;
 use switchyard_world::expect::{ExpectationResult, check_expectations};
 use switchyard_world::world::World;
 
@@ -57,6 +58,14 @@ impl PolicySlot for Predict {
     }
 }
 
+impl PolicySlot for Retry {
+    const PATH: &'static str = "policies.retry";
+    fn key_in(scenario: &Scenario) -> &'static str {
+        // This is the only family that a source can override without added keys.
+        Model::from_scenario(scenario).retry().value.as_ref().map_or("", Policy::key)
+    }
+}
+
 impl PolicySlot for Consensus {
     const PATH: &'static str = "control";
     fn key_in(scenario: &Scenario) -> &'static str {
@@ -79,7 +88,6 @@ macro_rules! optional_slots {
 
 optional_slots! {
     // family, path in a scenario file, field of `scenario.policies`;
-    Retry, "policies.retry", retry;
     // Client-side protection against overload, such as circuit breakers.
     Guard, "policies.guard", guard.0;
     Admit, "policies.admit", admit.0;
@@ -202,6 +210,12 @@ fn scenario_using_policy<F: PolicySlot>(name: &str, key: &str) -> Option<(Scenar
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn retry_policy_of_the_only_source_is_the_scenarios() {
+        let text = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}], retry: fixed}]}";
+        assert_eq!(Retry::key_in(&Scenario::parse(text).unwrap()), "fixed");
+    }
 
     #[test]
     fn example_must_fail_its_expectations_under_adjacent_policies() {
