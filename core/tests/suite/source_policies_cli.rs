@@ -148,3 +148,18 @@ fn long_and_chinese_names_stay_whole_and_aligned() {
         assert_eq!([lines[1].len(), lines[2].len()], [lines[0].len(); 2], "{text}");
     }
 }
+
+#[test]
+fn a_race_reports_the_clients_of_a_shared_queue() {
+    let folder = TestFolder::new("shared-queue-race");
+    folder.write(
+        "s.yaml",
+        "{version: 1, until: 9s, nodes: [{count: 2}], services: [{name: web, replicas: 2}],
+          policies: {binding: late},
+          workload: [{arrivals: {poisson: {rate: 9}}, service: 100ms, served_by: web}]}",
+    );
+
+    let text = folder.run_ok("race s.yaml --policy queue=fcfs,lifo");
+    assert!(text.contains("outage: over 10 % of a second's requests"), "{text}");
+    assert!(!text.contains("no task completed"), "{text}");
+}
