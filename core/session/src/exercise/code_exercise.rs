@@ -12,7 +12,6 @@ use super::entry;
 use super::file::{ExerciseFile, Test};
 use super::judge::{Judge, TestVerdict};
 use super::turn_waits;
-use serde_json::Value;
 use switchyard_base::policy::Policy;
 use switchyard_policies::script::{Role, Script};
 use switchyard_scenario::model::{Model, PolicyKey};
