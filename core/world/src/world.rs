@@ -12,6 +12,10 @@
 //! a message or proposes a command: without latency, the receiver runs during the call and may
 //! change any part.
 //!
+//! Work that needs several parts but sends nothing belongs to a struct that borrows those parts:
+//! `Routing`, `Queueing`, `TaskRunner`, `Transport`, `ReplicaHost` and `Supervisor` change them,
+//! whereas `Sites`, `WaitExplainer` and `QueueViewer` only read them.
+//!
 //! | module | holds |
 //! | --- | --- |
 //! | `setup` | the immutable configuration of a run, shared by all clones |
@@ -146,7 +150,7 @@ pub struct World {
     control_plane: ControlPlane,
     network: Network,
     workers: Workers,
-    services: Services,
+    containers: Services,
     extensions: Extensions,
     batch_jobs: OptionalBatch,
     /// The state for metering scripted policies (counting their operations); `None` in a run
@@ -254,7 +258,7 @@ impl World {
             control_plane: ControlPlane::standalone(dispatcher),
             network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
             workers: Workers::new(&setup),
-            services: Services::new(scenario)?,
+            containers: Services::new(scenario)?,
             extensions: Extensions::default(),
             batch_jobs: OptionalBatch::default(),
             scripts: (scenario.has_script() || additions.has_script()).then(Box::default),
@@ -268,7 +272,7 @@ impl World {
                 world.add_worker(spec, copy)?;
             }
         }
-        world.services.init(
+        world.containers.init(
             &mut world.control_plane,
             &mut world.workers,
             &world.setup,
@@ -284,14 +288,14 @@ impl World {
         if let Some(control) = &scenario.control {
             world.init_control_nodes(control, scenario);
         }
-        world.init_routes(scenario);
+        world.routes.init_routes(scenario, &world.extensions, &mut context!(world));
 
         // A scenario is supervised if it has a detector policy, healing rules, alarms or
         // redundancy.
         if world.setup.has_clients || scenario.is_supervised() {
             world.extensions.enable_resilience();
             world.init_requests(scenario, additions, task_seed)?;
-            world.init_supervision(scenario);
+            world.supervisor().init_supervision(scenario);
         }
         if let Some(batch) = &scenario.batch {
             world.batch_jobs =
@@ -539,7 +543,12 @@ impl World {
     #[inline]
     fn is_quiescent(&self) -> bool {
         self.timeline.event_queue.len() == self.timeline.periodic_timers
-            && (self.timeline.periodic_timers == 0 || self.detector_is_accurate())
+            && (self.timeline.periodic_timers == 0
+                || self.control_plane.detector_is_accurate(
+                    &self.network,
+                    &self.workers,
+                    &self.active_policies,
+                ))
     }
 
     /// Checks whether `input` would be accepted now.

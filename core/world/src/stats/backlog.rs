@@ -29,11 +29,11 @@ impl BacklogMeter {
         self.length.count == 0
     }
 
-    pub fn enter(&mut self, now: Time) {
+    pub fn add_task(&mut self, now: Time) {
         self.set_length(self.length.count + 1, now);
     }
 
-    pub fn leave(&mut self, arrival: Time, now: Time) {
+    pub fn remove_task(&mut self, arrival: Time, now: Time) {
         self.set_length(self.length.count - 1, now);
         if now >= self.from {
             self.ages.record(now.since(arrival));

@@ -40,8 +40,7 @@ use plan::BatchPlan;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
-use switchyard_base::ids::{NodeId, Seq, TaskId};
-use switchyard_policies::queue::Item;
+use switchyard_base::ids::{Seq, TaskId};
 use switchyard_scenario::{self as scenario, Shared};
 use switchyard_trace::trace::{AnySink, JobEvent, ResilienceEvent, Site};
 
@@ -220,30 +219,6 @@ impl World {
             }
             _ => unreachable!("the timer belongs to another part"),
         }
-    }
-
-    /// Calls [`Batch::roll_back_task`] for a task that has stopped.
-    #[inline(never)]
-    pub(super) fn roll_back_task(
-        &mut self,
-        node: NodeId,
-        item: Item,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) -> Item {
-        self.batch_jobs.expect_jobs_mut().roll_back_task(
-            node,
-            item,
-            cause,
-            &mut context!(self),
-            sink,
-        )
-    }
-
-    /// Calls [`Batch::roll_back_tasks_on`] for a worker that loses its tasks.
-    #[inline(never)]
-    pub(super) fn roll_back_batch_tasks(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        self.batch_jobs.expect_jobs_mut().roll_back_tasks_on(node, &mut context!(self), sink);
     }
 }
 

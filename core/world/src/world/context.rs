@@ -9,6 +9,7 @@
 
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
+use crate::world::network::site::Sites;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
@@ -64,3 +65,9 @@ macro_rules! read_context {
 }
 
 pub(super) use {context, read_context};
+
+impl ReadContext<'_> {
+    pub fn sites(&self) -> Sites<'_> {
+        Sites { control_plane: self.control_plane, workers: self.workers, setup: self.setup }
+    }
+}

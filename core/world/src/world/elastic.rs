@@ -76,7 +76,7 @@ impl World {
             Timer::ScaleService(index) => {
                 if let Some((change, cause)) = elastic.scale_service(
                     index,
-                    &mut self.services,
+                    &mut self.containers,
                     &self.control_plane,
                     &mut self.workers,
                     &mut self.timeline,

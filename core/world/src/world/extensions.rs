@@ -54,7 +54,7 @@ impl Extensions {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn has_resilience(&self) -> bool {
-        self.clients().is_some()
+        self.requests().is_some()
     }
 
     /// Returns whether the run has autoscalers, sharded data, or containers that serve a class.
@@ -64,31 +64,31 @@ impl Extensions {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn clients(&self) -> Option<&Requests> {
+    pub fn requests(&self) -> Option<&Requests> {
         self.0.as_ref()?.requests.as_ref()
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn clients_mut(&mut self) -> Option<&mut Requests> {
+    pub fn requests_mut(&mut self) -> Option<&mut Requests> {
         self.0.as_mut()?.requests.as_mut()
     }
 
     pub fn expect_requests_mut(&mut self) -> &mut Requests {
-        self.clients_mut().expect("the run has requests")
+        self.requests_mut().expect("the run has requests")
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn resilience(&self) -> Option<&Supervision> {
+    pub fn supervision(&self) -> Option<&Supervision> {
         self.0.as_ref()?.supervision.as_ref()
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn resilience_mut(&mut self) -> Option<&mut Supervision> {
+    pub fn supervision_mut(&mut self) -> Option<&mut Supervision> {
         self.0.as_mut()?.supervision.as_mut()
     }
 
     pub fn expect_supervision_mut(&mut self) -> &mut Supervision {
-        self.resilience_mut().expect("the run has supervision")
+        self.supervision_mut().expect("the run has supervision")
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -111,8 +111,8 @@ impl Extensions {
 
     /// Returns the approximate size of a clone in bytes.
     pub fn size_bytes(&self, workers: usize) -> usize {
-        self.clients().map_or(0, Requests::size_bytes)
-            + self.resilience().map_or(0, |supervision| supervision.size_bytes(workers))
+        self.requests().map_or(0, Requests::size_bytes)
+            + self.supervision().map_or(0, |supervision| supervision.size_bytes(workers))
             + self.elastic().map_or(0, Elastic::size_bytes)
     }
 }
@@ -121,7 +121,7 @@ impl World {
     #[inline(never)]
     pub(super) fn resilience_view(&self, supervision: &Supervision) -> Box<ResilienceView> {
         let cx = &read_context!(self);
-        let requests = self.extensions.clients().expect("requests come with supervision");
+        let requests = self.extensions.requests().expect("requests come with supervision");
         let metrics = requests.has_clients().then(|| {
             let (outages, newly_stalled) = self.outages_until(requests, cx.now);
             requests.client_metrics(outages, &newly_stalled, cx)
@@ -170,24 +170,26 @@ impl World {
                 )
             }
             Command::Requeue { task, reason, .. } if reason != RequeueReason::NodeRemoved => {
-                self.on_task_lost(task, cause, sink)
+                self.supervisor().on_task_lost(task, cause, sink)
             }
             Command::NodeDown { node, .. } => {
                 if let Some(detection) = self.extensions.detection_mut() {
                     detection.count_declared_dead(node, self.timeline.now);
                 }
-                if let Some(requests) = self.extensions.clients_mut() {
+                if let Some(requests) = self.extensions.requests_mut() {
                     requests.health_changes += 1;
                 }
-                self.signal_healers(Signal::Down(node), cause, sink);
+                self.supervisor().signal_healers(Signal::Down(node), cause, sink);
             }
             Command::NodeUp { node }
             | Command::Join { node, .. }
-            | Command::RemoveNode { node } => self.signal_healers(Signal::Up(node), cause, sink),
+            | Command::RemoveNode { node } => {
+                self.supervisor().signal_healers(Signal::Up(node), cause, sink)
+            }
             _ => {}
         }
 
-        self.update_data_plane(&command);
+        self.routing().update_data_plane(&command);
     }
 
     /// Reacts to a worker crashing, freezing, leaving or coming back.
@@ -199,14 +201,14 @@ impl World {
     ) {
         self.stats.counts.last_change_at = self.timeline.now;
         self.workers.mark_uncounted(node);
-        self.recheck_consumers(node);
+        self.routes.recheck_consumers(node, &mut self.control_plane, &mut self.timeline);
 
         if let Some(detection) = self.extensions.detection_mut() {
             detection.record_worker_health(node, &self.workers, self.timeline.now);
         }
         if self.extensions.has_resilience() {
             self.update_requests_on(node, cause, sink);
-            self.fail_over_to_spares(cause, sink);
+            self.supervisor().fail_over_to_spares(cause, sink);
         }
 
         if let Some(store) = self.extensions.shards_mut() {
@@ -231,7 +233,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if let Some(requests) = self.extensions.clients_mut()
+        if let Some(requests) = self.extensions.requests_mut()
             && let Some(ok) = requests.record_task_outcome(
                 task,
                 is_completed,
@@ -239,9 +241,9 @@ impl World {
                 &self.tasks,
                 &mut self.timeline,
             )
-            && self.extensions.resilience().is_some_and(|state| state.healing.has_rules())
+            && self.extensions.supervision().is_some_and(|state| state.healing.has_rules())
         {
-            self.signal_outcome_to_healing_rules(task, ok, cause, sink);
+            self.supervisor().signal_outcome_to_healing_rules(task, ok, cause, sink);
         }
         if !self.tasks.flags.is_empty() {
             self.tasks.flags.remove(&task);

@@ -16,6 +16,7 @@ use crate::ledger::TaskRecord;
 use crate::progress::{Cause, Progress, UnfinishedWork};
 use crate::world::World;
 use crate::world::clients::source::{Task, Tasks};
+use crate::world::context::read_context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
 use crate::world::network::link::Network;
@@ -165,7 +166,7 @@ impl World {
         let stuck =
             late.map(|group| Group { cause: fault.unwrap_or(group.cause), ..group }).or(blocked);
         let Group { cause, since, first, .. } = stuck.unwrap_or_else(|| Group {
-            cause: self.wait_explainer().busy_cause(&survey, bound, |id| self.task_record(id)),
+            cause: self.wait_explainer().busy_cause(&survey, bound),
             tasks: 0,
             since: oldest.arrival,
             first,
@@ -179,7 +180,7 @@ impl World {
             cause,
             subject: self
                 .wait_explainer()
-                .subject_of(cause, first, self.task_record(first))
+                .subject_of(cause, first, self.extensions.task_record(first, &read_context!(self)))
                 .unwrap_or_default(),
             bound,
             // Liveness is violated if no active fault explains the delay.
@@ -256,12 +257,7 @@ impl WaitExplainer<'_> {
     }
 
     /// Returns the reason why tasks are unfinished although none is stuck.
-    fn busy_cause(
-        &self,
-        survey: &LivenessSurvey,
-        bound: Duration,
-        task_record: impl Fn(TaskId) -> Option<TaskRecord>,
-    ) -> Cause {
+    fn busy_cause(&self, survey: &LivenessSurvey, bound: Duration) -> Cause {
         let task_counts = self.stats.tally();
         let Some((_, oldest)) = self.tasks.unfinished().next() else { return Cause::InProgress };
         let is_long = |since: Time| self.timeline.now.since(since) > bound;
@@ -269,7 +265,10 @@ impl WaitExplainer<'_> {
         let keeps_restarting = |(id, task): (TaskId, &Task)| {
             // The record's `remaining` is the work left to do, as last reported.
             task.attempt >= LIVELOCK_ATTEMPTS
-                && task_record(id).is_some_and(|record| record.remaining == record.work)
+                && self
+                    .extensions
+                    .task_record(id, &read_context!(self))
+                    .is_some_and(|record| record.remaining == record.work)
         };
 
         if is_long(self.stats.last_completion) && self.tasks.unfinished().any(keeps_restarting) {
@@ -305,7 +304,7 @@ impl WaitExplainer<'_> {
             }
             Cause::PausedReplica => {
                 let caller =
-                    self.extensions.clients()?.connecting_server(task).map(|server| server.node);
+                    self.extensions.requests()?.connecting_server(task).map(|server| server.node);
                 Some(self.workers.name_of(record?.node.or(caller)?))
             }
             Cause::NoContainer => self

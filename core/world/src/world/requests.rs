@@ -50,16 +50,15 @@ pub use introspection::ClientGroupView;
 pub use span_replay::SpanReplay;
 
 use super::World;
-use crate::ledger::{Ledger, TaskRecord};
+use crate::ledger::TaskRecord;
 use crate::world::Timer;
-use crate::world::context::read_context;
-use crate::world::scheduler::route::Host;
+use crate::world::context::{ReadContext, read_context};
+use crate::world::extensions::Extensions;
 use crate::world::workers::server::ServerId;
 use id_map::IdMap;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, RequestId, Seq, TaskId};
 use switchyard_base::order::AscendingMap;
-use switchyard_policies::queue::Item;
 use switchyard_scenario::{AddedScenarioKeys, Errors, Scenario};
 use switchyard_trace::trace::AnySink;
 
@@ -106,7 +105,7 @@ impl World {
         seed: u64,
     ) -> Result<(), String> {
         if let Some(errors) = &scenario.errors {
-            self.set_errors(errors);
+            self.extensions.expect_requests_mut().set_errors(errors, &read_context!(self));
         }
         if self.setup.has_clients {
             self.extensions.expect_requests_mut().init_clients(
@@ -117,22 +116,16 @@ impl World {
                 &mut self.timeline,
             )?;
             self.install_clients();
-            self.warm_caches(scenario);
+            self.extensions.warm_caches(
+                scenario,
+                &self.routes,
+                &mut self.workers,
+                &self.active_policies,
+                &self.setup,
+                self.timeline.now,
+            );
         }
         Ok(())
-    }
-
-    /// Calls [`Requests::must_await_calls`] for a task whose own work is done.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn must_await_calls(&mut self, id: ServerId, item: &Item) -> bool {
-        self.extensions.expect_requests_mut().must_await_calls(
-            id,
-            item,
-            &mut self.recorder,
-            &self.tasks,
-            &self.setup,
-            &mut self.timeline,
-        )
     }
 
     /// Handles a timer of this module.
@@ -173,7 +166,7 @@ impl World {
     /// run.
     #[doc(hidden)]
     pub fn record_calls(&mut self) {
-        if let Some(requests) = self.extensions.clients_mut()
+        if let Some(requests) = self.extensions.requests_mut()
             && requests.has_clients()
         {
             requests.begun_calls = Some(Vec::new());
@@ -183,7 +176,7 @@ impl World {
     /// Returns the link to the caller, if `request` is a call made since [`Self::record_calls`].
     #[doc(hidden)]
     pub fn begun_call(&self, request: RequestId) -> Option<BegunCall> {
-        self.extensions.clients()?.begun_call(request).copied()
+        self.extensions.requests()?.begun_call(request).copied()
     }
 
     /// Reacts to a worker crashing, freezing, leaving or coming back.
@@ -198,23 +191,6 @@ impl World {
             self.lose_requests_on(node, cause, sink);
         }
         self.extensions.expect_requests_mut().wake_callers(&mut self.timeline);
-    }
-
-    /// Returns [`Requests::last_host`], in a run that has requests.
-    pub(in crate::world) fn host_according_to(
-        &self,
-        ledger: &Ledger,
-        task: TaskId,
-    ) -> Option<Host> {
-        self.extensions.clients()?.last_host(task, ledger, &self.tasks)
-    }
-
-    /// Returns [`Requests::task_record`], or the ledger's record in a run without requests.
-    pub(in crate::world) fn task_record(&self, id: TaskId) -> Option<TaskRecord> {
-        match self.extensions.clients() {
-            Some(requests) => requests.task_record(id, &read_context!(self)),
-            None => self.control_plane.ledger().get(id).copied(),
-        }
     }
 }
 
@@ -245,5 +221,15 @@ impl Requests {
             + client_count * CLIENT_RECORD_BYTES
             + self.caches.size_bytes()
             + self.groups.iter().map(|group| group.stats.size_bytes()).sum::<usize>()
+    }
+}
+
+impl Extensions {
+    /// Returns [`Requests::task_record`], or the ledger's record in a run without requests.
+    pub fn task_record(&self, id: TaskId, cx: &ReadContext<'_>) -> Option<TaskRecord> {
+        match self.requests() {
+            Some(requests) => requests.task_record(id, cx),
+            None => cx.control_plane.ledger().get(id).copied(),
+        }
     }
 }

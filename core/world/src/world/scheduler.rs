@@ -36,7 +36,7 @@ mod shared_queue;
 mod data_plane;
 pub(super) mod dispatcher;
 pub(super) mod job_pool;
-mod dispatch;
+pub(super) mod dispatch;
 mod assign;
 pub(super) mod placement;
 pub(super) mod explain;

@@ -109,7 +109,7 @@ impl Statistics {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn leave_backlog(&mut self, task: &Task, now: Time) {
         if task.is_in_backlog() {
-            self.backlogs[task.class.index()].leave(task.arrival, now);
+            self.backlogs[task.class.index()].remove_task(task.arrival, now);
         }
     }
 

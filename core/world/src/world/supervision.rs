@@ -22,9 +22,17 @@ pub(super) use actions::DeferredAction;
 pub use redundancy::UnitState;
 
 use crate::view::{ClientMetrics, ResilienceView};
+use crate::world::clients::source::Tasks;
 use crate::world::context::{ReadContext, context};
+use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
 use crate::world::requests::Requests;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::scheduler::tiers::Routes;
+use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use detection::{Detection, SuspicionCurve};
 use redundancy::RedundantUnits;
@@ -49,24 +57,38 @@ pub(super) struct Supervision {
     actions: BTreeMap<u32, (DeferredAction, Option<Seq>)>,
 }
 
-impl World {
-    /// Sets up the detector, the healing rules, the alarms and the redundancy of `scenario`.
-    #[inline(never)]
-    pub(super) fn init_supervision(&mut self, scenario: &Scenario) {
-        self.install_detector();
-        self.install_healers();
+/// The parts that failure detection, healing and failover to spares change.
+pub(super) struct Supervisor<'a> {
+    extensions: &'a mut Extensions,
+    control_plane: &'a mut ControlPlane,
+    routes: &'a mut Routes,
+    workers: &'a mut Workers,
+    tasks: &'a mut Tasks,
+    active_policies: &'a mut ActivePolicies,
+    stats: &'a mut Statistics,
+    timeline: &'a mut Timeline,
+    setup: &'a Setup,
+}
 
-        let supervision = self.extensions.expect_supervision_mut();
-        supervision.init_alarms(&scenario.alarms, &mut self.timeline);
-        if let Some(redundancy) = scenario.redundancy {
-            supervision.units = Some(RedundantUnits::new(redundancy, &mut context!(self)));
+impl World {
+    pub(super) fn supervisor(&mut self) -> Supervisor<'_> {
+        Supervisor {
+            extensions: &mut self.extensions,
+            control_plane: &mut self.control_plane,
+            routes: &mut self.routes,
+            workers: &mut self.workers,
+            tasks: &mut self.tasks,
+            active_policies: &mut self.active_policies,
+            stats: &mut self.stats,
+            timeline: &mut self.timeline,
+            setup: &self.setup,
         }
     }
 
     /// Handles a timer of this module.
     #[inline(never)]
     pub(super) fn on_supervision_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
-        let counters = self.extensions.clients().map(Requests::counters).unwrap_or_default();
+        let counters = self.extensions.requests().map(Requests::counters).unwrap_or_default();
         let supervision = self.extensions.expect_supervision_mut();
         let cx = &mut context!(self);
 
@@ -84,7 +106,7 @@ impl World {
                     });
                 }
             }
-            Timer::Heal => self.signal_healers(Signal::Due, None, sink),
+            Timer::Heal => self.supervisor().signal_healers(Signal::Due, None, sink),
             Timer::Alarm(index) => {
                 supervision.evaluate_alarm(index, counters, self.stats.tally().waiting, cx, sink)
             }
@@ -110,7 +132,7 @@ impl World {
                 }
                 self.timeline.set_timer_after(change.next_delay, timer);
             }
-            Timer::Takeover(node) => self.on_takeover(node, sink),
+            Timer::Takeover(node) => self.supervisor().on_takeover(node, sink),
             Timer::DeferredAction(number) => match supervision.actions.remove(&number) {
                 Some((DeferredAction::Input(input), cause)) => self.on_input(&input, cause, sink),
                 Some((DeferredAction::Remedy(remedy), cause)) => {
@@ -236,15 +258,30 @@ impl Supervision {
 impl Extensions {
     #[inline]
     pub fn detection(&self) -> Option<&Detection> {
-        self.resilience()?.detection.as_ref()
+        self.supervision()?.detection.as_ref()
     }
 
     #[inline]
     pub fn detection_mut(&mut self) -> Option<&mut Detection> {
-        self.resilience_mut()?.detection.as_mut()
+        self.supervision_mut()?.detection.as_mut()
     }
 
     fn expect_units_mut(&mut self) -> &mut RedundantUnits {
         self.expect_supervision_mut().units.as_mut().expect("only redundancy sets these timers")
+    }
+}
+
+impl Supervisor<'_> {
+    /// Sets up the detector, the healing rules, the alarms and the redundancy of `scenario`.
+    #[inline(never)]
+    pub(super) fn init_supervision(&mut self, scenario: &Scenario) {
+        self.install_detector();
+        self.install_healers();
+
+        let supervision = self.extensions.expect_supervision_mut();
+        supervision.init_alarms(&scenario.alarms, self.timeline);
+        if let Some(redundancy) = scenario.redundancy {
+            supervision.units = Some(RedundantUnits::new(redundancy, &mut context!(self)));
+        }
     }
 }

@@ -150,11 +150,13 @@ impl World {
             }
             Timer::AdmitFromPool => self.admit_from_pool(sink),
             Timer::Unblock { node, task } => self.on_unblock(node, task, sink),
-            Timer::CentralUnblock { control, task } => self.on_central_unblock(control, task, sink),
+            Timer::CentralUnblock { control, task } => {
+                self.queueing().on_central_unblock(control, task, sink)
+            }
             Timer::Boost(server) => {
                 self.workers.on_boost(server, &self.active_policies, &mut self.timeline, sink)
             }
-            Timer::BoostCentral(control) => self.on_boost_central(control, sink),
+            Timer::BoostCentral(control) => self.queueing().on_boost_central(control, sink),
             Timer::Container { node, container } => self.on_container_due(node, container, sink),
             Timer::Deliver(slot) => self.on_message_due(slot, sink),
             Timer::Resend(slot) => self.on_resend(slot, sink),

@@ -30,7 +30,7 @@ impl World {
         context: ProposalContext,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        self.services.update_container_metrics(
+        self.containers.update_container_metrics(
             change,
             self.control_plane.ledger(),
             &self.setup,
@@ -128,7 +128,7 @@ impl World {
         if let Some(container) = change.container() {
             self.control_plane.nodes[control.index()].sync_reservation(container, &self.setup);
         }
-        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
+        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.containers);
 
         let Outcome::Applied { .. } = outcome else { return };
         match *change {
@@ -273,7 +273,7 @@ impl World {
         }
 
         if reason == DisplacementReason::NodeLost {
-            self.services.schedule_evictions(
+            self.containers.schedule_evictions(
                 control,
                 node,
                 Time::ZERO,
@@ -282,7 +282,7 @@ impl World {
                 &mut self.timeline,
             );
         }
-        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
+        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.containers);
     }
 
     /// Orders a node that was declared dead, but is alive after all, to stop its stale containers.
@@ -301,7 +301,7 @@ impl World {
             let body = MessageBody::StopContainer { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
         }
-        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
+        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.containers);
     }
 }
 

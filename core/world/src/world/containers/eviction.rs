@@ -37,7 +37,7 @@ impl World {
         if !is_leader || !self.control_plane.nodes[control.index()].ledger.node(node).down {
             return;
         }
-        let Some(&since) = self.services.declared_dead_at.get(&node) else { return };
+        let Some(&since) = self.containers.declared_dead_at.get(&node) else { return };
 
         let on_node = self.control_plane.nodes[control.index()].ledger.containers().iter();
         let on_node = on_node.filter(|(_, record)| record.occupied_node() == Some(node));
@@ -62,7 +62,7 @@ impl World {
             self.propose(control, Command::Container(change), ProposalContext::default(), sink);
         }
 
-        self.services.schedule_evictions(
+        self.containers.schedule_evictions(
             control,
             node,
             Time(self.timeline.now.0 + 1),
@@ -71,7 +71,7 @@ impl World {
             &mut self.timeline,
         );
         // Have the leader's scheduler reconcile the services, which may need replacements.
-        self.control_plane.dispatcher_mut(control).request_orchestration(None, &self.services);
+        self.control_plane.dispatcher_mut(control).request_orchestration(None, &self.containers);
     }
 }
 

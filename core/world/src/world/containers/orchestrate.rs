@@ -77,9 +77,9 @@ impl World {
             let cause = orchestrator.cause;
 
             // Daemon services must learn of the workers that were added since the last round.
-            self.services.match_daemons(&self.workers, &self.setup);
+            self.containers.match_daemons(&self.workers, &self.setup);
             let mut plan =
-                self.services.reconcile_plan(control, sink.is_enabled, &read_context!(self));
+                self.containers.reconcile_plan(control, sink.is_enabled, &read_context!(self));
             self.control_plane.dispatcher_mut(control).emit_obstacles(
                 control,
                 &mut plan,

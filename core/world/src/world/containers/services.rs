@@ -485,6 +485,11 @@ impl Services {
         self.last_request_number = request_number;
         Some(change)
     }
+
+    pub fn container_name(&self, container: ContainerId, setup: &Setup) -> Option<String> {
+        let info = self.container_info.get(container.index())?;
+        Some(setup.replica_name(info.service, info.replica))
+    }
 }
 
 impl World {
@@ -503,7 +508,7 @@ impl World {
                 | Input::Down(_)
                 | Input::Up(_)
         );
-        if let Some(change) = self.services.command_for_input(input, &self.workers, &self.setup) {
+        if let Some(change) = self.containers.command_for_input(input, &self.workers, &self.setup) {
             self.propose_for_input(Command::Container(change), None, sink);
         }
         is_service_input
@@ -511,18 +516,27 @@ impl World {
 
     /// Returns the name of `container`, or `None` if it was never recorded.
     pub fn container_name(&self, container: ContainerId) -> Option<String> {
-        let info = self.services.container_info.get(container.index())?;
-        Some(self.replica_name(info.service, info.replica))
+        self.containers.container_name(container, &self.setup)
     }
 
     /// Returns the name of the container with number `replica` in `service`.
     pub fn replica_name(&self, service: ServiceId, replica: u16) -> String {
-        format!("{}-{replica}", self.service_name(service))
+        self.setup.replica_name(service, replica)
     }
 
     /// Returns the name of `service`.
     pub fn service_name(&self, service: ServiceId) -> String {
-        let setup = self.setup.services.get(service.index());
+        self.setup.service_name(service)
+    }
+}
+
+impl Setup {
+    fn service_name(&self, service: ServiceId) -> String {
+        let setup = self.services.get(service.index());
         setup.map_or_else(|| service.to_string(), |setup| setup.spec.name.clone())
+    }
+
+    pub fn replica_name(&self, service: ServiceId, replica: u16) -> String {
+        format!("{}-{replica}", self.service_name(service))
     }
 }

@@ -136,7 +136,8 @@ impl World {
 
         // Restore the containers' reservations first, because early binding immediately assigns
         // waiting tasks to the remaining capacity.
-        self.control_plane.nodes[control.index()].restore_reservations(&self.services, &self.setup);
+        self.control_plane.nodes[control.index()]
+            .restore_reservations(&self.containers, &self.setup);
 
         let open = self.control_plane.nodes[control.index()].ledger.open_tasks();
         let mut open: Vec<_> = open.map(|(task, record)| (task, *record)).collect();

@@ -103,67 +103,14 @@ impl World {
         // Scaling needs an active control node, and sequence numbers for the requests that it
         // makes.
         let Some(control) = self.control_plane.serving_control() else { return };
-        if !self.services.has_request_numbers_left() {
+        if !self.containers.has_request_numbers_left() {
             return;
         }
 
         self.finish_retirements(control, sink);
         self.extensions.expect_elastic_mut().order_minimum_nodes(&mut context!(self), sink);
-        self.grow_pools(control, sink);
+        self.extensions.grow_pools(control, &self.routes, &self.keys, &mut context!(self), sink);
         self.shrink_pools(control, sink);
-    }
-
-    fn grow_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let elastic = self.extensions.expect_elastic();
-        let spec = elastic.spec.clone();
-        let mut pending =
-            self.extensions.pending_demand(control, &self.routes, &self.keys, &read_context!(self));
-        if pending.is_empty() {
-            return;
-        }
-
-        for (index, pool) in spec.pools.iter().enumerate() {
-            let is_spare = |member: &&PoolNode| {
-                // The ledger is the control plane's record of nodes, tasks and containers.
-                let record = self.control_plane.ledger().node(member.node);
-                let is_open = member.retiring.is_none() && !record.down && !record.cordoned;
-                member.pool == index
-                    && is_open
-                    && !has_containers(member.node, self.control_plane.ledger(), &self.setup)
-                    && !self.has_assigned_tasks(control, member.node)
-            };
-            pack_into_pool(
-                pool,
-                elastic.starting_count(index)
-                    + elastic.pool_members(&self.workers).filter(is_spare).count(),
-                &mut pending,
-                &self.setup,
-            );
-        }
-
-        let offer = |(index, pool): (usize, &Pool)| ScaleUpOption {
-            packing: pack_into_pool(
-                pool,
-                elastic.pool_headroom(index, &self.workers),
-                &mut pending.clone(),
-                &self.setup,
-            ),
-            priority: pool.priority,
-            price: node_price(pool),
-        };
-        let offers: Vec<_> = spec.pools.iter().enumerate().map(offer).collect();
-
-        let elastic = self.extensions.expect_elastic_mut();
-        if let Some(index) = spec.nodes.expander.pick(&offers, &mut elastic.pools.rng) {
-            let packing = &offers[index].packing;
-            elastic.order_nodes(
-                index,
-                packing.node_count(),
-                packing.pod_count() as u32,
-                &mut context!(self),
-                sink,
-            );
-        }
     }
 
     #[inline(never)]
@@ -247,6 +194,59 @@ impl Extensions {
             });
         }
         pending
+    }
+
+    fn grow_pools(
+        &mut self,
+        control: ReplicaId,
+        routes: &Routes,
+        keys: &KeyTable,
+        cx: &mut Context<'_>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let elastic = self.expect_elastic();
+        let spec = elastic.spec.clone();
+        let mut pending = self.pending_demand(control, routes, keys, &read_context!(cx));
+        if pending.is_empty() {
+            return;
+        }
+
+        for (index, pool) in spec.pools.iter().enumerate() {
+            let is_spare = |member: &&PoolNode| {
+                // The ledger is the control plane's record of nodes, tasks and containers.
+                let record = cx.control_plane.ledger().node(member.node);
+                let is_open = member.retiring.is_none() && !record.down && !record.cordoned;
+                member.pool == index
+                    && is_open
+                    && !has_containers(member.node, cx.control_plane.ledger(), cx.setup)
+                    && !cx.control_plane.has_assigned_tasks(control, member.node, cx.setup)
+            };
+            pack_into_pool(
+                pool,
+                elastic.starting_count(index)
+                    + elastic.pool_members(cx.workers).filter(is_spare).count(),
+                &mut pending,
+                cx.setup,
+            );
+        }
+
+        let offer = |(index, pool): (usize, &Pool)| ScaleUpOption {
+            packing: pack_into_pool(
+                pool,
+                elastic.pool_headroom(index, cx.workers),
+                &mut pending.clone(),
+                cx.setup,
+            ),
+            priority: pool.priority,
+            price: node_price(pool),
+        };
+        let offers: Vec<_> = spec.pools.iter().enumerate().map(offer).collect();
+
+        let elastic = self.expect_elastic_mut();
+        if let Some(index) = spec.nodes.expander.pick(&offers, &mut elastic.pools.rng) {
+            let packing = &offers[index].packing;
+            elastic.order_nodes(index, packing.node_count(), packing.pod_count() as u32, cx, sink);
+        }
     }
 }
 

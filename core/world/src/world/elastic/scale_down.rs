@@ -76,7 +76,7 @@ impl World {
                 trials += 1;
                 trials <= MAX_TRIAL_RUNS
                     && self
-                        .services
+                        .containers
                         .unplaced_services(
                             control,
                             &[&leaving[..], &[member.node]].concat(),
@@ -114,7 +114,7 @@ impl World {
                 control,
                 replaceable,
                 max_leaving,
-                &self.services,
+                &self.containers,
                 &mut context!(self),
                 sink,
             );
@@ -149,8 +149,8 @@ impl World {
     }
 
     fn cordon(&mut self, node: NodeId, drain: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if self.services.has_request_numbers_left() {
-            let request_number = self.services.next_request_number();
+        if self.containers.has_request_numbers_left() {
+            let request_number = self.containers.next_request_number();
             self.propose_for_input(
                 Command::Container(ContainerCommand::Cordon { node, drain, order: request_number }),
                 cause,
@@ -175,7 +175,7 @@ impl World {
             let is_cleared = self.control_plane.ledger().node(node).cordoned
                 && !has_containers(node, self.control_plane.ledger(), &self.setup)
                 && !self.extensions.expect_elastic().has_shards(node);
-            if is_cleared && !self.has_assigned_tasks(control, node) {
+            if is_cleared && !self.control_plane.has_assigned_tasks(control, node, &self.setup) {
                 self.remove_pool_node(node, sink);
             } else if !is_cleared
                 && reason != RetirementReason::SpotNotice

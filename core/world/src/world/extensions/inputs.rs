@@ -2,6 +2,7 @@
 //! once, without being recorded in the ledger (the control plane's state).
 
 use crate::world::World;
+use crate::world::context::read_context;
 use crate::world::supervision::DeferredAction;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::Seq;
@@ -17,10 +18,11 @@ impl World {
         let context = ResilienceContext {
             has_end: self.setup.until.0 < u64::MAX,
             has_dependencies: self.setup.graph.is_some(),
-            is_redundant: self.extensions.resilience().is_some_and(|state| state.is_redundant()),
+            is_redundant: self.extensions.supervision().is_some_and(|state| state.is_redundant()),
             workers: self.workers.len(),
             is_worker: &|name| {
-                self.workers.contains_name(name) || self.selected_workers(name).next().is_some()
+                self.workers.contains_name(name)
+                    || self.sites().selected_workers(name).next().is_some()
             },
         };
         context.check_input(input).map_err(|problem| problem.to_string())?;
@@ -54,7 +56,7 @@ impl World {
         self.extensions.enable_resilience();
 
         match input {
-            Input::SetBalance(policy) => return self.try_canary(policy, sink),
+            Input::SetBalance(policy) => return self.supervisor().try_canary(policy, sink),
             Input::Stall(TimedCondition { node, length }) => {
                 self.on_input(&Input::Pause(node.clone()), cause, sink);
                 let pause_seq = self.timeline.next_seq.0.checked_sub(1).map(Seq);
@@ -80,7 +82,7 @@ impl World {
                     cause,
                     &mut self.timeline,
                 );
-                self.signal_healers(Signal::Warned(node), cause, sink);
+                self.supervisor().signal_healers(Signal::Warned(node), cause, sink);
             }
             Input::Cancel(class) => {
                 let Some(class) = self.setup.class_by_name(class) else { return true };
@@ -122,8 +124,8 @@ impl World {
                 requests.install_guards(&self.active_policies, &mut self.timeline)
             }
             ReconfiguredPart::Admit => requests.install_admission(&self.active_policies),
-            ReconfiguredPart::Detect => self.install_detector(),
-            ReconfiguredPart::Heal => self.install_healers(),
+            ReconfiguredPart::Detect => self.supervisor().install_detector(),
+            ReconfiguredPart::Heal => self.supervisor().install_healers(),
             _ => {}
         }
 
@@ -134,16 +136,18 @@ impl World {
             ResilienceEvent::Reconfigured { part },
         );
         match input {
-            Input::SetErrors(errors) => self.set_errors(errors),
+            Input::SetErrors(errors) => {
+                self.extensions.expect_requests_mut().set_errors(errors, &read_context!(self))
+            }
             Input::SetStandby(policy) => {
                 self.extensions.expect_supervision_mut().set_standby(*policy.build());
-                self.fail_over_to_spares(cause, sink);
+                self.supervisor().fail_over_to_spares(cause, sink);
             }
             Input::SetHeal(_) => {
                 for node in self.workers.ids() {
                     let record = self.control_plane.ledger().node(node);
                     if record.down && !record.removed {
-                        self.signal_healers(Signal::Down(node), cause, sink);
+                        self.supervisor().signal_healers(Signal::Down(node), cause, sink);
                     }
                 }
             }

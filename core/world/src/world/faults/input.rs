@@ -167,7 +167,7 @@ impl World {
             return self.check_resilience_input(input);
         }
         if let Some(Intervention::FlushCache(name)) = input.intervention() {
-            return self.flush_targets(name).map(drop);
+            return self.sites().flush_targets(name).map(drop);
         }
 
         let verdict = self
@@ -176,7 +176,7 @@ impl World {
             .or_else(|| self.sites().check_injection(input, &self.network, &self.active_policies));
         let verdict = verdict
             .or_else(|| {
-                self.services.check_input(
+                self.containers.check_input(
                     input,
                     self.control_plane.ledger(),
                     &self.workers,
@@ -302,7 +302,7 @@ impl World {
         self.workers.push(worker);
 
         for image in &spec.images {
-            let image = self.services.intern_image(image);
+            let image = self.containers.intern_image(image);
             self.workers[node].agent.images.push((image, self.timeline.now));
         }
 

@@ -1,5 +1,6 @@
 //! Interventions: delaying a message, mending one link, and cancelling the scripted faults.
 
+use crate::world::context::read_context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::faults::schedule::Inputs;
 use crate::world::network::link::Network;
@@ -49,7 +50,9 @@ impl World {
                     );
                 }
             }
-            Intervention::FlushCache(name) => self.flush_caches(name),
+            Intervention::FlushCache(name) => {
+                self.extensions.flush_caches(name, &read_context!(self))
+            }
             Intervention::CancelFaults => {
                 self.inputs.cancel_faults(&self.setup, &mut self.timeline)
             }

@@ -2,19 +2,12 @@
 //! several nodes at once, for example by a label. The input applies to each selected worker in the
 //! order in which they joined, and then to control nodes.
 
-use crate::world::World;
 use crate::world::control::node::Replica;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::site::Sites;
 use crate::world::setup::Setup;
 use switchyard_scenario::{Input, Selector};
 use switchyard_text::localise;
-
-impl World {
-    pub(in crate::world) fn selected_workers(&self, text: &str) -> impl Iterator<Item = String> {
-        self.sites().selected_workers(text)
-    }
-}
 
 impl Sites<'_> {
     /// Returns whether `input` names nodes by a selector.

@@ -50,7 +50,7 @@ impl Extensions {
     pub(super) fn is_connection_closed(&self, envelope: &Envelope) -> bool {
         matches!((envelope.from, envelope.to), (Site::Worker(_), Site::Worker(_)))
             && self
-                .clients()
+                .requests()
                 .zip(envelope.body.task())
                 .is_some_and(|(clients, task)| !clients.is_awaited(task))
     }

@@ -1,18 +1,11 @@
 //! The regions of sites, and the latency that their distance adds to a message.
 
 use super::link::Envelope;
-use crate::world::World;
 use crate::world::clients::source::Tasks;
 use crate::world::network::site::Sites;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{RegionId, TaskId};
 use switchyard_trace::trace::Site;
-
-impl World {
-    pub(in crate::world) fn region_of(&self, site: Site, task: Option<TaskId>) -> RegionId {
-        self.sites().region_of(site, task, &self.tasks)
-    }
-}
 
 impl Sites<'_> {
     /// Returns the latency that the regions of `from` and `to` add to a message.

@@ -196,7 +196,7 @@ impl World {
                 self.deliver_direct(node, envelope, sink)
             }
             Site::Worker(node) => self.on_control_message(node, envelope, sink),
-            Site::Client(_) if let Some(clients) = self.extensions.clients_mut() => {
+            Site::Client(_) if let Some(clients) = self.extensions.requests_mut() => {
                 clients.on_client_message(&envelope.body, cause, &mut self.timeline)
             }
             Site::Client(_) => {}
@@ -221,7 +221,7 @@ impl World {
             (Site::Control(control), _) => self.receive_envelope(control, envelope, sink),
             (Site::Worker(node), Site::Worker(_)) => self.deliver_direct(node, envelope, sink),
             (Site::Worker(node), _) => self.on_control_message(node, envelope, sink),
-            (Site::Client(_), _) if let Some(clients) = self.extensions.clients_mut() => {
+            (Site::Client(_), _) if let Some(clients) = self.extensions.requests_mut() => {
                 clients.on_client_message(body, cause, &mut self.timeline)
             }
             (Site::Client(_), _) => {}

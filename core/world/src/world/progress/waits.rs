@@ -7,6 +7,7 @@ use crate::progress::Cause;
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::clients::source::Task;
+use crate::world::context::read_context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::progress::WaitExplainer;
 use crate::world::requests::stalls::StallAnalysis;
@@ -79,7 +80,7 @@ pub(super) struct LivenessSurvey<'a> {
 
 impl<'a> LivenessSurvey<'a> {
     pub fn new(world: &'a World) -> Self {
-        let stalls = match world.extensions.clients() {
+        let stalls = match world.extensions.requests() {
             Some(clients) if world.setup.has_calls => Some(StallAnalysis::new(world, clients)),
             _ => None,
         };
@@ -113,9 +114,7 @@ impl<'a> LivenessSurvey<'a> {
 
         Self {
             world,
-            locations: world
-                .wait_explainer()
-                .locate_tasks(stalls.as_ref(), |task| world.task_record(task)?.node),
+            locations: world.wait_explainer().locate_tasks(stalls.as_ref()),
             stalls,
             is_busy,
             has_held_workers: world
@@ -133,7 +132,11 @@ impl<'a> LivenessSurvey<'a> {
 
     pub fn wait_of(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
-        match world.task_record(id).map(|record| (record.status, record.node)) {
+        match world
+            .extensions
+            .task_record(id, &read_context!(world))
+            .map(|record| (record.status, record.node))
+        {
             Some((Some(TaskStatus::Assigned), Some(node))) => self.wait_at_worker(id, task, node),
             Some(_) if task.is_call && !task.is_in_shared_queue => self.wait_at_caller(id, task),
             Some(_) => match self.wait_for_node(id, task) {
@@ -195,7 +198,7 @@ impl<'a> LivenessSurvey<'a> {
 
     /// Returns the wait of a call that has neither a replica nor a position in a shared queue.
     fn wait_at_caller(&self, id: TaskId, task: &Task) -> Wait {
-        match self.world.extensions.clients().and_then(|clients| clients.connecting_server(id)) {
+        match self.world.extensions.requests().and_then(|clients| clients.connecting_server(id)) {
             Some(caller) if self.world.workers.is_frozen(caller) => {
                 Wait::Blocked(Cause::PausedReplica, task.arrival)
             }
@@ -321,11 +324,9 @@ impl<'a> LivenessSurvey<'a> {
 
 impl WaitExplainer<'_> {
     /// Returns the location of each retained task, oldest first.
-    fn locate_tasks(
-        &self,
-        stalls: Option<&StallAnalysis>,
-        assigned_node: impl Fn(TaskId) -> Option<NodeId>,
-    ) -> Vec<TaskLocation> {
+    fn locate_tasks(&self, stalls: Option<&StallAnalysis>) -> Vec<TaskLocation> {
+        let cx = &read_context!(self);
+        let assigned_node = |task| self.extensions.task_record(task, cx)?.node;
         let mut locations = vec![TaskLocation::Nowhere; self.tasks.len()];
         let mut set_location = |task: TaskId, location| {
             let index = task.0.wrapping_sub(self.tasks.first_id().0);

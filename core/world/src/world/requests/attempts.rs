@@ -252,7 +252,7 @@ impl World {
             ..Task::new(class, now, work, spec.attributes, spec.listed_position)
         };
         let (task, arrival) = self.add_task(record, cause, sink);
-        self.stats.backlogs[class.index()].enter(now);
+        self.stats.backlogs[class.index()].add_task(now);
 
         let requests = self.extensions.expect_requests_mut();
         let Some(request) = requests.open.get_mut(id) else { return };
@@ -318,7 +318,7 @@ impl World {
         };
         requests.stop_waiting(task, late.then_some(false), &self.setup, &mut self.timeline);
         if late && stage == AttemptStage::Open {
-            self.signal_outcome_to_healing_rules(task, false, cause, sink);
+            self.supervisor().signal_outcome_to_healing_rules(task, false, cause, sink);
         }
 
         let must_cancel =

@@ -7,9 +7,13 @@
 use super::Requests;
 use super::calls::CallerStep;
 use super::lru::Lru;
-use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::clients::source::Tasks;
+use crate::world::context::ReadContext;
+use crate::world::extensions::Extensions;
+use crate::world::network::site::Sites;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;
@@ -190,20 +194,64 @@ impl Requests {
     }
 }
 
-impl World {
+/// Returns a number that is equal for tasks with the same key.
+fn cache_key(task: TaskId, key: TaskKey) -> u64 {
+    let (kind, number) = match key {
+        TaskKey::Numbered(number) => (0, number),
+        TaskKey::Named(index) => (1, index),
+        TaskKey::Unique => (2, task.0),
+    };
+    kind << 32 | u64::from(number)
+}
+
+impl Sites<'_> {
+    /// Returns the workers whose caches `flush: name` empties, and the class if `name` is one.
+    pub fn flush_targets(&self, name: &str) -> Result<(Vec<NodeId>, Option<ClassId>), String> {
+        let class = self.setup.class_by_name(name);
+        let mut caches = self.setup.sources.iter().filter(|source| source.cache.is_some());
+        if caches.clone().any(|source| Some(source.class) == class) {
+            return Ok((self.workers.ids().collect(), class));
+        }
+
+        let names = self.selected_workers(name).chain([name.to_owned()]);
+        let nodes: Vec<_> =
+            names.filter_map(|name| self.workers.node_by_name(&name).ok()).collect();
+        if nodes.is_empty() || caches.next().is_none() {
+            return Err(localise!("there is no cache {name:?}", "没有缓存“{name}”"));
+        }
+        Ok((nodes, None))
+    }
+}
+
+impl Extensions {
+    pub fn flush_caches(&mut self, name: &str, cx: &ReadContext<'_>) {
+        let (nodes, flushed_class) = cx.sites().flush_targets(name).unwrap_or_default();
+        for node in nodes {
+            let caches = &mut self.expect_requests_mut().caches;
+            caches.flush(node, &|_, class| flushed_class.is_none_or(|flushed| flushed == class));
+        }
+    }
+
     /// Fills the caches that have `warm` with the most popular keys.
-    pub(super) fn warm_caches(&mut self, scenario: &Scenario) {
-        let setup = std::sync::Arc::clone(&self.setup);
+    pub(super) fn warm_caches(
+        &mut self,
+        scenario: &Scenario,
+        routes: &Routes,
+        workers: &mut Workers,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        now: Time,
+    ) {
         for (index, source) in setup.sources.iter().enumerate() {
             let is_on_nodes = setup.tiers[source.tier].service.is_none();
             let Some(spec) = source.cache.filter(|spec| spec.warm && is_on_nodes) else { continue };
             let count = spec.initial_key_count(scenario);
-            for (node, _) in self.tier_replicas(source.tier) {
-                let server = self.node_server_of(node, Some(source.tier));
+            for (node, _) in routes.tier_replicas(source.tier, self, workers) {
+                let server =
+                    workers.node_server_of(node, Some(source.tier), active_policies, setup, now);
                 let address =
                     CacheAddress { server, class: source.class, source: index as u16, key: 0 };
-                let keys =
-                    &mut self.extensions.expect_requests_mut().caches.get_or_create(address).keys;
+                let keys = &mut self.expect_requests_mut().caches.get_or_create(address).keys;
                 // An earlier source of the same class may have filled the cache.
                 for rank in (keys.len() as u32..count).rev() {
                     // Keys that all expired together would amount to a flush.
@@ -219,42 +267,4 @@ impl World {
             }
         }
     }
-
-    /// Returns the workers whose caches `flush: name` empties, and the class if `name` is one.
-    pub(in crate::world) fn flush_targets(
-        &self,
-        name: &str,
-    ) -> Result<(Vec<NodeId>, Option<ClassId>), String> {
-        let class = self.setup.class_by_name(name);
-        let mut caches = self.setup.sources.iter().filter(|source| source.cache.is_some());
-        if caches.clone().any(|source| Some(source.class) == class) {
-            return Ok((self.workers.ids().collect(), class));
-        }
-
-        let names = self.selected_workers(name).chain([name.to_owned()]);
-        let nodes: Vec<_> =
-            names.filter_map(|name| self.workers.node_by_name(&name).ok()).collect();
-        if nodes.is_empty() || caches.next().is_none() {
-            return Err(localise!("there is no cache {name:?}", "没有缓存“{name}”"));
-        }
-        Ok((nodes, None))
-    }
-
-    pub(in crate::world) fn flush_caches(&mut self, name: &str) {
-        let (nodes, flushed_class) = self.flush_targets(name).unwrap_or_default();
-        for node in nodes {
-            let caches = &mut self.extensions.expect_requests_mut().caches;
-            caches.flush(node, &|_, class| flushed_class.is_none_or(|flushed| flushed == class));
-        }
-    }
-}
-
-/// Returns a number that is equal for tasks with the same key.
-fn cache_key(task: TaskId, key: TaskKey) -> u64 {
-    let (kind, number) = match key {
-        TaskKey::Numbered(number) => (0, number),
-        TaskKey::Named(index) => (1, index),
-        TaskKey::Unique => (2, task.0),
-    };
-    kind << 32 | u64::from(number)
 }

@@ -427,6 +427,6 @@ impl Extensions {
     /// Returns whether arriving tasks are requests of clients.
     #[inline]
     pub fn has_clients(&self) -> bool {
-        self.clients().is_some_and(Requests::has_clients)
+        self.requests().is_some_and(Requests::has_clients)
     }
 }

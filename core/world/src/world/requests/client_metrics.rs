@@ -92,7 +92,7 @@ impl World {
         }
 
         let bound = Duration::from_secs_f64(max)?;
-        let requests = self.extensions.clients()?;
+        let requests = self.extensions.requests()?;
         let latencies = requests.latencies_so_far(&self.setup, self.timeline.now);
         latencies.share_within(bound, requests.stats.outcomes.measured_failures)
     }
@@ -100,7 +100,9 @@ impl World {
     /// Returns the sum of the latencies of all answered requests, including those of the warm-up.
     #[doc(hidden)]
     pub fn total_request_latency(&self) -> Duration {
-        self.extensions.clients().map_or(Duration::ZERO, |requests| requests.stats.counters.latency)
+        self.extensions
+            .requests()
+            .map_or(Duration::ZERO, |requests| requests.stats.counters.latency)
     }
 }
 
@@ -211,19 +213,19 @@ impl Requests {
 impl Extensions {
     /// Returns the number of degraded answers, and their share of the answers after the warm-up.
     pub fn degraded_answers(&self) -> Option<(u64, Option<f64>)> {
-        let outcomes = &self.clients().filter(|requests| requests.has_clients())?.stats.outcomes;
+        let outcomes = &self.requests().filter(|requests| requests.has_clients())?.stats.outcomes;
         Some((outcomes.degraded, outcomes.degraded_share()))
     }
 
     /// Returns a statistic of the latency of answered requests.
     pub fn answered_latency(&self, statistic: &str) -> Option<f64> {
-        self.clients()?.stats.outcomes.latencies.statistic(statistic, 0)
+        self.requests()?.stats.outcomes.latencies.statistic(statistic, 0)
     }
 
     /// Returns a statistic of the latency of all requests. A failed request counts as infinitely
     /// slow, and an open one with its wait so far.
     pub fn request_latency(&self, statistic: &str, setup: &Setup, now: Time) -> Option<f64> {
-        let requests = self.clients()?;
+        let requests = self.requests()?;
         requests
             .latencies_so_far(setup, now)
             .statistic(statistic, requests.stats.outcomes.measured_failures)

@@ -304,7 +304,12 @@ impl World {
         if let Some((node, _)) = call.host {
             self.send_direct(caller, node, MessageBody::Cancel { task }, cause, sink);
         } else {
-            self.withdraw_from_shared_queue(task);
+            self.routes.withdraw_from_shared_queue(
+                task,
+                &mut self.tasks,
+                &self.setup,
+                &mut self.timeline,
+            );
             self.refuse_call(task, Failure::Cancelled, cause, sink);
         }
     }
@@ -337,7 +342,14 @@ impl World {
         if let Some((node, _)) = host {
             let response =
                 if is_completed { self.tasks.response_time(task, self.timeline.now) } else { None };
-            self.release_load(task, node, response);
+            self.control_plane.release_load(
+                task,
+                node,
+                response,
+                &mut self.routes,
+                &self.tasks,
+                &mut self.timeline,
+            );
         }
 
         let requests = self.extensions.expect_requests_mut();

@@ -15,6 +15,7 @@ use crate::world::control::propose::{ProposalContext, requeue_reason};
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::network::stream::RETRANSMIT_DELAY;
+use crate::world::scheduler::route::Routing;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::replica::REFUSAL_GAP;
@@ -159,7 +160,7 @@ impl World {
         } else if found_no_container {
             self.lose_call(task, Failure::Unreachable, cause, sink);
         } else {
-            self.reroute_call(task, requeue_reason(reason), cause, sink);
+            self.routing().reroute_call(task, requeue_reason(reason), cause, sink);
         }
         true
     }
@@ -215,7 +216,7 @@ impl World {
         envelope: &Envelope,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(requests) = self.extensions.clients_mut() else { return };
+        let Some(requests) = self.extensions.requests_mut() else { return };
         let cause = envelope.cause;
         match envelope.body {
             MessageBody::Call { item } if let Some(attempt) = requests.attempts.get(item.task) => {
@@ -298,10 +299,29 @@ impl World {
 
         call.remaining = self.tasks.get(task).map_or(call.remaining, |task| task.work);
         self.stats.counts.requeued += 1;
-        self.reroute_call(task, RequeueReason::NodeLost, cause, sink);
-        self.on_task_lost(task, cause, sink);
+        self.routing().reroute_call(task, RequeueReason::NodeLost, cause, sink);
+        self.supervisor().on_task_lost(task, cause, sink);
     }
+}
 
+/// Returns the worker, attempt number and remaining work of a task that the ledger has
+/// assigned.
+fn assignment_of(task: TaskId, control_plane: &ControlPlane) -> Option<(NodeId, u32, Duration)> {
+    let record = control_plane
+        .ledger()
+        .get(task)
+        .filter(|record| record.status == Some(TaskStatus::Assigned))?;
+    Some((record.node?, record.attempt, record.remaining))
+}
+
+/// Returns whether `attempt` is the current one of a task whose class has `on_crash: fail`.
+fn fails_on_crash(task: TaskId, attempt: u32, tasks: &Tasks, setup: &Setup) -> bool {
+    let source =
+        tasks.get(task).filter(|task| task.attempt == attempt).and_then(|task| task.source);
+    source.is_some_and(|source| setup.sources[usize::from(source)].fails_on_crash)
+}
+
+impl Routing<'_> {
     /// Takes a call off its replica, so that it is routed again.
     fn reroute_call(
         &mut self,
@@ -324,23 +344,6 @@ impl World {
         let kind = EventKind::TaskRequeued { task, attempt: record.attempt, reason };
         let cause = self.timeline.emit(sink, Site::Worker(node), cause, kind);
         requests.attempts.modify(task, |attempt| attempt.cause = cause);
-        self.release_load(task, node, None);
+        self.control_plane.release_load(task, node, None, self.routes, self.tasks, self.timeline);
     }
-}
-
-/// Returns the worker, attempt number and remaining work of a task that the ledger has
-/// assigned.
-fn assignment_of(task: TaskId, control_plane: &ControlPlane) -> Option<(NodeId, u32, Duration)> {
-    let record = control_plane
-        .ledger()
-        .get(task)
-        .filter(|record| record.status == Some(TaskStatus::Assigned))?;
-    Some((record.node?, record.attempt, record.remaining))
-}
-
-/// Returns whether `attempt` is the current one of a task whose class has `on_crash: fail`.
-fn fails_on_crash(task: TaskId, attempt: u32, tasks: &Tasks, setup: &Setup) -> bool {
-    let source =
-        tasks.get(task).filter(|task| task.attempt == attempt).and_then(|task| task.source);
-    source.is_some_and(|source| setup.sources[usize::from(source)].fails_on_crash)
 }

@@ -5,6 +5,7 @@ use super::Requests;
 use super::attempts::AttemptStage;
 use super::client_groups::ClientGroup;
 use crate::world::World;
+use crate::world::context::read_context;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
 use switchyard_base::policy::Policy;
@@ -112,7 +113,7 @@ impl<'a> ClientGroupView<'a> {
         let priority = self.world.setup.sources.get(self.source)?.attributes.priority;
         let arrival = Arrival {
             now: world.timeline.now,
-            queue: world.backlog_of(self.source),
+            queue: world.wait_explainer().backlog_of(self.source),
             priority,
             // A fixed value in place of the random number with which a rule sheds load.
             draw: 1.0,
@@ -129,7 +130,7 @@ impl World {
     pub fn clients(&self) -> impl Iterator<Item = ClientGroupView<'_>> {
         let groups = self
             .extensions
-            .clients()
+            .requests()
             .into_iter()
             .flat_map(|state| state.groups.iter().map(move |group| (state, group)));
         groups.enumerate().map(|(source, (state, group))| ClientGroupView {
@@ -144,11 +145,11 @@ impl World {
     /// `(task, class, attempt number)`.
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
         let is_waiting = |task| {
-            self.task_record(task).is_some()
+            self.extensions.task_record(task, &read_context!(self)).is_some()
                 && self.tasks.get(task).is_some_and(|task| task.running_count == 0)
         };
         let attempts =
-            self.extensions.clients().into_iter().flat_map(|requests| requests.attempts.iter());
+            self.extensions.requests().into_iter().flat_map(|requests| requests.attempts.iter());
         let waiting = attempts.filter(move |(task, attempt)| {
             attempt.stage == AttemptStage::Open && is_waiting(*task)
         });

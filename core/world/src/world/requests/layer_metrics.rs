@@ -10,10 +10,15 @@ use crate::stats::checked_ratio;
 use crate::view::{CacheMetrics, CallCounts, LayerView, ResourceUsage, TierMetrics};
 use crate::world::World;
 use crate::world::clients::source::Tasks;
+use crate::world::context::{ReadContext, read_context};
+use crate::world::extensions::Extensions;
+use crate::world::network::link::Network;
 use crate::world::network::message::MessageBody;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
 use crate::world::statistics::Statistics;
 use crate::world::workers::meters::{TierUsage, Usage};
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ClassId;
 use switchyard_trace::trace::DropReason;
@@ -55,7 +60,8 @@ impl World {
     /// assert_eq!(world.layers()[0].latency.unwrap().max, 3.0);
     /// ```
     pub fn layers(&self) -> Vec<LayerView> {
-        self.gather_layers(None)
+        self.extensions
+            .gather_layers(None, &self.routes, &self.network, &self.stats, &read_context!(self))
             .iter()
             .filter_map(|layer| layer.view(&self.stats, &self.setup, self.timeline.now))
             .collect()
@@ -63,11 +69,16 @@ impl World {
 
     /// Returns the metrics of `class`, if it has clients.
     pub fn layer(&self, class: ClassId) -> Option<LayerView> {
-        self.gather_layers(Some(class)).get(class.index())?.view(
-            &self.stats,
-            &self.setup,
-            self.timeline.now,
-        )
+        self.extensions
+            .gather_layers(
+                Some(class),
+                &self.routes,
+                &self.network,
+                &self.stats,
+                &read_context!(self),
+            )
+            .get(class.index())?
+            .view(&self.stats, &self.setup, self.timeline.now)
     }
 
     /// Returns the value of the metric `layers.PATH`.
@@ -75,7 +86,13 @@ impl World {
         // A class's name may contain dots, and a metric has one or two segments.
         path.rmatch_indices('.').take(2).find_map(|(dot, _)| {
             let class = self.setup.class_by_name(&path[..dot])?;
-            let layers = self.gather_layers(Some(class));
+            let layers = self.extensions.gather_layers(
+                Some(class),
+                &self.routes,
+                &self.network,
+                &self.stats,
+                &read_context!(self),
+            );
             layers.get(class.index())?.metric(
                 &path[dot + 1..],
                 &self.stats,
@@ -83,60 +100,6 @@ impl World {
                 self.timeline.now,
             )
         })
-    }
-
-    /// Keeps the usage of the tiers at the end of the warm-up, once `now` has reached it.
-    pub(in crate::world) fn record_warm_up_usage(&mut self, now: Time) {
-        let end = self.setup.warm_up_end;
-        if end > Time::ZERO && now >= end && self.stats.warm_up_usage.is_none() {
-            self.stats.warm_up_usage = Some(self.tier_usage(end));
-        }
-    }
-
-    /// Returns the measurements by class. With `only`, those of other classes are incomplete.
-    fn gather_layers(&self, only: Option<ClassId>) -> Vec<Layer> {
-        let Some(requests) = self.extensions.clients().filter(|requests| requests.has_clients())
-        else {
-            return Vec::new();
-        };
-
-        let mut layers = vec![Layer::default(); self.setup.classes.len()];
-        for (group, source) in requests.groups.iter().zip(&self.setup.sources) {
-            if only.is_none_or(|class| class == source.class) {
-                let layer = &mut layers[source.class.index()];
-                layer.counts = Some(group.metrics.merged(layer.counts.unwrap_or_default()));
-                layer.stats.merge(&group.stats);
-                layer.is_cache |= source.cache.is_some();
-            }
-        }
-
-        requests.add_resources(&self.tier_usage_after_warm_up(), &mut layers, &self.setup);
-        add_backlog_ages(&mut layers, &self.stats, &self.tasks, self.timeline.now);
-        for message in self.network.in_flight() {
-            if let MessageBody::Call { item } = &message.envelope.body
-                && message.drop_reason != Some(DropReason::Duplicate)
-            {
-                layers[item.left.class().index()].calls_in_flight += 1;
-            }
-        }
-        layers
-    }
-
-    /// Returns the usage of each tier, with integrals that begin at the end of the warm-up.
-    fn tier_usage_after_warm_up(&self) -> Vec<TierUsage> {
-        let mut usage = self.tier_usage(self.timeline.now);
-        let start = self.setup.warm_up_end.min(self.timeline.now);
-        if start > Time::ZERO {
-            // Without a reading, nothing has changed since `start`.
-            let before = self.stats.warm_up_usage.clone().unwrap_or_else(|| self.tier_usage(start));
-            for (tier, before) in usage.iter_mut().zip(before) {
-                tier.cpu = since(tier.cpu, before.cpu);
-                tier.threads =
-                    tier.threads.map(|all| since(all, before.threads.unwrap_or_default()));
-                tier.replicas = since(tier.replicas, before.replicas);
-            }
-        }
-        usage
     }
 }
 
@@ -267,5 +230,88 @@ fn add_backlog_ages(layers: &mut [Layer], stats: &Statistics, tasks: &Tasks, now
             *age = Some(now.since(task.arrival));
             missing -= 1;
         }
+    }
+}
+
+impl Statistics {
+    /// Keeps the usage of the tiers at the end of the warm-up, once `now` has reached it.
+    pub fn record_warm_up_usage(
+        &mut self,
+        now: Time,
+        workers: &Workers,
+        routes: &Routes,
+        extensions: &Extensions,
+        setup: &Setup,
+    ) {
+        let end = setup.warm_up_end;
+        if end > Time::ZERO && now >= end && self.warm_up_usage.is_none() {
+            self.warm_up_usage = Some(workers.tier_usage(end, routes, extensions, setup));
+        }
+    }
+
+    /// Returns the usage of each tier, with integrals that begin at the end of the warm-up.
+    fn tier_usage_after_warm_up(
+        &self,
+        routes: &Routes,
+        extensions: &Extensions,
+        cx: &ReadContext<'_>,
+    ) -> Vec<TierUsage> {
+        let mut usage = cx.workers.tier_usage(cx.now, routes, extensions, cx.setup);
+        let start = cx.setup.warm_up_end.min(cx.now);
+        if start > Time::ZERO {
+            // Without a reading, nothing has changed since `start`.
+            let before = self
+                .warm_up_usage
+                .clone()
+                .unwrap_or_else(|| cx.workers.tier_usage(start, routes, extensions, cx.setup));
+            for (tier, before) in usage.iter_mut().zip(before) {
+                tier.cpu = since(tier.cpu, before.cpu);
+                tier.threads =
+                    tier.threads.map(|all| since(all, before.threads.unwrap_or_default()));
+                tier.replicas = since(tier.replicas, before.replicas);
+            }
+        }
+        usage
+    }
+}
+
+impl Extensions {
+    /// Returns the measurements by class. With `only`, those of other classes are incomplete.
+    fn gather_layers(
+        &self,
+        only: Option<ClassId>,
+        routes: &Routes,
+        network: &Network,
+        stats: &Statistics,
+        cx: &ReadContext<'_>,
+    ) -> Vec<Layer> {
+        let Some(requests) = self.requests().filter(|requests| requests.has_clients()) else {
+            return Vec::new();
+        };
+
+        let mut layers = vec![Layer::default(); cx.setup.classes.len()];
+        for (group, source) in requests.groups.iter().zip(&cx.setup.sources) {
+            if only.is_none_or(|class| class == source.class) {
+                let layer = &mut layers[source.class.index()];
+                layer.counts = Some(group.metrics.merged(layer.counts.unwrap_or_default()));
+                layer.stats.merge(&group.stats);
+                layer.is_cache |= source.cache.is_some();
+            }
+        }
+
+        requests.add_resources(
+            &stats.tier_usage_after_warm_up(routes, self, cx),
+            &mut layers,
+            cx.setup,
+        );
+        add_backlog_ages(&mut layers, stats, cx.tasks, cx.now);
+        for message in network.in_flight() {
+            if let MessageBody::Call { item } = &message.envelope.body
+                && message.drop_reason != Some(DropReason::Duplicate)
+            {
+                layers[item.left.class().index()].calls_in_flight += 1;
+            }
+        }
+        layers
     }
 }

@@ -61,7 +61,7 @@ impl World {
     /// clients.
     #[inline(never)]
     pub(in crate::world) fn update_outages(&mut self, now: Time) -> Time {
-        let Some(requests) = self.extensions.clients().filter(|requests| requests.has_clients())
+        let Some(requests) = self.extensions.requests().filter(|requests| requests.has_clients())
         else {
             return Time::NEVER;
         };

@@ -10,7 +10,10 @@ mod traffic;
 use crate::system::{INPUTS_MAX, SystemHistory, WINDOWS_MAX, Window};
 use crate::world::World;
 use crate::world::clients::source::Tasks;
+use crate::world::containers::services::Services;
+use crate::world::context::{ReadContext, read_context};
 use crate::world::extensions::Extensions;
+use crate::world::scheduler::tiers::Routes;
 use replicas::ReplicaMeters;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -49,7 +52,7 @@ impl World {
     pub fn record_system(&mut self) {
         let topology = Arc::new(topology::build(
             &self.setup,
-            self.extensions.clients(),
+            self.extensions.requests(),
             &self.active_policies,
         ));
         let mut class_endpoints = vec![None; self.setup.classes.len()];
@@ -74,7 +77,13 @@ impl World {
             connection_waits: AscendingMap::default(),
         };
 
-        recorder.history.initial = Arc::new(recorder.take_window(self, self.now()));
+        recorder.history.initial = Arc::new(recorder.take_window(
+            self.now(),
+            &self.routes,
+            &self.containers,
+            &self.extensions,
+            &read_context!(self),
+        ));
         if self.setup.until != Time::NEVER {
             let widths = length.0.div_ceil(recorder.width.0);
             recorder.width.0 *= widths.div_ceil(recorder.window_limit() as u64).next_power_of_two();
@@ -98,7 +107,13 @@ impl World {
         }
 
         let mut recorder = recorder.clone();
-        let last = recorder.take_window(self, self.now());
+        let last = recorder.take_window(
+            self.now(),
+            &self.routes,
+            &self.containers,
+            &self.extensions,
+            &read_context!(self),
+        );
         Some(recorder.finish(last))
     }
 
@@ -112,7 +127,13 @@ impl World {
                 self.stats.next_usage_sample_at = self.stats.next_usage_sample_at.min(end);
                 break;
             }
-            let window = recorder.take_window(self, end);
+            let window = recorder.take_window(
+                end,
+                &self.routes,
+                &self.containers,
+                &self.extensions,
+                &read_context!(self),
+            );
             recorder.push(window);
         }
         self.recorder = Some(recorder);
@@ -153,11 +174,18 @@ impl SystemRecorder {
     }
 
     /// Completes the open window with the state of `world`, and opens the next one.
-    fn take_window(&mut self, world: &World, end: Time) -> Window {
+    fn take_window(
+        &mut self,
+        end: Time,
+        routes: &Routes,
+        containers: &Services,
+        extensions: &Extensions,
+        cx: &ReadContext<'_>,
+    ) -> Window {
         self.open.window.end = end;
-        self.read_replicas(world);
-        let traffic = Traffic::new(&world.extensions, &world.tasks, world.now());
-        self.read_open_requests(&traffic, world.active_policies.is_late_binding());
+        self.read_replicas(routes, containers, extensions, cx);
+        let traffic = Traffic::new(extensions, cx.tasks, cx.now);
+        self.read_open_requests(&traffic, cx.active_policies.is_late_binding());
         std::mem::replace(&mut self.open, OpenWindow::new(&self.history.topology, end)).close()
     }
 

@@ -12,10 +12,12 @@ use super::client_groups::DrawPurpose;
 use super::client_metrics::TrendLine;
 use crate::view::TaskStatus;
 use crate::world::clients::source::Tasks;
+use crate::world::context::{Context, ReadContext, context, read_context};
 use crate::world::elastic::ShardRead;
 use crate::world::extensions::Extensions;
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
 use crate::world::supervision::{DeferredAction, Supervision};
 use crate::world::timeline::Timeline;
@@ -100,7 +102,7 @@ impl World {
     fn admit_at_gateway(&mut self, task: TaskId, cause: Option<Seq>) -> Result<Duration, Refusal> {
         // Ejections and spares change without a change of health.
         let may_bar_workers =
-            self.extensions.resilience().is_some_and(Supervision::may_bar_workers);
+            self.extensions.supervision().is_some_and(Supervision::may_bar_workers);
         let requests = self.extensions.expect_requests_mut();
         let Some(attempt) = requests.attempts.get_mut(task) else { return Ok(Duration::ZERO) };
         attempt.cause = cause;
@@ -108,7 +110,7 @@ impl World {
         let Requests { has_server_checks, health_changes, .. } = *requests;
 
         if may_bar_workers || requests.groups[source].connected_at != Some(health_changes) {
-            if let Some(reason) = self.connect_failure(task) {
+            if let Some(reason) = self.routing().connect_failure(task) {
                 return Err((reason, None));
             }
             self.extensions.expect_requests_mut().groups[source].connected_at =
@@ -182,7 +184,7 @@ impl World {
             || !self.tasks.flags.is_empty()
             || self.active_policies.policies.client.is_some()
             || self.extensions.shards().is_some()
-            || self.extensions.clients().is_some_and(|requests| requests.has_server_checks);
+            || self.extensions.requests().is_some_and(|requests| requests.has_server_checks);
         needs_check && self.check_start(id, item, sink)
     }
 
@@ -215,7 +217,8 @@ impl World {
 
         if self.extensions.has_resilience()
             && self.tasks.drop_reason(task).is_none()
-            && let Err(refusal) = self.check_attempt(id, item)
+            && let Err(refusal) =
+                self.extensions.check_attempt(id, item, &self.routes, &mut context!(self))
         {
             let cause = self.extensions.expect_requests_mut().attempt_cause(task);
             self.drop_task(Site::Worker(node), task, refusal, cause, sink);
@@ -229,92 +232,6 @@ impl World {
         true
     }
 
-    /// Checks whether an attempt may run, draws whether it will fail or crash its worker, and sets
-    /// its expiry timer.
-    fn check_attempt(&mut self, id: ServerId, item: &Item) -> Result<(), Refusal> {
-        let requests = self.extensions.expect_requests_mut();
-        let attempt = requests.attempts.get_mut(item.task);
-        let Some(attempt) = attempt.filter(|attempt| attempt.stage == AttemptStage::Open) else {
-            return Ok(());
-        };
-        if self.timeline.now >= attempt.deadline {
-            return Err((Failure::Deadline, None));
-        }
-
-        let spec = &requests.groups[usize::from(attempt.client.source)].spec;
-        let Attempt { key, deadline, cause, .. } = *attempt;
-        let is_poison = spec.poison_probability > 0.0
-            && DrawPurpose::Poison.rng(key, 0).next_f64() < spec.poison_probability;
-
-        // A resumed task has already passed these checks.
-        if item.done.is_zero() {
-            attempt.failure = None;
-            attempt.answer.is_degraded = false;
-            let errors = &requests.errors;
-            let may_fail =
-                errors.rate > 0.0 || errors.overload.is_some() || !errors.nodes.is_empty();
-            if may_fail || !requests.admission_rules[spec.admission_index].is_empty() {
-                let head = self.queue_head(id, item);
-                self.extensions.expect_requests_mut().check_first_start(
-                    id,
-                    item,
-                    &head,
-                    &self.workers,
-                )?;
-            }
-        }
-
-        if is_poison {
-            // Crash halfway through the task, because an immediate crash could repeat without the
-            // clock advancing.
-            let after = Duration(self.workers[id].time_for_work(item.left.get()).0.div_ceil(2));
-            let crash = DeferredAction::crash(&self.workers[id.node]);
-            self.extensions.expect_supervision_mut().defer_action(
-                after,
-                crash,
-                cause,
-                &mut self.timeline,
-            );
-        }
-        if deadline != Time::NEVER
-            && let Some(attempt) = self.extensions.expect_requests_mut().attempts.get_mut(item.task)
-        {
-            self.timeline.event_queue.cancel(attempt.expiry_timer);
-            attempt.expiry_timer =
-                self.timeline.set_timer_at(deadline, Timer::Expire(id.node, item.task));
-        }
-        Ok(())
-    }
-
-    /// Describes the queue that `item` has just left to start on server `id`.
-    fn queue_head(&mut self, id: ServerId, item: &Item) -> QueueHead {
-        let (key, behind, since) = if self.waits_centrally(id, item.task) {
-            (
-                QueueId::Central,
-                self.control_plane.shown_dispatcher().central_queue.len(),
-                item.arrival,
-            )
-        } else if let Some((number, queue)) = self.shared_queue_of(item.task) {
-            (QueueId::Shared(number), queue.len(), item.arrival)
-        } else {
-            let key = self
-                .workers
-                .replica_at(id)
-                .map_or(QueueId::Server(id), |replica| QueueId::Container(replica.container));
-            (key, self.workers[id].queue.len(), item.queued)
-        };
-
-        let numbers = &mut self.extensions.expect_requests_mut().queue_numbers;
-        let index =
-            numbers.binary_search_by_key(&key, |(other, _)| *other).unwrap_or_else(|index| {
-                numbers.insert(index, (key, numbers.len()));
-                index
-            });
-        let (_, queue) = numbers[index];
-        let now = self.timeline.now;
-        QueueHead { now, queue, sojourn: now.since(since), behind }
-    }
-
     #[inline(never)]
     pub(in crate::world) fn on_expiry(
         &mut self,
@@ -322,7 +239,7 @@ impl World {
         task: TaskId,
         sink: &mut AnySink<'_>,
     ) {
-        let found = self.find_started(node, task);
+        let found = self.workers.find_started(node, task, &self.tasks, &self.setup);
         let Some((id, item, started)) = found.filter(|(id, ..)| !self.workers[*id].is_suspended)
         else {
             return;
@@ -386,25 +303,6 @@ impl World {
         for task in open {
             self.forward_reply(task, cause, sink);
         }
-    }
-
-    /// Injects `errors` from now on, with each group, label or region replaced by the workers that
-    /// it selects now.
-    pub(in crate::world) fn set_errors(&mut self, errors: &Errors) {
-        let mut nodes = errors.nodes.clone();
-        nodes.retain(|name, _| self.workers.contains_name(name));
-        for (selector, &rate) in &errors.nodes {
-            for name in
-                self.selected_workers(selector).filter(|name| !errors.nodes.contains_key(name))
-            {
-                let highest = nodes.entry(name).or_insert(rate);
-                *highest = highest.max(rate);
-            }
-        }
-
-        let requests = self.extensions.expect_requests_mut();
-        requests.errors = Errors { nodes, ..*errors };
-        requests.has_server_checks = true;
     }
 }
 
@@ -508,13 +406,125 @@ impl Requests {
     pub(super) fn attempt_cause(&self, task: TaskId) -> Option<Seq> {
         self.attempts.get(task)?.cause
     }
+
+    /// Injects `errors` from now on, with each group, label or region replaced by the workers that
+    /// it selects now.
+    pub fn set_errors(&mut self, errors: &Errors, cx: &ReadContext<'_>) {
+        let mut nodes = errors.nodes.clone();
+        nodes.retain(|name, _| cx.workers.contains_name(name));
+        for (selector, &rate) in &errors.nodes {
+            for name in cx
+                .sites()
+                .selected_workers(selector)
+                .filter(|name| !errors.nodes.contains_key(name))
+            {
+                let highest = nodes.entry(name).or_insert(rate);
+                *highest = highest.max(rate);
+            }
+        }
+
+        self.errors = Errors { nodes, ..*errors };
+        self.has_server_checks = true;
+    }
+
+    /// Describes the queue that `item` has just left to start on server `id`.
+    fn queue_head(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        routes: &Routes,
+        cx: &ReadContext<'_>,
+    ) -> QueueHead {
+        let (key, behind, since) =
+            if cx.workers.waits_centrally(id, item.task, cx.tasks, cx.active_policies) {
+                (
+                    QueueId::Central,
+                    cx.control_plane.shown_dispatcher().central_queue.len(),
+                    item.arrival,
+                )
+            } else if let Some((number, queue)) =
+                routes.shared_queue_of(item.task, cx.tasks, cx.setup)
+            {
+                (QueueId::Shared(number), queue.len(), item.arrival)
+            } else {
+                let key = cx
+                    .workers
+                    .replica_at(id)
+                    .map_or(QueueId::Server(id), |replica| QueueId::Container(replica.container));
+                (key, cx.workers[id].queue.len(), item.queued)
+            };
+
+        let numbers = &mut self.queue_numbers;
+        let index =
+            numbers.binary_search_by_key(&key, |(other, _)| *other).unwrap_or_else(|index| {
+                numbers.insert(index, (key, numbers.len()));
+                index
+            });
+        let (_, queue) = numbers[index];
+        let now = cx.now;
+        QueueHead { now, queue, sojourn: now.since(since), behind }
+    }
 }
 
 impl Extensions {
     /// Returns the number of unfinished attempts that their clients no longer wait for.
     pub fn abandoned_count(&self) -> u64 {
-        let attempts = self.clients().into_iter().flat_map(|requests| requests.attempts.values());
+        let attempts = self.requests().into_iter().flat_map(|requests| requests.attempts.values());
         attempts.filter(|attempt| !attempt.awaited && attempt.stage == AttemptStage::Open).count()
             as u64
+    }
+
+    /// Checks whether an attempt may run, draws whether it will fail or crash its worker, and sets
+    /// its expiry timer.
+    fn check_attempt(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        routes: &Routes,
+        cx: &mut Context<'_>,
+    ) -> Result<(), Refusal> {
+        let requests = self.expect_requests_mut();
+        let attempt = requests.attempts.get_mut(item.task);
+        let Some(attempt) = attempt.filter(|attempt| attempt.stage == AttemptStage::Open) else {
+            return Ok(());
+        };
+        if cx.timeline.now >= attempt.deadline {
+            return Err((Failure::Deadline, None));
+        }
+
+        let spec = &requests.groups[usize::from(attempt.client.source)].spec;
+        let Attempt { key, deadline, cause, .. } = *attempt;
+        let is_poison = spec.poison_probability > 0.0
+            && DrawPurpose::Poison.rng(key, 0).next_f64() < spec.poison_probability;
+
+        // A resumed task has already passed these checks.
+        if item.done.is_zero() {
+            attempt.failure = None;
+            attempt.answer.is_degraded = false;
+            let errors = &requests.errors;
+            let may_fail =
+                errors.rate > 0.0 || errors.overload.is_some() || !errors.nodes.is_empty();
+            if may_fail || !requests.admission_rules[spec.admission_index].is_empty() {
+                let head =
+                    self.expect_requests_mut().queue_head(id, item, routes, &read_context!(cx));
+                self.expect_requests_mut().check_first_start(id, item, &head, cx.workers)?;
+            }
+        }
+
+        if is_poison {
+            // Crash halfway through the task, because an immediate crash could repeat without the
+            // clock advancing.
+            let after = Duration(cx.workers[id].time_for_work(item.left.get()).0.div_ceil(2));
+            let crash = DeferredAction::crash(&cx.workers[id.node]);
+            self.expect_supervision_mut().defer_action(after, crash, cause, cx.timeline);
+        }
+        if deadline != Time::NEVER
+            && let Some(attempt) = self.expect_requests_mut().attempts.get_mut(item.task)
+        {
+            cx.timeline.event_queue.cancel(attempt.expiry_timer);
+            attempt.expiry_timer =
+                cx.timeline.set_timer_at(deadline, Timer::Expire(id.node, item.task));
+        }
+        Ok(())
     }
 }

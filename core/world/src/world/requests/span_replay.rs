@@ -112,7 +112,7 @@ impl SpanReplay {
         let is_end_of_instant = self.world.next_time() != Some(self.world.now());
 
         let world = &self.world;
-        let requests = world.extensions.clients().expect("`new` has found clients");
+        let requests = world.extensions.requests().expect("`new` has found clients");
         match &mut self.pass {
             Pass::Recording(recorder) => {
                 let cx = &read_context!(world);

@@ -139,7 +139,11 @@ impl<'a> StallAnalysis<'a> {
     /// Returns whether `task` is in a shared queue from which no replica can take it.
     pub fn is_in_blocked_queue(&self, task: TaskId) -> bool {
         self.world.tasks.get(task).is_some_and(|task| task.is_in_shared_queue)
-            && self.world.source_tier(task).is_some_and(|tier| self.has_blocked_queue[tier])
+            && self
+                .world
+                .tasks
+                .source_tier(task, &self.world.setup)
+                .is_some_and(|tier| self.has_blocked_queue[tier])
     }
 
     fn is_attempt_stuck(&self, task: TaskId, attempt: &Attempt, retries: RetryTreatment) -> bool {
@@ -168,7 +172,8 @@ impl<'a> StallAnalysis<'a> {
             });
         }
         let Some((node, _)) = call.host else { return self.is_in_blocked_queue(task) };
-        let server = self.world.expected_server(node, task);
+        let server =
+            self.world.workers.expected_server(node, task, &self.world.tasks, &self.world.setup);
         node != call.caller.node && self.is_cut(Site::Worker(call.caller.node), Site::Worker(node))
             || call.state == CallState::Received
                 && (self.world.workers[server].is_suspended
@@ -208,7 +213,11 @@ impl<'a> StallAnalysis<'a> {
             !world.workers[server].is_suspended && !self.is_blocked(server)
         };
         world.routes.tier_queue(tier).is_some_and(|queue| !queue.is_empty())
-            && !world.tier_replicas(tier).into_iter().any(is_consumer)
+            && !world
+                .routes
+                .tier_replicas(tier, &world.extensions, &world.workers)
+                .into_iter()
+                .any(is_consumer)
     }
 
     /// Returns whether `task` waits for a control plane, a worker or a container that is down, cut

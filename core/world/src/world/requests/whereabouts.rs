@@ -63,9 +63,7 @@ impl Requests {
         let record = self
             .task_record(task, cx)
             .filter(|record| record.status == Some(TaskStatus::Assigned))?;
-        let task = cx.tasks.get(task);
-        let tier = task.and_then(|task| Some(cx.setup.sources[usize::from(task.source?)].tier));
-        Some(cx.workers.server_at((record.node?, task.and_then(|task| task.container)), tier))
+        Some(cx.workers.expected_server(record.node?, task, cx.tasks, cx.setup))
     }
 
     /// Returns the server on which `task` waits for calls. A copy on a worker that was declared

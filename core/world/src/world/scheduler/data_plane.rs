@@ -6,16 +6,16 @@
 //! holds beside a central queue, whose dispatcher keeps its own account of free resources.
 
 use crate::ledger::{Command, ContainerCommand, Ledger};
-use crate::world::World;
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::balancers::BalancerRngs;
 use crate::world::scheduler::candidates::Router;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::policies::{ActivePolicies, PolicyChoice};
-use crate::world::scheduler::route::CALLERS;
+use crate::world::scheduler::route::{CALLERS, Routing};
 use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
+use crate::world::statistics::Statistics;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
@@ -194,12 +194,38 @@ impl ControlPlane {
 
         routes.queues.wake_all(timeline);
     }
+
+    /// Lets an ejected worker or a spare get tasks again.
+    pub fn readmit_worker(
+        &mut self,
+        node: NodeId,
+        routes: &mut Routes,
+        stats: &mut Statistics,
+        timeline: &mut Timeline,
+    ) {
+        stats.counts.last_change_at = timeline.now;
+        for control in &mut self.nodes {
+            control.dispatcher.readmit(node, &control.ledger);
+        }
+        if let Some((dispatcher, ledger)) = self.data_plane_and_ledger() {
+            dispatcher.readmit(node, ledger);
+        }
+        routes.queues.wake_all(timeline);
+    }
 }
 
-impl World {
+impl Routes {
+    /// Returns whether the run has calls or shared queues.
+    #[inline]
+    pub(super) fn has_direct_routes(&self, setup: &Setup) -> bool {
+        setup.has_calls || !self.queues.is_empty()
+    }
+}
+
+impl Routing<'_> {
     /// Updates the data plane for a command that is applied for the first time.
     #[inline]
-    pub(in crate::world) fn update_data_plane(&mut self, command: &Command) {
+    pub fn update_data_plane(&mut self, command: &Command) {
         match *command {
             Command::Submit { .. } | Command::Register { .. } | Command::Write { .. } => {}
             Command::Assign { task, .. }
@@ -211,41 +237,21 @@ impl World {
                     self.control_plane.mirror_task(
                         task,
                         command,
-                        &mut self.routes,
-                        &self.tasks,
-                        &self.active_policies,
-                        &mut self.timeline,
+                        self.routes,
+                        self.tasks,
+                        self.active_policies,
+                        self.timeline,
                     );
                 }
             }
             _ => self.control_plane.mirror_cluster(
                 command,
-                &mut self.routes,
-                &self.workers,
-                &self.active_policies,
-                &self.setup,
-                &mut self.timeline,
+                self.routes,
+                self.workers,
+                self.active_policies,
+                self.setup,
+                self.timeline,
             ),
         }
-    }
-
-    /// Lets an ejected worker or a spare get tasks again.
-    pub(in crate::world) fn readmit_worker(&mut self, node: NodeId) {
-        self.stats.counts.last_change_at = self.timeline.now;
-        for control in &mut self.control_plane.nodes {
-            control.dispatcher.readmit(node, &control.ledger);
-        }
-        if let Some((dispatcher, ledger)) = self.control_plane.data_plane_and_ledger() {
-            dispatcher.readmit(node, ledger);
-        }
-        self.routes.queues.wake_all(&mut self.timeline);
-    }
-}
-
-impl Routes {
-    /// Returns whether the run has calls or shared queues.
-    #[inline]
-    pub(super) fn has_direct_routes(&self, setup: &Setup) -> bool {
-        setup.has_calls || !self.queues.is_empty()
     }
 }

@@ -8,6 +8,7 @@ use crate::ledger::{Command, NodeRecord};
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
 use crate::world::extensions::Extensions;
+use crate::world::network::link::Network;
 use crate::world::scheduler::dispatcher::{Dispatcher, NodeLiveness};
 use crate::world::scheduler::nodes::combine_resources;
 use crate::world::scheduler::policies::ActivePolicies;
@@ -100,7 +101,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if self.active_policies.policies.detector.is_some()
-            && !self.feed_monitor(control, node, sent)
+            && !self.supervisor().feed_monitor(control, node, sent)
         {
             return;
         }
@@ -135,7 +136,7 @@ impl World {
         member.suspected = false;
         dispatcher.set_up(node, accepts);
         dispatcher.mark_capacity_may_have_grown();
-        self.services.cancel_evictions(node);
+        self.containers.cancel_evictions(node);
         self.recall_orphaned_attempts(control, node, cause, sink);
         self.recall_containers(control, node, cause, sink);
         self.control_plane.arm_liveness_timer(
@@ -145,24 +146,6 @@ impl World {
             &self.active_policies,
             &mut self.timeline,
         );
-    }
-
-    pub(in crate::world) fn liveness_deadline(
-        &self,
-        control: ReplicaId,
-        node: NodeId,
-    ) -> Option<Time> {
-        self.control_plane.liveness_deadline(control, node, &self.extensions, &self.active_policies)
-    }
-
-    pub(in crate::world) fn arm_liveness_timer(&mut self, control: ReplicaId, node: NodeId) {
-        self.control_plane.arm_liveness_timer(
-            control,
-            node,
-            &self.extensions,
-            &self.active_policies,
-            &mut self.timeline,
-        )
     }
 
     pub(in crate::world) fn on_liveness_timer(
@@ -274,7 +257,7 @@ impl World {
         // A worker that has never joined may have a placeholder in the table, which is marked as
         // removed.
         if boot_count > 1 && members.get(node.index()).is_some_and(|member| !member.removed) {
-            self.services.cancel_evictions(node);
+            self.containers.cancel_evictions(node);
             self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
             self.displace_containers(control, node, DisplacementReason::NodeRestarted, cause, sink);
         } else {
@@ -286,22 +269,10 @@ impl World {
                 &self.active_policies,
                 &mut self.timeline,
             );
-            self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
+            self.control_plane
+                .dispatcher_mut(control)
+                .request_orchestration(cause, &self.containers);
         }
-    }
-
-    /// Returns whether the ledger has the real state of every node, or no heartbeats are monitored.
-    pub(in crate::world) fn detector_is_accurate(&self) -> bool {
-        let cut_off = |node| {
-            !self.control_plane.is_replicated()
-                && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)))
-        };
-        let is_accurate = |(index, worker): (u16, &Worker)| {
-            let believed = self.control_plane.ledger().node(NodeId(index));
-            believed.removed || believed.down != (worker.is_healthy() && !cut_off(NodeId(index)))
-        };
-        self.active_policies.heartbeat_policy().is_none()
-            || (0..).zip(self.workers.iter()).all(is_accurate)
     }
 }
 
@@ -363,5 +334,23 @@ impl ControlPlane {
         let record = control_node.ledger.node(node);
         control_node.dispatcher.join(node, &workers[node], &record, timeline.now);
         self.arm_liveness_timer(control, node, extensions, active_policies, timeline);
+    }
+
+    /// Returns whether the ledger has the real state of every node, or no heartbeats are monitored.
+    pub fn detector_is_accurate(
+        &self,
+        network: &Network,
+        workers: &Workers,
+        active_policies: &ActivePolicies,
+    ) -> bool {
+        let cut_off = |node| {
+            !self.is_replicated()
+                && network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)))
+        };
+        let is_accurate = |(index, worker): (u16, &Worker)| {
+            let believed = self.ledger().node(NodeId(index));
+            believed.removed || believed.down != (worker.is_healthy() && !cut_off(NodeId(index)))
+        };
+        active_policies.heartbeat_policy().is_none() || (0..).zip(workers.iter()).all(is_accurate)
     }
 }

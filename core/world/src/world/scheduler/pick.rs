@@ -96,7 +96,7 @@ impl Routing<'_> {
         let group = route.map(|route| &self.routes.groups[route.group]);
         let tier_policy = group.and_then(|group| group.balance(setup));
         // During a canary trial, the new balancer places a share of the tasks.
-        let canary = match self.extensions.resilience_mut() {
+        let canary = match self.extensions.supervision_mut() {
             Some(state) if tier_policy.is_none() => {
                 state.healing.canary_for(item.task, setup.seed, self.tasks)
             }
@@ -163,7 +163,7 @@ impl Routes {
     ) -> Option<Pick> {
         let index =
             self.groups[group].balance(setup).unwrap_or(&active_policies.policies.balance).index();
-        if !LEAST_LOADED.contains(&index) || extensions.resilience()?.healing.has_rules() {
+        if !LEAST_LOADED.contains(&index) || extensions.supervision()?.healing.has_rules() {
             return None;
         }
         let id = NodeId(0);
@@ -184,7 +184,7 @@ impl ControlPlane {
         extensions: &Extensions,
     ) {
         if extensions
-            .clients()
+            .requests()
             .is_some_and(|clients| clients.has_repeated_attempts || !tasks.flags.is_empty())
         {
             self.avoid_related_hosts(control, task, group, tasks, extensions);
@@ -200,8 +200,8 @@ impl ControlPlane {
         tasks: &mut Tasks,
         extensions: &Extensions,
     ) {
-        let Some(clients) = extensions.clients() else { return };
-        let related = clients.related_attempts(task);
+        let Some(requests) = extensions.requests() else { return };
+        let related = requests.related_attempts(task);
         if related.is_none() && tasks.flags.is_empty() {
             return;
         }
@@ -210,8 +210,7 @@ impl ControlPlane {
         let ledger = &self.nodes[control.index()].ledger;
         let mut hosts = Vec::new();
         for copy in copies.iter().filter(|copy| **copy != task) {
-            let recorded = || Some((ledger.get(*copy)?.node?, tasks.get(*copy)?.container));
-            hosts.extend(clients.call_host(*copy).or_else(recorded));
+            hosts.extend(requests.last_host(*copy, ledger, tasks));
         }
         hosts.extend(failed_host);
         if let Some(node) =

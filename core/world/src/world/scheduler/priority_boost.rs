@@ -5,70 +5,17 @@
 //!
 //! A server is a queue on a worker, with the processors that serve it.
 
+use crate::world::Timer;
 use crate::world::control::node::ControlNode;
+use crate::world::scheduler::dispatch::Queueing;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
-use crate::world::{Timer, World};
 use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ReplicaId, TaskId};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
-
-impl World {
-    /// Boosts the central queue of the control node `control`. Waiting tasks are reordered at once;
-    /// dispatched tasks are affected when they return to the queue.
-    #[inline(never)]
-    pub(in crate::world) fn on_boost_central(
-        &mut self,
-        control: ReplicaId,
-        sink: &mut AnySink<'_>,
-    ) {
-        let node = &mut self.control_plane.nodes[control.index()];
-        node.dispatcher.priority_boost_timer = TimerId::NONE;
-        // The ledger is the node's copy of the replicated state.
-        let unfinished_tasks: Vec<TaskId> =
-            node.ledger.open_tasks().map(|(task, _)| task).collect();
-        if unfinished_tasks.is_empty() {
-            return;
-        }
-
-        node.dispatcher.central_queue.boost();
-        for task in unfinished_tasks {
-            let Some(mut item) = self.control_plane.nodes[control.index()].queue_item(
-                task,
-                &self.tasks,
-                self.timeline.now,
-            ) else {
-                continue;
-            };
-
-            let dispatcher = self.control_plane.dispatcher_mut(control);
-            dispatcher.central_queue.boosted(&mut item);
-            // Save the item's `mark`, the queue discipline's private state for the task.
-            if let Some(dispatched) =
-                dispatcher.dispatched.iter_mut().find(|dispatched| dispatched.item.task == task)
-            {
-                dispatched.item.mark = item.mark;
-            }
-            if let Some(task) = self.tasks.get_mut(task) {
-                task.queue_mark = item.mark;
-                task.unspent_slice = item.unspent;
-            }
-        }
-
-        let is_healthy = self.control_plane.nodes[control.index()]
-            .replica
-            .as_ref()
-            .is_none_or(|replica| replica.is_healthy());
-        self.control_plane.dispatcher_mut(control).needs_decision |= is_healthy;
-        self.timeline.emit(sink, Site::Control(control), None, EventKind::QueueBoosted);
-        self.control_plane
-            .dispatcher_mut(control)
-            .schedule_central_boost(control, &mut self.timeline);
-    }
-}
 
 impl Workers {
     /// Sets the timer for the next boost of a server's queue, after a task has arrived there.
@@ -149,5 +96,53 @@ impl Dispatcher {
             self.priority_boost_timer =
                 timeline.event_queue.set_timer(at, EventRank::Boost, Timer::BoostCentral(control));
         }
+    }
+}
+
+impl Queueing<'_> {
+    /// Boosts the central queue of the control node `control`. Waiting tasks are reordered at once;
+    /// dispatched tasks are affected when they return to the queue.
+    #[inline(never)]
+    pub fn on_boost_central(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let node = &mut self.control_plane.nodes[control.index()];
+        node.dispatcher.priority_boost_timer = TimerId::NONE;
+        // The ledger is the node's copy of the replicated state.
+        let unfinished_tasks: Vec<TaskId> =
+            node.ledger.open_tasks().map(|(task, _)| task).collect();
+        if unfinished_tasks.is_empty() {
+            return;
+        }
+
+        node.dispatcher.central_queue.boost();
+        for task in unfinished_tasks {
+            let Some(mut item) = self.control_plane.nodes[control.index()].queue_item(
+                task,
+                self.tasks,
+                self.timeline.now,
+            ) else {
+                continue;
+            };
+
+            let dispatcher = self.control_plane.dispatcher_mut(control);
+            dispatcher.central_queue.boosted(&mut item);
+            // Save the item's `mark`, the queue discipline's private state for the task.
+            if let Some(dispatched) =
+                dispatcher.dispatched.iter_mut().find(|dispatched| dispatched.item.task == task)
+            {
+                dispatched.item.mark = item.mark;
+            }
+            if let Some(task) = self.tasks.get_mut(task) {
+                task.queue_mark = item.mark;
+                task.unspent_slice = item.unspent;
+            }
+        }
+
+        let is_healthy = self.control_plane.nodes[control.index()]
+            .replica
+            .as_ref()
+            .is_none_or(|replica| replica.is_healthy());
+        self.control_plane.dispatcher_mut(control).needs_decision |= is_healthy;
+        self.timeline.emit(sink, Site::Control(control), None, EventKind::QueueBoosted);
+        self.control_plane.dispatcher_mut(control).schedule_central_boost(control, self.timeline);
     }
 }

@@ -101,44 +101,13 @@ impl World {
             let failure = if route.are_queues_full {
                 Failure::Shed
             } else {
-                self.connect_failure(task).unwrap_or(Failure::Unreachable)
+                self.routing().connect_failure(task).unwrap_or(Failure::Unreachable)
             };
             return self.refuse_call(task, failure, cause, sink);
         }
         if let Some(pick) = self.routing().pick_on_route(CALLERS, &item, &route, sink) {
             self.follow_route(None, &item, &route, &pick, cause, sink);
         }
-    }
-
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(in crate::world) fn release_load(
-        &mut self,
-        task: TaskId,
-        node: NodeId,
-        response: Option<Duration>,
-    ) {
-        self.control_plane.release_load(
-            task,
-            node,
-            response,
-            &mut self.routes,
-            &self.tasks,
-            &mut self.timeline,
-        )
-    }
-
-    /// Returns the number of tasks that load `node` according to routing, or `None` if the
-    /// dispatcher's table of nodes counts them all.
-    pub(in crate::world) fn routed_load(&self, node: NodeId) -> Option<u32> {
-        self.setup
-            .has_calls
-            .then(|| self.control_plane.routing(CALLERS).router.loads.active_on(node))
-    }
-
-    /// Returns whether the dispatcher of `control` or any caller has tasks on `node`.
-    pub(in crate::world) fn has_assigned_tasks(&self, control: ReplicaId, node: NodeId) -> bool {
-        self.control_plane.dispatcher(control).has_assigned_tasks(node)
-            || self.routed_load(node).is_some_and(|load| load > 0)
     }
 
     /// Adds a task to the load of the picked replica and sends it there: through the ledger of
@@ -326,6 +295,18 @@ impl ControlPlane {
             }
         }
         true
+    }
+
+    /// Returns the number of tasks that load `node` according to routing, or `None` if the
+    /// dispatcher's table of nodes counts them all.
+    pub fn routed_load(&self, node: NodeId, setup: &Setup) -> Option<u32> {
+        setup.has_calls.then(|| self.routing(CALLERS).router.loads.active_on(node))
+    }
+
+    /// Returns whether the dispatcher of `control` or any caller has tasks on `node`.
+    pub fn has_assigned_tasks(&self, control: ReplicaId, node: NodeId, setup: &Setup) -> bool {
+        self.dispatcher(control).has_assigned_tasks(node)
+            || self.routed_load(node, setup).is_some_and(|load| load > 0)
     }
 }
 

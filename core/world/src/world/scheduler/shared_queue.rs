@@ -146,51 +146,23 @@ impl SharedQueues {
 }
 
 impl World {
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(in crate::world) fn shared_queue_of(
-        &self,
-        task: TaskId,
-    ) -> Option<(usize, &dyn QueueDiscipline)> {
-        self.routes.shared_queue_of(task, &self.tasks, &self.setup)
-    }
-
-    /// Takes `task` out of its shared queue. Returns whether it was waiting there.
-    pub(in crate::world) fn withdraw_from_shared_queue(&mut self, task: TaskId) -> bool {
-        let Some((number, _)) = self.routes.shared_queue_of(task, &self.tasks, &self.setup) else {
-            return false;
-        };
-        let was_queued = self
-            .tasks
-            .get_mut(task)
-            .is_some_and(|task| std::mem::take(&mut task.is_in_shared_queue));
-        if was_queued {
-            self.routes.queues.all[number].discipline.remove(task);
-            // A smaller task may have waited behind this one.
-            self.routes.queues.wake(number, &mut self.timeline);
-        }
-        was_queued
-    }
-
     /// Rejects a dropped outermost request if it waits in a shared queue. Returns whether it did.
     pub(in crate::world) fn withdraw_request(
         &mut self,
         task: TaskId,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let was_queued =
-            self.tasks.drop_reason(task).is_some() && self.withdraw_from_shared_queue(task);
+        let was_queued = self.tasks.drop_reason(task).is_some()
+            && self.routes.withdraw_from_shared_queue(
+                task,
+                &mut self.tasks,
+                &self.setup,
+                &mut self.timeline,
+            );
         if was_queued && let Some(leader) = self.control_plane.leader_for(task) {
             self.reject_if_dropped(leader, task, sink);
         }
         was_queued
-    }
-
-    /// Lets the replicas on `node` stop or resume taking requests, after its health has changed.
-    pub(in crate::world) fn recheck_consumers(&mut self, node: NodeId) {
-        if !self.routes.queues.is_empty() {
-            self.control_plane.routing_mut(CALLERS).node_changes.push(node.0);
-            self.routes.queues.wake_all(&mut self.timeline);
-        }
     }
 
     /// Puts a task into a shared queue, or refuses it if that is full. `leader` is the control node
@@ -270,7 +242,12 @@ impl World {
         });
         while self.serve_head(number, sink).is_some() {}
         while let Some(task) = self.routes.queues.all[number].pop_excess() {
-            if self.withdraw_from_shared_queue(task) {
+            if self.routes.withdraw_from_shared_queue(
+                task,
+                &mut self.tasks,
+                &self.setup,
+                &mut self.timeline,
+            ) {
                 self.shed(task, None, sink);
             }
         }
@@ -318,7 +295,15 @@ impl World {
         let leader = if is_call { None } else { self.control_plane.leader_for(head.task) };
         if !is_call && leader.is_none() {
             // The request stays in the ledger, where the next leader finds it.
-            return self.withdraw_from_shared_queue(head.task).then_some(());
+            return self
+                .routes
+                .withdraw_from_shared_queue(
+                    head.task,
+                    &mut self.tasks,
+                    &self.setup,
+                    &mut self.timeline,
+                )
+                .then_some(());
         }
 
         let pick = self.routing().pick_on_route(leader.unwrap_or(CALLERS), &head, &route, sink)?;
@@ -326,7 +311,7 @@ impl World {
         if !self.workers.is_alive(host) {
             // The container has died since the list was updated.
             self.timeline.decisions.candidates.clear();
-            self.recheck_consumers(node);
+            self.routes.recheck_consumers(node, &mut self.control_plane, &mut self.timeline);
             return Some(());
         }
 
@@ -424,6 +409,40 @@ impl Routes {
             }
         }
         placed
+    }
+
+    /// Takes `task` out of its shared queue. Returns whether it was waiting there.
+    pub fn withdraw_from_shared_queue(
+        &mut self,
+        task: TaskId,
+        tasks: &mut Tasks,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) -> bool {
+        let Some((number, _)) = self.shared_queue_of(task, tasks, setup) else {
+            return false;
+        };
+        let was_queued =
+            tasks.get_mut(task).is_some_and(|task| std::mem::take(&mut task.is_in_shared_queue));
+        if was_queued {
+            self.queues.all[number].discipline.remove(task);
+            // A smaller task may have waited behind this one.
+            self.queues.wake(number, timeline);
+        }
+        was_queued
+    }
+
+    /// Lets the replicas on `node` stop or resume taking requests, after its health has changed.
+    pub fn recheck_consumers(
+        &mut self,
+        node: NodeId,
+        control_plane: &mut ControlPlane,
+        timeline: &mut Timeline,
+    ) {
+        if !self.queues.is_empty() {
+            control_plane.routing_mut(CALLERS).node_changes.push(node.0);
+            self.queues.wake_all(timeline);
+        }
     }
 }
 

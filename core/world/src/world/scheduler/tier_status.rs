@@ -3,6 +3,7 @@
 
 use crate::world::World;
 use crate::world::progress::WaitExplainer;
+use crate::world::scheduler::route::Routing;
 use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
 use crate::world::workers::replica::ContainerServer;
@@ -24,29 +25,6 @@ pub(super) struct BacklogCounts {
 }
 
 impl World {
-    /// Returns a failure if no worker would accept a connection for `task`. A shared queue always
-    /// accepts one.
-    pub(in crate::world) fn connect_failure(&mut self, task: TaskId) -> Option<Failure> {
-        let group = self.routes.group_of_id(task, &self.tasks, &self.setup);
-        let group = &mut self.routes.groups[group];
-        if group.queue.is_some() {
-            return None;
-        }
-        let mut failure = Failure::Unreachable;
-        let count = group.member_count(self.workers.len());
-        for _ in 0..count {
-            let node = group.member(group.last_connected);
-            if self.workers[node].is_reachable() && !self.control_plane.ledger().node(node).down {
-                if !self.extensions.is_ejected_or_spare(node) {
-                    return None;
-                }
-                failure = Failure::Ejected;
-            }
-            group.last_connected = (group.last_connected + 1) % count;
-        }
-        Some(failure)
-    }
-
     /// Returns the number of tasks that wait for the servers that could run `task`.
     pub(in crate::world) fn backlog(&mut self, task: TaskId) -> u32 {
         if self.routes.has_lists {
@@ -61,12 +39,6 @@ impl World {
             &self.routes.backlogs.sums,
             is_new_call.into(),
         )
-    }
-
-    /// Returns the backlog that the next request of `source` would find.
-    pub(in crate::world) fn backlog_of(&self, source: usize) -> u32 {
-        let tier = self.setup.sources[source].tier;
-        self.wait_explainer().backlog_in(self.routes.group_of_tier[tier], Some(tier), &[], 0)
     }
 }
 
@@ -129,6 +101,12 @@ impl WaitExplainer<'_> {
             .map(|endpoints| waiting_requests(endpoints.service))
             .sum();
         waiting.saturating_sub(in_io as u32 + requests)
+    }
+
+    /// Returns the backlog that the next request of `source` would find.
+    pub fn backlog_of(&self, source: usize) -> u32 {
+        let tier = self.setup.sources[source].tier;
+        self.backlog_in(self.routes.group_of_tier[tier], Some(tier), &[], 0)
     }
 }
 
@@ -195,4 +173,29 @@ fn started_count(replica: &ContainerServer) -> usize {
 
 fn waiting_count(worker: &Worker, tier: usize) -> usize {
     worker.server_of_tier(tier).queue.len() + worker.inbox.len()
+}
+
+impl Routing<'_> {
+    /// Returns a failure if no worker would accept a connection for `task`. A shared queue always
+    /// accepts one.
+    pub fn connect_failure(&mut self, task: TaskId) -> Option<Failure> {
+        let group = self.routes.group_of_id(task, self.tasks, self.setup);
+        let group = &mut self.routes.groups[group];
+        if group.queue.is_some() {
+            return None;
+        }
+        let mut failure = Failure::Unreachable;
+        let count = group.member_count(self.workers.len());
+        for _ in 0..count {
+            let node = group.member(group.last_connected);
+            if self.workers[node].is_reachable() && !self.control_plane.ledger().node(node).down {
+                if !self.extensions.is_ejected_or_spare(node) {
+                    return None;
+                }
+                failure = Failure::Ejected;
+            }
+            group.last_connected = (group.last_connected + 1) % count;
+        }
+        Some(failure)
+    }
 }

@@ -3,8 +3,8 @@
 //! The tiers of a group share one list of candidates, one balancer and, under late binding, one
 //! queue. A tier with settings of its own is a group by itself.
 
-use crate::world::World;
 use crate::world::clients::source::{Task, Tasks};
+use crate::world::context::Context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
 use crate::world::scheduler::route::Host;
@@ -238,14 +238,52 @@ impl Routes {
         !self.groups[self.group_of_id(task, tasks, setup)].contains(node)
             || extensions.is_ejected_or_spare(node)
     }
-}
 
-impl World {
+    /// Returns [`Self::tier_replicas`] and the containers that are no longer ready, each with
+    /// whether it is ready.
+    pub fn tier_members(
+        &self,
+        tier: usize,
+        extensions: &Extensions,
+        workers: &Workers,
+    ) -> Vec<(Host, bool)> {
+        let group = &self.groups[self.group_of_tier[tier]];
+        match group.service.and_then(|service| extensions.service_endpoints(service)) {
+            Some(endpoints) => endpoints
+                .entries
+                .iter()
+                .filter(|entry| entry.container.is_some() && group.contains(entry.node))
+                .map(|entry| ((entry.node, entry.container), entry.is_ready))
+                .collect(),
+            None => self
+                .tier_nodes(tier, workers)
+                .filter(|node| !workers[*node].removed)
+                .map(|node| ((node, None), true))
+                .collect(),
+        }
+    }
+
+    /// Returns the ready containers of `tier`, or its nodes in service if it has no containers.
+    pub fn tier_replicas(
+        &self,
+        tier: usize,
+        extensions: &Extensions,
+        workers: &Workers,
+    ) -> Vec<Host> {
+        let members = self.tier_members(tier, extensions, workers);
+        members.iter().filter(|(_, is_ready)| *is_ready).map(|(host, _)| *host).collect()
+    }
+
     /// Resolves the tiers' selectors among the initial workers, and groups the tiers.
-    pub(in crate::world) fn init_routes(&mut self, scenario: &Scenario) {
-        let Self { routes, setup, workers, .. } = self;
-        routes.add_group(TierGroup::default());
-        routes.whole_set(0);
+    pub fn init_routes(
+        &mut self,
+        scenario: &Scenario,
+        extensions: &Extensions,
+        cx: &mut Context<'_>,
+    ) {
+        let Context { setup, workers, .. } = *cx;
+        self.add_group(TierGroup::default());
+        self.whole_set(0);
 
         let has_selectors = setup.tiers.iter().any(|tier| !tier.nodes.is_empty());
         let index = if has_selectors { scenario.node_index() } else { NodeIndex::default() };
@@ -254,7 +292,7 @@ impl World {
         by_first_node.push(vec![0]);
         for (number, tier) in setup.tiers.iter().enumerate() {
             for key in tier.nodes.iter().filter_map(|text| NodeIndex::key(text)) {
-                Arc::make_mut(&mut routes.tiers_by_selector)
+                Arc::make_mut(&mut self.tiers_by_selector)
                     .entry(key)
                     .or_default()
                     .push(number as u16);
@@ -269,14 +307,14 @@ impl World {
             let similar =
                 &mut by_first_node[nodes.as_ref().map_or(workers.len(), |nodes| nodes[0].index())];
             let existing = similar.iter().copied().find(|group: &usize| {
-                let group = &routes.groups[*group];
+                let group = &self.groups[*group];
                 (group.service, group.configured_tier, group.queue.is_some(), &group.nodes)
                     == (tier.service, configured_tier, tier.has_shared_queue, &nodes)
             });
             let group = existing.unwrap_or_else(|| {
-                similar.push(routes.groups.len());
-                let queue = tier.has_shared_queue.then(|| routes.queues.add(number, setup));
-                routes.add_group(TierGroup {
+                similar.push(self.groups.len());
+                let queue = tier.has_shared_queue.then(|| self.queues.add(number, setup));
+                self.add_group(TierGroup {
                     service: tier.service,
                     nodes,
                     configured_tier,
@@ -284,49 +322,18 @@ impl World {
                     ..TierGroup::default()
                 })
             });
-            routes.group_of_tier.push(group);
+            self.group_of_tier.push(group);
         }
 
-        self.routes.group_served_classes(&self.extensions, &self.setup);
-        self.routes.has_lists =
-            has_selectors || self.setup.has_calls || self.routes.groups.len() > 1;
-        self.control_plane.init_data_plane(
-            &self.routes,
-            &self.workers,
-            &self.active_policies,
-            &self.setup,
-            self.timeline.now,
+        self.group_served_classes(extensions, cx.setup);
+        self.has_lists = has_selectors || cx.setup.has_calls || self.groups.len() > 1;
+        cx.control_plane.init_data_plane(
+            self,
+            cx.workers,
+            cx.active_policies,
+            cx.setup,
+            cx.timeline.now,
         );
-    }
-
-    /// Returns the ready containers of `tier`, or its nodes in service if it has no containers.
-    pub(in crate::world) fn tier_replicas(&self, tier: usize) -> Vec<Host> {
-        let members = self.tier_members(tier);
-        members.iter().filter(|(_, is_ready)| *is_ready).map(|(host, _)| *host).collect()
-    }
-
-    /// Returns [`Self::tier_replicas`] and the containers that are no longer ready, each with
-    /// whether it is ready.
-    pub(in crate::world) fn tier_members(&self, tier: usize) -> Vec<(Host, bool)> {
-        let group = &self.routes.groups[self.routes.group_of_tier[tier]];
-        match group.service.and_then(|service| self.extensions.service_endpoints(service)) {
-            Some(endpoints) => endpoints
-                .entries
-                .iter()
-                .filter(|entry| entry.container.is_some() && group.contains(entry.node))
-                .map(|entry| ((entry.node, entry.container), entry.is_ready))
-                .collect(),
-            None => self
-                .routes
-                .tier_nodes(tier, &self.workers)
-                .filter(|node| !self.workers[*node].removed)
-                .map(|node| ((node, None), true))
-                .collect(),
-        }
-    }
-
-    pub(in crate::world) fn source_tier(&self, task: TaskId) -> Option<usize> {
-        self.tasks.source_tier(task, &self.setup)
     }
 }
 

@@ -4,11 +4,12 @@
 use super::membership_protocol::Datagrams;
 use crate::stats::{Mean, TrendBuilder};
 use crate::view::DetectorMetrics;
+use crate::world::Timer;
 use crate::world::context::Context;
 use crate::world::requests::ratio;
 use crate::world::scheduler::dispatcher::Dispatcher;
+use crate::world::supervision::Supervisor;
 use crate::world::workers::table::Workers;
-use crate::world::{Timer, World};
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::event_queue::TimerId;
@@ -188,10 +189,10 @@ impl Detection {
     }
 }
 
-impl World {
+impl Supervisor<'_> {
     /// Replaces the failure detector with the one in the active policies. The metrics keep
     /// accumulating.
-    pub(in crate::world) fn install_detector(&mut self) {
+    pub fn install_detector(&mut self) {
         let Some(detector) =
             self.active_policies.policies.detector.as_ref().map(|policy| *policy.build())
         else {
@@ -230,19 +231,25 @@ impl World {
         self.timeline.event_queue.cancel(std::mem::replace(&mut detection.timer, timer));
 
         for node in self.workers.ids() {
-            detection.record_worker_health(node, &self.workers, self.timeline.now);
-            self.workers.schedule_first_heartbeat(node, &self.active_policies, &mut self.timeline);
+            detection.record_worker_health(node, self.workers, self.timeline.now);
+            self.workers.schedule_first_heartbeat(node, self.active_policies, self.timeline);
         }
 
         for control in (0..self.control_plane.nodes.len() as u8).map(ReplicaId) {
-            self.control_plane.dispatcher_mut(control).cancel_liveness_timers(&mut self.timeline);
+            self.control_plane.dispatcher_mut(control).cancel_liveness_timers(self.timeline);
             for node in
                 (0..self.control_plane.dispatcher(control).liveness.len() as u16).map(NodeId)
             {
                 let member = &mut self.control_plane.dispatcher_mut(control).liveness[node.index()];
                 member.monitor = None;
                 member.last_heard = self.timeline.now;
-                self.arm_liveness_timer(control, node);
+                self.control_plane.arm_liveness_timer(
+                    control,
+                    node,
+                    self.extensions,
+                    self.active_policies,
+                    self.timeline,
+                );
             }
         }
     }
@@ -251,12 +258,7 @@ impl World {
     /// started, and resets the monitor. Returns whether the monitor now considers the worker alive,
     /// or `false` without a heartbeat-based detector.
     #[inline(never)]
-    pub(in crate::world) fn feed_monitor(
-        &mut self,
-        control: ReplicaId,
-        node: NodeId,
-        sent: Option<Time>,
-    ) -> bool {
+    pub fn feed_monitor(&mut self, control: ReplicaId, node: NodeId, sent: Option<Time>) -> bool {
         let now = self.timeline.now;
         let Some(detection) = self.extensions.detection_mut() else { return false };
         let Some(fresh) = detection.fresh_monitor() else { return false };
@@ -281,8 +283,15 @@ impl World {
         // The deadline may have moved closer.
         if self.timeline.event_queue.cancel(member.liveness_timer) {
             self.timeline.periodic_timers -= 1;
-            self.arm_liveness_timer(control, node);
+            self.control_plane.arm_liveness_timer(
+                control,
+                node,
+                self.extensions,
+                self.active_policies,
+                self.timeline,
+            );
         }
-        self.liveness_deadline(control, node) > Some(now)
+        self.control_plane.liveness_deadline(control, node, self.extensions, self.active_policies)
+            > Some(now)
     }
 }

@@ -16,6 +16,7 @@ use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::loads::Choice;
 use crate::world::scheduler::policies::PolicyChoice;
 use crate::world::setup::Setup;
+use crate::world::supervision::Supervisor;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
@@ -91,160 +92,6 @@ impl Healing {
 }
 
 impl World {
-    /// Replaces the healing rules. The old rules' ejections and canary trial end, since the new
-    /// rules know nothing of them.
-    pub(in crate::world) fn install_healers(&mut self) {
-        let state = self.extensions.expect_supervision_mut();
-        let healing = &mut state.healing;
-        healing.rules = self.active_policies.policies.heal.build();
-        healing.canary = None;
-        if !healing.rules.is_empty() {
-            healing.metrics.get_or_insert_default();
-        }
-        for node in std::mem::take(&mut healing.ejected) {
-            self.readmit_worker(node);
-        }
-        self.extensions.expect_supervision_mut().healing.arm_timer(&mut self.timeline);
-    }
-
-    #[inline(never)]
-    pub(in crate::world) fn signal_healers(
-        &mut self,
-        signal: Signal,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        if self.extensions.resilience().is_none_or(|state| state.healing.rules.is_empty()) {
-            return;
-        }
-
-        let now = self.timeline.now;
-        let mut loads = Vec::new();
-        if signal == Signal::Due {
-            self.extensions.expect_supervision_mut().healing.timer = None;
-            // Read the loads from the leader's dispatcher, which is also the one shown in views.
-            loads.extend(
-                self.control_plane
-                    .shown_dispatcher()
-                    .nodes
-                    .iter()
-                    .filter(|node| node.up)
-                    .map(|node| (node.id, self.routed_load(node.id).unwrap_or(node.active))),
-            );
-        }
-
-        let nodes = self.workers.len() - self.workers.removed_count;
-        for index in 0..self.extensions.expect_supervision_mut().healing.rules.len() {
-            let (policy_index, ref mut rule) =
-                self.extensions.expect_supervision_mut().healing.rules[index];
-            let mut cx = heal::Context { now, nodes, loads: &loads, remedies: Vec::new() };
-            if signal != Signal::Due || rule.next().is_some_and(|due| due <= now) {
-                rule.on(&mut cx, signal);
-            }
-
-            for remedy in cx.remedies {
-                let site =
-                    self.control_plane.serving_control().map_or(Site::Gateway, Site::Control);
-                let event_seq = self.timeline.emit_resilience_event(
-                    sink,
-                    site,
-                    cause,
-                    ResilienceEvent::Healed { heal: policy_index, remedy },
-                );
-                if let Remedy::Return { node } = remedy {
-                    self.readmit_worker(node);
-                }
-                self.extensions.expect_supervision_mut().start_remedy(
-                    remedy,
-                    event_seq,
-                    &mut self.control_plane,
-                    &mut self.tasks,
-                    &mut self.timeline,
-                );
-            }
-        }
-
-        self.extensions.expect_supervision_mut().healing.arm_timer(&mut self.timeline);
-    }
-
-    /// Signals the outcome of `task` to the healing rules, if the task has a worker.
-    pub(in crate::world) fn signal_outcome_to_healing_rules(
-        &mut self,
-        task: TaskId,
-        ok: bool,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        if !self.extensions.resilience().is_some_and(|state| state.healing.has_rules()) {
-            return;
-        }
-        let Some(((node, _), response_time)) = self
-            .extensions
-            .expect_requests_mut()
-            .last_host(task, self.control_plane.ledger(), &self.tasks)
-            .zip(self.tasks.response_time(task, self.timeline.now))
-        else {
-            return;
-        };
-
-        let Choice { set, candidate } = self
-            .control_plane
-            .current_router()
-            .choice_for(task)
-            .unwrap_or(Choice { set: 0, candidate: node });
-        let state = self.extensions.expect_supervision_mut();
-        let canary = self.tasks.flags.get(&task).is_some_and(|flags| flags.canary);
-        if canary && let Some(trial) = &mut state.healing.canary {
-            trial.balancer.for_set(set).finished(
-                self.timeline.now,
-                candidate,
-                task,
-                Some(response_time),
-            );
-        }
-
-        self.signal_healers(Signal::Answer { node, ok, took: response_time, canary }, cause, sink);
-    }
-
-    pub(in crate::world) fn on_task_lost(
-        &mut self,
-        task: TaskId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        if self.tasks.get(task).is_some_and(|task| task.first_run.is_some())
-            && let Some(flags) = self.tasks.flags_mut(task)
-        {
-            flags.worker_losses += 1;
-            let times = flags.worker_losses;
-            self.signal_healers(Signal::Lost { task, times }, cause, sink);
-        }
-    }
-
-    /// Offers a new balancer to the healing rules for a canary trial. Returns `false` if no rule
-    /// starts one.
-    pub(in crate::world) fn try_canary(
-        &mut self,
-        policy: &BalancePolicy,
-        sink: &mut AnySink<'_>,
-    ) -> bool {
-        let mut policy = policy.clone();
-        crate::world::scripts::pass_names_to_script(
-            &mut policy,
-            &self.setup.classes,
-            &self.setup.tenants,
-        );
-        self.extensions.expect_supervision_mut().healing.canary =
-            Some(Canary { balancer: Balancers::new(&policy), percent: 0 });
-        self.signal_healers(Signal::Change, None, sink);
-        self.extensions
-            .expect_supervision_mut()
-            .healing
-            .canary
-            .take_if(|trial| trial.percent == 0)
-            .is_none()
-    }
-
     pub(super) fn apply_remedy(
         &mut self,
         remedy: Remedy,
@@ -373,7 +220,7 @@ impl Supervision {
 impl Extensions {
     #[inline]
     pub fn is_ejected_or_spare(&self, node: NodeId) -> bool {
-        self.resilience().is_some_and(|state| {
+        self.supervision().is_some_and(|state| {
             state.healing.ejected.contains(&node)
                 || state.units.as_ref().is_some_and(|units| units.is_spare(node))
         })
@@ -390,7 +237,7 @@ impl Extensions {
 
     #[cold]
     fn bar_workers(&self, dispatcher: &mut Dispatcher) {
-        if let Some(state) = self.resilience() {
+        if let Some(state) = self.supervision() {
             for node in state.barred_workers() {
                 dispatcher.bar(node);
             }
@@ -421,5 +268,151 @@ impl Workers {
             extended: worker.attributes.extended_resources.clone(),
             ..NodeSpec::default()
         }
+    }
+}
+
+impl Supervisor<'_> {
+    /// Replaces the healing rules. The old rules' ejections and canary trial end, since the new
+    /// rules know nothing of them.
+    pub fn install_healers(&mut self) {
+        let state = self.extensions.expect_supervision_mut();
+        let healing = &mut state.healing;
+        healing.rules = self.active_policies.policies.heal.build();
+        healing.canary = None;
+        if !healing.rules.is_empty() {
+            healing.metrics.get_or_insert_default();
+        }
+        for node in std::mem::take(&mut healing.ejected) {
+            self.control_plane.readmit_worker(node, self.routes, self.stats, self.timeline);
+        }
+        self.extensions.expect_supervision_mut().healing.arm_timer(self.timeline);
+    }
+
+    #[inline(never)]
+    pub fn signal_healers(&mut self, signal: Signal, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if self.extensions.supervision().is_none_or(|state| state.healing.rules.is_empty()) {
+            return;
+        }
+
+        let now = self.timeline.now;
+        let mut loads = Vec::new();
+        if signal == Signal::Due {
+            self.extensions.expect_supervision_mut().healing.timer = None;
+            // Read the loads from the leader's dispatcher, which is also the one shown in views.
+            loads.extend(
+                self.control_plane.shown_dispatcher().nodes.iter().filter(|node| node.up).map(
+                    |node| {
+                        (
+                            node.id,
+                            self.control_plane
+                                .routed_load(node.id, self.setup)
+                                .unwrap_or(node.active),
+                        )
+                    },
+                ),
+            );
+        }
+
+        let nodes = self.workers.len() - self.workers.removed_count;
+        for index in 0..self.extensions.expect_supervision_mut().healing.rules.len() {
+            let (policy_index, ref mut rule) =
+                self.extensions.expect_supervision_mut().healing.rules[index];
+            let mut cx = heal::Context { now, nodes, loads: &loads, remedies: Vec::new() };
+            if signal != Signal::Due || rule.next().is_some_and(|due| due <= now) {
+                rule.on(&mut cx, signal);
+            }
+
+            for remedy in cx.remedies {
+                let site =
+                    self.control_plane.serving_control().map_or(Site::Gateway, Site::Control);
+                let event_seq = self.timeline.emit_resilience_event(
+                    sink,
+                    site,
+                    cause,
+                    ResilienceEvent::Healed { heal: policy_index, remedy },
+                );
+                if let Remedy::Return { node } = remedy {
+                    self.control_plane.readmit_worker(node, self.routes, self.stats, self.timeline);
+                }
+                self.extensions.expect_supervision_mut().start_remedy(
+                    remedy,
+                    event_seq,
+                    self.control_plane,
+                    self.tasks,
+                    self.timeline,
+                );
+            }
+        }
+
+        self.extensions.expect_supervision_mut().healing.arm_timer(self.timeline);
+    }
+
+    /// Signals the outcome of `task` to the healing rules, if the task has a worker.
+    pub fn signal_outcome_to_healing_rules(
+        &mut self,
+        task: TaskId,
+        ok: bool,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if !self.extensions.supervision().is_some_and(|state| state.healing.has_rules()) {
+            return;
+        }
+        let Some(((node, _), response_time)) = self
+            .extensions
+            .expect_requests_mut()
+            .last_host(task, self.control_plane.ledger(), self.tasks)
+            .zip(self.tasks.response_time(task, self.timeline.now))
+        else {
+            return;
+        };
+
+        let Choice { set, candidate } = self
+            .control_plane
+            .current_router()
+            .choice_for(task)
+            .unwrap_or(Choice { set: 0, candidate: node });
+        let state = self.extensions.expect_supervision_mut();
+        let canary = self.tasks.flags.get(&task).is_some_and(|flags| flags.canary);
+        if canary && let Some(trial) = &mut state.healing.canary {
+            trial.balancer.for_set(set).finished(
+                self.timeline.now,
+                candidate,
+                task,
+                Some(response_time),
+            );
+        }
+
+        self.signal_healers(Signal::Answer { node, ok, took: response_time, canary }, cause, sink);
+    }
+
+    pub fn on_task_lost(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if self.tasks.get(task).is_some_and(|task| task.first_run.is_some())
+            && let Some(flags) = self.tasks.flags_mut(task)
+        {
+            flags.worker_losses += 1;
+            let times = flags.worker_losses;
+            self.signal_healers(Signal::Lost { task, times }, cause, sink);
+        }
+    }
+
+    /// Offers a new balancer to the healing rules for a canary trial. Returns `false` if no rule
+    /// starts one.
+    pub fn try_canary(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
+        let mut policy = policy.clone();
+        crate::world::scripts::pass_names_to_script(
+            &mut policy,
+            &self.setup.classes,
+            &self.setup.tenants,
+        );
+        self.extensions.expect_supervision_mut().healing.canary =
+            Some(Canary { balancer: Balancers::new(&policy), percent: 0 });
+        self.signal_healers(Signal::Change, None, sink);
+        self.extensions
+            .expect_supervision_mut()
+            .healing
+            .canary
+            .take_if(|trial| trial.percent == 0)
+            .is_none()
     }
 }

@@ -190,9 +190,10 @@ impl World {
 
         for (to, message) in sends {
             let sites = [site, member_site(to, &self.control_plane, &self.workers).0];
-            let latency = self
-                .setup
-                .region_latency(self.region_of(site, None), self.region_of(sites[1], None));
+            let latency = self.setup.region_latency(
+                self.sites().region_of(site, None, &self.tasks),
+                self.sites().region_of(sites[1], None, &self.tasks),
+            );
             let route = Route { members: [me, to], sites, region_latency: latency };
             if let Some(detection) = self.extensions.detection_mut() {
                 detection.send_datagram(

@@ -8,6 +8,7 @@
 
 use crate::view::AvailabilityMetrics;
 use crate::world::context::Context;
+use crate::world::supervision::Supervisor;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
@@ -296,7 +297,7 @@ impl World {
     /// Returns the state of a unit, and the name of its zone or else of its region.
     #[doc(hidden)]
     pub fn redundant_unit_state(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
-        let units = self.extensions.resilience()?.units.as_ref()?;
+        let units = self.extensions.supervision()?.units.as_ref()?;
         let unit = units.all.get(node.index())?;
         let worker = self.workers.get(node)?;
         let state = match unit.role {
@@ -316,14 +317,38 @@ impl World {
             .find_map(|label| worker.attributes.labels.get(*label));
         Some((state, zone.map(String::as_str)))
     }
+}
 
+impl Workers {
+    /// Returns the mean time to failure and the units of each domain that can fail: all units
+    /// together, each zone and each region. Workers without the zone or region label form one
+    /// domain.
+    fn failure_domains(&self, spec: &Redundancy) -> Vec<(f64, Vec<NodeId>)> {
+        let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
+        let kinds: [(_, &[&str]); 3] = [
+            ((spec.common_cause > 0.0).then(|| spec.mttf.0 as f64 / spec.common_cause), &[]),
+            (micros(spec.zone_mttf), &ZONE_LABELS),
+            (micros(spec.region_mttf), &[REGION]),
+        ];
+        let mut domains = Vec::new();
+        for (mttf, labels) in kinds {
+            let mut by_label: BTreeMap<_, Vec<_>> = BTreeMap::new();
+            for (node, worker) in (0..).zip(self.iter()) {
+                by_label
+                    .entry(labels.iter().find_map(|label| worker.attributes.labels.get(*label)))
+                    .or_default()
+                    .push(NodeId(node));
+            }
+            domains.extend(by_label.into_values().filter_map(|units| Some((mttf?, units))));
+        }
+        domains
+    }
+}
+
+impl Supervisor<'_> {
     /// Takes failed units out of service and lets spares take over. Then notes whether the service
     /// is up.
-    pub(in crate::world) fn fail_over_to_spares(
-        &mut self,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
+    pub fn fail_over_to_spares(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let now = self.timeline.now;
         let Some(units) = &mut self.extensions.expect_supervision_mut().units else { return };
         self.control_plane.recheck_barred_workers();
@@ -355,12 +380,12 @@ impl World {
             units.non_serving_nodes().filter(is_spare).take(units_needed).collect::<Vec<_>>()
         {
             if spare.takeover.is_zero() {
-                self.readmit_worker(node);
+                self.control_plane.readmit_worker(node, self.routes, self.stats, self.timeline);
                 self.extensions.expect_units_mut().promote(
                     node,
                     lost_writes,
                     cause,
-                    &mut self.timeline,
+                    self.timeline,
                     sink,
                 );
             } else {
@@ -371,44 +396,18 @@ impl World {
             }
         }
 
-        self.extensions.expect_units_mut().record_outage_change(cause, &mut self.timeline, sink);
+        self.extensions.expect_units_mut().record_outage_change(cause, self.timeline, sink);
     }
 
     #[inline(never)]
-    pub(in crate::world) fn on_takeover(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    pub fn on_takeover(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         if let Role::TakingOver(_, lost_writes) =
             self.extensions.expect_units_mut().all[node.index()].role
         {
-            self.readmit_worker(node);
+            self.control_plane.readmit_worker(node, self.routes, self.stats, self.timeline);
             let units = self.extensions.expect_units_mut();
-            let cause = units.promote(node, lost_writes, None, &mut self.timeline, sink);
-            units.record_outage_change(cause, &mut self.timeline, sink);
+            let cause = units.promote(node, lost_writes, None, self.timeline, sink);
+            units.record_outage_change(cause, self.timeline, sink);
         }
-    }
-}
-
-impl Workers {
-    /// Returns the mean time to failure and the units of each domain that can fail: all units
-    /// together, each zone and each region. Workers without the zone or region label form one
-    /// domain.
-    fn failure_domains(&self, spec: &Redundancy) -> Vec<(f64, Vec<NodeId>)> {
-        let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
-        let kinds: [(_, &[&str]); 3] = [
-            ((spec.common_cause > 0.0).then(|| spec.mttf.0 as f64 / spec.common_cause), &[]),
-            (micros(spec.zone_mttf), &ZONE_LABELS),
-            (micros(spec.region_mttf), &[REGION]),
-        ];
-        let mut domains = Vec::new();
-        for (mttf, labels) in kinds {
-            let mut by_label: BTreeMap<_, Vec<_>> = BTreeMap::new();
-            for (node, worker) in (0..).zip(self.iter()) {
-                by_label
-                    .entry(labels.iter().find_map(|label| worker.attributes.labels.get(*label)))
-                    .or_default()
-                    .push(NodeId(node));
-            }
-            domains.extend(by_label.into_values().filter_map(|units| Some((mttf?, units))));
-        }
-        domains
     }
 }

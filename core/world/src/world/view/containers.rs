@@ -87,7 +87,6 @@ impl Services {
         control_plane: &ControlPlane,
         workers: &Workers,
         setup: &Setup,
-        replica_name: impl Fn(&ContainerRecord) -> String,
     ) -> Vec<ContainerView> {
         let containers = control_plane.ledger().containers().iter();
         containers
@@ -95,7 +94,7 @@ impl Services {
                 self.container_view(
                     container,
                     record,
-                    replica_name(record),
+                    setup.replica_name(record.service, record.replica),
                     control_plane,
                     workers,
                     setup,

@@ -7,6 +7,7 @@ use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::batch::OptionalBatch;
 use crate::world::clients::source::Tasks;
+use crate::world::context::read_context;
 use crate::world::control::node::Replica;
 use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
@@ -102,7 +103,8 @@ impl Facts for World {
             });
         };
 
-        let status = self.task_record(id).and_then(|record| record.status);
+        let status =
+            self.extensions.task_record(id, &read_context!(self)).and_then(|record| record.status);
         Some(match state {
             TaskState::Arrived => true,
             TaskState::Waiting => {

@@ -10,6 +10,7 @@ use crate::world::World;
 use crate::world::batch::OptionalBatch;
 use crate::world::clients::keys::TaskKey;
 use crate::world::clients::source::{Task, Tasks};
+use crate::world::context::read_context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::faults::input::to_scenario_units;
 use crate::world::scheduler::policies::ActivePolicies;
@@ -88,14 +89,13 @@ impl World {
                     .collect()
             }),
             // The ledger is the control plane's replicated state.
-            services: self.services.views(self.control_plane.ledger(), &self.setup),
-            containers: self.services.container_views(
+            services: self.containers.views(self.control_plane.ledger(), &self.setup),
+            containers: self.containers.container_views(
                 &self.control_plane,
                 &self.workers,
                 &self.setup,
-                |record| self.replica_name(record.service, record.replica),
             ),
-            container_tally: self.services.container_tally(&self.control_plane),
+            container_tally: self.containers.container_tally(&self.control_plane),
             protected: self.control_plane.drain_blocker_views(),
             messages: oldest_messages(self.messages()),
             tally: self.tally(),
@@ -175,7 +175,7 @@ impl World {
                         self.stats.violation.is_some(),
                     )
                 }),
-            resilience: self.extensions.resilience().map(|state| self.resilience_view(state)),
+            resilience: self.extensions.supervision().map(|state| self.resilience_view(state)),
             // Autoscalers and sharded data.
             elastic: self.extensions.elastic().map(|elastic| {
                 elastic.view(self.control_plane.ledger(), &self.workers, self.timeline.now)
@@ -194,7 +194,13 @@ impl World {
     #[cold]
     pub(in crate::world) fn sample_usage_and_outages(&mut self, now: Time) {
         let second_end = self.update_outages(now);
-        self.record_warm_up_usage(now);
+        self.stats.record_warm_up_usage(
+            now,
+            &self.workers,
+            &self.routes,
+            &self.extensions,
+            &self.setup,
+        );
         self.stats.record_usage(now, &self.workers, &self.setup);
         self.stats.next_usage_sample_at = self.stats.next_usage_sample_at.min(second_end);
         self.close_windows(now);
@@ -216,7 +222,7 @@ impl World {
     /// Returns the details of a task, or `None` if it does not exist or ended long ago.
     pub fn task_detail(&self, id: TaskId) -> Option<TaskDetail> {
         let task = self.tasks.get(id)?;
-        let record = self.task_record(id);
+        let record = self.extensions.task_record(id, &read_context!(self));
         let status = record.and_then(|record| record.status).unwrap_or(TaskStatus::Waiting);
         let attempt = record.map_or(0, |record| record.attempt);
 

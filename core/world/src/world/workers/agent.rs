@@ -158,7 +158,7 @@ impl World {
         let service = hosted.service;
         let version = hosted.version;
         let &crate::world::containers::services::Version { image, pull_time, .. } =
-            self.services.get(service, version);
+            self.containers.get(service, version);
         let now = self.timeline.now;
         let images = &mut self.workers[node].agent.images;
         let pulled_at = match images.iter().find(|(cached, _)| *cached == image) {

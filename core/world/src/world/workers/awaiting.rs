@@ -112,7 +112,14 @@ impl World {
     ) -> bool {
         let RunningTask { mut item, start_event, .. } = self.workers[id].running[index];
         set_work_left(&mut item, Duration::ZERO);
-        if !self.must_await_calls(id, &item) {
+        if !self.extensions.expect_requests_mut().must_await_calls(
+            id,
+            &item,
+            &mut self.recorder,
+            &self.tasks,
+            &self.setup,
+            &mut self.timeline,
+        ) {
             return false;
         }
         let server = &mut self.workers[id];
@@ -132,7 +139,18 @@ impl World {
     ) {
         let source = self.tasks.get(item.task).and_then(|task| task.source);
         let source = match source {
-            Some(source) if self.must_await_calls(id, item) => source,
+            Some(source)
+                if self.extensions.expect_requests_mut().must_await_calls(
+                    id,
+                    item,
+                    &mut self.recorder,
+                    &self.tasks,
+                    &self.setup,
+                    &mut self.timeline,
+                ) =>
+            {
+                source
+            }
             _ => return self.finish_request(id, item.task, item.attempt, cause, sink),
         };
         if let Some(task) = self.tasks.get_mut(item.task) {

@@ -3,6 +3,7 @@
 
 use crate::world::World;
 use crate::world::batch::OptionalBatch;
+use crate::world::context::context;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
@@ -22,7 +23,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> u32 {
         if self.batch_jobs.is_some() {
-            self.roll_back_batch_tasks(node, sink);
+            self.batch_jobs.expect_jobs_mut().roll_back_tasks_on(node, &mut context!(self), sink);
         }
         self.workers[node].queue_rng_stream = self.active_policies.choices.len();
         let tasks: usize =

@@ -16,6 +16,7 @@
 
 use crate::world::clients::source::{Task, Tasks};
 use crate::world::network::message::ReturnReason;
+use crate::world::scheduler::dispatch::Queueing;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
@@ -109,7 +110,7 @@ impl World {
             &mut self.timeline,
         );
         if let Some(task_state) = self.tasks.get(item.task)
-            && self.waits_centrally(id, item.task)
+            && self.workers.waits_centrally(id, item.task, &self.tasks, &self.active_policies)
         {
             // The mark is the queue discipline's private state for the task.
             item.mark = task_state.queue_mark;
@@ -128,7 +129,8 @@ impl World {
     ) {
         let Item { task, attempt, .. } = item;
         let remaining = item.left.get();
-        let is_late_binding = self.waits_centrally(id, task);
+        let is_late_binding =
+            self.workers.waits_centrally(id, task, &self.tasks, &self.active_policies);
         let until = self.workers.reserve_io(&item, &self.tasks, &self.setup, self.timeline.now);
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
         let cause = self.timeline.emit(sink, Site::Worker(id.node), start_event, kind);
@@ -260,39 +262,6 @@ impl World {
             );
         }
     }
-
-    /// Puts a task whose I/O is done into the central queue. A dispatcher that no longer awaits the
-    /// task has lost leadership meanwhile, and the current leader awaits it instead.
-    #[inline(never)]
-    pub(in crate::world) fn on_central_unblock(
-        &mut self,
-        control: ReplicaId,
-        task: TaskId,
-        sink: &mut AnySink<'_>,
-    ) {
-        let node = &mut self.control_plane.nodes[control.index()];
-        if node.replica.as_ref().is_some_and(|replica| replica.paused) {
-            return self.timeline.event_queue.push(
-                self.timeline.now + FROZEN_RETRY_DELAY,
-                EventRank::Unblock,
-                Timer::CentralUnblock { control, task },
-            );
-        }
-        let position = node
-            .dispatcher
-            .blocked
-            .iter()
-            .position(|(other, until)| *other == task && *until <= self.timeline.now);
-        let Some(index) = position else { return };
-        node.dispatcher.blocked.swap_remove(index);
-        let cause = self.timeline.emit(
-            sink,
-            Site::Control(control),
-            None,
-            EventKind::TaskUnblocked { task },
-        );
-        self.queueing().enqueue_central(control, task, EnqueueReason::Unblocked, cause, sink);
-    }
 }
 
 impl Tasks {
@@ -389,5 +358,35 @@ impl Dispatcher {
             EventRank::Unblock,
             Timer::CentralUnblock { control, task },
         );
+    }
+}
+
+impl Queueing<'_> {
+    /// Puts a task whose I/O is done into the central queue. A dispatcher that no longer awaits the
+    /// task has lost leadership meanwhile, and the current leader awaits it instead.
+    #[inline(never)]
+    pub fn on_central_unblock(&mut self, control: ReplicaId, task: TaskId, sink: &mut AnySink<'_>) {
+        let node = &mut self.control_plane.nodes[control.index()];
+        if node.replica.as_ref().is_some_and(|replica| replica.paused) {
+            return self.timeline.event_queue.push(
+                self.timeline.now + FROZEN_RETRY_DELAY,
+                EventRank::Unblock,
+                Timer::CentralUnblock { control, task },
+            );
+        }
+        let position = node
+            .dispatcher
+            .blocked
+            .iter()
+            .position(|(other, until)| *other == task && *until <= self.timeline.now);
+        let Some(index) = position else { return };
+        node.dispatcher.blocked.swap_remove(index);
+        let cause = self.timeline.emit(
+            sink,
+            Site::Control(control),
+            None,
+            EventKind::TaskUnblocked { task },
+        );
+        self.enqueue_central(control, task, EnqueueReason::Unblocked, cause, sink);
     }
 }

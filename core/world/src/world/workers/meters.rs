@@ -5,7 +5,6 @@
 //! demand times its length, less the advance of the clock.
 
 use crate::stats::Gauge;
-use crate::world::World;
 use crate::world::extensions::Extensions;
 use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::{Setup, TierSetup, to_thousandths};
@@ -58,31 +57,6 @@ pub(in crate::world) struct RunMeter {
 pub(super) struct CpuClock {
     reading: f64,
     at: Time,
-}
-
-impl World {
-    /// Returns the usage of each tier until `at`, assuming no state change before then.
-    pub(in crate::world) fn tier_usage(&self, at: Time) -> Vec<TierUsage> {
-        let mut usages: Vec<_> = (0..self.setup.tiers.len())
-            .map(|tier| {
-                self.workers.tier_capacity(tier, at, &self.routes, &self.extensions, &self.setup)
-            })
-            .collect();
-        for (usage, meter) in usages.iter_mut().zip(&self.workers.tier_meters) {
-            usage.cpu.busy_time = meter.cpu_time / f64::from(CORE);
-            if let Some(threads) = &mut usage.threads {
-                threads.busy_time = meter.thread_time;
-            }
-        }
-        for server in self.workers.iter().flat_map(Worker::servers) {
-            server.add_open_usage(&mut usages, at);
-        }
-        usages
-    }
-
-    pub(in crate::world) fn containers_of(&self, tier: &TierSetup) -> Option<(u32, Gauge)> {
-        self.extensions.containers_of(tier, &self.setup)
-    }
 }
 
 impl Extensions {
@@ -147,6 +121,29 @@ impl Workers {
             }
         }
         usage
+    }
+
+    /// Returns the usage of each tier until `at`, assuming no state change before then.
+    pub fn tier_usage(
+        &self,
+        at: Time,
+        routes: &Routes,
+        extensions: &Extensions,
+        setup: &Setup,
+    ) -> Vec<TierUsage> {
+        let mut usages: Vec<_> = (0..setup.tiers.len())
+            .map(|tier| self.tier_capacity(tier, at, routes, extensions, setup))
+            .collect();
+        for (usage, meter) in usages.iter_mut().zip(&self.tier_meters) {
+            usage.cpu.busy_time = meter.cpu_time / f64::from(CORE);
+            if let Some(threads) = &mut usage.threads {
+                threads.busy_time = meter.thread_time;
+            }
+        }
+        for server in self.iter().flat_map(Worker::servers) {
+            server.add_open_usage(&mut usages, at);
+        }
+        usages
     }
 }
 

@@ -190,7 +190,7 @@ impl World {
             self.withdraw(id, &item, ReturnReason::Recalled, None, sink);
         }
         // A hung container may have put off steps of its calls.
-        if let Some(clients) = self.extensions.clients_mut() {
+        if let Some(clients) = self.extensions.requests_mut() {
             clients.wake_callers(&mut self.timeline);
         }
     }
@@ -250,7 +250,7 @@ impl TaskRunner<'_> {
         };
 
         self.workers[node].install_replica(id.slot, replica, self.timeline);
-        if let Some(clients) = self.extensions.clients_mut() {
+        if let Some(clients) = self.extensions.requests_mut() {
             clients.caches.flush(node, &|slot, _| slot == id.slot);
         }
         Some(id)

@@ -325,7 +325,8 @@ impl World {
         let now = self.timeline.now;
         let server = &self.workers[id];
         let item = server.current_item(&server.running[index], now);
-        let is_central = self.waits_centrally(id, item.task);
+        let is_central =
+            self.workers.waits_centrally(id, item.task, &self.tasks, &self.active_policies);
         let must_yield =
             if is_central { self.network.has_latency() } else { !server.queue.is_empty() };
 

@@ -2,6 +2,7 @@
 
 use crate::world::World;
 use crate::world::clients::source::Tasks;
+use crate::world::context::context;
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::setup::Setup;
 use crate::world::statistics::Statistics;
@@ -28,21 +29,6 @@ impl World {
         {
             self.withdraw(id, &item, ReturnReason::Recalled, cause, sink);
         }
-    }
-
-    /// Returns the server, the item and the start event of a task that runs or waits for its calls.
-    pub(in crate::world) fn find_started(
-        &self,
-        node: NodeId,
-        task: TaskId,
-    ) -> Option<(ServerId, Item, Option<Seq>)> {
-        let started = |server: &Server| match server.running_index(task, None) {
-            Some(index) => Some((server.running[index].item, server.running[index].start_event)),
-            None => server.awaiting_task(task).map(|task| (task.item, task.start_event)),
-        };
-        self.workers
-            .find_in_servers(node, task, &self.tasks, &self.setup, started)
-            .map(|(id, (item, start))| (id, item, start))
     }
 
     /// Takes the attempt `item` off its server, whatever it does there, and sends it back.
@@ -110,7 +96,13 @@ impl World {
             &mut self.timeline,
         );
         if self.batch_jobs.is_some() {
-            item = self.roll_back_task(id.node, item, cause.or(start_event), sink);
+            item = self.batch_jobs.expect_jobs_mut().roll_back_task(
+                id.node,
+                item,
+                cause.or(start_event),
+                &mut context!(self),
+                sink,
+            );
         }
 
         self.stats.counts.preempted += u64::from(return_reason == ReturnReason::Recalled);
@@ -131,7 +123,7 @@ impl World {
         let cause = self.timeline.emit(sink, Site::Worker(id.node), cause, kind);
 
         if rule == Rule::Order
-            || self.waits_centrally(id, task)
+            || self.workers.waits_centrally(id, task, &self.tasks, &self.active_policies)
             || self.routes.shared_queue_of(task, &self.tasks, &self.setup).is_some()
         {
             if let Some(task_state) =
@@ -326,5 +318,21 @@ impl Workers {
         };
         self.request_scheduling(id.node);
         timeline.emit(sink, Site::Worker(id.node), cause, kind)
+    }
+
+    /// Returns the server, the item and the start event of a task that runs or waits for its calls.
+    pub fn find_started(
+        &self,
+        node: NodeId,
+        task: TaskId,
+        tasks: &Tasks,
+        setup: &Setup,
+    ) -> Option<(ServerId, Item, Option<Seq>)> {
+        let started = |server: &Server| match server.running_index(task, None) {
+            Some(index) => Some((server.running[index].item, server.running[index].start_event)),
+            None => server.awaiting_task(task).map(|task| (task.item, task.start_event)),
+        };
+        self.find_in_servers(node, task, tasks, setup, started)
+            .map(|(id, (item, start))| (id, item, start))
     }
 }

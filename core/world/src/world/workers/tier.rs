@@ -188,34 +188,22 @@ impl Workers {
         let switch_cost = active_policies.switch_cost_under(discipline);
         Some(Timing { slice: discipline.slice(item), switch_cost })
     }
+
+    /// Returns whether `task` goes back to the central queue when it leaves its processor.
+    pub fn waits_centrally(
+        &self,
+        id: ServerId,
+        task: TaskId,
+        tasks: &Tasks,
+        active_policies: &ActivePolicies,
+    ) -> bool {
+        active_policies.is_late_binding()
+            && self[id].threads.is_none()
+            && !tasks.get(task).is_some_and(|task| task.is_call)
+    }
 }
 
 impl World {
-    pub(in crate::world) fn expected_server(&self, node: NodeId, task: TaskId) -> ServerId {
-        self.workers.expected_server(node, task, &self.tasks, &self.setup)
-    }
-
-    pub(in crate::world) fn node_server_of(
-        &mut self,
-        node: NodeId,
-        tier: Option<usize>,
-    ) -> ServerId {
-        self.workers.node_server_of(
-            node,
-            tier,
-            &self.active_policies,
-            &self.setup,
-            self.timeline.now,
-        )
-    }
-
-    /// Returns whether `task` goes back to the central queue when it leaves its processor.
-    pub(in crate::world) fn waits_centrally(&self, id: ServerId, task: TaskId) -> bool {
-        self.active_policies.is_late_binding()
-            && self.workers[id].threads.is_none()
-            && !self.tasks.get(task).is_some_and(|task| task.is_call)
-    }
-
     /// Lets the servers of tiers start what they can. Memory and disk belong to the host server,
     /// which lends what is free to each of them in turn.
     pub(super) fn schedule_tier_servers(&mut self, node: NodeId, sink: &mut AnySink<'_>) {

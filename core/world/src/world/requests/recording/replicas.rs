@@ -4,12 +4,13 @@ use super::SystemRecorder;
 use super::traffic::Traffic;
 use crate::system::{Load, ReplicaWindow};
 use crate::view::Health;
-use crate::world::World;
 use crate::world::clients::source::Tasks;
-use crate::world::context::{ReadContext, read_context};
+use crate::world::containers::services::Services;
+use crate::world::context::ReadContext;
 use crate::world::extensions::Extensions;
 use crate::world::requests::Requests;
 use crate::world::scheduler::route::Host;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::workers::meters::{cores, thread_limit};
 use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
@@ -56,30 +57,32 @@ impl SystemRecorder {
     }
 
     /// Adds the replicas of every tier to the open window, and starts their meters anew.
-    pub(super) fn read_replicas(&mut self, world: &World) {
-        let cx = &read_context!(world);
+    pub(super) fn read_replicas(
+        &mut self,
+        routes: &Routes,
+        containers: &Services,
+        extensions: &Extensions,
+        cx: &ReadContext<'_>,
+    ) {
         for node in cx.workers.ids() {
             self.count_tasks(node, cx);
         }
 
         let mut meters = std::mem::take(&mut self.replicas);
         for (tier, setup) in cx.setup.tiers.iter().enumerate() {
-            let container_cpu = world.containers_of(setup).map(|(cpu, _)| cpu);
+            let container_cpu = extensions.containers_of(setup, cx.setup).map(|(cpu, _)| cpu);
             let threads_for = thread_limit(setup, cx.setup);
-            for (host @ (node, container), is_ready) in world.tier_members(tier) {
+            for (host @ (node, container), is_ready) in
+                routes.tier_members(tier, extensions, cx.workers)
+            {
                 let cpu = container_cpu.unwrap_or(cx.workers[node].host_server.capacity.cpu);
                 let meter = meters.get_or_create(tier, host);
                 let load = Load { cores: cores(cpu), threads: threads_for(cpu), ..meter.load };
-                let name = container.and_then(|container| world.container_name(container));
+                let name =
+                    container.and_then(|container| containers.container_name(container, cx.setup));
                 let mut replica =
-                    describe_replica(host, name, is_ready, load, cx.workers, &world.extensions);
-                self.read_server(
-                    tier,
-                    &mut replica,
-                    meter.busy_time,
-                    world.extensions.clients(),
-                    cx,
-                );
+                    describe_replica(host, name, is_ready, load, cx.workers, extensions);
+                self.read_server(tier, &mut replica, meter.busy_time, extensions.requests(), cx);
                 self.open.window.tiers[tier].add_replica(replica);
             }
             self.open.window.tiers[tier].limit_replicas();

@@ -24,7 +24,7 @@ pub(in crate::world) struct Traffic<'a> {
 
 impl<'a> Traffic<'a> {
     pub(super) fn new(extensions: &'a Extensions, tasks: &'a Tasks, now: Time) -> Self {
-        Self { tasks, requests: extensions.clients(), now }
+        Self { tasks, requests: extensions.requests(), now }
     }
 
     pub fn now(&self) -> Time {

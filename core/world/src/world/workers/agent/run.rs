@@ -43,7 +43,7 @@ impl World {
         let Some(hosted) = found else { return };
         let service = hosted.service;
         let restarts = hosted.restarts;
-        let mut run = hosted.new_container_run(&self.services, &self.setup, self.timeline.now);
+        let mut run = hosted.new_container_run(&self.containers, &self.setup, self.timeline.now);
         let spec = &self.setup.services[service.index()].spec;
         run.begin_checks(spec);
         let status = run.status(spec);
@@ -81,7 +81,7 @@ impl World {
 
         if run.fails_at <= now && !run.hung {
             let failure_mode = self
-                .services
+                .containers
                 .get(service, version)
                 .failure_model
                 .as_ref()
