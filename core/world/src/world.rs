@@ -22,6 +22,7 @@
 //! | `timer` | the kinds of entries in the event queue, and their dispatch to handlers |
 //! | `timeline` | the clock, the event queue, and the emission of events to the sink |
 //! | `context` | the shared state that requests, supervision, containers, elasticity and batch jobs receive |
+//! | `parts` | the entry points of the optional parts, which a small program may leave out |
 //! | `decisions` | the candidates that explain the decision in progress |
 //! | `change_log` | the changed rows of a table, for the lists that are derived from it |
 //! | `statistics` | counters, latencies and processor usage |
@@ -52,6 +53,7 @@ mod setup;
 mod timer;
 mod timeline;
 mod context;
+mod parts;
 mod decisions;
 mod change_log;
 mod statistics;
@@ -74,6 +76,8 @@ mod failover;
 mod view;
 
 pub use elastic::Sharding;
+#[doc(hidden)]
+pub use parts::Parts;
 pub use requests::SpanReplay;
 #[doc(hidden)]
 pub use requests::{BegunCall, ClientGroupView};
@@ -89,7 +93,6 @@ use clients::source::{Sources, Tasks};
 use containers::services::Services;
 use context::context;
 use control::plane::ControlPlane;
-use elastic::Elastic;
 use extensions::Extensions;
 use faults::schedule::Inputs;
 use network::link::Network;
@@ -106,6 +109,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_base::rng::Rng;
+use switchyard_scenario::model::Model;
 use switchyard_scenario::{AddedScenarioKeys, Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::{AnySink, Sink, Violation};
 use timeline::Timeline;
@@ -135,6 +139,8 @@ use workers::table::Workers;
 #[derive(Clone)]
 pub struct World {
     setup: Arc<Setup>,
+    /// The entry points of the optional parts that the constructor supplied.
+    parts: Parts,
     timeline: Timeline,
     /// The scheduled inputs, such as faults and policy changes.
     inputs: Inputs,
@@ -173,8 +179,11 @@ impl World {
     /// its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
-        Self::build(scenario, &AddedScenarioKeys::default(), scenario.seed)
-            .map_err(problem_without_path)
+        Self::from_checked_model(
+            &Model::from_scenario(scenario),
+            &AddedScenarioKeys::default(),
+            Parts::ALL,
+        )
     }
 
     /// Creates a world from a [`RunConfig`], which covers every key of a scenario file.
@@ -184,8 +193,21 @@ impl World {
     pub fn from_config(config: &RunConfig) -> Result<Self, Problem> {
         config.check()?;
         // The `additions` are the scenario keys added after the first release.
-        Self::build(&config.scenario, &config.additions, config.scenario.seed)
-            .map_err(problem_without_path)
+        Self::from_checked_model(&Model::new(config), &config.additions, Parts::ALL)
+    }
+
+    /// Creates a world that has only the given optional `parts`. The caller must have checked the
+    /// configuration, to which both `model` and `additions` belong.
+    ///
+    /// # Errors
+    /// Returns an error if the scenario, its script or its random faults need a missing part.
+    #[doc(hidden)]
+    pub fn from_checked_model(
+        model: &Model<'_>,
+        additions: &AddedScenarioKeys,
+        parts: Parts,
+    ) -> Result<Self, Problem> {
+        Self::build(model, additions, parts, model.seed()).map_err(problem_without_path)
     }
 
     /// Creates a world with the same tasks as [`World::new`], but adds `seed_offset` to the seed of
@@ -211,7 +233,8 @@ impl World {
             seed: config.scenario.seed.wrapping_add(seed_offset),
             ..config.scenario.clone()
         };
-        Self::build(&reseeded, &config.additions, config.scenario.seed)
+        let model = Model::from_parts(&reseeded, &config.additions);
+        Self::build(&model, &config.additions, Parts::ALL, config.scenario.seed)
             .map_err(problem_without_path)
     }
 
@@ -228,91 +251,86 @@ impl World {
         }
     }
 
-    /// Builds the initial world. `task_seed` seeds the tasks, and `scenario.seed` seeds everything
+    /// Builds the initial world. `task_seed` seeds the tasks, and the model's seed seeds everything
     /// else.
     fn build(
-        scenario: &Scenario,
+        model: &Model<'_>,
         additions: &AddedScenarioKeys,
+        parts: Parts,
         task_seed: u64,
     ) -> Result<Self, String> {
-        let setup = Setup::new(scenario, additions)?;
+        let setup = Setup::new(model.written_scenario(), additions)?;
         let dispatcher = Dispatcher::new(
             &setup.policies,
             setup.task_graph_info(),
-            BalancerRngs::new(Rng::stream(scenario.seed, "balance"), setup.classes.len()),
-            Rng::stream(scenario.seed, "queue"),
+            BalancerRngs::new(Rng::stream(model.seed(), "balance"), setup.classes.len()),
+            Rng::stream(model.seed(), "queue"),
         );
 
         let mut world = Self {
             timeline: Timeline::default(),
-            inputs: Inputs::new(scenario.script.len()),
+            inputs: Inputs::new(model.script().len()),
             sources: Sources::new(&setup, task_seed)?,
             tasks: Tasks::default(),
             dependencies: Dependencies::new(&setup),
-            job_pool: additions
-                .multiprogramming
-                .map(|settings| JobPool::new(settings, &scenario.policies.queue)),
+            job_pool: model
+                .multiprogramming()
+                .map(|settings| JobPool::new(settings, &model.default_policies().queue)),
             keys: KeyTable::new(&setup.keys),
-            active_policies: ActivePolicies::new(&setup.policies, additions.context_switch),
+            active_policies: ActivePolicies::new(&setup.policies, model.context_switch()),
             routes: Routes::default(),
             control_plane: ControlPlane::standalone(dispatcher),
-            network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
+            network: Network::new(model.network(), model.is_replicated(), model.seed())?,
             workers: Workers::new(&setup),
-            containers: Services::new(scenario)?,
+            containers: Services::new(model)?,
             extensions: Extensions::default(),
             batch_jobs: OptionalBatch::default(),
-            scripts: (scenario.has_script() || additions.has_script()).then(Box::default),
+            scripts: model.has_script().then(Box::default),
             stats: Statistics::new(&setup),
             recorder: None,
+            parts,
             setup: Arc::new(setup),
         };
 
-        for spec in &scenario.nodes {
+        for spec in model.nodes() {
             for copy in 0..spec.count {
                 world.add_worker(spec, copy)?;
             }
         }
-        world.containers.init(
-            &mut world.control_plane,
-            &mut world.workers,
-            &world.setup,
-            &mut world.timeline,
-        );
-        if scenario.is_elastic() || additions.served_classes(scenario).next().is_some() {
-            world.extensions.enable_elastic(Elastic::new(
-                scenario,
-                additions,
-                &mut context!(world),
-            ));
+        if !world.containers.is_empty() {
+            (parts.require_containers()?.init)(&mut world);
         }
-        if let Some(control) = &scenario.control {
-            world.init_control_nodes(control, scenario);
+        if model.is_elastic() || model.served_classes().next().is_some() {
+            (parts.require_elasticity()?.init)(&mut world, model);
         }
-        world.routes.init_routes(scenario, &world.extensions, &mut context!(world));
+        if let Some(control) = model.control() {
+            world.init_control_nodes(control, model);
+        }
+        world.routes.init_routes(model, &world.extensions, &mut context!(world));
 
         // A scenario is supervised if it has a detector policy, healing rules, alarms or
         // redundancy.
-        if world.setup.has_clients || scenario.is_supervised() {
-            world.extensions.enable_resilience();
-            world.init_requests(scenario, additions, task_seed)?;
-            world.supervisor().init_supervision(scenario);
+        if world.setup.has_clients || model.is_supervised() {
+            (parts.require_resilience()?.init)(&mut world, model, task_seed)?;
         }
-        if let Some(batch) = &scenario.batch {
-            world.batch_jobs =
-                Batch::new(batch, task_seed, &world.workers, &world.setup, &mut world.timeline)?
-                    .into();
+        if let Some(batch) = model.batch() {
+            (parts.require_batch()?.init)(&mut world, batch, task_seed)?;
         }
 
         world.sources.start(&world.setup, &mut world.timeline);
-        for step in &scenario.script {
+        for step in model.script() {
             world.schedule(step.clone());
         }
-        world.schedule_random_faults(scenario);
+        world.schedule_random_faults(model);
+
+        for step in &world.inputs.script {
+            parts.check_input(&step.input)?;
+        }
         Ok(world)
     }
 
     /// Schedules the random faults. They count as scripted, not as the user's inputs.
-    fn schedule_random_faults(&mut self, scenario: &Scenario) {
+    fn schedule_random_faults(&mut self, model: &Model<'_>) {
         let controls: Vec<_> = self
             .control_plane
             .nodes
@@ -320,7 +338,7 @@ impl World {
             .filter_map(|node| Some(node.replica.as_ref()?.name.to_string()))
             .collect();
         let workers: Vec<_> = self.workers.iter().map(|worker| worker.name.to_string()).collect();
-        for step in swarm::random_fault_steps(scenario, &controls, &workers) {
+        for step in swarm::random_fault_steps(model.written_scenario(), &controls, &workers) {
             self.schedule(step);
         }
         let scripted = self.inputs.script.len();
@@ -512,7 +530,7 @@ impl World {
             self.dispatch(control, sink);
             // Batch jobs are scheduled once the central queue has nothing more to decide.
             if self.batch_jobs.is_some() && !self.control_plane.dispatcher(control).needs_decision {
-                self.schedule_jobs(control, sink);
+                (self.parts.expect_batch().schedule_jobs)(self, control, sink);
             }
             if self.control_plane.is_replicated() {
                 // Drafts are commands that are not in the log yet.

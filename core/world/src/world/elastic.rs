@@ -44,7 +44,8 @@ use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, Seq, ServiceId};
 use switchyard_base::order::CollectOrdered as _;
-use switchyard_scenario::{AddedScenarioKeys, Autoscale, Scenario, Shared};
+use switchyard_scenario::model::Model;
+use switchyard_scenario::{Autoscale, Shared};
 use switchyard_trace::trace::{AnySink, ResilienceEvent, RetirementReason, ScalingEvent, Site};
 
 /// The state of autoscalers, service endpoints, node pools and shards.
@@ -116,9 +117,9 @@ impl Elastic {
     /// Sets up the elastic state. Must be called before the control plane is created, so that every
     /// ledger starts with the shard map.
     #[inline(never)]
-    pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys, cx: &mut Context<'_>) -> Self {
-        let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
-        let mut fixed: BTreeMap<_, _> = additions.served_classes(scenario).collect_ordered();
+    pub fn new(model: &Model<'_>, cx: &mut Context<'_>) -> Self {
+        let spec = model.autoscale().clone().unwrap_or_else(|| Autoscale::default().into());
+        let mut fixed: BTreeMap<_, _> = model.served_classes().collect_ordered();
         fixed.retain(|service, _| spec.services.iter().all(|scaler| scaler.service != **service));
 
         let mut elastic = Elastic {
@@ -131,16 +132,16 @@ impl Elastic {
                 .iter()
                 .enumerate()
                 .filter_map(|(index, scaler)| {
-                    Scaler::new(scaler, additions.scale_up_percents(index), cx.setup)
+                    Scaler::new(scaler, model.scale_up_percents(index), cx.setup)
                 })
                 .collect(),
             endpoints_by_service: vec![None; cx.setup.services.len()],
             service_by_class: vec![None; cx.setup.classes.len()],
-            pools: pools::Pools::new(scenario.seed),
-            shard_store: scenario.data.clone().map(|sharding_spec| {
+            pools: pools::Pools::new(model.seed()),
+            shard_store: model.data().clone().map(|sharding_spec| {
                 ShardStore::new(
                     sharding_spec,
-                    scenario,
+                    model,
                     cx.control_plane,
                     cx.workers,
                     cx.setup,

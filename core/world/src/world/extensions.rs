@@ -146,14 +146,8 @@ impl World {
 
     #[inline(never)]
     fn notify_extensions(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if let Some(elastic) = self.extensions.elastic_mut() {
-            elastic.on_recorded(
-                command,
-                self.control_plane.ledger(),
-                &self.workers,
-                &mut self.tasks,
-                &self.timeline,
-            );
+        if self.extensions.is_elastic() {
+            (self.parts.expect_elasticity().on_recorded)(self, command);
         }
 
         match command {
@@ -207,19 +201,11 @@ impl World {
             detection.record_worker_health(node, &self.workers, self.timeline.now);
         }
         if self.extensions.has_resilience() {
-            self.update_requests_on(node, cause, sink);
-            self.supervisor().fail_over_to_spares(cause, sink);
+            (self.parts.expect_resilience().on_health_changed)(self, node, cause, sink);
         }
 
-        if let Some(store) = self.extensions.shards_mut() {
-            store.on_shard_holder_changed(
-                node,
-                cause,
-                &self.workers,
-                &self.network,
-                &mut self.timeline,
-                sink,
-            );
+        if let Some(part) = self.parts.elasticity {
+            (part.on_health_changed)(self, node, cause, sink);
         }
     }
 
@@ -243,7 +229,7 @@ impl World {
             )
             && self.extensions.supervision().is_some_and(|state| state.healing.has_rules())
         {
-            self.supervisor().signal_outcome_to_healing_rules(task, ok, cause, sink);
+            (self.parts.expect_resilience().signal_outcome)(self, task, ok, cause, sink);
         }
         if !self.tasks.flags.is_empty() {
             self.tasks.flags.remove(&task);

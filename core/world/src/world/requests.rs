@@ -38,7 +38,7 @@ mod outage;
 mod whereabouts;
 pub(super) mod stalls;
 mod backlog;
-mod serving;
+pub(super) mod serving;
 mod introspection;
 mod span_recorder;
 mod span_replay;
@@ -59,7 +59,8 @@ use id_map::IdMap;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, RequestId, Seq, TaskId};
 use switchyard_base::order::AscendingMap;
-use switchyard_scenario::{AddedScenarioKeys, Errors, Scenario};
+use switchyard_scenario::Errors;
+use switchyard_scenario::model::Model;
 use switchyard_trace::trace::AnySink;
 
 /// The clients that wait for answers, their open requests, and the rules that servers apply.
@@ -96,28 +97,22 @@ pub(super) struct Requests {
 }
 
 impl World {
-    /// Sets up the clients and the errors of `scenario`. `seed` is the seed used to generate tasks.
+    /// Sets up the clients and the errors of `model`. `seed` is the seed used to generate tasks.
     #[inline(never)]
-    pub(super) fn init_requests(
-        &mut self,
-        scenario: &Scenario,
-        additions: &AddedScenarioKeys,
-        seed: u64,
-    ) -> Result<(), String> {
-        if let Some(errors) = &scenario.errors {
+    pub(super) fn init_requests(&mut self, model: &Model<'_>, seed: u64) -> Result<(), String> {
+        if let Some(errors) = model.errors() {
             self.extensions.expect_requests_mut().set_errors(errors, &read_context!(self));
         }
         if self.setup.has_clients {
             self.extensions.expect_requests_mut().init_clients(
-                scenario,
-                additions,
+                model,
                 seed,
                 &self.setup,
                 &mut self.timeline,
             )?;
             self.install_clients();
             self.extensions.warm_caches(
-                scenario,
+                model,
                 &self.routes,
                 &mut self.workers,
                 &self.active_policies,

@@ -42,7 +42,8 @@ use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::detect::{DetectionMethod, MemberView, OBSERVER};
 use switchyard_policies::heal::Signal;
 use switchyard_policies::standby::Spare;
-use switchyard_scenario::{Errors, Scenario};
+use switchyard_scenario::Errors;
+use switchyard_scenario::model::Model;
 use switchyard_trace::trace::AnySink;
 
 /// The state of the failure detector, the healing rules, the alarms and the spares.
@@ -272,15 +273,15 @@ impl Extensions {
 }
 
 impl Supervisor<'_> {
-    /// Sets up the detector, the healing rules, the alarms and the redundancy of `scenario`.
+    /// Sets up the detector, the healing rules, the alarms and the redundancy of `model`.
     #[inline(never)]
-    pub(super) fn init_supervision(&mut self, scenario: &Scenario) {
+    pub(super) fn init_supervision(&mut self, model: &Model<'_>) {
         self.install_detector();
         self.install_healers();
 
         let supervision = self.extensions.expect_supervision_mut();
-        supervision.init_alarms(&scenario.alarms, self.timeline);
-        if let Some(redundancy) = scenario.redundancy {
+        supervision.init_alarms(model.alarms(), self.timeline);
+        if let Some(redundancy) = *model.redundancy() {
             supervision.units = Some(RedundantUnits::new(redundancy, &mut context!(self)));
         }
     }

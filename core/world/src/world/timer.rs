@@ -157,12 +157,16 @@ impl World {
                 self.workers.on_boost(server, &self.active_policies, &mut self.timeline, sink)
             }
             Timer::BoostCentral(control) => self.queueing().on_boost_central(control, sink),
-            Timer::Container { node, container } => self.on_container_due(node, container, sink),
+            Timer::Container { node, container } => {
+                (self.parts.expect_containers().on_container_due)(self, node, container, sink)
+            }
             Timer::Deliver(slot) => self.on_message_due(slot, sink),
             Timer::Resend(slot) => self.on_resend(slot, sink),
             Timer::Heartbeat(node) => self.on_heartbeat_due(node, sink),
             Timer::LivenessCheck { control, node } => self.on_liveness_timer(control, node, sink),
-            Timer::Evict { control, node } => self.on_evict(control, node, sink),
+            Timer::Evict { control, node } => {
+                (self.parts.expect_containers().on_evict)(self, control, node, sink)
+            }
             Timer::Replica { control, index } => self.on_replica_timer(control, index, sink),
             Timer::Packet(slot) => self.on_packet(slot, sink),
             Timer::InboxDone(control) => self.on_inbox_done(control, sink),
@@ -177,7 +181,7 @@ impl World {
             Timer::ScriptStep(index) => self.on_script_step(index as usize, sink),
             Timer::ServeQueues => self.serve_queues(sink),
             // Almost every request has this timer, so it skips the second dispatch.
-            Timer::Answer(task) => self.on_reply(task, sink),
+            Timer::Answer(task) => (self.parts.expect_resilience().on_reply)(self, task, sink),
             Timer::ThinkEnd(..)
             | Timer::Attempt(_)
             | Timer::GiveUp(..)
@@ -187,7 +191,9 @@ impl World {
             | Timer::AdvanceCall(_)
             | Timer::CallerSteps
             | Timer::ConnectionReset(_)
-            | Timer::Expire(..) => self.on_request_timer(timer, sink),
+            | Timer::Expire(..) => {
+                (self.parts.expect_resilience().on_request_timer)(self, timer, sink)
+            }
             Timer::DetectorHalfPeriod
             | Timer::Datagram(_)
             | Timer::Heal
@@ -196,7 +202,9 @@ impl World {
             | Timer::Repaired(_)
             | Timer::Takeover(_)
             | Timer::FailureDomain(_)
-            | Timer::DeferredAction(_) => self.on_supervision_timer(timer, sink),
+            | Timer::DeferredAction(_) => {
+                (self.parts.expect_resilience().on_supervision_timer)(self, timer, sink)
+            }
             Timer::ScaleService(_)
             | Timer::ScaleNodes
             | Timer::Provisioned
@@ -204,9 +212,11 @@ impl World {
             | Timer::SpotEnd(_)
             | Timer::Rebalance
             | Timer::ShardCopied(_)
-            | Timer::SampleTrend => self.on_elastic_timer(timer, sink),
+            | Timer::SampleTrend => {
+                (self.parts.expect_elasticity().on_elastic_timer)(self, timer, sink)
+            }
             Timer::BeginStage(_) | Timer::Reschedule | Timer::Speculate => {
-                self.on_batch_timer(timer, sink)
+                (self.parts.expect_batch().on_batch_timer)(self, timer, sink)
             }
         }
     }

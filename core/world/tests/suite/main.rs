@@ -13,6 +13,7 @@ mod label_selectors;
 mod lying_disk;
 mod work_prediction;
 mod multiprogramming;
+mod parts;
 mod probes;
 mod random_services;
 mod recovery;

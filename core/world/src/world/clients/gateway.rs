@@ -473,7 +473,7 @@ impl World {
                     self.resend_request(key, cause, sink);
                 }
                 if self.extensions.has_resilience() {
-                    self.forward_lost_replies(cause, sink);
+                    (self.parts.expect_resilience().forward_lost_replies)(self, cause, sink);
                 }
             }
             MessageBody::Redirect { leader, about: Some(command) } => {

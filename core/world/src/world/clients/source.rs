@@ -359,7 +359,13 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if self.extensions.has_clients() {
-            self.start_open_loop_request(source, task, listed_position, sink)
+            (self.parts.expect_resilience().start_open_loop_request)(
+                self,
+                source,
+                task,
+                listed_position,
+                sink,
+            )
         } else {
             self.submit(class, work, attributes, listed_position, None, sink)
         }

@@ -20,6 +20,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::Sampler;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use switchyard_base::order::CollectOrdered as _;
+use switchyard_scenario::model::Model;
 use switchyard_scenario::{
     Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout,
     SCENARIO_CONTAINERS_MAX, SCENARIO_STEPS_MAX, Scenario, ServiceKind, ServiceSpec,
@@ -169,10 +170,10 @@ pub(in crate::world) struct Services {
 }
 
 impl Services {
-    pub fn new(scenario: &Scenario) -> Result<Self, String> {
+    pub fn new(model: &Model<'_>) -> Result<Self, String> {
         let mut services =
-            Self { bandwidth: scenario.network.bandwidth, seed: scenario.seed, ..Self::default() };
-        for spec in &scenario.services {
+            Self { bandwidth: model.network().bandwidth, seed: model.seed(), ..Self::default() };
+        for spec in model.services() {
             let version = services.build_version(&spec.image, spec.fails.as_ref())?;
             services.versions.push(vec![version]);
             services.metrics.push(ServiceMetrics::default());
@@ -360,10 +361,6 @@ impl Services {
         setup: &Setup,
         timeline: &mut Timeline,
     ) {
-        if self.is_empty() {
-            return;
-        }
-
         self.match_daemons(workers, setup);
         let record = |(index, setup): (u16, &ServiceSetup)| ServiceRecord {
             replicas: match self.daemon_nodes.get(&ServiceId(index)) {
@@ -492,6 +489,19 @@ impl Services {
     }
 }
 
+/// Returns whether `input` changes a service or drains a node.
+pub(in crate::world) fn is_service_input(input: &Input) -> bool {
+    matches!(
+        input,
+        Input::Update(_)
+            | Input::Scale { .. }
+            | Input::Drain(_)
+            | Input::Uncordon(_)
+            | Input::Down(_)
+            | Input::Up(_)
+    )
+}
+
 impl World {
     /// Handles a container-related `input`. Returns `false` for any other input.
     pub(in crate::world) fn on_service_input(
@@ -499,19 +509,10 @@ impl World {
         input: &Input,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let is_service_input = matches!(
-            input,
-            Input::Update(_)
-                | Input::Scale { .. }
-                | Input::Drain(_)
-                | Input::Uncordon(_)
-                | Input::Down(_)
-                | Input::Up(_)
-        );
         if let Some(change) = self.containers.command_for_input(input, &self.workers, &self.setup) {
             self.propose_for_input(Command::Container(change), None, sink);
         }
-        is_service_input
+        is_service_input(input)
     }
 
     /// Returns the name of `container`, or `None` if it was never recorded.

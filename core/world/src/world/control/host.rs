@@ -27,7 +27,8 @@ use switchyard_consensus::{
     Entry, Index, Membership, Outbox, Payload, Protocol, ProtocolParams as _, ReplicaSet,
     StartupConfig, Term,
 };
-use switchyard_scenario::{Disks, Input, MembershipMethod, Scenario, Step};
+use switchyard_scenario::model::Model;
+use switchyard_scenario::{Disks, Input, MembershipMethod, Step};
 use switchyard_trace::check::LogChecker;
 use switchyard_trace::trace::AnySink;
 
@@ -111,7 +112,7 @@ impl World {
     pub(in crate::world) fn init_control_nodes(
         &mut self,
         control: &ControlPolicy,
-        scenario: &Scenario,
+        model: &Model<'_>,
     ) {
         let ControlPlaneConfig::Replicas { nodes, sync: sync_time, sessions, params } =
             *control.build()
@@ -119,8 +120,8 @@ impl World {
             return;
         };
 
-        let seed = scenario.seed;
-        let regions = &scenario.network.control;
+        let seed = model.seed();
+        let regions = &model.network().control;
         let voters = ReplicaSet::first_n(nodes as usize);
 
         let task_class_count = self.setup.classes.len();
@@ -142,15 +143,15 @@ impl World {
                 numbering: control.term_numbering(),
                 mistake: control.injected_bug(),
             },
-            probe: scenario
-                .compare
+            probe: model
+                .compare()
                 .as_ref()
                 .map(|compare| Box::new(Probe::new(compare, self.setup.warm_up_end))),
             sync_time,
-            disks: scenario.disks,
+            disks: *model.disks(),
             disk_counts: DiskMetrics::default(),
             seed,
-            is_first_leader_nominated: scenario.script.iter().any(nominates),
+            is_first_leader_nominated: model.script().iter().any(nominates),
             initial_membership: Membership { voters, ..Membership::default() },
             ledger: (*initial_ledger).clone(),
             initial_ledger,
@@ -175,7 +176,7 @@ impl World {
         self.control_plane.replicated = Some(Box::new(plane));
 
         // Compared protocols get the same random draws for their messages.
-        self.network.common_seed = scenario.compare.as_ref().map(|_| seed);
+        self.network.common_seed = model.compare().as_ref().map(|_| seed);
         self.control_plane.schedule_probe(&mut self.timeline);
 
         self.control_plane.dispatcher_mut(ReplicaId(0)).cancel_liveness_timers(&mut self.timeline);
@@ -186,7 +187,7 @@ impl World {
                 .map_or(self.setup.control_region, |name| self.setup.region(Some(name)));
             self.control_plane.add_node(region, &self.setup);
         }
-        self.control_plane.write_logs(&scenario.logs);
+        self.control_plane.write_logs(model.logs());
 
         for control in voters.iter() {
             // A first start only sets timers, and may record on disk that it happened. No notes

@@ -186,7 +186,9 @@ impl World {
         for (container, node) in placed {
             let record = self.control_plane.nodes[control.index()].ledger.node(node);
             if record.is_in_service() {
-                self.send_container_order(control, container, cause, sink);
+                (self.parts.expect_containers().send_container_order)(
+                    self, control, container, cause, sink,
+                );
             } else if !vacated_nodes.contains(&node) {
                 vacated_nodes.push(node);
                 let reason = if record.removed {
@@ -194,7 +196,9 @@ impl World {
                 } else {
                     DisplacementReason::NodeLost
                 };
-                self.displace_containers(control, node, reason, cause, sink);
+                if let Some(part) = self.parts.containers {
+                    (part.displace_containers)(self, control, node, reason, cause, sink);
+                }
             }
         }
     }
@@ -313,7 +317,14 @@ impl World {
                 self.record_or_ack(control, Command::Finish { task, node, attempt }, context, sink);
             }
             (Site::Worker(node), MessageBody::ContainerState { container, attempt, state }) => {
-                self.on_container_report(control, node, (container, attempt, state), cause, sink);
+                (self.parts.expect_containers().on_container_report)(
+                    self,
+                    control,
+                    node,
+                    (container, attempt, state),
+                    cause,
+                    sink,
+                );
             }
             (
                 Site::Worker(node),

@@ -186,7 +186,9 @@ impl World {
                 self.apply_policy_change(control, family, choice, cause, sink)
             }
             Command::Container(ref change) => {
-                self.report_container_command(control, change, attempt, context, sink)
+                (self.parts.expect_containers().report_container_command)(
+                    self, control, change, attempt, context, sink,
+                )
             }
             Command::Register { session } => {
                 let kind = EventKind::SessionOpened { session: session.0 };
@@ -227,7 +229,9 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if let Command::Container(change) = command {
-            return self.act_on_container_command(control, change, outcome, cause, sink);
+            return (self.parts.expect_containers().act_on_container_command)(
+                self, control, change, outcome, cause, sink,
+            );
         }
         let Outcome::Applied { attempt } = outcome else { return };
 
@@ -236,7 +240,9 @@ impl World {
             Command::Submit { task, .. } => self.dispatch_submitted(control, task, cause, sink),
             Command::Reject { task } => {
                 if self.extensions.has_resilience() {
-                    self.reply_rejected(control, task, cause, sink);
+                    (self.parts.expect_resilience().reply_rejected)(
+                        self, control, task, cause, sink,
+                    );
                 }
                 self.reject_dependents(control, task, cause, sink);
             }
@@ -336,7 +342,14 @@ impl World {
                 self.propose(control, command, ProposalContext { return_reason, ..context }, sink);
             }
             MessageBody::ContainerState { container, attempt, state } => {
-                self.on_container_report(control, node, (container, attempt, state), cause, sink);
+                (self.parts.expect_containers().on_container_report)(
+                    self,
+                    control,
+                    node,
+                    (container, attempt, state),
+                    cause,
+                    sink,
+                );
             }
             MessageBody::Heartbeat { sent } => {
                 self.on_heard_from(control, node, Some(sent), cause, sink)

@@ -21,7 +21,8 @@ use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard_policies::partition::{ShardLayout, shard_of};
-use switchyard_scenario::{Data, Scenario, Shared};
+use switchyard_scenario::model::Model;
+use switchyard_scenario::{Data, Shared};
 use switchyard_trace::trace::{AnySink, ScalingEvent};
 
 /// A set of shards, stored as a bitset with 64 shards per word.
@@ -142,7 +143,7 @@ impl ShardStore {
 
     pub(super) fn new(
         spec: Shared<Data>,
-        scenario: &Scenario,
+        model: &Model<'_>,
         control_plane: &mut ControlPlane,
         workers: &Workers,
         setup: &Setup,
@@ -154,14 +155,11 @@ impl ShardStore {
                 spec.partitioner,
                 // `points` is the number of positions that a node has on a hash ring.
                 [spec.shards, spec.points],
-                scenario.seed,
+                model.seed(),
                 members,
             ),
             previous_layout: None,
-            transfer_load: scenario
-                .network
-                .bandwidth
-                .map_or(0.0, |bandwidth| spec.rate / bandwidth),
+            transfer_load: model.network().bandwidth.map_or(0.0, |bandwidth| spec.rate / bandwidth),
             shards_by_node: Vec::new(),
             transfers: Vec::new(),
             copy_counts: vec![0; spec.shards as usize],

@@ -65,7 +65,7 @@ impl World {
         }
         // Resilience inputs concern clients, failure detectors, healing or spares.
         if (self.extensions.has_resilience() || input.resilience_key().is_some())
-            && self.on_resilience_input(input, cause, sink)
+            && (self.parts.expect_resilience().on_resilience_input)(self, input, cause, sink)
         {
             return;
         }
@@ -89,7 +89,9 @@ impl World {
             return;
         }
 
-        if self.on_service_input(input, sink) || self.on_membership_input(input, sink) {
+        if self.parts.containers.is_some_and(|part| (part.on_input)(self, input, sink))
+            || self.on_membership_input(input, sink)
+        {
             return;
         }
 
@@ -163,8 +165,9 @@ impl World {
         if let Some(plane) = &self.control_plane.replicated {
             input.check_supported(plane.params.abilities())?;
         }
+        self.parts.check_input(input)?;
         if input.resilience_key().is_some() {
-            return self.check_resilience_input(input);
+            return (self.parts.expect_resilience().check_resilience_input)(self, input);
         }
         if let Some(Intervention::FlushCache(name)) = input.intervention() {
             return self.sites().flush_targets(name).map(drop);
@@ -175,14 +178,7 @@ impl World {
             .check_outage_input(input, &self.network)
             .or_else(|| self.sites().check_injection(input, &self.network, &self.active_policies));
         let verdict = verdict
-            .or_else(|| {
-                self.containers.check_input(
-                    input,
-                    self.control_plane.ledger(),
-                    &self.workers,
-                    &self.setup,
-                )
-            })
+            .or_else(|| (self.parts.containers?.check_input)(self, input))
             .or_else(|| self.sites().check_membership_input(input));
         if let Some(verdict) = verdict {
             return verdict;

@@ -104,8 +104,10 @@ impl World {
                 cause,
                 EventKind::MessageDropped { message, what: kind, reason },
             );
-            if reason == DropReason::ReceiverDown {
-                self.on_undeliverable(&envelope, sink);
+            if reason == DropReason::ReceiverDown
+                && let Some(part) = self.parts.resilience
+            {
+                (part.on_undeliverable)(self, &envelope, sink);
             }
             return;
         }
@@ -146,7 +148,10 @@ impl World {
 
         if self.extensions.is_connection_closed(&envelope) {
             self.network.remove_message(slot);
-            return self.on_undeliverable(&envelope, sink);
+            if let Some(part) = self.parts.resilience {
+                (part.on_undeliverable)(self, &envelope, sink);
+            }
+            return;
         }
         // A control node that is down does not retransmit. The next leader sends whatever is still
         // needed.
@@ -180,7 +185,12 @@ impl World {
         let cause = envelope.cause;
         match envelope.to {
             Site::Gateway if self.extensions.has_resilience() => {
-                self.on_gateway_message(&envelope.body, cause, sink)
+                (self.parts.expect_resilience().on_gateway_message)(
+                    self,
+                    &envelope.body,
+                    cause,
+                    sink,
+                )
             }
             Site::Gateway => {
                 if let MessageBody::Submit { task } = envelope.body {
@@ -211,7 +221,7 @@ impl World {
                 self.on_control_answer(control, body, cause, sink)
             }
             (Site::Gateway, _) if self.extensions.has_resilience() => {
-                self.on_gateway_message(body, cause, sink)
+                (self.parts.expect_resilience().on_gateway_message)(self, body, cause, sink)
             }
             (Site::Gateway, _) => {
                 if let MessageBody::Submit { task } = *body {

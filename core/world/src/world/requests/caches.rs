@@ -21,7 +21,7 @@ use crate::world::workers::table::Workers;
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, Seq, TaskId};
-use switchyard_scenario::Scenario;
+use switchyard_scenario::model::Model;
 use switchyard_text::localise;
 
 /// The cache of one class on one replica.
@@ -235,7 +235,7 @@ impl Extensions {
     /// Fills the caches that have `warm` with the most popular keys.
     pub(super) fn warm_caches(
         &mut self,
-        scenario: &Scenario,
+        model: &Model<'_>,
         routes: &Routes,
         workers: &mut Workers,
         active_policies: &ActivePolicies,
@@ -245,7 +245,7 @@ impl Extensions {
         for (index, source) in setup.sources.iter().enumerate() {
             let is_on_nodes = setup.tiers[source.tier].service.is_none();
             let Some(spec) = source.cache.filter(|spec| spec.warm && is_on_nodes) else { continue };
-            let count = spec.initial_key_count(scenario);
+            let count = spec.initial_key_count(model.written_scenario());
             for (node, _) in routes.tier_replicas(source.tier, self, workers) {
                 let server =
                     workers.node_server_of(node, Some(source.tier), active_policies, setup, now);

@@ -25,7 +25,7 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::guard::{Call, Gate, Permit};
 use switchyard_policies::retry::{RetryPolicy, Schedule};
 use switchyard_policies::script::retry::ScriptedRetry;
-use switchyard_scenario::{AddedScenarioKeys, CallGraph, Scenario};
+use switchyard_scenario::model::Model;
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 /// Minimum think time of a closed-loop client after a failure. A refusal takes no time, so without
@@ -301,42 +301,40 @@ impl Requests {
 
     pub(super) fn init_clients(
         &mut self,
-        scenario: &Scenario,
-        additions: &AddedScenarioKeys,
+        model: &Model<'_>,
         seed: u64,
         setup: &Setup,
         timeline: &mut Timeline,
     ) -> Result<(), String> {
-        let graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
+        let graph = model.call_graph();
         let admission_indices = self.add_class_admission(&graph.depths, setup);
 
-        for (source_index, source) in scenario.workload.iter().enumerate() {
-            let source_additions = additions.source(source_index);
+        for (source_index, source) in model.sources().enumerate() {
             // `graph.stages` holds each source's downstream calls, as successive steps.
             let spec = ClientSpec {
                 seed,
                 service: setup.sources[source_index].service.clone(),
-                keys: source.keys.as_ref().map(KeySampler::new),
-                think: source.think.as_ref().map(Sampler::new).transpose()?,
-                limit: source.limit,
-                end: source.end,
+                keys: source.keys().as_ref().map(KeySampler::new),
+                think: source.think().as_ref().map(Sampler::new).transpose()?,
+                limit: source.limit(),
+                end: source.end(),
                 calls: PlannedCall::list(&graph.stages[source_index]),
-                abandon_after: source_additions.patience.as_ref().map(Sampler::new).transpose()?,
+                abandon_after: source.patience().as_ref().map(Sampler::new).transpose()?,
                 depth: graph.depths[source_index],
                 admission_index: admission_indices[source_index],
                 has_class_guards: setup.sources[source_index].guard.is_some(),
-                timeout: source.timeout,
-                retry: source.retry.clone(),
-                poison_probability: source.poison,
+                timeout: source.timeout().overriding().copied().flatten(),
+                retry: source.retry().overriding().cloned().flatten(),
+                poison_probability: source.poison(),
             };
-            self.has_server_checks |= source.poison > 0.0;
+            self.has_server_checks |= source.poison() > 0.0;
 
-            let count = source.clients.unwrap_or(1);
+            let count = source.clients().unwrap_or(1);
             self.add_group(spec, count, setup);
             for number in 0..count {
                 self.start_think_time(
                     ClientId { source: source_index as u16, number },
-                    source.start,
+                    source.start(),
                     timeline,
                 );
             }

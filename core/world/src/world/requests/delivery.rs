@@ -203,7 +203,10 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if !self.workers[node].is_reachable() {
-            return self.on_undeliverable(envelope, sink);
+            if let Some(part) = self.parts.resilience {
+                (part.on_undeliverable)(self, envelope, sink);
+            }
+            return;
         }
 
         let cause = envelope.cause;

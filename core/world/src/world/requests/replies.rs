@@ -78,7 +78,7 @@ impl World {
                 return requests.set_answer_timer(task, &mut self.timeline);
             }
             requests.instant_reply = InstantReply::Expected;
-            self.on_reply(task, sink);
+            (self.parts.expect_resilience().on_reply)(self, task, sink);
         }
     }
 

@@ -12,7 +12,7 @@ use super::client_groups::DrawPurpose;
 use super::client_metrics::TrendLine;
 use crate::view::TaskStatus;
 use crate::world::clients::source::Tasks;
-use crate::world::context::{Context, ReadContext, context, read_context};
+use crate::world::context::{Context, ReadContext, read_context};
 use crate::world::elastic::ShardRead;
 use crate::world::extensions::Extensions;
 use crate::world::network::message::{MessageBody, ReturnReason};
@@ -217,8 +217,7 @@ impl World {
 
         if self.extensions.has_resilience()
             && self.tasks.drop_reason(task).is_none()
-            && let Err(refusal) =
-                self.extensions.check_attempt(id, item, &self.routes, &mut context!(self))
+            && let Err(refusal) = (self.parts.expect_resilience().check_attempt)(self, id, item)
         {
             let cause = self.extensions.expect_requests_mut().attempt_cause(task);
             self.drop_task(Site::Worker(node), task, refusal, cause, sink);
@@ -476,7 +475,7 @@ impl Extensions {
 
     /// Checks whether an attempt may run, draws whether it will fail or crash its worker, and sets
     /// its expiry timer.
-    fn check_attempt(
+    pub fn check_attempt(
         &mut self,
         id: ServerId,
         item: &Item,

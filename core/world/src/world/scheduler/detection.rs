@@ -101,7 +101,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if self.active_policies.policies.detector.is_some()
-            && !self.supervisor().feed_monitor(control, node, sent)
+            && !(self.parts.expect_resilience().feed_monitor)(self, control, node, sent)
         {
             return;
         }
@@ -138,7 +138,9 @@ impl World {
         dispatcher.mark_capacity_may_have_grown();
         self.containers.cancel_evictions(node);
         self.recall_orphaned_attempts(control, node, cause, sink);
-        self.recall_containers(control, node, cause, sink);
+        if let Some(part) = self.parts.containers {
+            (part.recall_containers)(self, control, node, cause, sink);
+        }
         self.control_plane.arm_liveness_timer(
             control,
             node,
@@ -219,7 +221,16 @@ impl World {
         dispatcher.liveness[node.index()].suspected = true;
         dispatcher.set_up(node, false);
         self.requeue_all(control, node, RequeueReason::NodeLost, cause, sink);
-        self.displace_containers(control, node, DisplacementReason::NodeLost, cause, sink);
+        if let Some(part) = self.parts.containers {
+            (part.displace_containers)(
+                self,
+                control,
+                node,
+                DisplacementReason::NodeLost,
+                cause,
+                sink,
+            );
+        }
     }
 
     /// Reacts to a committed `RemoveNode`: marks the node as removed in the dispatcher's table, and
@@ -240,7 +251,16 @@ impl World {
         dispatcher.nodes[node.index()].removed = true;
         dispatcher.set_up(node, false);
         self.requeue_all(control, node, RequeueReason::NodeRemoved, cause, sink);
-        self.displace_containers(control, node, DisplacementReason::NodeRemoved, cause, sink);
+        if let Some(part) = self.parts.containers {
+            (part.displace_containers)(
+                self,
+                control,
+                node,
+                DisplacementReason::NodeRemoved,
+                cause,
+                sink,
+            );
+        }
     }
 
     /// Reacts to a committed `Join`: a new node starts to get work, and the tasks and containers of
@@ -259,7 +279,16 @@ impl World {
         if boot_count > 1 && members.get(node.index()).is_some_and(|member| !member.removed) {
             self.containers.cancel_evictions(node);
             self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
-            self.displace_containers(control, node, DisplacementReason::NodeRestarted, cause, sink);
+            if let Some(part) = self.parts.containers {
+                (part.displace_containers)(
+                    self,
+                    control,
+                    node,
+                    DisplacementReason::NodeRestarted,
+                    cause,
+                    sink,
+                );
+            }
         } else {
             self.control_plane.register_worker(
                 control,

@@ -77,7 +77,7 @@ impl World {
         }
         // Tasks of batch jobs have their own queues.
         if self.batch_jobs.contains(task) {
-            return self.queue_batch_task(control, task, cause, sink);
+            return (self.parts.expect_batch().queue_batch_task)(self, control, task, cause, sink);
         }
         if dispatcher
             .queue_limit
@@ -119,7 +119,7 @@ impl World {
             return self.bind_early(control, task, cause, sink);
         }
         if self.batch_jobs.contains(task) {
-            return self.queue_batch_task(control, task, cause, sink);
+            return (self.parts.expect_batch().queue_batch_task)(self, control, task, cause, sink);
         }
 
         let in_io = self.tasks.get(task).is_some_and(|task| task.io_until > self.timeline.now);
@@ -148,7 +148,7 @@ impl World {
             self.extensions.exclude_barred_workers(self.control_plane.dispatcher_mut(control));
         }
         if self.control_plane.dispatcher(control).orchestrator.is_due {
-            self.orchestrate(control, sink);
+            (self.parts.expect_containers().orchestrate)(self, control, sink);
         }
         for _ in 0..self.control_plane.dispatcher(control).parked.len() {
             if let Some(task) = self.control_plane.dispatcher_mut(control).parked.pop_front() {

@@ -103,7 +103,7 @@ impl World {
             } else {
                 self.routing().connect_failure(task).unwrap_or(Failure::Unreachable)
             };
-            return self.refuse_call(task, failure, cause, sink);
+            return (self.parts.expect_resilience().refuse_call)(self, task, failure, cause, sink);
         }
         if let Some(pick) = self.routing().pick_on_route(CALLERS, &item, &route, sink) {
             self.follow_route(None, &item, &route, &pick, cause, sink);
@@ -157,7 +157,14 @@ impl World {
                 &self.setup,
             );
         }
-        self.send_call(item, node, DecisionReason { rule: pick.rule, among }, cause, sink);
+        (self.parts.expect_resilience().send_call)(
+            self,
+            item,
+            node,
+            DecisionReason { rule: pick.rule, among },
+            cause,
+            sink,
+        );
     }
 }
 

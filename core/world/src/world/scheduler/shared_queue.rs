@@ -324,7 +324,7 @@ impl World {
     /// Refuses a task for which its queue has no room.
     fn shed(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.tasks.get(task).is_some_and(|task| task.is_call) {
-            self.refuse_call(task, Failure::Shed, cause, sink);
+            (self.parts.expect_resilience().refuse_call)(self, task, Failure::Shed, cause, sink);
         } else if let Some(leader) = self.control_plane.leader_for(task) {
             self.reject(leader, task, RejectReason::QueueFull, cause, sink);
         }

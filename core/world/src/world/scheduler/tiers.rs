@@ -17,7 +17,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{NodeId, ServiceId, TaskId};
 use switchyard_policies::queue::QueueDiscipline;
-use switchyard_scenario::{NodeIndex, NodeSpec, Scenario, TierSetup};
+use switchyard_scenario::model::Model;
+use switchyard_scenario::{NodeIndex, NodeSpec, TierSetup};
 
 /// Number of candidate sets beyond which sets that differ only by shard or task size share a
 /// balancer, whose state may be a table of 100 kB.
@@ -277,7 +278,7 @@ impl Routes {
     /// Resolves the tiers' selectors among the initial workers, and groups the tiers.
     pub fn init_routes(
         &mut self,
-        scenario: &Scenario,
+        model: &Model<'_>,
         extensions: &Extensions,
         cx: &mut Context<'_>,
     ) {
@@ -286,7 +287,7 @@ impl Routes {
         self.whole_set(0);
 
         let has_selectors = setup.tiers.iter().any(|tier| !tier.nodes.is_empty());
-        let index = if has_selectors { scenario.node_index() } else { NodeIndex::default() };
+        let index = if has_selectors { model.node_index() } else { NodeIndex::default() };
         // Equal groups begin with the same node. The last entry is for groups of all nodes.
         let mut by_first_node = vec![Vec::new(); workers.len()];
         by_first_node.push(vec![0]);

@@ -141,7 +141,9 @@ impl Facts for World {
             }
             "clients.degraded" => self.extensions.degraded_answers().map(|(count, _)| count as f64),
             "clients.degraded_share" => self.extensions.degraded_answers()?.1,
-            _ if let Some(path) = name.strip_prefix("layers.") => self.layer_metric(path),
+            _ if let Some(path) = name.strip_prefix("layers.") => {
+                (self.parts.resilience?.layer_metric)(self, path)
+            }
             _ if let Some(value) = self.stats.statistic(
                 name,
                 &self.control_plane,

@@ -88,13 +88,14 @@ impl World {
                     })
                     .collect()
             }),
-            // The ledger is the control plane's replicated state.
-            services: self.containers.views(self.control_plane.ledger(), &self.setup),
-            containers: self.containers.container_views(
-                &self.control_plane,
-                &self.workers,
-                &self.setup,
-            ),
+            services: self
+                .parts
+                .containers
+                .map_or_else(Vec::new, |part| (part.service_views)(self)),
+            containers: self
+                .parts
+                .containers
+                .map_or_else(Vec::new, |part| (part.container_views)(self)),
             container_tally: self.containers.container_tally(&self.control_plane),
             protected: self.control_plane.drain_blocker_views(),
             messages: oldest_messages(self.messages()),
@@ -175,14 +176,16 @@ impl World {
                         self.stats.violation.is_some(),
                     )
                 }),
-            resilience: self.extensions.supervision().map(|state| self.resilience_view(state)),
+            resilience: self
+                .extensions
+                .supervision()
+                .map(|state| (self.parts.expect_resilience().resilience_view)(self, state)),
             // Autoscalers and sharded data.
-            elastic: self.extensions.elastic().map(|elastic| {
-                elastic.view(self.control_plane.ledger(), &self.workers, self.timeline.now)
-            }),
-            batch: self.batch_jobs.get().map(|batch| {
-                batch.view(&self.control_plane, &self.workers, &self.tasks, self.timeline.now)
-            }),
+            elastic: self
+                .extensions
+                .elastic()
+                .map(|elastic| (self.parts.expect_elasticity().view)(self, elastic)),
+            batch: self.batch_jobs.get().map(|batch| (self.parts.expect_batch().view)(self, batch)),
             disks: self.control_plane.disk_metrics(&self.stats.counts),
             series: self.stats.series(&self.workers, self.timeline.now),
             all,
@@ -193,7 +196,8 @@ impl World {
     /// changes at `now`.
     #[cold]
     pub(in crate::world) fn sample_usage_and_outages(&mut self, now: Time) {
-        let second_end = self.update_outages(now);
+        let second_end =
+            self.parts.resilience.map_or(Time::NEVER, |part| (part.update_outages)(self, now));
         self.stats.record_warm_up_usage(
             now,
             &self.workers,
@@ -286,7 +290,7 @@ impl World {
         view.length += self.control_plane.shown_dispatcher().parked.len();
         view.tasks.extend(parked);
         if self.batch_jobs.is_some() {
-            self.add_batch_tasks_to_view(&mut view);
+            (self.parts.expect_batch().add_batch_tasks_to_view)(self, &mut view);
         }
         let blocked = self.control_plane.shown_dispatcher().blocked.iter();
         let blocked =

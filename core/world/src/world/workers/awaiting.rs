@@ -205,7 +205,7 @@ impl World {
             self.workers.offer_free_capacity(id.node);
         }
 
-        self.continue_attempt(item.task, start_event, sink);
+        (self.parts.expect_resilience().continue_attempt)(self, item.task, start_event, sink);
     }
 
     #[cfg_attr(inline_request_paths, inline(always))]

@@ -393,7 +393,9 @@ impl World {
                     outbox.leader = from;
                     outbox.redirect_count = 0;
                     self.repeat_reports(node, cause, sink);
-                    self.resend_container_states(node, cause, sink);
+                    if let Some(part) = self.parts.containers {
+                        (part.resend_container_states)(self, node, cause, sink);
+                    }
                 }
                 false
             }

@@ -63,7 +63,7 @@ impl World {
         // The containers that the worker's agent hosts go before tasks.
         if worker.agent.hosted.is_empty()
             || !worker.is_healthy()
-            || !self.admit_containers(node, sink)
+            || !(self.parts.expect_containers().admit_containers)(self, node, sink)
         {
             self.start_queued(ServerId::of_worker(node), sink);
         }

@@ -151,7 +151,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.extensions.has_clients() && self.on_request_leaving(id, item, reason, cause, sink) {
+        if self.extensions.has_clients()
+            && (self.parts.expect_resilience().on_request_leaving)(
+                self, id, item, reason, cause, sink,
+            )
+        {
             return;
         }
         let Item { task, attempt, left: work_left, .. } = *item;

@@ -277,7 +277,10 @@ impl World {
     ) {
         let worker = &mut self.workers[node];
         if !worker.is_reachable() {
-            return self.on_undeliverable(envelope, sink);
+            if let Some(part) = self.parts.resilience {
+                (part.on_undeliverable)(self, envelope, sink);
+            }
+            return;
         }
         if worker.paused {
             worker.inbox.push(*envelope);
@@ -304,7 +307,14 @@ impl World {
                 );
             }
             &MessageBody::StopContainer { container, attempt, .. } => {
-                self.on_stop_container(node, container, attempt, envelope.cause, sink)
+                (self.parts.expect_containers().on_stop_container)(
+                    self,
+                    node,
+                    container,
+                    attempt,
+                    envelope.cause,
+                    sink,
+                )
             }
             _ => {}
         }
