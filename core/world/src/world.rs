@@ -110,7 +110,7 @@ use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{AddedScenarioKeys, Input, Problem, RunConfig, Scenario, Step};
+use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::{AnySink, Sink, Violation};
 use timeline::Timeline;
 use timer::Timer;
@@ -179,11 +179,7 @@ impl World {
     /// its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
-        Self::from_checked_model(
-            &Model::from_scenario(scenario),
-            &AddedScenarioKeys::default(),
-            Parts::ALL,
-        )
+        Self::from_checked_model(&Model::from_scenario(scenario), Parts::ALL)
     }
 
     /// Creates a world from a [`RunConfig`], which covers every key of a scenario file.
@@ -192,22 +188,17 @@ impl World {
     /// Returns an error if the configuration is invalid, as [`World::new`] does.
     pub fn from_config(config: &RunConfig) -> Result<Self, Problem> {
         config.check()?;
-        // The `additions` are the scenario keys added after the first release.
-        Self::from_checked_model(&Model::new(config), &config.additions, Parts::ALL)
+        Self::from_checked_model(&Model::new(config), Parts::ALL)
     }
 
     /// Creates a world that has only the given optional `parts`. The caller must have checked the
-    /// configuration, to which both `model` and `additions` belong.
+    /// model's configuration.
     ///
     /// # Errors
     /// Returns an error if the scenario, its script or its random faults need a missing part.
     #[doc(hidden)]
-    pub fn from_checked_model(
-        model: &Model<'_>,
-        additions: &AddedScenarioKeys,
-        parts: Parts,
-    ) -> Result<Self, Problem> {
-        Self::build(model, additions, parts, model.seed()).map_err(problem_without_path)
+    pub fn from_checked_model(model: &Model<'_>, parts: Parts) -> Result<Self, Problem> {
+        Self::build(model, parts, model.seed()).map_err(problem_without_path)
     }
 
     /// Creates a world with the same tasks as [`World::new`], but adds `seed_offset` to the seed of
@@ -234,8 +225,7 @@ impl World {
             ..config.scenario.clone()
         };
         let model = Model::from_parts(&reseeded, &config.additions);
-        Self::build(&model, &config.additions, Parts::ALL, config.scenario.seed)
-            .map_err(problem_without_path)
+        Self::build(&model, Parts::ALL, config.scenario.seed).map_err(problem_without_path)
     }
 
     /// Disables fencing, so that reports of outdated attempts are accepted from now on. Used to
@@ -253,13 +243,8 @@ impl World {
 
     /// Builds the initial world. `task_seed` seeds the tasks, and the model's seed seeds everything
     /// else.
-    fn build(
-        model: &Model<'_>,
-        additions: &AddedScenarioKeys,
-        parts: Parts,
-        task_seed: u64,
-    ) -> Result<Self, String> {
-        let setup = Setup::new(model.written_scenario(), additions)?;
+    fn build(model: &Model<'_>, parts: Parts, task_seed: u64) -> Result<Self, String> {
+        let setup = Setup::new(model)?;
         let dispatcher = Dispatcher::new(
             &setup.policies,
             setup.task_graph_info(),

@@ -20,9 +20,7 @@ use switchyard_policies::internals::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{
-    AddedScenarioKeys, CacheSpec, DeclaredAttributes, IoBurst, Policies, Scenario,
-};
+use switchyard_scenario::{CacheSpec, DeclaredAttributes, IoBurst, Policies};
 use switchyard_text::localise;
 
 pub(in crate::world) use switchyard_scenario::TierSetup;
@@ -154,12 +152,8 @@ pub(in crate::world) struct TaskAttributes {
 }
 
 impl Setup {
-    pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys) -> Result<Self, String> {
-        Self::from_model(&Model::from_parts(scenario, additions))
-    }
-
     /// Converts the model of a valid configuration to the simulation's units.
-    pub fn from_model(model: &Model) -> Result<Self, String> {
+    pub fn new(model: &Model) -> Result<Self, String> {
         let network = model.network();
         let mut setup = Self {
             until: model.until().unwrap_or(Time::NEVER),

@@ -12,8 +12,7 @@ fn build(keys: &str, parts: Parts) -> Result<World, String> {
     let text = format!("version: 1\nuntil: 20s\nnodes: [{{name: a}}, {{name: b}}]\n{keys}");
     let config = RunConfig::parse(&text).unwrap();
     config.check().unwrap();
-    World::from_checked_model(&Model::new(&config), &config.additions, parts)
-        .map_err(|problem| problem.message)
+    World::from_checked_model(&Model::new(&config), parts).map_err(|problem| problem.message)
 }
 
 /// Asserts that the run with `parts` has the events and the final view of the run with all parts.

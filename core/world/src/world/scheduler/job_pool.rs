@@ -5,6 +5,7 @@ use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
+use switchyard_base::builtin_policy;
 use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ReplicaId, Seq, TaskId};
 use switchyard_policies::queue::{EnqueueReason, QueueDiscipline, QueuePolicy};
@@ -27,13 +28,17 @@ pub(in crate::world) struct JobPool {
 impl JobPool {
     /// Creates an empty pool for a run whose queue discipline is `queue`.
     pub fn new(settings: Multiprogramming, queue: &QueuePolicy) -> Self {
-        let key = settings.admission.key();
-        // Both schedulers must agree on which priority is the higher one.
-        let waiting = if queue.key() == key {
-            queue.build()
-        } else {
-            QueuePolicy::new(key).expect("each order is a queue discipline").build()
-        };
+        let orders = [
+            builtin_policy!(QueuePolicy, "fcfs"),
+            builtin_policy!(QueuePolicy, "sjf"),
+            builtin_policy!(QueuePolicy, "hrrn"),
+            builtin_policy!(QueuePolicy, "priority"),
+        ];
+        // `queue` goes first, because both schedulers must agree on which priority is higher.
+        let mut candidates = std::iter::once(queue).chain(&orders);
+        let order = candidates.find(|order| order.key() == settings.admission.key());
+        let waiting = order.expect("each order is a queue discipline").build();
+
         Self {
             waiting,
             in_memory: Vec::new(),

@@ -9,6 +9,7 @@ use crate::world::scheduler::dispatch::Queueing;
 use crate::world::setup::{Setup, TierSetup};
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
+use switchyard_base::builtin_policy;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
@@ -130,7 +131,7 @@ pub(in crate::world) fn local_policy(tier: &TierSetup) -> Option<QueuePolicy> {
 }
 
 fn fcfs() -> QueuePolicy {
-    QueuePolicy::new("fcfs").expect("the table has fcfs")
+    builtin_policy!(QueuePolicy, "fcfs")
 }
 
 /// Returns the discipline's own cost of a context switch, or else `default`.
