@@ -7,6 +7,7 @@
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
+use switchyard_consensus::ControlPlaneConfig;
 use switchyard_scenario::{
     All, DirectedLink, Faults, Impair, Input, MembershipMethod, Scenario, Slow, Step,
 };
@@ -35,16 +36,27 @@ pub fn random_fault_steps(
     controls: &[String],
     workers: &[String],
 ) -> Vec<Step> {
-    scenario
-        .faults
-        .as_ref()
-        .map_or_else(Vec::new, |faults| draw_faults(faults, scenario.seed, controls, workers))
+    let Some(faults) = &scenario.faults else { return Vec::new() };
+
+    let mut normal_sync = Duration::ZERO;
+    if let Some(control) = &scenario.control
+        && let ControlPlaneConfig::Replicas { sync, .. } = *control.build()
+    {
+        normal_sync = sync;
+    }
+    let builder =
+        FaultScriptBuilder { faults, seed: scenario.seed, normal_sync, steps: Vec::new() };
+    draw_faults(builder, controls, workers)
 }
 
 /// Draws the faults of every kind. Not inlined, because most scenarios have no random faults.
 #[inline(never)]
-fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) -> Vec<Step> {
-    let mut builder = FaultScriptBuilder { faults, seed, steps: Vec::new() };
+fn draw_faults(
+    mut builder: FaultScriptBuilder,
+    controls: &[String],
+    workers: &[String],
+) -> Vec<Step> {
+    let FaultScriptBuilder { faults, normal_sync, .. } = builder;
     let rates = &faults.random;
     let pick_one =
         |names: &[String], rng: &mut Rng| names[rng.below(names.len() as u64) as usize].clone();
@@ -69,10 +81,10 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
         });
         builder.draw("slow_disk", rates.slow_disk, |rng| {
             let node = pick_one(controls, rng);
-            let sync = Duration::from_millis(1 + rng.below(MAX_DISK_SYNC_MS));
+            let sync = Duration::from_millis(1 + rng.below(MAX_DISK_SYNC_MS)).max(normal_sync);
             (
                 Input::SlowDisk { node: node.clone(), sync },
-                Some(Input::SlowDisk { node, sync: Duration::ZERO }),
+                Some(Input::SlowDisk { node, sync: normal_sync }),
             )
         });
         builder.draw("slow", rates.slow, |rng| {
@@ -174,6 +186,8 @@ fn random_partition(names: &[String], rng: &mut Rng) -> Vec<Vec<String>> {
 struct FaultScriptBuilder<'a> {
     faults: &'a Faults,
     seed: u64,
+    /// The time that a write to a healthy control node's disk takes.
+    normal_sync: Duration,
     steps: Vec<Step>,
 }
 
@@ -220,7 +234,7 @@ impl FaultScriptBuilder<'_> {
             self.steps.push(Step { at, input: Input::FreeDisk(node.clone()) });
             self.steps.push(Step {
                 at,
-                input: Input::SlowDisk { node: node.clone(), sync: Duration::ZERO },
+                input: Input::SlowDisk { node: node.clone(), sync: self.normal_sync },
             });
             self.steps.push(Step { at, input: Input::Drift { node: node.clone(), rate: 1.0 } });
         }

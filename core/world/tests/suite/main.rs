@@ -19,6 +19,7 @@ mod random_services;
 mod recovery;
 mod routing;
 mod sessions;
+mod slow_disk;
 mod system_history;
 mod task_states;
 mod tiers;

@@ -10,17 +10,22 @@ use crate::world::statistics::Statistics;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Intervention, Step};
+use switchyard_scenario::{Input, Intervention, Step};
 use switchyard_text::localise;
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
     /// Returns the scripted and random faults that are still to come, soonest first.
     pub fn pending_faults(&self) -> Vec<&Step> {
+        let normal_sync = self.control_plane.replicated.as_ref().map(|plane| plane.sync_time);
         let mut faults = Vec::new();
         for (index, step) in self.inputs.script[..self.setup.script_steps].iter().enumerate() {
             let is_pending = self.timeline.now < step.at && step.at <= self.setup.until;
-            if is_pending && step.input.is_fault() && !self.inputs.is_cancelled(index) {
+            let is_fault = match step.input {
+                Input::SlowDisk { sync, .. } => Some(sync) > normal_sync,
+                _ => step.input.is_fault(),
+            };
+            if is_pending && is_fault && !self.inputs.is_cancelled(index) {
                 faults.push(step);
             }
         }
