@@ -260,7 +260,7 @@ impl World {
             dependencies: Dependencies::new(&setup),
             job_pool: model
                 .multiprogramming()
-                .map(|settings| JobPool::new(settings, &model.default_policies().queue)),
+                .map(|settings| JobPool::new(settings, model.queue().value)),
             keys: KeyTable::new(&setup.keys),
             active_policies: ActivePolicies::new(&setup.policies, model.context_switch()),
             routes: Routes::default(),
