@@ -6,7 +6,9 @@ use crate::resilience::expect_accessible;
 use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::json;
+use switchyard::session::Session;
 use switchyard::{builtin, clock::Time, link, scenario::RunConfig, subject::PictureKind};
+use switchyard_view::pictures::Knob;
 use switchyard_view::{pictures::Picture, player::Player, text::Lang};
 
 /// One scenario per kind of picture, with a time in milliseconds at which its knob makes a
@@ -26,7 +28,7 @@ const CASES: [(&str, u64); 10] = [
 
 /// Returns the screen-reader description of the scenario's picture at time `at`, computed natively.
 fn description(config: RunConfig, at: Time) -> Result<String> {
-    let picture = Picture::for_scenario(&config.scenario);
+    let picture = Picture::for_config(&config);
     let mut player = Player::new(config).map_err(anyhow::Error::msg)?;
     player.seek(at);
     Ok((picture.describe)(&player.frame(), Lang::En).join(" "))
@@ -53,12 +55,12 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             let link = link::encode(&config.scenario, &[], at, None);
             page.evaluate::<String>("return location.hash = arguments[0]", vec![json!(link)])
                 .await?;
-            wait_for_picture(page, PictureKind::from_scenario(&config.scenario).key()).await?;
+            let kind = PictureKind::from_model(Session::from_config(config.clone())?.model());
+            wait_for_picture(page, kind.key()).await?;
             let before = description(config.clone(), at)?;
             page.expect_text("description", &[&before]).await?;
 
-            let knob = (Picture::for_scenario(&config.scenario).knob)(&config, Lang::En)
-                .context("the picture has a knob")?;
+            let knob = Knob::for_config(&config, Lang::En).context("the picture has a knob")?;
             let mut ends = Vec::new();
             for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
                 ends.push((index, press, description(knob.choices[index].apply_to(&config)?, at)?));
@@ -94,8 +96,7 @@ async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()>
         for key in ["feedback", "metastable"] {
             page.open(&format!("#{key}")).await?;
             let config = builtin::config(key).context("the scenario is built in")?;
-            let knob = (Picture::for_scenario(&config.scenario).knob)(&config, Lang::En)
-                .context("the picture has a knob")?;
+            let knob = Knob::for_config(&config, Lang::En).context("the picture has a knob")?;
             page.expect_text("knob-value", &[&knob.choices[knob.chosen].label]).await?;
             let focus =
                 "document.querySelector('.knob :is([type=range], :checked)').focus(); return true";

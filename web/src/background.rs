@@ -60,11 +60,12 @@ impl SweepPlan {
     /// # Errors
     /// Returns an error if the range or the number of points is invalid.
     pub fn job(&self, config: RunConfig, choices: &[LaneChoice]) -> Result<WorkerJob, String> {
+        let settings = lane_settings(&config, choices);
         // The `additions` are the scenario keys added after the first release.
         Ok(WorkerJob::Sweep {
             scenario: Box::new(config.scenario),
             additions: config.additions,
-            settings: lane_settings(choices),
+            settings,
             // A load is called ρ (rho) in queueing theory.
             rhos: self.loads()?,
             seeds: self.seeds,
@@ -224,7 +225,7 @@ mod tests {
     #[test]
     fn sweep_job_and_curves_round_trip_through_json() {
         let scenario = library::builtin_config(0).unwrap().scenario;
-        let choice = LaneChoice::from_scenario(&scenario);
+        let choice = LaneChoice::new(scenario.policies.clone(), Vec::new());
         let plan = SweepPlan { load_min: 0.2, load_max: 0.4, points: 2, seeds: 1 };
         let job = plan.job(scenario.clone().into(), &[choice.clone(), choice]).unwrap();
         let WorkerJob::Sweep { settings: expected_settings, .. } = &job else { panic!("no sweep") };

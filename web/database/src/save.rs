@@ -7,6 +7,7 @@ use switchyard_api::export::database::{
 };
 use switchyard_api::export::document::{Document, ReportProvenance};
 use switchyard_api::export::{Report, summary};
+use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Problem, RunConfig};
 use switchyard_api::trace::Fingerprint;
 use switchyard_api::world::World;
@@ -59,12 +60,13 @@ pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, S
     }
     let view = world.view();
     let report = Report::new(scenario, &view, &world, fingerprint);
-    let provenance = ReportProvenance::new(source, Vec::new(), Some(scenario));
+    let model = Model::new(config);
+    let provenance = ReportProvenance::from_model(source, Vec::new(), Some(&model));
     let progress = world.progress();
     let layers = world.layers();
     let text = format!(
         "{}{}\n",
-        summary::text_with_layers(scenario, &view, &report, &progress, &layers),
+        summary::text_from_model(&model, &view, &report, &progress, &layers),
         provenance.footer_line(source)
     );
     // Warnings about the scenario, and about scripted steps that could not be taken.

@@ -55,9 +55,10 @@ pub fn declare_types(out: &mut crate::typescript::Declarations) {
 }
 
 /// Returns the `Outcome` for the current state of `world` as a JavaScript object. `fingerprint` is
-/// the hash of the events so far.
+/// the hash of the events so far, and `set_paths` are the paths that the option `set` has replaced.
 pub fn outcome_to_js(
     config: &RunConfig,
+    set_paths: &[String],
     view: &View,
     world: &World,
     fingerprint: Fingerprint,
@@ -66,7 +67,8 @@ pub fn outcome_to_js(
     world.check_scripts()?;
     let report = Report::new(&config.scenario, view, world, fingerprint);
     let progress = world.progress();
-    let notes = world.append_skipped_step_notes(config.notes());
+    let overrides: Vec<_> = set_paths.iter().map(|path| (path.as_str(), "")).collect();
+    let notes = world.append_skipped_step_notes(config.notes_after_overrides(&overrides));
     to_js(&Outcome {
         over: view.over,
         met: report.meets_expectations(),
@@ -98,6 +100,7 @@ pub fn run(
 ) -> Result<JsValue, JsException> {
     record_call_for_panic_report("run".to_owned())?;
     let RunOptions { seed, until, set, max_events } = parse_options(&given)?;
+    let set_paths: Vec<_> = set.keys().cloned().collect();
     let config = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
     let mut world = World::from_config(&config)?;
     let mut fingerprint = Fingerprint::default();
@@ -105,7 +108,7 @@ pub fn run(
     Limits { max_events }.run_within(events_before, |steps| {
         (world.run_with_step_limit(Time::NEVER, steps, &mut fingerprint), world.next_seq().0)
     });
-    outcome_to_js(&config, &world.view(), &world, fingerprint)
+    outcome_to_js(&config, &set_paths, &world.view(), &world, fingerprint)
 }
 
 /// Replays a scenario to show how one request spent its time.

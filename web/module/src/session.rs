@@ -23,6 +23,8 @@ pub struct Session {
     inner: session::Session,
     /// A message about where the run diverges from the one recorded in its link, if it does.
     departure: Option<String>,
+    /// The paths that the option `set` has replaced.
+    set_paths: Vec<String>,
 }
 
 /// A branch of a session's timeline. Acting in the past creates a new branch and preserves the old
@@ -70,7 +72,7 @@ impl Session {
         record_call_for_panic_report("new Session".to_owned())?;
         let overrides: Options = parse_options(&given)?;
         let (inner, departure) = convert::open_session(&scenario, &overrides)?;
-        Ok(Self { inner, departure })
+        Ok(Self { inner, departure, set_paths: overrides.set.keys().cloned().collect() })
     }
 
     /// The current simulated time, in seconds.
@@ -244,7 +246,13 @@ impl Session {
         record_call_for_panic_report("report".to_owned())?;
         let view = self.inner.view();
         let fingerprint = self.inner.fingerprint();
-        outcome_to_js(&self.inner.to_config(), &view, self.inner.world(), fingerprint)
+        outcome_to_js(
+            &self.inner.to_config(),
+            &self.set_paths,
+            &view,
+            self.inner.world(),
+            fingerprint,
+        )
     }
 
     /// Returns the details of a task, or `undefined` if it does not exist or ended long ago.

@@ -184,7 +184,7 @@ impl App {
         let emit = self.emit.clone();
         let address = self.last_fragment.clone();
         let requested_title = page_url::query_names_run()
-            .then(|| self.player.session().borrow().scenario().title.clone());
+            .then(|| self.player.session().borrow().model().title().to_owned());
 
         spawn_local(async move {
             let Ok(listing) = store::list_runs().await else { return };

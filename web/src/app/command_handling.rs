@@ -21,6 +21,7 @@ use switchyard_api::scenario::{Input, RunConfig};
 use switchyard_api::{cost, link};
 use switchyard_navigation::BUILD_FRAGMENT;
 use switchyard_text::select_language;
+use switchyard_view::effective;
 use switchyard_view::library::{self, OpenError, describe_error};
 use switchyard_view::panel::{self, Tab};
 use switchyard_view::player::Player;
@@ -86,7 +87,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         player.set_playing(false);
     }
     (ui.builtin_index, ui.scaled_workers) = identify_builtin(&player);
-    panic_report::remember_seed(player.session().borrow().scenario().seed);
+    panic_report::remember_seed(player.session().borrow().model().seed());
     player
 }
 
@@ -112,7 +113,7 @@ fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
     ui.exercise = Some(Rc::clone(&exercise));
     ui.choose_mode_for(player.session().borrow().config());
-    panic_report::remember_seed(player.session().borrow().scenario().seed);
+    panic_report::remember_seed(player.session().borrow().model().seed());
     Some(player)
 }
 
@@ -129,7 +130,7 @@ fn apply_loaded_link(ui: &mut Ui, loaded: LoadedLink) -> Player {
     let Ui { lang, theme, layout, .. } = *ui;
     *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, ..loaded.ui };
     ui.choose_mode_for(loaded.player.session().borrow().config());
-    panic_report::remember_seed(loaded.player.session().borrow().scenario().seed);
+    panic_report::remember_seed(loaded.player.session().borrow().model().seed());
     loaded.player
 }
 
@@ -254,6 +255,18 @@ impl App {
 
     pub(super) fn apply_input(&mut self, cx: &Context<Self>, input: Input) {
         self.close_card();
+        let edited = effective::config_for_input(&self.player.session().borrow(), &input);
+        // An exercise is graded on its own scenario, which must stay as it is.
+        if let Some(config) = edited
+            && self.ui.exercise.is_none()
+        {
+            if self.begin_scenario(config.map_err(OpenError::from), "") {
+                self.mark_dirty();
+                self.show_toast(cx, self.ui.lang.translate(Text::RunAgain).to_owned());
+            }
+            return;
+        }
+
         // A policy change has no effect on a finished run, so replay the run under the new policy.
         if self.frame.at_end() && input.sets_policy() && self.ui.exercise.is_none() {
             self.player.replay();
@@ -292,10 +305,10 @@ impl App {
 
     /// Starts the default scenario, resized to this number of workers.
     fn begin_scaled(&mut self, workers: u16) {
-        let scenario = switchyard_api::builtin::default_scenario();
-        let has_same_size = cost::worker_count(&scenario) == u32::from(workers);
+        let config = RunConfig::from(switchyard_api::builtin::default_scenario());
+        let has_same_size = cost::worker_count(&config.scenario) == u32::from(workers);
         self.begin_scenario(
-            Ok(if has_same_size { scenario } else { cost::scale_to_workers(&scenario, workers) }),
+            Ok(if has_same_size { config } else { cost::scale_config(config, workers) }),
             "",
         );
     }
@@ -458,7 +471,7 @@ impl App {
         ui.forget_selection();
         ui.prefers_picture = None;
         ui.banner = None;
-        panic_report::remember_seed(self.player.session().borrow().scenario().seed);
+        panic_report::remember_seed(self.player.session().borrow().model().seed());
         self.carry_over_race();
     }
 

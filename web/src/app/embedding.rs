@@ -108,7 +108,7 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &mut Player, options: &Emb
     if ui.exercise.is_some() {
         ui.choose_mode_for(player.session().borrow().config());
     }
-    panic_report::remember_seed(player.session().borrow().scenario().seed);
+    panic_report::remember_seed(player.session().borrow().model().seed());
 }
 
 /// Returns the preferred height of a code exercise, in CSS pixels. In the one-column layout, this

@@ -10,7 +10,8 @@ use std::rc::Rc;
 use switchyard_api::policy::{Family, Policy};
 use switchyard_api::queue::Queue;
 use switchyard_api::race::Curves;
-use switchyard_api::scenario::{Binding, Policies, Scenario};
+use switchyard_api::scenario::model::Model;
+use switchyard_api::scenario::{Binding, Policies, RunConfig};
 use switchyard_view::library;
 use switchyard_view::race::{LANES_MAX, LANES_MIN, LaneChoice};
 use switchyard_view::script::{comparison, scripted_role};
@@ -45,18 +46,19 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
     ("slow-node", &["", "balance=least_connections", "balance=random"]),
 ];
 
-/// Returns the initial lanes for a race of `scenario`: a user's policy script and the built-in
+/// Returns the initial lanes for a race of `config`: a user's policy script and the built-in
 /// policies of the same kind (role), or the lanes from `PRESET_LANES` and the scenario, or else the
 /// unchanged scenario and another queue discipline.
-pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
-    let current = LaneChoice::from_scenario(scenario);
-    if scenario.lanes.is_empty()
-        && let Some(role) = scripted_role(scenario)
+pub fn initial_lane_choices(config: &RunConfig, key: Option<&str>) -> Vec<LaneChoice> {
+    let model = Model::new(config);
+    let current = LaneChoice::from_model(&model);
+    if model.lanes().is_empty()
+        && let Some(role) = scripted_role(&model)
     {
         let rivals = comparison::builtin_policy_keys(role)
             .iter()
-            .filter_map(|key| comparison::with_builtin(&scenario.policies, role, key));
-        return [current]
+            .filter_map(|key| comparison::with_builtin(&current.policies, role, key));
+        return [current.clone()]
             .into_iter()
             .chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new())))
             .collect();
@@ -72,10 +74,10 @@ pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneC
             pairs.map(|(path, value)| (format!("policies.{path}"), value)).collect();
         let overrides: Vec<_> =
             overrides.iter().map(|(path, value)| (path.as_str(), *value)).collect();
-        Some(LaneChoice::from_scenario(&scenario.with(&overrides).ok()?))
+        Some(LaneChoice::from_model(&Model::new(&config.clone().into_overridden(&overrides).ok()?)))
     };
     let choices: Vec<_> =
-        presets.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
+        presets.iter().filter_map(lane).chain(LaneChoice::declared_in(config)).collect();
 
     if choices.len() >= LANES_MIN {
         choices
@@ -108,20 +110,20 @@ impl App {
         if !open {
             return;
         }
-        let scenario = self.player.session().borrow().scenario().clone();
+        let config = self.player.session().borrow().config().clone();
         let key = self
             .ui
             .builtin_index
             .and_then(|index| library::builtins().nth(index))
             .map(|(key, _)| key);
-        self.start_race(initial_lane_choices(&scenario, key));
+        self.start_race(initial_lane_choices(&config, key));
     }
 
     /// Races the current run against one with exact task lengths, to show the cost of prediction
     /// errors.
     pub(super) fn race_exact_predictor(&mut self) {
         self.set_race_open(false);
-        let current = LaneChoice::from_scenario(self.player.session().borrow().scenario());
+        let current = LaneChoice::from_model(self.player.session().borrow().model());
         let predict = Policies::default().predict;
         self.start_race(vec![
             LaneChoice::new(Policies { predict, ..current.policies.clone() }, Vec::new()),
@@ -160,7 +162,7 @@ impl App {
     }
 
     pub(super) fn on_lane_request(&mut self, request: LaneRequest) {
-        let scenario_policies = self.player.session().borrow().scenario().policies.clone();
+        let scenario_policies = self.player.session().borrow().model().main_policies();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
         let before = race.clone();
@@ -265,7 +267,7 @@ mod tests {
         for (key, _) in ALL_SCENARIOS {
             let config = builtin::config(key).unwrap();
             let scenario = &config.scenario;
-            let choices = initial_lane_choices(scenario, Some(key));
+            let choices = initial_lane_choices(&config, Some(key));
             let default_count = scenario.lanes.len().max(LANES_MIN);
             let expected_count = PRESET_LANES
                 .iter()
@@ -292,7 +294,7 @@ mod tests {
             let mut scenario =
                 switchyard_view::script::sample_scenario(role).0.with_script(role, script);
             scenario.lanes.clear();
-            let choices = initial_lane_choices(&scenario, None);
+            let choices = initial_lane_choices(&scenario.clone().into(), None);
             let scripted: Vec<_> =
                 choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();
             assert!(scripted[0], "{role:?}");
@@ -304,7 +306,7 @@ mod tests {
     #[test]
     fn next_choice_differs_from_existing_lanes() {
         let scenario = builtin::scenario("single-queue").unwrap();
-        let mut choices = initial_lane_choices(&scenario, None);
+        let mut choices = initial_lane_choices(&scenario.clone().into(), None);
         while choices.len() < LANES_MAX.min(Queue::TABLE.len()) {
             let next = next_lane_choice(&choices);
             assert!(!choices.contains(&next));

@@ -11,8 +11,10 @@ use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::interpreter::script_error;
 use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::script::{Role, Script, ScriptError};
 use switchyard_text::Message;
+use switchyard_view::effective;
 use switchyard_view::player::Player;
 use switchyard_view::script::{compile, infer_role, sample_scenario, trial_run_error};
 use switchyard_view::text::Text;
@@ -27,10 +29,10 @@ pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<RunConfig>) -> O
         (scenario.into(), at)
     };
     let (config, at) = requested.map_or_else(sample, |requested| (requested, Time::ZERO));
-    ui.mode = Mode::Script(EditorState::for_role(
-        Some(&config.scenario).filter(|scenario| scenario.has_decisions_for(role))?,
-        role,
-    ));
+    if !config.scenario.has_decisions_for(role) {
+        return None;
+    }
+    ui.mode = Mode::Script(EditorState::for_role(&Model::new(&config), role));
     let mut player = Player::new(config).ok()?;
     player.seek(at);
     player.set_playing(false);
@@ -103,7 +105,7 @@ impl App {
         // Close the comparisons of policies (the race) and of alternative histories.
         self.set_race_open(false);
         self.player.compare_branch(None);
-        let scenario = self.player.session().borrow().scenario().clone();
+        let model = Rc::clone(self.player.session().borrow().model());
         let exercise_has_role = self.ui.exercise.as_ref().map(|exercise| {
             exercise.assignment.coding().is_some_and(|code_rules| code_rules.role() == role)
         });
@@ -111,7 +113,7 @@ impl App {
             return;
         }
         if exercise_has_role.is_some()
-            || !scenario.has_decisions_for(role)
+            || !model.written_scenario().has_decisions_for(role)
             || !self.frame.protocol_frames.is_empty()
         {
             return self.open_sample(role);
@@ -120,13 +122,13 @@ impl App {
         // Reset the scenario's parameter slider.
         ui.knob = None;
         ui.selected = SelectedItem::System;
-        ui.mode = Mode::Script(EditorState::for_role(&scenario, role));
+        ui.mode = Mode::Script(EditorState::for_role(&model, role));
         browser::focus_soon("script".to_owned());
     }
 
     fn open_sample(&mut self, role: Role) {
         let (scenario, at) = sample_scenario(role);
-        let editor = EditorState::for_role(&scenario, role);
+        let editor = EditorState::for_role(&Model::from_scenario(&scenario), role);
         self.set_race_open(false);
         if self.begin_scenario(Ok(scenario), "") {
             self.player.seek(at);
@@ -139,7 +141,7 @@ impl App {
     /// Returns the editor's role and the run's script for that role.
     fn active_script(&self) -> Option<(Role, Script)> {
         let role = self.ui.mode.editor()?.role;
-        Some((role, self.player.session().borrow().scenario().policies.script(role)?.clone()))
+        Some((role, effective::script(self.player.session().borrow().model(), role)?.clone()))
     }
 
     fn try_source(&mut self, source: Rc<str>) {
@@ -178,9 +180,10 @@ impl App {
         if let Some(code_rules) =
             self.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
         {
-            return code_rules.config(&script, session.scenario().seed);
+            return code_rules.config(&script, session.model().seed());
         }
         let mut config = session.to_config();
+        effective::remove_source_policies(&mut config, role);
         config.scenario = config.scenario.with_script(role, script);
         // The summary and the lanes (the settings that a race compares) describe the previous
         // policy.

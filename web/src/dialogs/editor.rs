@@ -55,7 +55,7 @@ impl Component for ScenarioEditor {
             if session.inputs().is_empty() { base.clone() } else { session.to_config().to_yaml() };
         let draft_key = format!(
             "scenario.{}",
-            switchyard_api::hint::truncate_for_message(&session.scenario().title)
+            switchyard_api::hint::truncate_for_message(session.model().title())
         );
         let draft = Draft::find(&draft_key, |draft| draft.base == base);
         let text = draft.map_or_else(|| original.clone(), |draft| draft.text);

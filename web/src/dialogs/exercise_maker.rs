@@ -25,6 +25,7 @@ use draft::{CapturedRun, ExerciseDraft, GoalRow, Solvability};
 use gloo_events::EventListener;
 use std::rc::Rc;
 use switchyard_api::exercise::{Assignment, SeedResult};
+use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Scenario, from_text, to_yaml};
 use switchyard_api::script::Role;
 use switchyard_view::builder::{Refusal, TieredSystem};
@@ -193,9 +194,9 @@ impl ExerciseMaker {
             .collect();
 
         // The role that already has a script comes first, because the first role is the default.
-        if let Some(index) =
-            roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role))
-        {
+        if let Some(index) = roles.iter().position(|role| {
+            Some(*role) == scenario.as_ref().and_then(|it| scripted_role(&Model::from_scenario(it)))
+        }) {
             roles[..=index].rotate_right(1);
         }
 

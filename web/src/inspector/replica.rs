@@ -43,8 +43,8 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let protocol_features = scene
         .frame
         .session()
-        .scenario()
-        .control
+        .model()
+        .control()
         .as_ref()
         .and_then(ControlPolicy::abilities)
         .unwrap_or_default();

@@ -17,6 +17,7 @@ use code::CodeField;
 use comparison::Comparison;
 use std::rc::Rc;
 use switchyard_api::script::{self, Role, Script, Slider};
+use switchyard_view::effective;
 use switchyard_view::numbers::format_time;
 use switchyard_view::script::role_texts;
 use switchyard_view::text::{Text, example_title};
@@ -43,7 +44,7 @@ struct Props {
 #[component]
 fn Editor(Props { scene, state }: &Props) -> Html {
     let role = state.role;
-    let script = scene.frame.session().scenario().policies.script(role).cloned();
+    let script = effective::script(scene.frame.session().model(), role).cloned();
     // The script's adjustable parameters.
     let sliders = use_memo((role, script.clone()), |(role, script)| {
         script

@@ -65,7 +65,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     let axis_end = ticks::timeline_end(until).min(scene.frame.timeline_end);
     let key_metric = |name: Text, value: String| html! { <div><dt>{ glossary_term(scene, name) }</dt><dd>{ value }</dd></div> };
     let has_deadlines = metrics.all.due > 0;
-    let reserves = scene.frame.session().scenario().reserves_cpu();
+    let reserves = scene.frame.session().model().reserves_cpu();
 
     html! {
         <div class="metrics" tabindex="0">

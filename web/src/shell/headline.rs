@@ -139,7 +139,7 @@ impl Headline {
         let frame = &scene.frame;
         let lang = scene.ui.lang;
         let workers = &frame.view.workers;
-        let has_failure_detector = frame.session().scenario().policies.detect.is_some();
+        let has_failure_detector = frame.session().model().detect().is_some();
         if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {
             let message = lang.translate_with(
                 if has_failure_detector {

@@ -212,7 +212,7 @@ fn write_script(context: &ActionContext) -> Result<Command, String> {
     if context.embedded || context.is_presenting {
         return unavailable(context, Text::ScriptEditorUnavailable);
     }
-    let policy_role = scripted_role(context.frame.session().scenario())
+    let policy_role = scripted_role(context.frame.session().model())
         .or(role_for_picture(context.frame.picture_kind));
     Ok(Command::Script(
         policy_role.map_or(ScriptRequest::OpenSample(Role::Queue), ScriptRequest::Open),

@@ -48,7 +48,7 @@ impl KnobState {
 
     /// Returns the base scenario's knob with all its values.
     pub fn knob(&self, lang: Lang) -> Option<Knob> {
-        (Picture::for_scenario(&self.base_config.scenario).knob)(&self.base_config, lang)
+        Knob::for_config(&self.base_config, lang)
     }
 
     /// Returns the base scenario with the chosen value applied.
@@ -119,7 +119,7 @@ impl KnobComparison {
         self.key = key;
         if is_stale {
             let default_knob =
-                || (Picture::of_kind(frame.picture_kind).knob)(frame.session().config(), lang);
+                || (Picture::of_kind(frame.picture_kind).knob)(frame.session().model(), lang);
             self.knob = state.map_or_else(default_knob, |state| state.knob(lang)).map(Rc::new);
         }
         self.chosen = state
@@ -165,7 +165,7 @@ impl KnobComparison {
     fn compare(&self, frame: &Frame, builtin_key: Option<&str>, lang: Lang) -> Option<Comparison> {
         let names = match self.turned_knob() {
             Some(knob) => [self.chosen, knob.chosen].map(|index| knob.setting_label(index)),
-            None => Contrast::for_builtin(builtin_key?)?.names(frame.session().scenario(), lang),
+            None => Contrast::for_builtin(builtin_key?)?.names(frame.session().model(), lang),
         };
         let results = match &self.outcomes {
             [Some(run), Some(baseline)] => run.key_results(baseline, lang),

@@ -8,8 +8,9 @@ use super::draft::Draft;
 use super::exercise::ActiveExercise;
 use crate::{browser, page_url};
 use std::rc::Rc;
-use switchyard_api::scenario::Scenario;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::script::{Role, ScriptError};
+use switchyard_view::effective;
 use switchyard_view::script::scripted_role;
 
 /// The state of the open script editor.
@@ -36,18 +37,18 @@ pub enum ScriptStatus {
 
 impl EditorState {
     /// Returns the editor state for a coding exercise or for a run that has a script.
-    pub fn for_run(scenario: &Scenario, exercise: Option<&ActiveExercise>) -> Option<Self> {
+    pub fn for_run(model: &Model, exercise: Option<&ActiveExercise>) -> Option<Self> {
         match exercise {
-            Some(exercise) => Self::for_exercise(scenario, exercise),
-            None => scripted_role(scenario).map(|role| Self::for_role(scenario, role)),
+            Some(exercise) => Self::for_exercise(model, exercise),
+            None => scripted_role(model).map(|role| Self::for_role(model, role)),
         }
     }
 
     /// Returns the editor state with the newest draft (source saved in the browser) for `role`. If
     /// the scenario has a script, only a draft that is based on it and differs from it counts.
     /// Falls back to that script, and then to the role's first example.
-    pub fn for_role(scenario: &Scenario, role: Role) -> Self {
-        let script = scenario.policies.script(role).map(|script| script.source());
+    pub fn for_role(model: &Model, role: Role) -> Self {
+        let script = effective::script(model, role).map(|script| script.source());
         let is_applicable = |draft: &Draft| {
             script.is_none_or(|script| script == draft.base && script != draft.text)
         };
@@ -69,10 +70,10 @@ impl EditorState {
 
     /// Returns the editor state for a coding exercise. At its start, the student's stored source is
     /// restored.
-    fn for_exercise(scenario: &Scenario, exercise: &ActiveExercise) -> Option<Self> {
+    fn for_exercise(model: &Model, exercise: &ActiveExercise) -> Option<Self> {
         let coding_rules = exercise.assignment.coding()?;
-        if scenario != exercise.scenario() {
-            return Some(Self::for_role(scenario, coding_rules.role()));
+        if model.written_scenario() != exercise.scenario() {
+            return Some(Self::for_role(model, coding_rules.role()));
         }
         // Released versions kept the bare text under the key itself.
         let stored = Draft::find(&exercise.draft_key(), |_| true)

@@ -37,7 +37,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
         }
     }
 
-    let is_system_figure = ui.is_system_figure(PictureKind::from_scenario(session.scenario()));
+    let is_system_figure = ui.is_system_figure(PictureKind::from_model(session.model()));
     let build = ui.mode.builder().map(BuilderState::link_token);
     let view_params = [
         ("tab", (ui.tab != Tab::default()).then(|| ui.tab.key().to_owned())),
@@ -227,7 +227,7 @@ mod tests {
     #[test]
     fn a_link_opens_the_same_race() {
         let player = Player::new(library::builtin_config(0).unwrap()).unwrap();
-        let original = LaneChoice::from_scenario(player.session().borrow().scenario());
+        let original = LaneChoice::from_model(player.session().borrow().model());
         let mut other = original.clone();
         other.policies.queue = switchyard_api::policy::Policy::new("sjf").unwrap();
         let race = Race::new(vec![original, other]);
@@ -235,7 +235,7 @@ mod tests {
             |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
         assert_eq!(open_fragment(&race_fragment(&race)).unwrap().ui.race, Some(race));
         let single_lane =
-            Race::new(vec![LaneChoice::from_scenario(player.session().borrow().scenario())]);
+            Race::new(vec![LaneChoice::from_model(player.session().borrow().model())]);
         let refused = open_fragment(&race_fragment(&single_lane)).err();
         assert_eq!(refused.as_deref(), Some("a race has 2 to 6 lanes, not 1"));
     }
@@ -243,7 +243,7 @@ mod tests {
     #[test]
     fn link_restores_lane_overrides() {
         let scenario = switchyard_api::builtin::scenario("node-pools").unwrap();
-        let mut choices = LaneChoice::declared_in(&scenario);
+        let mut choices = LaneChoice::declared_in(&scenario.clone().into());
         choices.remove(1);
         let player = Player::new(scenario).unwrap();
         let race = Some(Race::new(choices));

@@ -18,6 +18,7 @@ use std::rc::Rc;
 use switchyard_api::ids::Seq;
 use switchyard_api::predicate::EventCategory;
 use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_view::embed_layout::EmbedLayout;
 use switchyard_view::frame::{Frame, StageSide};
@@ -249,7 +250,7 @@ impl Ui {
     pub fn title(&self, frame: &Frame) -> String {
         let lang = self.lang;
         let session = frame.session();
-        let title = Some(session.scenario().title.as_str()).filter(|title| !title.is_empty());
+        let title = Some(session.model().title()).filter(|title| !title.is_empty());
         (self.mode.cluster().map(|_| lang.translate(Text::ClusterTitle)))
             .or_else(|| self.exercise.as_ref()?.title(lang))
             .or_else(|| self.mode.editor().map(|_| lang.translate(Text::ScriptTitle)))
@@ -372,7 +373,7 @@ impl Ui {
             let state = BriefState::new(&exercise.assignment, design.clone(), config.clone(), old);
             self.mode = Mode::Brief(Rc::new(state));
         } else {
-            let editor = EditorState::for_run(&config.scenario, self.exercise.as_deref());
+            let editor = EditorState::for_run(&Model::new(config), self.exercise.as_deref());
             self.mode = editor.map_or(Mode::Run, Mode::Script);
         }
     }

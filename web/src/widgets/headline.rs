@@ -142,7 +142,7 @@ pub fn scenario_headline_text(scene: &Scene) -> String {
         return headline.to_owned();
     }
     let text = full_scenario_summary(scene);
-    let title = scene.frame.session().scenario().title.clone();
+    let title = scene.frame.session().model().title().to_owned();
     if !text.is_empty() {
         first_sentence(scene.ui.lang, &text).to_owned()
     } else if !title.is_empty() {
@@ -165,7 +165,7 @@ pub fn description(scene: &Scene) -> String {
 
 /// Returns the scenario's full summary, translated if the scenario is built in.
 pub fn full_scenario_summary(scene: &Scene) -> String {
-    let untranslated = || scene.frame.session().scenario().summary.clone();
+    let untranslated = || scene.frame.session().model().summary().to_owned();
     builtin_key(scene)
         .and_then(|key| scenario_summary(scene.ui.lang, key))
         .map_or_else(untranslated, str::to_owned)

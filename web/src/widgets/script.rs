@@ -5,6 +5,7 @@ use super::icons::icon;
 use crate::state::script::ScriptRequest;
 use crate::state::{Command, Mode, Scene};
 use switchyard_api::script::Role;
+use switchyard_view::effective;
 use switchyard_view::script::{describe_script_halt, role_texts};
 use switchyard_view::text::Text;
 use yew::{Html, html};
@@ -12,7 +13,7 @@ use yew::{Html, html};
 /// Renders the button that opens the editor for `role`, the kind of decision that the script makes.
 /// Renders nothing in embedded figures and exercises, or while that editor is open.
 pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
-    let has_script = scene.frame.session().scenario().policies.script(role).is_some();
+    let has_script = effective::script(scene.frame.session().model(), role).is_some();
     let label = scene.translate(if has_script { Text::ScriptEdit } else { Text::ScriptWrite });
     let name = format!("{label}: {}", scene.translate(role_texts(role)[0]));
     let is_open = scene.ui.mode.editor().is_some_and(|editor| editor.role == role);

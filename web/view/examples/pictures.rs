@@ -15,6 +15,7 @@
 //! | `live` | Draws the picture as the playground does, with its hint and its buttons. |
 
 use std::{env, error::Error, fs, path::Path};
+use switchyard_api::scenario::model::Model;
 use switchyard_api::{builtin, clock::Time, scenario::RunConfig, subject::PictureKind};
 use switchyard_diagram::svg::{Colour, ColourScheme, SvgBuilder, TextStyle};
 use switchyard_view::pictures::{Canvas, Picture};
@@ -98,7 +99,7 @@ fn scenarios(name: &str) -> Result<Vec<(String, RunConfig)>, Box<dyn Error>> {
     let of_kind: Vec<_> = builtin::ALL_SCENARIOS
         .iter()
         .filter_map(|(key, _)| Some(((*key).to_owned(), builtin::config(key)?)))
-        .filter(|(_, config)| PictureKind::from_scenario(&config.scenario).key() == name)
+        .filter(|(_, config)| PictureKind::from_model(&Model::new(config)).key() == name)
         .collect();
     if of_kind.is_empty() {
         return Err(

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::{DecisionKind, Role};
 use switchyard_api::ids::{NodeId, ReplicaId, Seq};
-use switchyard_api::scenario::Scenario;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::trace::{Event, EventKind, Site, Trace};
 
 /// The maximum number of cues. Later ones are dropped.
@@ -69,20 +69,20 @@ pub struct Cues {
 /// The maximum number of tasks in a run for which every scheduling choice gets a question.
 const EXERCISE_TASKS_MAX: usize = 24;
 
-/// Returns whether `scenario` is a textbook scheduling exercise, with only a few explicitly listed
+/// Returns whether `model` is a textbook scheduling exercise, with only a few explicitly listed
 /// tasks.
-pub(crate) fn is_textbook_exercise(scenario: &Scenario) -> bool {
-    let tasks = scenario.workload.iter().map(|source| source.tasks.len());
-    let all_listed = scenario.workload.iter().all(|source| !source.tasks.is_empty());
+pub(crate) fn is_textbook_exercise(model: &Model) -> bool {
+    let tasks = model.sources().map(|source| source.tasks().len());
+    let all_listed = model.sources().all(|source| !source.tasks().is_empty());
     all_listed && (2..=EXERCISE_TASKS_MAX).contains(&tasks.sum())
 }
 
 impl Cues {
-    /// Creates an empty list of cues for `scenario`.
-    pub fn new(scenario: &Scenario) -> Self {
+    /// Creates an empty list of cues for `model`.
+    pub fn new(model: &Model) -> Self {
         Self {
             revision: u64::MAX,
-            asks_each_choice: is_textbook_exercise(scenario),
+            asks_each_choice: is_textbook_exercise(model),
             ..Self::default()
         }
     }

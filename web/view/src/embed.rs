@@ -344,7 +344,7 @@ mod tests {
         let defaults = read(&[]).unwrap();
         assert_eq!(defaults.layout, EmbedLayout::WHOLE_CLUSTER);
         assert_eq!(
-            defaults.open().unwrap().0.session().borrow().scenario().title,
+            defaults.open().unwrap().0.session().borrow().model().title(),
             builtin::scenario("playground").unwrap().title
         );
 

@@ -65,7 +65,8 @@ pub struct FrameData {
     pub picture_kind: PictureKind,
     /// The settings that have no effect under the current policies.
     pub unused_setting_notes: Rc<[Note]>,
-    /// The state of the simulation at the frame's time.
+    /// The state of the simulation at the frame's time. It names the policies that are in effect,
+    /// even if the sources set them.
     pub view: View,
     /// The task that the caption follows and the picture highlights.
     pub followed_task: Option<TaskId>,
@@ -279,9 +280,12 @@ impl Frame {
         let (class, at, earlier_count) = self.timeline.arrival(id)?;
         let session = self.session();
         let class = &self.view.classes.get(class.index())?.name;
-        let sources = session.scenario().workload.iter();
+        let sources = session.model().sources();
         let listed = sources.flat_map(|source| {
-            source.tasks.iter().map(|task| (task.class.as_ref().unwrap_or(&source.class), task))
+            source
+                .tasks()
+                .iter()
+                .map(move |task| (task.class.as_deref().unwrap_or(source.class()), task))
         });
         let mut matching =
             listed.filter(|(task_class, task)| *task_class == class && task.arrival == at);
@@ -313,7 +317,7 @@ impl Frame {
     pub fn class_name(&self, lang: Lang, id: ClassId) -> String {
         let session = self.session();
         let translated_name =
-            |class: &ClassView| class_name(lang, &session.scenario().title, &class.name).to_owned();
+            |class: &ClassView| class_name(lang, session.model().title(), &class.name).to_owned();
         self.view.classes.get(id.index()).map_or_else(|| id.to_string(), translated_name)
     }
 

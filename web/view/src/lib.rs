@@ -13,6 +13,7 @@
 //! | --- | --- |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
 //! | [`theme`], [`actions`], [`library`], [`policy_table`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the policies of a family; the YAML field at the caret |
+//! | [`effective`] | the policies that are in effect, and the overrides that change them |
 //! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
 //! | [`frame`], [`scan`], [`follow`], [`player`] | an immutable snapshot of a run; searches in its trace; the task that is followed; playback of the session, which produces frames |
 //! | [`wording`] | events and states as sentences |
@@ -31,6 +32,7 @@ pub mod theme;
 pub mod actions;
 pub mod library;
 pub mod policy_table;
+pub mod effective;
 pub mod caret;
 pub mod quorum;
 pub mod speed;

@@ -106,7 +106,9 @@ pub fn worker_count_if_default_scenario(scenario: &Scenario) -> Option<u16> {
     let default = builtin::default_scenario();
     (default.title == scenario.title
         && (default.eq_ignoring_description(scenario)
-            || cost::scale_to_workers(&default, workers).eq_ignoring_description(scenario)))
+            || cost::scale_config(default.into(), workers)
+                .scenario
+                .eq_ignoring_description(scenario)))
     .then_some(workers)
 }
 

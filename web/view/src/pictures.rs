@@ -51,7 +51,8 @@ use crate::text::Lang;
 use crate::wording::caption::StageCaption;
 use comparison::RunPair;
 use metric_reader::{Metric, MetricReader};
-use switchyard_api::scenario::{RunConfig, Scenario};
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::SvgBuilder;
 
@@ -79,7 +80,7 @@ pub struct Picture {
     /// Describes the picture in sentences for a screen reader.
     pub describe: fn(&Frame, Lang) -> Vec<String>,
     /// Returns the control for the scenario's most important setting.
-    pub knob: fn(&RunConfig, Lang) -> Option<Knob>,
+    pub knob: fn(&Model, Lang) -> Option<Knob>,
     /// Selects the metrics by which two finished runs are compared, the most relevant first.
     outcome_metrics: fn(&MetricReader) -> Vec<Option<Metric>>,
 }
@@ -88,9 +89,9 @@ impl Picture {
     /// The cluster picture, reduced to its ring of control nodes.
     pub const RING_ONLY: Self = cluster::RING_ONLY;
 
-    /// Returns the picture for the topic of `scenario`.
-    pub fn for_scenario(scenario: &Scenario) -> Self {
-        Self::of_kind(PictureKind::from_scenario(scenario))
+    /// Returns the picture for the topic of `config`.
+    pub fn for_config(config: &RunConfig) -> Self {
+        Self::of_kind(PictureKind::from_model(&Model::new(config)))
     }
 
     /// Returns this picture, reduced to its main part if `is_main_only` is set.

@@ -38,7 +38,8 @@ use std::rc::Rc;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
 use switchyard_api::race::RaceError;
-use switchyard_api::scenario::{Input, RunConfig, Scenario};
+use switchyard_api::scenario::model::Model;
+use switchyard_api::scenario::{Input, RunConfig};
 use switchyard_api::session::{ActionRejected, Session, Watch};
 use switchyard_api::subject::PictureKind;
 use switchyard_api::view::View;
@@ -119,10 +120,10 @@ impl Player {
 
     /// Creates a player that is playing `session`.
     pub fn from_session(session: Session) -> Self {
-        let is_sandbox = sandbox::is_sandbox(session.scenario());
-        let speed = initial_speed(session.scenario(), is_sandbox);
+        let is_sandbox = sandbox::is_sandbox(&session.config().scenario);
+        let speed = initial_speed(session.model(), is_sandbox);
         let timeline = Timeline::new(session.revision());
-        let picture_kind = PictureKind::from_scenario(session.scenario());
+        let picture_kind = PictureKind::from_model(session.model());
         let session = Rc::new(RefCell::new(session));
 
         Self {
@@ -280,7 +281,7 @@ impl Player {
 
     /// Leaves the choice of speed to the player again.
     pub fn set_auto_speed(&mut self) {
-        self.speed = initial_speed(self.session.borrow().scenario(), self.is_sandbox);
+        self.speed = initial_speed(self.session.borrow().model(), self.is_sandbox);
         self.is_speed_chosen = false;
     }
 
@@ -294,7 +295,7 @@ impl Player {
     pub fn speed_override(&self) -> Option<Speed> {
         Some(self.speed).filter(|speed| {
             self.is_speed_chosen
-                || *speed != initial_speed(self.session.borrow().scenario(), self.is_sandbox)
+                || *speed != initial_speed(self.session.borrow().model(), self.is_sandbox)
         })
     }
 
@@ -310,7 +311,7 @@ impl Player {
         self.slow_motion.enabled = slow_motion;
         self.timeline_grows = timeline_grows;
         if is_presenting != self.cues.is_some() {
-            self.cues = is_presenting.then(|| Cues::new(self.session.borrow().scenario()));
+            self.cues = is_presenting.then(|| Cues::new(self.session.borrow().model()));
             self.target_cue = None;
         }
     }
@@ -368,32 +369,32 @@ impl Player {
     }
 }
 
-/// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a
+/// Returns the initial speed for `model`. Long runs start fast, and runs that only show a
 /// protocol's messages start slowly.
-fn initial_speed(scenario: &Scenario, is_sandbox: bool) -> Speed {
+fn initial_speed(model: &Model, is_sandbox: bool) -> Speed {
     if is_sandbox {
         return Speed::default();
     }
-    let is_protocol_demo = scenario.compare.is_some()
-        || scenario.control.as_ref().is_some_and(|it| it.injected_bug().is_some());
-    if is_protocol_demo && scenario.workload.is_empty() {
+    let is_protocol_demo = model.compare().is_some()
+        || model.control().as_ref().is_some_and(|it| it.injected_bug().is_some());
+    if is_protocol_demo && !model.has_sources() {
         // One simulated second takes ten real seconds.
         return Speed::for_playback_time(Duration::SECOND, 10_000_000);
     }
-    if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {
+    if !model.has_sources() && model.services().is_empty() && model.is_replicated() {
         // A message that takes 10 ms needs a second on screen to be read, and half a second to be
         // followed.
-        match PictureKind::from_scenario(scenario) {
+        match PictureKind::from_model(model) {
             PictureKind::Paxos => {
                 return Speed::for_playback_time(Duration::from_millis(10), 1_000_000);
             }
-            PictureKind::Logs if !scenario.logs.is_empty() => {
+            PictureKind::Logs if !model.logs().is_empty() => {
                 return Speed::for_playback_time(Duration::from_millis(10), 500_000);
             }
             _ => {}
         }
     }
-    let tasks = scenario.workload.iter().flat_map(|source| &source.tasks);
+    let tasks = model.sources().flat_map(|source| source.tasks());
     let last_arrival = tasks.map(|task| task.arrival).max().unwrap_or_default();
-    Speed::for_run_length(last_arrival.max(scenario.until.unwrap_or_default()).since(Time::ZERO))
+    Speed::for_run_length(last_arrival.max(model.until().unwrap_or_default()).since(Time::ZERO))
 }

@@ -5,12 +5,14 @@
 //! all user inputs. Lanes follow the player's clock and never run ahead of it. All lanes are always
 //! shown at the same time; while they catch up, the last common state stays visible.
 
+use crate::effective;
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::ids::Seq;
 use switchyard_api::race::{self, Difference, DivergenceDetector, RaceError, Setting};
-use switchyard_api::scenario::{Note, Policies, RunConfig, Scenario};
+use switchyard_api::scenario::model::Model;
+use switchyard_api::scenario::{Note, Policies, RunConfig};
 use switchyard_api::session::Session;
 use switchyard_api::view::View;
 
@@ -31,23 +33,21 @@ const OTHER_PARTS: [&str; 4] = ["autoscale", "data", "batch", "disks"];
 /// The policies and settings of one lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LaneChoice {
-    /// The lane's complete set of policies.
+    /// The lane's complete set of main policies.
     pub policies: Policies,
     /// Paths into `OTHER_PARTS`, with their values.
     pub overrides: Vec<(String, String)>,
 }
 
 impl LaneChoice {
-    /// Returns the lanes that `scenario` declares, skipping invalid ones.
-    pub fn declared_in(scenario: &Scenario) -> Vec<Self> {
+    /// Returns the lanes that `config` declares, skipping invalid ones.
+    pub fn declared_in(config: &RunConfig) -> Vec<Self> {
         let lane = |text: &String| {
-            let setting = race::parse_setting(text).ok()?;
-            // `setting.sets` holds the scenario paths to override, with their values.
-            let overrides: Vec<_> =
-                setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-            Some(Self::new(scenario.with(&overrides).ok()?.policies, setting.sets))
+            let overrides = race::parse_setting(text).ok()?.sets;
+            let changed = effective::apply_overrides(config.clone(), &overrides).ok()?;
+            Some(Self::new(Model::new(&changed).main_policies(), overrides))
         };
-        scenario.lanes.iter().filter_map(lane).collect()
+        config.scenario.lanes.iter().filter_map(lane).collect()
     }
 
     /// Creates a lane with `policies`, keeping only the `overrides` that are within `OTHER_PARTS`.
@@ -58,19 +58,16 @@ impl LaneChoice {
         Self { policies, overrides }
     }
 
-    /// Creates a lane with the policies of `scenario`.
-    pub fn from_scenario(scenario: &Scenario) -> Self {
-        Self::new(scenario.policies.clone(), Vec::new())
+    /// Creates a lane with the main policies of `model`.
+    pub fn from_model(model: &Model) -> Self {
+        Self::new(model.main_policies(), Vec::new())
     }
 
-    /// Returns the changes that this lane makes to a scenario, named by the letter for `index`.
-    pub fn setting(&self, index: usize) -> Setting {
-        let policies =
-            serde_json::to_string(&self.policies).ok().map(|json| ("policies".to_owned(), json));
-        Setting {
-            name: lane_letter(index).to_string(),
-            sets: policies.into_iter().chain(self.overrides.iter().cloned()).collect(),
-        }
+    /// Returns the changes that this lane makes to `model`, named by the letter for `index`.
+    pub fn setting(&self, model: &Model, index: usize) -> Setting {
+        let mut sets = effective::policy_overrides(model, &self.policies);
+        sets.extend_from_slice(&self.overrides);
+        Setting { name: lane_letter(index).to_string(), sets }
     }
 }
 
@@ -80,8 +77,9 @@ pub fn lane_letter(index: usize) -> char {
 }
 
 /// Returns the scenario changes for each of `choices`.
-pub fn lane_settings(choices: &[LaneChoice]) -> Vec<Setting> {
-    choices.iter().enumerate().map(|(index, choice)| choice.setting(index)).collect()
+pub fn lane_settings(config: &RunConfig, choices: &[LaneChoice]) -> Vec<Setting> {
+    let model = Model::new(config);
+    choices.iter().enumerate().map(|(index, choice)| choice.setting(&model, index)).collect()
 }
 
 /// The sessions of all lanes, which follow the player's time.
@@ -126,7 +124,7 @@ impl LaneSessions {
     /// # Errors
     /// Returns an error if `choices` do not form a valid race for `config`.
     pub fn new(config: &RunConfig, choices: &[LaneChoice]) -> Result<Self, RaceError> {
-        Self::from_settings(config, &lane_settings(choices))
+        Self::from_settings(config, &lane_settings(config, choices))
     }
 
     /// Creates lanes that may differ in any setting.
@@ -226,7 +224,7 @@ impl LaneSessions {
 
     fn update_snapshots(&mut self) {
         let snapshot = |lane: &Lane| LaneSnapshot {
-            view: lane.session.borrow().view(),
+            view: effective::view(lane.session.borrow().view(), lane.session.borrow().model()),
             first_difference: lane.divergence.first_difference(),
             notes: Rc::clone(&lane.notes),
             session: Rc::clone(&lane.session),
@@ -245,7 +243,7 @@ mod tests {
 
     fn convoy_lanes(queues: &[&str]) -> LaneSessions {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
-        let base_choice = LaneChoice::from_scenario(&scenario);
+        let base_choice = LaneChoice::from_model(&Model::from_scenario(&scenario));
         let choice = |key: &&str| {
             LaneChoice::new(
                 Policies { queue: QueuePolicy::new(key).unwrap(), ..base_choice.policies.clone() },
@@ -283,7 +281,7 @@ mod tests {
         let endless = switchyard_api::script::Script::new("fn key(task, now) { loop {} }");
         let choices =
             [&scenario, &scenario.with_script(switchyard_api::script::Role::Queue, endless)]
-                .map(LaneChoice::from_scenario);
+                .map(|scenario| LaneChoice::from_model(&Model::from_scenario(scenario)));
         let mut lanes = LaneSessions::new(&scenario.clone().into(), &choices).unwrap();
         assert!(lanes.seek(Time(26_000_000), &mut || false));
         assert!(lanes.are_at(Time(26_000_000)));
@@ -295,7 +293,7 @@ mod tests {
         let mut lanes = convoy_lanes(&["fcfs", "sjf"]);
         lanes.seek(Time(4_000_000), &mut || false);
         let scenario = library::builtin_config(0).unwrap().scenario;
-        let base_choice = LaneChoice::from_scenario(&scenario);
+        let base_choice = LaneChoice::from_model(&Model::from_scenario(&scenario));
         let mut lanes =
             LaneSessions::new(&scenario.clone().into(), &[base_choice.clone(), base_choice])
                 .unwrap()
@@ -317,7 +315,7 @@ mod tests {
         session.seek(Time(6_000_000));
         let played = session.to_config();
         assert!(played.scenario.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
-        let base_choice = LaneChoice::from_scenario(&played.scenario);
+        let base_choice = LaneChoice::from_model(&Model::new(&played));
         let mut lanes = LaneSessions::new(&played, &[base_choice.clone(), base_choice]).unwrap();
         lanes.seek(Time(6_000_000), &mut || false);
         for lane in lanes.snapshots().iter() {

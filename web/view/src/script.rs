@@ -8,10 +8,12 @@ pub mod edit;
 pub mod comparison;
 pub mod comparison_text;
 
+use crate::effective;
 use crate::numbers::format_time;
 use crate::text::{Lang, Text};
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{RunConfig, Scenario};
 use switchyard_api::script::{self, Role, Script, ScriptError, Slider};
 use switchyard_api::session::Session;
@@ -60,8 +62,8 @@ pub fn role_for_picture(kind: PictureKind) -> Option<Role> {
 }
 
 /// Returns the first role for which `scenario` uses a script.
-pub fn scripted_role(scenario: &Scenario) -> Option<Role> {
-    Role::ALL.into_iter().find(|role| scenario.policies.script(*role).is_some())
+pub fn scripted_role(model: &Model) -> Option<Role> {
+    Role::ALL.into_iter().find(|role| effective::script(model, *role).is_some())
 }
 
 /// Infers the role of a script from the function that its `source` defines.
@@ -159,7 +161,7 @@ mod tests {
                 assert_eq!(trial_run_error(&scripted.clone().into()), None, "{}", example.key);
                 let roles = [
                     infer_role(example.source),
-                    scripted_role(&scripted),
+                    scripted_role(&Model::from_scenario(&scripted)),
                     role_for_picture(PictureKind::from_scenario(&scripted)),
                 ];
                 assert_eq!(roles, [Some(role); 3], "{}", example.key);

@@ -248,12 +248,13 @@ fn strip_interactivity(mut element: Element) -> Element {
 /// Returns the title of the run's scenario, translated into `lang` if the scenario is built in.
 pub fn title(frame: &Frame, lang: Lang) -> String {
     let session = frame.session();
-    let scenario = session.scenario();
-    let translated = builtin::origin_of(scenario).and_then(|key| scenario_title(lang, key));
+    let scenario = session.model();
+    let translated =
+        builtin::origin_of(scenario.written_scenario()).and_then(|key| scenario_title(lang, key));
     match translated {
         Some(title) => title.to_owned(),
-        None if scenario.title.is_empty() => lang.translate(Text::CustomScenario).to_owned(),
-        None => scenario.title.clone(),
+        None if scenario.title().is_empty() => lang.translate(Text::CustomScenario).to_owned(),
+        None => scenario.title().to_owned(),
     }
 }
 

@@ -9,6 +9,7 @@ use switchyard::builtin::{self, ALL_TITLES};
 use switchyard::race::settings_from_protocols;
 use switchyard::subject::PictureKind;
 use switchyard::world::World;
+use switchyard_api::scenario::model::Model;
 use switchyard_view::library::{OPENING_KEY, builtin_index, is_introduction};
 use switchyard_view::text::{Lang, Text, scenario_headline};
 
@@ -23,7 +24,7 @@ pub fn to_json(lang: Lang) -> Result<Value> {
         // The cluster's control nodes are shown unless the scenario has a picture of its own topic,
         // or compares consensus protocols.
         let shows_control_nodes = view.control.len() > 1
-            && PictureKind::from_scenario(&config.scenario) == PictureKind::Cluster
+            && PictureKind::from_model(&Model::new(&config)) == PictureKind::Cluster
             && settings_from_protocols(&config.scenario).is_empty();
         let mut buttons = Vec::new();
         if shows_control_nodes {

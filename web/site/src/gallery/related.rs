@@ -12,6 +12,7 @@ use switchyard::builtin;
 use switchyard::lab::Group;
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
+use switchyard_api::scenario::model::Model;
 use switchyard_navigation::SiteSection;
 use switchyard_view::text::{Lang, scenario_group};
 
@@ -70,8 +71,9 @@ impl RelatedPages {
     /// the lesson in [`LESSONS_BY_TOPIC`], then the one that runs the scenario most often, then one
     /// that uses the policy, then one that draws its runs with the same kind of picture.
     pub fn for_scenario(&self, key: &str) -> Result<Vec<Link>> {
-        let scenario = builtin::config(key).context("a built-in scenario")?.scenario;
-        let policy = self.main_policy(key, &scenario)?;
+        let config = builtin::config(key).context("a built-in scenario")?;
+        let picture = PictureKind::from_model(&Model::new(&config));
+        let policy = self.main_policy(key, &config.scenario, picture)?;
 
         let best_lesson = |score: &dyn Fn(&Lesson) -> usize| {
             self.lessons
@@ -99,7 +101,7 @@ impl RelatedPages {
                 }
                 best_lesson(&topic_run_count).or(Some(first))
             });
-        let picture = PictureKind::from_scenario(&scenario);
+
         let lesson = match lesson {
             None if picture != PictureKind::Cluster => {
                 best_lesson(&|lesson| lesson.picture_count(picture))
@@ -136,8 +138,13 @@ impl RelatedPages {
     /// Returns the scenario's main policy. Among the policies that it sets, prefers one whose
     /// reference page demonstrates this scenario, then the first in the families relevant to its
     /// picture. A default policy counts only if the picture illustrates that very decision.
-    fn main_policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&PolicyInfo>> {
-        let (families, fallback_family): (&[&str], _) = match PictureKind::from_scenario(scenario) {
+    fn main_policy(
+        &self,
+        key: &str,
+        scenario: &Scenario,
+        picture: PictureKind,
+    ) -> Result<Option<&PolicyInfo>> {
+        let (families, fallback_family): (&[&str], _) = match picture {
             PictureKind::Queue => (&["predict", "queue"], "queue"),
             PictureKind::Balance => (&["heal", "balance"], "balance"),
             // Without sharded data, the hash ring shows load balancing.

@@ -10,6 +10,7 @@ use switchyard::builtin::{self, ALL_TITLES};
 use switchyard::lab::{LabInput, builtins};
 use switchyard::scenario::RunConfig;
 use switchyard::subject::PictureKind;
+use switchyard_api::scenario::model::Model;
 use switchyard_diagram::{JudgedRecording, Options, View};
 use switchyard_navigation::SiteSection;
 use switchyard_view::player::Player;
@@ -96,7 +97,7 @@ fn crop(svg: &str, style: &str) -> Option<String> {
 
 fn draw_scenario(config: RunConfig) -> Result<[String; 2]> {
     let at = representative_time(&config)?;
-    let width = if PictureKind::from_scenario(&config.scenario) == PictureKind::Cluster {
+    let width = if PictureKind::from_model(&Model::new(&config)) == PictureKind::Cluster {
         CLUSTER_WIDTH
     } else {
         WIDTH

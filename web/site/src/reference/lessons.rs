@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard::builtin::shown::PolicySlot as _;
 use switchyard::consensus::Consensus;
 use switchyard::subject::PictureKind;
+use switchyard_api::scenario::model::Model;
 use switchyard_view::text::Lang;
 
 /// The information about a lesson that the policy reference needs.
@@ -119,6 +120,6 @@ fn parse_lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
         .iter()
         .any(|(name, config)| config.scenario.control.is_some() && !runs.is_local(name));
     let pictures =
-        scenarios.iter().map(|name| PictureKind::from_scenario(&configs[name].scenario)).collect();
+        scenarios.iter().map(|name| PictureKind::from_model(&Model::new(&configs[name]))).collect();
     Ok(Lesson { title: chapter.name.clone(), file, scenarios, pictures, replicated, overrides })
 }

@@ -59,7 +59,11 @@ fn title(lang: Lang, run: &StoredRun) -> String {
 /// Returns the names of the queue policy and of the policy that chooses a node, or `None` if this
 /// version does not have these policies.
 fn policies(lang: Lang, run: &StoredRun) -> Option<[&'static str; 2]> {
-    let Policies { queue, balance, place: placement, .. } = from_text(&run.policies).ok()?;
+    let mut record: serde_json::Value = from_text(&run.policies).ok()?;
+    // The record also lists the sources whose policies differ, which `Policies` would refuse.
+    record.as_object_mut()?.remove("sources");
+    let Policies { queue, balance, place: placement, .. } = from_text(&record.to_string()).ok()?;
+
     // Index 0 is the default placement policy, under which the balancer is named instead.
     let node_policy = match placement.index() {
         0 => policy_name::<Balance>(lang, balance.entry()),

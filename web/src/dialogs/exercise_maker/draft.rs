@@ -56,7 +56,7 @@ pub struct CapturedRun {
 
 impl CapturedRun {
     pub fn from_session(session: &Session, title: String) -> Self {
-        let scenario = session.scenario();
+        let scenario = &session.config().scenario;
         let now = session.now();
         let end = scenario.until.map(|_| session.until());
         // `to_value` would link a second serialiser for scenarios into the page.

@@ -166,7 +166,7 @@ impl Component for PolicyForm {
 
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().scene.frame.session();
-        let policies = &session.scenario().policies;
+        let policies = session.model().main_policies();
         let params: Vec<_> = match cx.props().family {
             PolicyFamily::Queue => policies.queue.params().collect(),
             PolicyFamily::Balance => policies.balance.params().collect(),

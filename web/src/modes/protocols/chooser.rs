@@ -36,11 +36,11 @@ impl Component for ProtocolChooser {
         let session = cx.props().frame.session();
         let mut chosen: Vec<ControlPolicy> = Vec::new();
         for control in session
-            .scenario()
-            .control
+            .model()
+            .control()
             .clone()
             .into_iter()
-            .chain(session.scenario().compared_protocols())
+            .chain(session.model().written_scenario().compared_protocols())
         {
             // A profile describes a protocol, including the rules that can be broken.
             if profile(control.key()).is_some()
@@ -75,7 +75,7 @@ impl Component for ProtocolChooser {
         let lang = scene.ui.lang;
         let chosen = self.chosen.clone();
         let run = scene.emit.reform(move |_| {
-            let scenario = frame.session().scenario().with_protocols(&chosen);
+            let scenario = frame.session().config().scenario.with_protocols(&chosen);
             let scenario = Scenario { title: title(&chosen, lang), ..scenario };
             Command::StartScenario(Box::new(frame.session().config().with_scenario(scenario)), None)
         });

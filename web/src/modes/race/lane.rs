@@ -54,7 +54,7 @@ pub(super) fn header(
 
     // A selector only lists the user's script while it is selected, so offer a button that restores
     // it.
-    let scripted_policy_role = scripted_role(scene.frame.session().scenario());
+    let scripted_policy_role = scripted_role(scene.frame.session().model());
     let lacks_script = scripted_policy_role
         .is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
 

@@ -55,7 +55,7 @@ pub(super) fn metric_rows(
     shortfalls: &[Option<WorkCounts>],
 ) -> Vec<MetricRow> {
     let uses_deadlines = has_deadlines(scene);
-    let containers_reserve_cpu = scene.frame.session().scenario().reserves_cpu();
+    let containers_reserve_cpu = scene.frame.session().model().reserves_cpu();
 
     let build_row = |(key, label): (&'static str, Text)| {
         let definition = RACE_METRICS.iter().find(|metric| metric.key == key);
@@ -127,9 +127,9 @@ pub(super) fn metric_rows(
 
 fn has_deadlines(scene: &Scene) -> bool {
     let session = scene.frame.session();
-    let mut sources = session.scenario().workload.iter();
+    let mut sources = session.model().sources();
     sources.any(|source| {
-        source.deadline.is_some() || source.tasks.iter().any(|task| task.deadline.is_some())
+        source.deadline().is_some() || source.tasks().iter().any(|task| task.deadline.is_some())
     })
 }
 

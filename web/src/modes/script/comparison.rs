@@ -7,6 +7,7 @@ use crate::widgets::icons::icon;
 use gloo_timers::callback::Timeout;
 use switchyard_api::clock::Time;
 use switchyard_api::script::Role;
+use switchyard_view::effective;
 use switchyard_view::numbers::{NO_VALUE, format_decimal, format_trimmed};
 use switchyard_view::script::comparison::{
     Bar, ComparedPolicy, ComparisonMetric, Outcome, PolicyComparison, Row, comparison_metrics,
@@ -79,10 +80,7 @@ impl Comparison {
     fn begin(&mut self, cx: &Context<Self>) {
         let Props { scene, role } = cx.props();
         let config = scene.frame.session().to_config();
-        self.rivals = config
-            .scenario
-            .policies
-            .script(*role)
+        self.rivals = effective::script(scene.frame.session().model(), *role)
             .map(|_| PolicyComparison::new(&config, *role, self.rivals.as_ref()));
         self.run_slice(cx);
     }

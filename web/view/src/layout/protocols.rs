@@ -163,7 +163,7 @@ pub fn availability_cell(lane: &Frame, lang: Lang) -> Cell {
 }
 
 fn has_probe(lane: &Frame) -> bool {
-    lane.session().scenario().compare.as_ref().is_some_and(|compare| !compare.probe.is_zero())
+    lane.session().model().compare().as_ref().is_some_and(|compare| !compare.probe.is_zero())
 }
 
 /// Returns the phases of the failover since the last fault of the lane's leader.
@@ -320,8 +320,8 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     let outage = |lane: &Frame| {
         let timeout = lane
             .session()
-            .scenario()
-            .compare
+            .model()
+            .compare()
             .as_ref()
             .map(|it| format_short_time(it.timeout.as_secs_f64()));
         let note = timeout
@@ -366,15 +366,15 @@ pub fn static_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
 /// and disks.
 pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     let session = run.session();
-    let scenario = session.scenario();
+    let scenario = session.model();
     let latency = scenario
-        .network
+        .network()
         .latency
         .as_ref()
         .map_or(Duration::from_millis(1), |latency| latency.mean());
     let mut sentences =
         vec![lang.translate_with(Text::SameNetworkNote, &[&format_duration(latency)])];
-    if let Some(compare) = &scenario.compare
+    if let Some(compare) = scenario.compare()
         && !compare.probe.is_zero()
     {
         sentences.push(lang.translate_with(
@@ -384,8 +384,11 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     }
 
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
-    for (control, name) in
-        scenario.compared_protocols().iter().zip(protocol_names(&run.protocol_frames, lang))
+    for (control, name) in scenario
+        .written_scenario()
+        .compared_protocols()
+        .iter()
+        .zip(protocol_names(&run.protocol_frames, lang))
     {
         for (param, value) in control.params() {
             let Value::Duration(time) = value else { continue };

@@ -30,7 +30,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     // The one scenario setting that the user can adjust from the picture.
-    knob: |config, lang| knob::for_scenario(&config.scenario, lang),
+    knob: knob::knob,
     outcome_metrics: outcome,
 };
 

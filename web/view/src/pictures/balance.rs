@@ -29,7 +29,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     // The control for the scenario's most important setting.
-    knob: |config, lang| knob::knob(&config.scenario, lang),
+    knob: knob::knob,
     outcome_metrics: outcome,
 };
 

@@ -5,7 +5,8 @@ use super::KnobChoice;
 use crate::text::{Lang, Text, policy_name_by_key};
 use switchyard_api::balance::Balance;
 use switchyard_api::queue::Queue;
-use switchyard_api::scenario::{RunConfig, Scenario};
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::model::Model;
 
 /// The setting that a scenario's headline contrasts the scenario with.
 #[derive(Clone, Copy)]
@@ -80,16 +81,15 @@ impl Contrast {
         CONTRASTS.iter().find(|(candidate, _)| *candidate == key).map(|(_, contrast)| *contrast)
     }
 
-    /// Returns the names of the setting in `scenario` and of the contrasting one.
-    pub fn names(self, scenario: &Scenario, lang: Lang) -> [String; 2] {
-        let policies = &scenario.policies;
+    /// Returns the names of the setting in `model` and of the contrasting one.
+    pub fn names(self, model: &Model, lang: Lang) -> [String; 2] {
         let name = |texts: [Text; 2], feature| {
             texts.map(|text| lang.translate_with(text, &[lang.translate(feature)]))
         };
         match self {
-            Self::Balancer(key) => [policies.balance.key(), key]
+            Self::Balancer(key) => [model.balance().value.key(), key]
                 .map(|key| policy_name_by_key::<Balance>(lang, key).to_owned()),
-            Self::Discipline(key) => [policies.queue.key(), key]
+            Self::Discipline(key) => [model.queue().value.key(), key]
                 .map(|key| policy_name_by_key::<Queue>(lang, key).to_owned()),
             Self::Without { feature, .. } => {
                 name([Text::ContrastWith, Text::ContrastWithout], feature)
@@ -135,7 +135,7 @@ mod tests {
         let mut player = player(key);
         player.set_lookahead_enabled(true);
         player.set_default_baseline(|config| contrast.apply_to(config));
-        let names = contrast.names(player.frame().session().scenario(), Lang::En);
+        let names = contrast.names(player.frame().session().model(), Lang::En);
         (player, Comparison { names, values: None, results: Default::default() })
     }
 
@@ -195,7 +195,7 @@ mod tests {
     #[test]
     fn compared_histograms_cover_the_same_period() {
         let (mut player, comparison) = open("two-choices");
-        let original = player.frame().session().scenario().clone();
+        let original = player.frame().session().config().scenario.clone();
         let random = original.with(&[("policies.balance", "random")]).unwrap();
         let at = Time(7_000_000);
         player.seek(at);

@@ -24,7 +24,7 @@ use crate::drawing::{
 use crate::numbers::{NO_VALUE, format_decimal, format_seconds, format_trimmed};
 use crate::text::{Lang, Text, policy_name};
 use model::{DetectionMethod, DetectorModel};
-use switchyard_api::scenario::Scenario;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::standby::{Standby, StandbyPolicy};
 use switchyard_api::view::AvailabilityMetrics;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
@@ -36,7 +36,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob: |config, lang| knob(&config.scenario, lang),
+    knob,
     outcome_metrics: outcome,
 };
 
@@ -196,20 +196,20 @@ fn draw_title(svg: &mut SvgBuilder, area: Area, title: &str) -> Area {
 }
 
 /// Returns the knob: the one scenario setting that the user can adjust in this picture.
-fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let Some(redundancy) = scenario.redundancy else {
-        let policy = scenario.policies.detector.as_ref()?;
+fn knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let Some(redundancy) = model.redundancy() else {
+        let policy = model.detector().as_ref()?;
         let (_, key, presets) =
             KEY_PARAMS.iter().find(|(detector, ..)| *detector == policy.key())?;
         return parameter_knob(lang, "detect", policy, key, presets);
     };
 
     let needed = f64::from(redundancy.needed);
-    let count = scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>();
-    if scenario.nodes.len() == 1
+    let count = model.nodes().iter().map(|it| f64::from(it.count)).sum::<f64>();
+    if model.nodes().len() == 1
         && count >= needed + 2.0
         && count < 900.0
-        && scenario.script.is_empty()
+        && model.script().is_empty()
     {
         let choice = |spares| {
             KnobChoice::new(
@@ -239,7 +239,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         return Some(Knob::numeric(lang.translate(Text::DetectorNeeded), needed, &presets, choice));
     }
 
-    let current = scenario.policies.standby.as_ref().map_or("", StandbyPolicy::key);
+    let current = model.standby().as_ref().map_or("", StandbyPolicy::key);
     Some(Knob::categorical(
         lang.translate(Text::StandbyFamily),
         current,

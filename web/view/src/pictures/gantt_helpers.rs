@@ -15,7 +15,8 @@ use crate::wording::caption::StageCaption;
 use crate::wording::unfinished_work::unfinished_sentence;
 use switchyard_api::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_api::policy::Family;
-use switchyard_api::scenario::{Scenario, TaskSpec};
+use switchyard_api::scenario::TaskSpec;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::trace::{Event, EventKind};
 use switchyard_api::view::{Outcome, Span};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -174,15 +175,13 @@ pub fn draw_metric_line(
     svg.text(area.right(), area.y + 15.0, style.right_aligned(), value);
 }
 
-/// Returns all tasks of `scenario` if they are all listed explicitly and there are at most
+/// Returns all tasks of `model` if they are all listed explicitly and there are at most
 /// `max_count`.
-pub fn listed_tasks(scenario: &Scenario, max_count: usize) -> Option<Vec<&TaskSpec>> {
-    let is_listed = scenario
-        .workload
-        .iter()
-        .all(|source| source.arrivals.is_none() && source.clients.is_none());
+pub fn listed_tasks<'a>(model: &'a Model, max_count: usize) -> Option<Vec<&'a TaskSpec>> {
+    let is_listed =
+        model.sources().all(|source| source.arrivals().is_none() && source.clients().is_none());
     let tasks: Vec<_> =
-        scenario.workload.iter().flat_map(|source| &source.tasks).take(max_count + 1).collect();
+        model.sources().flat_map(|source| source.tasks()).take(max_count + 1).collect();
     (is_listed && tasks.len() <= max_count).then_some(tasks)
 }
 

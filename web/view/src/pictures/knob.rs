@@ -1,10 +1,14 @@
 //! The knob of a picture: one setting that the user can adjust. Each value reruns the scenario with
 //! the same seed.
 
+use super::Picture;
 use crate::drawing::strip_parenthetical;
+use crate::effective;
+use crate::text::Lang;
 use crate::ticks;
 use switchyard_api::diagnosis::Goal;
-use switchyard_api::scenario::{RunConfig, Scenario, ScenarioError};
+use switchyard_api::scenario::model::Model;
+use switchyard_api::scenario::{RunConfig, ScenarioError};
 use switchyard_api::subject::PictureKind;
 
 /// The label length that fits in two lines of a segmented button, in bytes. A Chinese character
@@ -32,7 +36,8 @@ pub struct Knob {
 pub struct KnobChoice {
     /// The value as it is shown, with its unit.
     pub label: String,
-    /// The paths and values to set, as for `--set`. Empty for the scenario's current value.
+    /// The paths and values to set, as for `--set`. Empty for the scenario's current value. A path
+    /// under `policies` means the main policy, which [`Self::apply_to`] changes wherever it is set.
     pub overrides: Vec<(String, String)>,
 }
 
@@ -59,18 +64,30 @@ impl KnobChoice {
         if self.overrides.is_empty() {
             return Ok(config.clone());
         }
-        let overrides: Vec<_> =
-            self.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+
+        let model = Model::new(config);
+        let mut overrides = Vec::new();
+        for (path, value) in &self.overrides {
+            for path in effective::paths(&model, path) {
+                overrides.push((path, value.clone()));
+            }
+        }
+
         let mut config = config.clone();
-        if !is_design(&config.scenario) {
+        if !is_design(&model) {
             config.scenario.expect.clear();
         }
         config.scenario.lanes.clear();
-        config.into_overridden(&overrides)
+        effective::apply_overrides(config, &overrides)
     }
 }
 
 impl Knob {
+    /// Returns the knob of the picture for `config`, if it has one.
+    pub fn for_config(config: &RunConfig, lang: Lang) -> Option<Self> {
+        (Picture::for_config(config).knob)(&Model::new(config), lang)
+    }
+
     /// Returns the choice at `index` as it appears in a sentence. A number is prefixed with the
     /// setting's name.
     pub fn setting_label(&self, index: usize) -> String {
@@ -124,11 +141,11 @@ impl Knob {
     }
 }
 
-/// Returns whether `scenario` is a system whose expectations are all goals, as in the builder, and
+/// Returns whether `model` is a system whose expectations are all goals, as in the builder, and
 /// not a record of what one setting does.
-pub(super) fn is_design(scenario: &Scenario) -> bool {
-    PictureKind::from_scenario(scenario) == PictureKind::System
-        && Goal::all(scenario).len() == scenario.expect.len()
+pub(super) fn is_design(model: &Model) -> bool {
+    PictureKind::from_model(model) == PictureKind::System
+        && Goal::all(model.written_scenario()).len() == model.expect().len()
 }
 
 /// Returns round values strictly between `low` and `high`.

@@ -15,7 +15,8 @@ use super::metric_reader::control_plane_outcome;
 use super::{Knob, KnobChoice, Picture};
 use crate::text::{Lang, Text};
 use switchyard_api::consensus::{AnyParams, ControlPlaneConfig, ControlPolicy};
-use switchyard_api::scenario::{ChecksumPolicy, Input, Scenario};
+use switchyard_api::scenario::model::Model;
+use switchyard_api::scenario::{ChecksumPolicy, Input};
 
 pub const PICTURE: Picture = Picture {
     draw: table::draw,
@@ -24,35 +25,34 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob: |config, lang| knob(&config.scenario, lang),
+    knob,
     // The metrics by which two finished runs are compared.
     outcome_metrics: control_plane_outcome,
 };
 
 /// Returns the picture's knob (its one adjustable setting): that of a disk fault if there is one;
 /// otherwise a log repair rule if the scenario gives initial logs; otherwise the snapshot interval.
-fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let control = scenario.control.as_ref()?;
-    let disk_knob =
-        scenario.script.iter().enumerate().find_map(|(index, step)| match &step.input {
-            Input::LyingDisk { node, writes } => {
-                let path = format!("script.{index}.lying_disk.writes");
-                let label = lang.translate_with(Text::LogsKnobFakedWrites, &[node]);
-                Some(count_knob(
-                    &label,
-                    &path,
-                    f64::from(*writes),
-                    &[0.0, 4.0, 16.0, 64.0],
-                    lang.translate(Text::LogsKnobHonest),
-                ))
-            }
-            Input::CorruptDisk { .. } => {
-                Some(checksums_knob(scenario.disks.unwrap_or_default().checksums, lang))
-            }
-            _ => None,
-        });
+fn knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let control = model.control().as_ref()?;
+    let disk_knob = model.script().iter().enumerate().find_map(|(index, step)| match &step.input {
+        Input::LyingDisk { node, writes } => {
+            let path = format!("script.{index}.lying_disk.writes");
+            let label = lang.translate_with(Text::LogsKnobFakedWrites, &[node]);
+            Some(count_knob(
+                &label,
+                &path,
+                f64::from(*writes),
+                &[0.0, 4.0, 16.0, 64.0],
+                lang.translate(Text::LogsKnobHonest),
+            ))
+        }
+        Input::CorruptDisk { .. } => {
+            Some(checksums_knob(model.disks().unwrap_or_default().checksums, lang))
+        }
+        _ => None,
+    });
 
-    disk_knob.or_else(|| repair_knob(scenario, control, lang)).or_else(|| {
+    disk_knob.or_else(|| repair_knob(model, control, lang)).or_else(|| {
         let index =
             control.entry().params.iter().position(|param| param.key == "snapshot_entries")?;
         let path = format!("control.{}.snapshot_entries", control.key());
@@ -108,13 +108,13 @@ fn checksums_knob(current: ChecksumPolicy, lang: Lang) -> Knob {
 
 /// Returns a knob for log repair. The rule for committing entries of old terms matters only if a
 /// leader crashes, so other scenarios get the speed of backtracking.
-fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Option<Knob> {
+fn repair_knob(model: &Model, control: &ControlPolicy, lang: Lang) -> Option<Knob> {
     const COMMIT_OLD_TERM: &str = "commit_old_term";
     if let Some(bug) = control.injected_bug().filter(|bug| *bug != COMMIT_OLD_TERM) {
         return Some(super::paxos::deliberate_bug_knob(control.key(), bug, lang));
     }
 
-    if scenario.logs.is_empty() {
+    if model.logs().is_empty() {
         return None;
     }
     let control_config = control.build();
@@ -123,7 +123,7 @@ fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Opti
         return None;
     };
 
-    Some(if scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
+    Some(if model.script().iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let options =
             [("none", Text::LogsKnobWithNewer), (COMMIT_OLD_TERM, Text::LogsKnobByCounting)];
         choice_knob(

@@ -147,6 +147,7 @@ pub(super) fn non_breaking(value: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::pictures::Knob;
     use crate::pictures::test_support::{outcomes, player};
 
     /// Returns the comparison after choosing `label` on the knob (the adjustable setting) of the
@@ -154,7 +155,7 @@ mod tests {
     fn sentences_after_choosing(key: &str, label: &str) -> [String; 2] {
         let mut player = player(key);
         let original = player.frame().session().config().clone();
-        let knob = (Picture::for_scenario(&original.scenario).knob)(&original, Lang::En).unwrap();
+        let knob = Knob::for_config(&original, Lang::En).unwrap();
         let choice = knob.choices.iter().find(|choice| choice.label == label).unwrap();
         player.load_variant(choice.apply_to(&original).unwrap(), original).unwrap();
         // The lookahead simulates the run to its end.

@@ -31,7 +31,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     // The UI control that varies the scenario's most important setting.
-    knob: |config, lang| knob::for_scenario(&config.scenario, lang),
+    knob: knob::knob,
     outcome_metrics: outcome,
 };
 

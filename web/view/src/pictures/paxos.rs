@@ -20,7 +20,8 @@ use crate::text::{Lang, Text};
 use decree::DecreeHistory;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::{AnyParams, CommonParams, ControlPlaneConfig};
-use switchyard_api::scenario::{Input, Scenario};
+use switchyard_api::scenario::Input;
+use switchyard_api::scenario::model::Model;
 use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture {
@@ -30,7 +31,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob: |config, lang| knob(&config.scenario, lang),
+    knob,
     outcome_metrics: outcome,
 };
 
@@ -73,8 +74,8 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// protocol rule, the knob toggles that rule. If the scenario's script starts two proposers and the
 /// timeouts are random and too long for a duel, it sets the second proposer's start time. Otherwise
 /// it sets the random backoff.
-fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let control = scenario.control.as_ref()?;
+fn knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let control = model.control().as_ref()?;
     if let Some(bug) = control.injected_bug() {
         return Some(deliberate_bug_knob(control.key(), bug, lang));
     }
@@ -86,7 +87,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let [min_timeout, max_timeout] = params.common.timeout;
 
     let mut starts =
-        scenario.script.iter().enumerate().filter_map(|(index, step)| match &step.input {
+        model.script().iter().enumerate().filter_map(|(index, step)| match &step.input {
             Input::Timeout(name) => Some((index, step.at, name)),
             _ => None,
         });
@@ -99,7 +100,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             .map(|delay_micros| (first_start + Duration(delay_micros)).0 as f64);
         let presets: Vec<_> = presets
             .into_iter()
-            .filter(|at| scenario.until.is_none_or(|end| *at < end.0 as f64))
+            .filter(|at| model.until().is_none_or(|end| *at < end.0 as f64))
             .collect();
         let choice = |at: f64| {
             let at = Time(at as u64).since(Time::ZERO);

@@ -91,8 +91,8 @@ fn input_times(frame: &Frame, before: Time) -> Vec<Time> {
     };
     let session = frame.session();
     let steps = session
-        .scenario()
-        .script
+        .model()
+        .script()
         .iter()
         .take(INPUTS_MAX)
         .chain(session.inputs().iter().rev().take(INPUTS_MAX));

@@ -87,8 +87,7 @@ fn lying_disk(run: &Frame, _: &Frame) -> Option<Wording> {
 }
 
 fn swim(run: &Frame, _: &Frame) -> Option<Wording> {
-    let probes =
-        run.session().scenario().policies.detector.as_ref()?.keyed_values().integer("indirect");
+    let probes = run.session().model().detector().as_ref()?.keyed_values().integer("indirect");
     let text = if probes == 0 { Text::ResultDirectProbes } else { Text::ResultIndirectProbes };
     let metrics = run.view.metrics.detector()?;
     Some((text, vec![format_seconds(metrics.time_to_detect), format_trimmed(metrics.messages, 1)]))
@@ -96,7 +95,7 @@ fn swim(run: &Frame, _: &Frame) -> Option<Wording> {
 
 fn metastable(run: &Frame, original: &Frame) -> Option<Wording> {
     let session = run.session();
-    let policies = &session.scenario().policies;
+    let policies = session.model().main_policies();
     let text = match policies.guard.0.first().map(|guard| guard.key()) {
         Some("circuit_breaker") => Text::ResultBreaker,
         Some(_) => Text::ResultRetryBudget,
@@ -165,7 +164,7 @@ fn backfilling(run: &Frame, original: &Frame) -> Option<Wording> {
 }
 
 fn gangs(run: &Frame, _: &Frame) -> Option<Wording> {
-    let text = match run.session().scenario().batch.as_ref()?.gangs {
+    let text = match run.session().model().batch().as_ref()?.gangs {
         GangAdmission::OneByOne => Text::ResultGangDeadlock,
         GangAdmission::Strict => Text::ResultGangsInOrder,
         GangAdmission::Backfill => Text::ResultGangsBackfilled,

@@ -26,7 +26,8 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use owners::Owners;
 use std::rc::Rc;
-use switchyard_api::scenario::{Input, Scenario};
+use switchyard_api::scenario::Input;
+use switchyard_api::scenario::model::Model;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
@@ -36,7 +37,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob: |config, lang| knob(&config.scenario, lang),
+    knob,
     outcome_metrics: outcome,
 };
 
@@ -48,7 +49,7 @@ pub fn ring_items(frame: &Frame) -> Vec<owners::RingItem> {
 
 /// Returns the owners of the shards or keys, or `None` if nothing has an owner.
 fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
-    let has_shards = frame.session().scenario().data.is_some();
+    let has_shards = frame.session().model().data().is_some();
     if has_shards { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
 }
 
@@ -121,22 +122,22 @@ fn draw_owners(
 type DrawCard = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
 
 /// Returns the knob: the one scenario setting that the user can adjust from the picture.
-fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let Some(sharding) = &scenario.data else {
+fn knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let Some(sharding) = model.data() else {
         let factor = balancer_param_knob(
-            scenario,
+            model,
             lang.translate(Text::RingKnobFactor),
             "load_factor",
             &[1.0, 1.25, 2.0, 4.0, 100.0],
         );
         // The last balancer, `bounded_load`, is left out because it has the knob above.
         return factor.or_else(|| {
-            Some(balancer_knob(scenario, lang, Text::RingKnobMethod, &keys::HASHING_BALANCERS[..6]))
+            Some(balancer_knob(model, lang, Text::RingKnobMethod, &keys::HASHING_BALANCERS[..6]))
         });
     };
 
-    let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
-    if nodes >= 3 && scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
+    let nodes: u32 = model.nodes().iter().map(|node| u32::from(node.count)).sum();
+    if nodes >= 3 && model.script().iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let choice = |count: f64| {
             KnobChoice::new((count as u8).to_string(), "data.replicas", (count as u8).to_string())
         };

@@ -8,6 +8,7 @@ use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::{Area, Colour, Element, Font, SvgBuilder};
 
@@ -167,7 +168,7 @@ pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Fr
 pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
     let keys = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key);
     let keys = keys
-        .filter(|key| PictureKind::from_scenario(&builtin::config(key).unwrap().scenario) == kind);
+        .filter(|key| PictureKind::from_model(&Model::new(&builtin::config(key).unwrap())) == kind);
     let mut errors = Vec::new();
     for key in keys.chain(others.iter().copied()) {
         let mut player = player(key);
@@ -211,7 +212,7 @@ pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
 }
 
 fn picture(frame: &Frame) -> Picture {
-    Picture::for_scenario(frame.session().scenario())
+    Picture::for_config(frame.session().config())
 }
 
 fn text_errors(frame: &Frame) -> Vec<String> {
@@ -235,19 +236,14 @@ fn text_errors(frame: &Frame) -> Vec<String> {
 
 fn knob_errors(frame: &Frame, kind: PictureKind) -> Vec<String> {
     let session = frame.session();
-    assert_eq!(
-        PictureKind::from_scenario(session.scenario()),
-        kind,
-        "{}",
-        session.scenario().title
-    );
-    let Some(knob) = (picture(frame).knob)(session.config(), Lang::En) else {
+    assert_eq!(PictureKind::from_model(session.model()), kind, "{}", session.model().title());
+    let Some(knob) = (picture(frame).knob)(session.model(), Lang::En) else {
         return vec!["no knob".to_owned()];
     };
     assert!((2..=if knob.is_numeric { 80 } else { 9 }).contains(&knob.choices.len()));
     assert!(knob.choices[knob.chosen].overrides.is_empty(), "{knob:?}");
     let fault = |choice: &super::KnobChoice| match choice.apply_to(session.config()) {
-        Ok(changed) => (PictureKind::from_scenario(&changed.scenario) != kind)
+        Ok(changed) => (PictureKind::from_model(&Model::new(&changed)) != kind)
             .then(|| format!("{} changes the subject", choice.label)),
         Err(error) => Some(format!("{}: {error}", choice.label)),
     };

@@ -187,7 +187,7 @@ mod tests {
             player.load_variant(variant.into(), origin.clone().into()).unwrap();
         }
         assert!(player.undo_or_redo(false).is_some());
-        assert!(*player.frame().session().scenario() == origin);
+        assert!(player.frame().session().config().scenario == origin);
     }
 
     #[test]
@@ -199,7 +199,7 @@ mod tests {
         player.baseline = start_baseline(origin.clone().into());
         player.load_variant(variant.into(), origin.into()).unwrap();
         assert!(player.undo_or_redo(false).is_some());
-        assert!(*player.frame().session().scenario() == reloaded);
+        assert!(player.frame().session().config().scenario == reloaded);
     }
 
     #[test]
@@ -213,7 +213,7 @@ mod tests {
             )
             .unwrap();
         assert_eq!(
-            *player.frame_after_lookahead().baseline.as_ref().unwrap().session().scenario(),
+            player.frame_after_lookahead().baseline.as_ref().unwrap().session().config().scenario,
             origin
         );
         assert!(player.load_variant(RunConfig::default(), origin.into()).is_err());

@@ -39,7 +39,7 @@ impl NotableTimes {
         let turning_time = turning_point(marks).unwrap_or(Time::NEVER);
         let mut times: Vec<_> =
             marks.iter().map(|mark| mark.at).filter(|at| *at >= turning_time).collect();
-        if is_textbook_exercise(session.scenario()) {
+        if is_textbook_exercise(session.model()) {
             times.extend(
                 session
                     .spans()

@@ -3,6 +3,7 @@
 use super::Player;
 use super::lookahead::Lookahead;
 use super::pace::Pace;
+use crate::effective;
 use crate::follow::followed_task;
 use crate::frame::{ComparedBranch, Frame, FrameData, StageSide};
 use crate::race::LaneSessions;
@@ -24,17 +25,17 @@ impl Player {
     pub fn frame(&mut self) -> Frame {
         let baseline = self.baseline_frame();
         let [system, compared_system] = self.system_frames();
-        if self.protocols.is_some() || self.session.borrow().scenario().compare.is_some() {
+        if self.protocols.is_some() || self.session.borrow().model().compare().is_some() {
             self.sync_protocols();
         }
 
         let session = self.session.borrow();
-        let script = &session.scenario().script;
+        let script = session.model().script();
         self.timeline.catch_up(session.revision(), session.trace(), [script, session.inputs()]);
         if let Some(cues) = &mut self.cues {
             cues.update(session.revision(), session.trace());
         }
-        let view = session.view();
+        let view = effective::view(session.view(), session.model());
         match &self.protocols {
             Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
             // The sandbox has its own pace.
@@ -49,7 +50,7 @@ impl Player {
                 session.trace_of(branch)?,
                 [script, session.inputs_of(branch)?],
             );
-            Some((branch, revision, session.compared_view()?))
+            Some((branch, revision, effective::view(session.compared_view()?, session.model())))
         });
         let branch_differences = Rc::new(
             compared_state.as_ref().map_or_else(Default::default, |(_, _, compared_view)| {

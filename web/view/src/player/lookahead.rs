@@ -47,7 +47,7 @@ impl Lookahead {
             player.timeline.catch_up(
                 session.revision(),
                 session.trace(),
-                [&session.scenario().script, session.inputs()],
+                [session.model().script(), session.inputs()],
             );
             drop(session);
             self.steps += BATCH_STEPS;

@@ -15,10 +15,10 @@ pub(super) struct NotesCache {
 
 impl NotesCache {
     pub fn get(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
-        let scenario = session.scenario();
+        let scenario = session.model();
         let inputs = session.inputs();
         let now = session.now();
-        let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
+        let due = scenario.script().iter().chain(inputs).filter(|step| step.at <= now).count();
         let key = Some((run, session.revision(), due, session.world().skipped_steps().len()));
         if self.key != key {
             let mut notes = session.config().notes_at(now, inputs);

@@ -28,7 +28,7 @@ impl Player {
         if existing.is_some_and(|existing| existing.inputs == session.inputs()) {
             return;
         }
-        let settings = settings_from_protocols(session.scenario());
+        let settings = settings_from_protocols(session.model().written_scenario());
         let lanes = if settings.is_empty() {
             None
         } else {
@@ -47,7 +47,7 @@ impl Player {
     /// Checks that every compared protocol supports `input`, because an input goes to all lanes or
     /// to none.
     pub(super) fn check_protocols_support(&self, input: &Input) -> Result<(), ActionRejected> {
-        let compared = self.session.borrow().scenario().compared_protocols();
+        let compared = self.session.borrow().model().written_scenario().compared_protocols();
         let mut features_by_protocol = compared.iter().filter_map(ControlPolicy::abilities);
         features_by_protocol
             .try_for_each(|features| input.check_supported(features))

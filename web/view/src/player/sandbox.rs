@@ -25,7 +25,7 @@ impl Player {
     /// crash and the logs have entries. Other runs, and a sandbox with a script, stay at the start.
     pub(super) fn seek_opening(&mut self) {
         let mut session = self.session.borrow_mut();
-        if !self.is_sandbox || !session.scenario().script.is_empty() {
+        if !self.is_sandbox || !session.model().script().is_empty() {
             return;
         }
         let has_arrived = (0..OPENING_STEPS_MAX).any(|_| {

@@ -2,6 +2,7 @@
 //! same tasks, and with the optimal schedule if that is known.
 
 use super::EVENTS_MAX;
+use crate::effective;
 use crate::text::{Lang, Text, policy_name_by_key};
 use std::rc::Rc;
 use switchyard_api::balance::Balance;
@@ -199,6 +200,7 @@ impl PolicyComparison {
         };
         let builtin = builtin_policy_keys(role).iter().filter_map(|key| {
             let mut config = config.clone();
+            effective::remove_source_policies(&mut config, role);
             config.scenario.policies = with_builtin(&config.scenario.policies, role, key)?;
             Some(row(ComparedPolicy::Builtin(key), config))
         });
@@ -259,7 +261,11 @@ fn outcome(session: &Session, role: Role) -> Outcome {
     }
     let view = session.view();
     let value = |measure: &ComparisonMetric| {
-        expect::measured_value(&view, session.world(), &measure.expectation_key(session.scenario()))
+        expect::measured_value(
+            &view,
+            session.world(),
+            &measure.expectation_key(session.model().written_scenario()),
+        )
     };
     let values = comparison_metrics(role).iter().map(value).collect();
     let is_small = role == Role::Queue && view.tally.arrived <= JOBS_MAX as u64;
@@ -300,17 +306,14 @@ fn bars(session: &Session) -> Option<Vec<Bar>> {
 /// free. Delays, I/O, faults and dependencies are outside the model.
 fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
     let Outcome::Done { bars, work, .. } = fcfs_outcome else { return None };
-    let scenario = session.scenario();
+    let model = session.model();
     let view = session.view();
-    let tasks_are_independent = scenario.workload.iter().all(|source| {
-        source.clients.is_none() && source.tasks.iter().all(|task| task.after.is_empty())
+    let tasks_are_independent = model.sources().all(|source| {
+        source.clients().is_none() && source.tasks().iter().all(|task| task.after.is_empty())
     });
     // Resource 0 is the CPU.
     let has_one_processor = matches!(&view.workers[..], [only] if only.capacity[0] <= 1.0);
-    if !tasks_are_independent
-        || !has_one_processor
-        || !scenario.script.is_empty()
-        || bars.is_empty()
+    if !tasks_are_independent || !has_one_processor || !model.script().is_empty() || bars.is_empty()
     {
         return None;
     }

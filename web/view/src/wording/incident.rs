@@ -27,8 +27,8 @@ pub fn describe_incident(
     let alarm_name = |index: u16| {
         frame
             .session()
-            .scenario()
-            .alarms
+            .model()
+            .alarms()
             .get(usize::from(index))
             .map(|alarm| alarm.name.clone())
             .unwrap_or_default()

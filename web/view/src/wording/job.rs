@@ -16,11 +16,11 @@ pub(super) fn describe_job_event(
 ) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let session = frame.session();
-    let scenario = session.scenario();
+    let scenario = session.model();
     let task_name = |task| frame.task_name(task);
-    let spec = |job: u16| scenario.batch.as_ref()?.jobs.get(usize::from(job));
+    let spec = |job: u16| scenario.batch().as_ref()?.jobs.get(usize::from(job));
     // Job and stage names are translated like the names of task classes.
-    let name = |job| spec(job).map_or("", |job| class_name(lang, &scenario.title, &job.name));
+    let name = |job| spec(job).map_or("", |job| class_name(lang, scenario.title(), &job.name));
 
     match event {
         JobEvent::StageBegan { job, stage: 0, tasks } => {
@@ -30,7 +30,7 @@ pub(super) fn describe_job_event(
             let stage_name =
                 spec(job).and_then(|job| job.stages.get(usize::from(stage))?.name.as_deref());
             let stage = stage_name.map_or((stage + 1).to_string(), |stage_name| {
-                class_name(lang, &scenario.title, stage_name).to_owned()
+                class_name(lang, scenario.title(), stage_name).to_owned()
             });
             fill(Text::EventStageBegan, &[&name(job), &stage, &tasks])
         }

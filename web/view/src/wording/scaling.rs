@@ -18,7 +18,7 @@ pub(super) fn sentence(
     let pool_name = |pool: u8| {
         frame
             .session()
-            .scenario()
+            .model()
             .pools()
             .get(usize::from(pool))
             .map(|pool| pool.name.clone())

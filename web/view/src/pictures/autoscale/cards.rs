@@ -6,6 +6,7 @@ use crate::drawing::{
     GAP, draw_card_background, draw_centred_label, draw_label, draw_straight_arrow, heading_style,
     small_style, text_width,
 };
+use crate::effective;
 use crate::numbers::{NO_VALUE, format_decimal, format_trimmed};
 use crate::pictures::canvas::keyed_group;
 use crate::text::{Lang, Text};
@@ -434,7 +435,7 @@ fn draw_formula(
         &explanation,
     );
 
-    if model.frame.session().scenario().policies.script(Role::Autoscaler).is_some() {
+    if effective::script(model.frame.session().model(), Role::Autoscaler).is_some() {
         // The formula applies only to the built-in autoscaler, so show just the script's result.
         let recommended = scaler
             .decision

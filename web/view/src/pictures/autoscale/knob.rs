@@ -7,10 +7,11 @@ use crate::pictures::{Knob, KnobChoice};
 use crate::text::{Lang, Text};
 use switchyard_api::clock::Duration;
 use switchyard_api::kube::hpa::Behavior;
-use switchyard_api::scenario::{HorizontalScaling, Input, ScaleMetric, Scenario};
+use switchyard_api::scenario::model::Model;
+use switchyard_api::scenario::{HorizontalScaling, Input, ScaleMetric};
 
-pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    if let Some(autoscale) = &scenario.autoscale {
+pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
+    if let Some(autoscale) = model.autoscale() {
         if let Some(spec) = autoscale.services.first() {
             return Some(scaler_knob(spec, lang));
         }
@@ -25,7 +26,7 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         return Some(Knob::categorical(name, current, &["false", "true"], switch));
     }
 
-    let mut services = scenario.services.iter().enumerate();
+    let mut services = model.services().iter().enumerate();
     // For a service whose containers fail, the knob sets the longest restart back-off.
     if let Some((index, spec)) = services.clone().find(|(_, spec)| spec.fails.is_some()) {
         let presets = [1.0, 3.0, 6.0, 12.0, 30.0, 60.0]
@@ -40,10 +41,7 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     }
 
     let is_updated = |name: &str| {
-        scenario
-            .script
-            .iter()
-            .any(|it| matches!(&it.input, Input::Update(to) if to.service == name))
+        model.script().iter().any(|it| matches!(&it.input, Input::Update(to) if to.service == name))
     };
     let (index, spec) = services.find(|(_, spec)| is_updated(&spec.name))?;
     let (max_surge, _) = spec.update.bounds(spec.replicas);

@@ -6,7 +6,8 @@ use crate::text::{Lang, Text};
 use crate::ticks;
 use switchyard_api::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_api::ids::ServiceId;
-use switchyard_api::scenario::{HorizontalScaling, ScaleMetric, Scenario};
+use switchyard_api::scenario::model::Model;
+use switchyard_api::scenario::{HorizontalScaling, ScaleMetric};
 use switchyard_api::session::Session;
 use switchyard_api::view::{
     AutoscalerIteration, ContainerStatus, ContainerView, ElasticView, Health, ServiceView,
@@ -17,7 +18,7 @@ use switchyard_diagram::svg::Colour;
 
 pub struct AutoscaleModel<'a> {
     pub frame: &'a Frame,
-    pub scenario: &'a Scenario,
+    pub scenario: &'a Model<'static>,
     pub world: &'a World,
     pub lang: Lang,
     /// The autoscaling metrics, if the scenario scales services or nodes.
@@ -37,17 +38,21 @@ pub struct Scaler<'a> {
 impl<'a> AutoscaleModel<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
         let world = frame.world_in(session);
-        let scenario = session.scenario();
-        let scaler =
-            scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first()).and_then(
-                |spec| {
-                    let service =
-                        frame.view.services.iter().find(|service| service.name == spec.service)?;
-                    Some(Scaler { spec, service, decision: world.last_autoscaler_iteration(0) })
-                },
-            );
-        let elastic =
-            if scenario.autoscale.is_some() { frame.view.metrics.elastic.as_deref() } else { None };
+        let scenario = session.model();
+        let scaler = scenario
+            .autoscale()
+            .as_ref()
+            .and_then(|autoscale| autoscale.services.first())
+            .and_then(|spec| {
+                let service =
+                    frame.view.services.iter().find(|service| service.name == spec.service)?;
+                Some(Scaler { spec, service, decision: world.last_autoscaler_iteration(0) })
+            });
+        let elastic = if scenario.autoscale().is_some() {
+            frame.view.metrics.elastic.as_deref()
+        } else {
+            None
+        };
         Self { frame, scenario, world, lang, elastic, scaler }
     }
 
@@ -99,7 +104,7 @@ impl<'a> AutoscaleModel<'a> {
     /// Returns the maximum number of containers and the minimum number of ready ones during a
     /// rolling update of `service`.
     pub fn rollout_bounds(&self, service: &ServiceView) -> [String; 2] {
-        let spec = self.scenario.services.get(service.id.index());
+        let spec = self.scenario.services().get(service.id.index());
         let (surge, unavailable) = spec.map_or((0, 0), |spec| spec.update.bounds(service.desired));
         [service.desired.saturating_add(surge), service.desired.saturating_sub(unavailable)]
             .map(|it| it.to_string())

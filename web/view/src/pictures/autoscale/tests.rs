@@ -9,6 +9,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::{Duration, MICROS_PER_SECOND, Time};
+use switchyard_api::scenario::model::Model;
 use switchyard_api::script::{Role, Script};
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::{EventKind, ResilienceEvent, ScalingEvent};
@@ -185,7 +186,7 @@ fn the_knob_changes_the_result() {
     ] {
         let config = builtin::config(key).unwrap();
         // The knob is the UI control that varies the scenario's most important setting.
-        let knob = (PICTURE.knob)(&config, Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap();
         let result = |choice: &crate::pictures::KnobChoice| {
             let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
             player.seek(Time::NEVER);

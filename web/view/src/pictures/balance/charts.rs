@@ -195,10 +195,7 @@ pub fn draw_decision_history(
 ) {
     let frame = canvas.frame;
     let has_slow_worker = canvas.other_run.is_some()
-        && matches!(
-            frame.session().scenario().script[..],
-            [Step { input: Input::Slow(_), .. }, ..]
-        );
+        && matches!(frame.session().model().script()[..], [Step { input: Input::Slow(_), .. }, ..]);
     if frame.view.binding == Binding::Late || has_slow_worker {
         let scale = waiting_chart::draw_chart(svg, canvas, Text::BalanceWaiting, area);
         scale.draw_vertical_line(svg, frame.view.now, Style::line(Colour::Accent, 1.5));

@@ -8,24 +8,25 @@ use crate::pictures::{Knob, KnobChoice};
 use crate::text::{Lang, Text};
 use switchyard_api::dist::Arrivals;
 use switchyard_api::policy::{Family, Policy, Value};
-use switchyard_api::scenario::{Binding, SCENARIO_NODES_MAX, Scenario};
+use switchyard_api::scenario::model::{ArrivalProcess, Model};
+use switchyard_api::scenario::{Binding, SCENARIO_NODES_MAX};
 
-pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    heal_knob(scenario, lang)
-        .or_else(|| late_binding_knob(scenario, lang))
-        .or_else(|| choices_knob(scenario, lang))
+pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
+    heal_knob(model, lang)
+        .or_else(|| late_binding_knob(model, lang))
+        .or_else(|| choices_knob(model, lang))
         .or_else(|| {
             // `places` holds the geographic coordinates of regions.
-            let presets: &[&str] = if !scenario.network.places.is_empty() {
+            let presets: &[&str] = if !model.network().places.is_empty() {
                 &["geoproximity", "geo", "least_connections"]
-            } else if scenario.nodes.iter().any(|node| node.region.is_some()) {
+            } else if model.nodes().iter().any(|node| node.region.is_some()) {
                 &["geo", "priority_failover", "locality_weighted", "least_connections"]
-            } else if scenario.nodes.iter().any(|node| node.weight != 1) {
+            } else if model.nodes().iter().any(|node| node.weight != 1) {
                 &WEIGHTED_BALANCER_PRESETS
             } else {
                 &["random", "round_robin", "least_connections", "peak_ewma", "greedy"]
             };
-            Some(balancer_knob(scenario, lang, Text::BalanceBalancer, presets))
+            Some(balancer_knob(model, lang, Text::BalanceBalancer, presets))
         })
 }
 
@@ -37,20 +38,20 @@ const WEIGHTED_BALANCER_PRESETS: [&str; 5] = [
     "weighted_least_request",
 ];
 
-pub fn balancer_knob(scenario: &Scenario, lang: Lang, label: Text, presets: &[&str]) -> Knob {
+pub fn balancer_knob(model: &Model, lang: Lang, label: Text, presets: &[&str]) -> Knob {
     let choice = |key: &str| KnobChoice::new(balancer_name(lang, key), "policies.balance", key);
-    Knob::categorical(lang.translate(label), scenario.policies.balance.key(), presets, choice)
+    Knob::categorical(lang.translate(label), model.balance().value.key(), presets, choice)
 }
 
 /// Returns a knob for one parameter of the scenario's balancer, which leaves the other parameters
 /// unchanged.
 pub fn balancer_param_knob(
-    scenario: &Scenario,
+    model: &Model,
     label: &str,
     param: &str,
     presets: &[f64],
 ) -> Option<Knob> {
-    let policy = &scenario.policies.balance;
+    let policy = model.balance().value;
     let to_json =
         |value| serde_json::to_string(&with_param(policy, param, value)).unwrap_or_default();
     let choice =
@@ -78,8 +79,8 @@ fn with_param<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<
     policy
 }
 
-fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let rules = &scenario.policies.heal;
+fn heal_knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let rules = model.heal();
     rules.0.iter().enumerate().find_map(|(index, rule)| {
         let (label, param, presets): (_, _, &[f64]) = match rule.key() {
             "migrate" => (Text::BalanceKnobMigrationGap, "gap", &[2.0, 4.0, 8.0, 16.0]),
@@ -105,12 +106,12 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     })
 }
 
-fn choices_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+fn choices_knob(model: &Model, lang: Lang) -> Option<Knob> {
     let worker_count =
-        scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
-    (scenario.policies.balance.key() == "power_of_d_choices").then(|| {
+        model.nodes().iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
+    (model.balance().value.key() == "power_of_d_choices").then(|| {
         balancer_param_knob(
-            scenario,
+            model,
             lang.translate(Text::BalanceKnobChoices),
             "choices",
             &[1.0, 2.0, 3.0, worker_count],
@@ -120,18 +121,22 @@ fn choices_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 
 /// Returns the knob for a scenario with a central queue: the number of workers if the load
 /// fluctuates, and otherwise the choice between one queue and many.
-fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let policies = &scenario.policies;
-    let sources = &scenario.workload;
-    if policies.binding != Binding::Late {
+fn late_binding_knob(model: &Model, lang: Lang) -> Option<Knob> {
+    if *model.binding().value != Binding::Late {
         return None;
     }
 
-    let load_fluctuates = sources
-        .iter()
-        .any(|it| matches!(it.arrivals, Some(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })));
+    let load_fluctuates = model.sources().any(|it| {
+        matches!(
+            it.arrivals(),
+            Some(
+                ArrivalProcess::Table(_)
+                    | ArrivalProcess::Basic(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })
+            )
+        )
+    });
     if load_fluctuates
-        && let [nodes] = &scenario.nodes[..]
+        && let [nodes] = model.nodes()
         && (2..=SCENARIO_NODES_MAX / 2).contains(&usize::from(nodes.count))
     {
         let current = f64::from(nodes.count);
@@ -146,14 +151,13 @@ fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let label = if key == "late" { Text::BalanceKnobLate } else { Text::BalanceKnobEarly };
         KnobChoice::new(lang.translate(label), "policies.binding", key)
     };
-    (policies.place.key() == "balancer" && sources.iter().all(|source| source.keys.is_none())).then(
-        || {
+    (model.place().key() == "balancer" && model.sources().all(|source| source.keys().is_none()))
+        .then(|| {
             Knob::categorical(
                 lang.translate(Text::BalanceKnobQueues),
                 "late",
                 &["late", "early"],
                 choice,
             )
-        },
-    )
+        })
 }

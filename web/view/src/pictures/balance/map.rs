@@ -54,20 +54,20 @@ impl<'a> RegionMap<'a> {
     pub fn from_frame(frame: &'a Frame) -> Option<Self> {
         let session = frame.session();
         let mut regions = Vec::new();
-        let scenario = session.scenario();
+        let scenario = session.model();
         for worker in frame.view.workers.iter().filter(|worker| !worker.region_name.is_empty()) {
             find_or_insert(&mut regions, &worker.region_name)?.workers.push(worker);
         }
         if regions.len() < 2 {
             return None;
         }
-        for source in &scenario.workload {
-            let class = frame.view.classes.iter().find(|class| class.name == source.class);
-            if let (Some(name), Some(class)) = (&source.region, class) {
+        for source in scenario.sources() {
+            let class = frame.view.classes.iter().find(|class| class.name == source.class());
+            if let (Some(name), Some(class)) = (source.region(), class) {
                 find_or_insert(&mut regions, name)?.classes.push(class.id);
             }
         }
-        let network = &scenario.network;
+        let network = scenario.network();
         for region in &mut regions {
             region.location = network
                 .places

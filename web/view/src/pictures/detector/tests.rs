@@ -11,6 +11,7 @@ use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::ids::NodeId;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::view::Health;
 
@@ -142,14 +143,14 @@ fn each_knob_changes_the_result() {
     let scenarios =
         builtin::ALL_SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
     for (key, config) in scenarios
-        .filter(|(_, it)| PictureKind::from_scenario(&it.scenario) == PictureKind::Detector)
+        .filter(|(_, it)| PictureKind::from_model(&Model::new(&it)) == PictureKind::Detector)
     {
         let result = |choice: &KnobChoice| {
             let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
-        let knob = (PICTURE.knob)(&config, Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap();
         let original = result(&knob.choices[knob.chosen]);
         assert!(knob.choices.iter().any(|choice| result(choice) != original), "{key}");
     }

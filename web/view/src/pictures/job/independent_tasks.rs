@@ -123,7 +123,7 @@ fn columns(model: &JobModel) -> Vec<Column> {
     let mut columns: Vec<_> =
         (first..arrived).take(COLUMNS_MAX).map(TaskId).filter_map(column).collect();
 
-    let mut listed = listed_tasks(session.scenario(), COLUMNS_MAX).unwrap_or_default();
+    let mut listed = listed_tasks(session.model(), COLUMNS_MAX).unwrap_or_default();
     sort_by_key(&mut listed, |task| (task.arrival.0, 0));
     columns.extend(listed.iter().skip(arrived as usize).map(|task| {
         let name = task.name.clone().unwrap_or_default();

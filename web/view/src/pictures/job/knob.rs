@@ -7,12 +7,13 @@ use crate::pictures::knob::{Knob, KnobChoice};
 use crate::text::{Lang, Text};
 use switchyard_api::place::Place;
 use switchyard_api::queue::Queue;
-use switchyard_api::scenario::{Binding, Scenario};
+use switchyard_api::scenario::Binding;
+use switchyard_api::scenario::model::Model;
 
-pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
     // Speculative execution requires the scenario to have an end time.
-    if let Some(batch) = &scenario.batch
-        && scenario.until.is_some()
+    if let Some(batch) = model.batch()
+        && model.until().is_some()
     {
         let choice_label = |key: &str| {
             lang.translate(if key == "true" { Text::JobKnobSpeculate } else { Text::JobKnobNever })
@@ -26,15 +27,14 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         ));
     }
 
-    let policies = &scenario.policies;
-    let first = scenario.nodes.first()?;
-    let tasks = || scenario.workload.iter().flat_map(|source| &source.tasks);
-    let nodes: usize = scenario.nodes.iter().map(|node| usize::from(node.count)).sum();
+    let first = model.nodes().first()?;
+    let tasks = || model.sources().flat_map(|source| source.tasks());
+    let nodes: usize = model.nodes().iter().map(|node| usize::from(node.count)).sum();
     let placement_knob = |presets: &[&str]| {
-        policy_knob::<Place>(lang, Text::PlacementRule, policies.place.key(), presets)
+        policy_knob::<Place>(lang, Text::PlacementRule, model.place().key(), presets)
     };
 
-    Some(if policies.binding != Binding::Late || tasks().nth(nodes).is_none() {
+    Some(if *model.binding().value != Binding::Late || tasks().nth(nodes).is_none() {
         let label = lang.translate_with(
             Text::JobKnobSpeed,
             &[&truncate_name(first.name.as_deref().unwrap_or("w1"))],
@@ -49,13 +49,13 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         Knob::numeric(&label, first.speed, &[0.25, 0.5, 1.0, 2.0, 4.0], choice)
     } else if tasks().any(|task| !task.after.is_empty()) {
         placement_knob(&["first_fit", "heft", "cpop"])
-    } else if scenario.nodes.iter().any(|node| node.speed != first.speed) {
+    } else if model.nodes().iter().any(|node| node.speed != first.speed) {
         placement_knob(&["balancer", "assignment", "min_min", "max_min", "sufferage"])
     } else {
         policy_knob::<Queue>(
             lang,
             Text::QueueDiscipline,
-            policies.queue.key(),
+            model.queue().value.key(),
             &["fcfs", "sjf", "lpt"],
         )
     })

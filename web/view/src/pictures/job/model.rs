@@ -60,7 +60,7 @@ impl<'a> JobModel<'a> {
     pub fn new(frame: &'a Frame, lang: Lang) -> Self {
         let session = frame.session();
         let view = &frame.view;
-        let tasks = listed_tasks(session.scenario(), VERTICES_MAX).unwrap_or_default();
+        let tasks = listed_tasks(session.model(), VERTICES_MAX).unwrap_or_default();
         let structure = match view.metrics.batch.as_deref() {
             Some(batch) => JobStructure::Stages(batch),
             None if session.has_graph() && !tasks.is_empty() => JobStructure::Graph(
@@ -85,7 +85,7 @@ impl<'a> JobModel<'a> {
         });
 
         let listed_task_count: usize =
-            session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
+            session.model().sources().map(|source| source.tasks().len()).sum();
         let mut total = view.tally.arrived.max(listed_task_count as u64);
         let mut done = view.tally.completed;
         if let JobStructure::Stages(batch) = structure {

@@ -9,6 +9,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 
 fn frame_at(key: &str, seconds: u64) -> Frame {
@@ -118,8 +119,12 @@ fn the_knob_changes_the_makespan() {
             player.seek(Time::NEVER);
             caption_text(&player.frame())
         };
-        let results: Vec<_> =
-            (PICTURE.knob)(&config, Lang::En).unwrap().choices.iter().map(result).collect();
+        let results: Vec<_> = (PICTURE.knob)(&Model::new(&config), Lang::En)
+            .unwrap()
+            .choices
+            .iter()
+            .map(result)
+            .collect();
         assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
     }
 }

@@ -7,6 +7,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 
 /// Returns a scenario whose control plane runs the consensus protocol `control`.
@@ -149,8 +150,9 @@ fn the_knob_changes_what_happens() {
         ("snapshot", 18, 9_100, "n3 has restarted"),
     ] {
         let config = builtin::config(key).unwrap();
-        let changed =
-            (PICTURE.knob)(&config, Lang::En).unwrap().choices[choice].apply_to(&config).unwrap();
+        let changed = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap().choices[choice]
+            .apply_to(&config)
+            .unwrap();
         let mut player = Player::new(changed).unwrap();
         player.seek(Time(millis * 1_000));
         let changed = caption_text(&player.frame());

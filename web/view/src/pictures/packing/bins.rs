@@ -214,7 +214,7 @@ impl Bin<'_> {
             )
         }
 
-        let is_priced = self.model.session.scenario().nodes.iter().any(|spec| spec.price.is_some());
+        let is_priced = self.model.session.model().nodes().iter().any(|spec| spec.price.is_some());
         let detail = match node.health {
             Health::Crashed => lang.translate(Text::Crashed).to_owned(),
             Health::Paused => lang.translate(Text::Paused).to_owned(),

@@ -205,7 +205,7 @@ fn task_result_caption(model: &Model) -> StageCaption {
         details
             .push(list_by_class(Text::PackingResultWaits, |class| format_seconds(class.wait.mean)));
     }
-    if model.session.scenario().nodes.iter().any(|node| node.price.is_some()) {
+    if model.session.model().nodes().iter().any(|node| node.price.is_some()) {
         details.push(lang.translate_with(
             Text::PackingResultCost,
             &[&format_trimmed(view.metrics.cost_used, 3)],
@@ -321,7 +321,7 @@ fn describe_shares(model: &Model) -> Option<String> {
 /// nested team that is above its guaranteed share.
 fn describe_guarantee(model: &Model) -> Option<String> {
     let queues = &model.frame.view.metrics.batch.as_ref()?.queues;
-    let specs = &model.session.scenario().batch.as_ref()?.jobs;
+    let specs = &model.session.model().batch().as_ref()?.jobs;
     let waits = |queue: &BatchQueueView| {
         model.gangs.iter().any(|gang| specs[gang.job()].queue.as_ref() == Some(&queue.name))
     };

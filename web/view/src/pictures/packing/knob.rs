@@ -5,7 +5,8 @@ use crate::pictures::{Knob, KnobChoice};
 use crate::text::{Lang, Text, policy_name_by_key};
 use switchyard_api::place::Place;
 use switchyard_api::queue::{Queue, QueuePolicy};
-use switchyard_api::scenario::{Batch, GangAdmission, Scenario, Source};
+use switchyard_api::scenario::model::{Model, SourceModel};
+use switchyard_api::scenario::{Batch, GangAdmission};
 
 /// Each rule for admitting a gang of tasks, with its value in a scenario file and its label.
 const GANG_ADMISSION_CHOICES: [(&str, GangAdmission, Text); 4] = [
@@ -15,13 +16,12 @@ const GANG_ADMISSION_CHOICES: [(&str, GangAdmission, Text); 4] = [
     ("skip", GangAdmission::Skip, Text::PackingSkip),
 ];
 
-pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let policies = &scenario.policies;
-    Some(match (&scenario.batch, policies.queue.key()) {
+pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
+    Some(match (model.batch(), model.queue().value.key()) {
         (Some(batch), _) => batch_knob(batch, lang),
-        (None, "drf" | "max_min") => tenant_knob(&policies.queue, lang),
-        (None, "easy" | "conservative") if policies.predict.key() == "percentile" => {
-            let current = policies.predict.keyed_values().integer("percent") as f64;
+        (None, "drf" | "max_min") => tenant_knob(model.queue().value, lang),
+        (None, "easy" | "conservative") if model.predict().key() == "percentile" => {
+            let current = model.predict().keyed_values().integer("percent") as f64;
             let presets = [10.0, 50.0, 75.0, 90.0, 100.0];
             Knob::numeric(
                 lang.translate(Text::PackingKnobPercentile),
@@ -36,10 +36,10 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         (None, current @ ("easy" | "conservative")) => {
             // Offer FCFS only if tasks have CPU demands. Otherwise choosing it would switch to
             // another picture.
-            let has_cpu_demand = |source: &Source| {
-                source.cpu.or(source.tasks.first().and_then(|task| task.cpu)).is_some()
+            let has_cpu_demand = |source: SourceModel| {
+                source.cpu().or(source.tasks().first().and_then(|task| task.cpu)).is_some()
             };
-            let presets: &[&str] = if scenario.workload.iter().any(has_cpu_demand) {
+            let presets: &[&str] = if model.sources().any(has_cpu_demand) {
                 &["fcfs", "easy", "conservative"]
             } else {
                 &["easy", "conservative"]
@@ -53,7 +53,7 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             let presets = ["first_fit", "next_fit", "best_fit", "worst_fit"];
             Knob::categorical(
                 lang.translate(Text::PlacementRule),
-                policies.place.key(),
+                model.place().key(),
                 &presets,
                 |key| {
                     let name = policy_name_by_key::<Place>(lang, key);

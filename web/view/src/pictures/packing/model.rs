@@ -6,7 +6,8 @@ use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text, class_name};
 use switchyard_api::clock::Time;
 use switchyard_api::ids::{ClassId, TaskId};
-use switchyard_api::scenario::{GangAdmission, Scenario};
+use switchyard_api::scenario::GangAdmission;
+use switchyard_api::scenario::model::SharedModel;
 use switchyard_api::session::Session;
 use switchyard_api::view::{BatchJobView, GangView, Health, MAX_ITEMS_SHOWN, TaskView, WorkerView};
 use switchyard_api::world::World;
@@ -76,8 +77,8 @@ impl<'a> Model<'a> {
         }
 
         let nodes = workers.iter().filter(|node| node.health != Health::Removed).collect();
-        let topic = topic(frame, session.scenario());
-        let has_memory = asks_for_memory(session.scenario());
+        let topic = topic(frame, session.model());
+        let has_memory = asks_for_memory(session.model());
         Self { frame, session, world, lang, topic, nodes, gangs, has_memory, free }
     }
 
@@ -115,7 +116,7 @@ impl<'a> Model<'a> {
 
     /// Translates a name from the scenario into the user's language.
     pub fn translate_name(&self, name: &str) -> String {
-        class_name(self.lang, &self.session.scenario().title, name).to_owned()
+        class_name(self.lang, self.session.model().title(), name).to_owned()
     }
 
     /// Returns a task's colour: that of its job, else of its tenant if the topic is `Tenants`, else
@@ -192,8 +193,8 @@ fn subtract(capacity: [f64; 3], taken: [f64; 3]) -> [f64; 3] {
     [0, 1, 2].map(|resource| (capacity[resource] - taken[resource]).max(0.0))
 }
 
-fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
-    match (&scenario.batch, frame.view.queue_policy.key) {
+fn topic(frame: &Frame, scenario: &SharedModel) -> Topic {
+    match (scenario.batch(), frame.view.queue_policy.key) {
         (Some(batch), _) if !batch.queues.is_empty() => Topic::Teams,
         (Some(batch), _) if batch.gangs == GangAdmission::OneByOne => Topic::GangHoldAndWait,
         (Some(_), _) => Topic::Gangs,
@@ -214,14 +215,13 @@ fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
 
 /// Returns whether any task requests memory, checking only the first listed tasks of each source.
 /// This reads the scenario, not the current tasks, so that bins keep their shape during a run.
-fn asks_for_memory(scenario: &Scenario) -> bool {
+fn asks_for_memory(scenario: &SharedModel) -> bool {
     let listed = scenario
-        .workload
-        .iter()
-        .flat_map(|source| source.tasks.iter().take(MAX_ITEMS_SHOWN))
+        .sources()
+        .flat_map(|source| source.tasks().iter().take(MAX_ITEMS_SHOWN))
         .map(|task| task.memory);
-    let stages = scenario.batch.iter().flat_map(|batch| &batch.jobs).flat_map(|job| &job.stages);
-    let requested = scenario.workload.iter().map(|source| source.memory).chain(listed).flatten();
+    let stages = scenario.batch().iter().flat_map(|batch| &batch.jobs).flat_map(|job| &job.stages);
+    let requested = scenario.sources().map(|source| source.memory()).chain(listed).flatten();
     requested.chain(stages.map(|stage| stage.memory)).any(|memory| memory > 0.0)
 }
 

@@ -8,6 +8,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
+use switchyard_api::scenario;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::view::Span;
 
@@ -155,7 +156,7 @@ fn the_knob_changes_the_result() {
         let config = builtin::config(key).unwrap();
         // The knob is the picture's control for rerunning the scenario with another value of one
         // parameter.
-        let knob = (PICTURE.knob)(&config, Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&scenario::model::Model::new(&config), Lang::En).unwrap();
         let result = |choice: &crate::pictures::KnobChoice| {
             let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
             player.seek(Time::NEVER);

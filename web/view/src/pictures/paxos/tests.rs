@@ -7,6 +7,7 @@ use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::{Datum, paxos};
 use switchyard_api::scenario::Scenario;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 
 const MANY_DECREES: &str = "version: 1
@@ -112,7 +113,9 @@ fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
     let lock = builtin::scenario("paxos-lock").unwrap();
     // The knob is the picture's control for rerunning the scenario with another value of one
     // parameter.
-    let early = knob(&lock, Lang::En).unwrap().choices[0].apply_to(&lock.into()).unwrap();
+    let early = knob(&Model::from_scenario(&lock), Lang::En).unwrap().choices[0]
+        .apply_to(&lock.into())
+        .unwrap();
     assert!(
         caption_at(&mut Player::new(early).unwrap(), Time::NEVER)
             .starts_with("Z was chosen in ballot 1.3")
@@ -133,7 +136,7 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
             );
         }
         let labels = ["up to 5 ms", "up to 20 ms", "up to 100 ms"];
-        let choices = knob(&duel, Lang::En).unwrap().choices;
+        let choices = knob(&Model::from_scenario(&duel), Lang::En).unwrap().choices;
         for wait in labels.map(|label| choices.iter().find(|choice| choice.label == label).unwrap())
         {
             let (ballots, is_chosen) =

@@ -10,17 +10,17 @@ use switchyard_api::dist::Arrivals;
 use switchyard_api::policy::Value;
 use switchyard_api::predict::Predict;
 use switchyard_api::queue::Queue;
-use switchyard_api::scenario::{Scenario, Source};
+use switchyard_api::scenario::model::{ArrivalProcess, Model};
 
 const QUANTUM_PRESETS_SECONDS: &[f64] = &[0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 8.0];
 
-pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let queue = &scenario.policies.queue;
-    let predict = &scenario.policies.predict;
-    let tasks = || scenario.workload.iter().flat_map(|source| source.tasks.first());
-    let has_estimates = scenario.workload.iter().any(|spec| spec.estimate.is_some())
+pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let queue = model.queue().value;
+    let predict = model.predict();
+    let tasks = || model.sources().flat_map(|source| source.tasks().first());
+    let has_estimates = model.sources().any(|source| source.estimate().is_some())
         || tasks().any(|spec| spec.estimate.is_some());
-    let has_deadlines = scenario.workload.iter().any(|spec| spec.deadline.is_some())
+    let has_deadlines = model.sources().any(|source| source.deadline().is_some())
         || tasks().any(|spec| spec.deadline.is_some());
     if predict.key() != "exact" || has_estimates {
         let presets = ["exact", "estimate", "exponential_average", "least_squares"];
@@ -34,14 +34,14 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let specific_knob = if has_deadlines {
         None
     } else {
-        parameter_knob(scenario, lang).or_else(|| load_knob(scenario, lang))
+        parameter_knob(model, lang).or_else(|| load_knob(model, lang))
     };
     specific_knob
         .or_else(|| Some(policy_knob::<Queue>(lang, Text::QueueDiscipline, queue.key(), presets)))
 }
 
-fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let queue = &scenario.policies.queue;
+fn parameter_knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let queue = model.queue().value;
     let value = |name| {
         queue.values().0.get(queue.entry().params.iter().position(|param| param.key == name)?)
     };
@@ -52,7 +52,7 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             (Text::QueueKnobBoost, "boost", &[0.0, 1.0, 2.0, 5.0, 10.0, 30.0])
         }
         // With `stay`, an I/O resets a task's time slice, so the task stays on its level.
-        "mlfq" if scenario.workload.iter().any(|source| source.io.is_some()) => {
+        "mlfq" if model.sources().any(|source| source.io().is_some()) => {
             let current = if value("stay") == Some(&Value::Flag(true)) { "true" } else { "false" };
             let label_for = |key: &str| {
                 lang.translate(if key == "true" {
@@ -107,8 +107,11 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 
 /// Returns a knob for the arrival rate if the workload is a single Poisson stream served in FCFS
 /// order.
-fn load_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let [Source { arrivals: Some(Arrivals::Poisson { rate }), .. }] = scenario.workload[..] else {
+fn load_knob(model: &Model, lang: Lang) -> Option<Knob> {
+    if model.sources().len() != 1 {
+        return None;
+    }
+    let ArrivalProcess::Basic(&Arrivals::Poisson { rate }) = model.source(0).arrivals()? else {
         return None;
     };
     let choice = |rate: f64| {
@@ -121,5 +124,5 @@ fn load_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     // From a load of 0.8, these factors give loads of 0.4, 0.6, 0.9, 0.95 and 1.1.
     let presets = [0.5, 0.75, 1.125, 1.1875, 1.375].map(|factor| factor * rate);
     let knob = Knob::numeric(lang.translate(Text::QueueKnobRate), rate, &presets, choice);
-    (scenario.policies.queue.key() == "fcfs" && rate >= 1e-3).then_some(knob)
+    (model.queue().value.key() == "fcfs" && rate >= 1e-3).then_some(knob)
 }

@@ -92,16 +92,13 @@ impl<'a> Model<'a> {
         let mut tasks: Vec<_> = ids.filter_map(|id| session.task(id)).collect();
         sort_by_key(&mut tasks, |detail| (detail.task.id.0.into(), 0));
 
-        let sources = &session.scenario().workload;
-        // `additions` holds the settings that `Scenario` has no field for, such as I/O bursts.
-        let added = &session.config().additions.workload;
         let has_io = !blocked.is_empty()
-            || added.iter().any(|source| {
-                source.tasks.iter().take(FEW_TASKS_MAX).any(|task| !task.io_bursts.is_empty())
-            })
-            || sources.iter().any(|source| {
-                source.io.is_some()
-                    || source.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some())
+            || session.model().sources().any(|source| {
+                let mut tasks = source.tasks().iter().take(FEW_TASKS_MAX).enumerate();
+                source.io().is_some()
+                    || tasks.any(|(index, task)| {
+                        task.io.is_some() || !source.io_bursts(index).is_empty()
+                    })
             });
 
         let recent_bars = RecentBars::collect(frame, 1, if listed.is_some() { 1_500 } else { 250 });
@@ -164,19 +161,16 @@ impl<'a> Model<'a> {
 
         let session = self.frame.session();
         let task = entry.task;
-        let config = session.config();
-        let mut sources = config.scenario.workload.iter().enumerate();
-        let (source, index) = sources.find_map(|(source, source_spec)| {
+        let (source, index) = session.model().sources().find_map(|source| {
             Some((
                 source,
-                source_spec.tasks.iter().position(|spec| spec.name.as_ref() == Some(&task.name))?,
+                source.tasks().iter().position(|spec| spec.name.as_ref() == Some(&task.name))?,
             ))
         })?;
 
         let done = task.work.saturating_sub(task.remaining);
-        let burst = config
-            .additions
-            .io_bursts(source, index)
+        let burst = source
+            .io_bursts(index)
             .iter()
             .find(|burst| burst.after == done && !burst.device.is_empty())?;
         Some((burst.device.clone(), Time(entry.key as u64) > self.frame.view.now + burst.length))
@@ -218,7 +212,7 @@ impl ListedTasks {
         }
 
         let session = frame.session();
-        let mut tasks = listed_tasks(session.scenario(), FEW_TASKS_MAX)?;
+        let mut tasks = listed_tasks(session.model(), FEW_TASKS_MAX)?;
         sort_by_key(&mut tasks, |task| (task.arrival.0, 0));
 
         let (speed, processors) = frame

@@ -7,6 +7,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::EventKind;
 
@@ -175,8 +176,12 @@ fn the_knob_changes_the_result() {
             player.seek(Time::NEVER);
             caption_text(&player.frame())
         };
-        let results: Vec<_> =
-            (PICTURE.knob)(&config, Lang::En).unwrap().choices.iter().map(result).collect();
+        let results: Vec<_> = (PICTURE.knob)(&Model::new(&config), Lang::En)
+            .unwrap()
+            .choices
+            .iter()
+            .map(result)
+            .collect();
         assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
     }
 }

@@ -7,6 +7,7 @@ use crate::drawing::{
     draw_centred_label, draw_label, draw_straight_arrow, draw_wrapped, fit_label, pending_style,
     small_style, text_width,
 };
+use crate::effective;
 use crate::numbers::format_duration;
 use crate::pictures::Canvas;
 use crate::pictures::canvas::keyed_group;
@@ -58,7 +59,7 @@ fn fits(area: Area, note: &str) -> bool {
 fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area) {
     let max_attempts = tier.attempts_max.to_string();
     let note = match (tier.hedge, tier.timeout) {
-        _ if canvas.frame.session().scenario().policies.script(Role::Retry).is_some() => {
+        _ if effective::script(canvas.frame.session().model(), Role::Retry).is_some() => {
             canvas.translate(Text::ScriptGivesUp).to_owned()
         }
         (Some(delay), _) => {

@@ -100,7 +100,12 @@ pub fn tier_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Ve
         .map(|it| it.admission_policies())
         .find(|it| !it.is_empty())
         .unwrap_or_default();
-    let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
+
+    let session = frame.session();
+    let retry = session.model().sources().find_map(|source| {
+        let retry = source.retry().overriding().unwrap_or(&policies.retry);
+        retry.as_ref().filter(|policy| policy.key() != "none")
+    });
     let family = lang.translate(Text::RetryFamily);
     let retry = retry.map(|policy| policy_name::<Retry>(lang, policy.entry()));
     let retry = retry.map_or_else(

@@ -7,7 +7,7 @@ use crate::text::{Lang, Text, param_name, policy_name};
 use switchyard_api::clock::Duration;
 use switchyard_api::policy::{Family, Policy, Value};
 use switchyard_api::retry::{Retry, RetryPolicy};
-use switchyard_api::scenario::{RunConfig, Scenario};
+use switchyard_api::scenario::model::Model;
 
 /// The key, main parameter and preset values of each policy. Durations are in seconds.
 const MAIN_PARAMS: [(&str, &str, &[f64]); 19] = [
@@ -34,35 +34,32 @@ const MAIN_PARAMS: [(&str, &str, &[f64]); 19] = [
 /// The backoff policies that the jitter knob offers. The first has no jitter.
 const JITTERS: [&str; 4] = ["exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"];
 
-pub fn knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
-    let scenario = &config.scenario;
-    let policies = &scenario.policies;
-    let risks_retry_storm = policies.client.is_some_and(|client| client.timeout.is_some())
-        && policies.retry.as_ref().is_some_and(|policy| policy.key() == "fixed");
-    policy_knob(scenario, lang)
-        .or_else(|| reaction_time_knob(scenario, lang))
-        .or_else(|| risks_retry_storm.then(|| protection_knob(scenario, lang)))
-        .or_else(|| retry_knob(scenario, lang))
+pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let risks_retry_storm = model.client().is_some_and(|client| client.timeout.is_some())
+        && model.retry().value.as_ref().is_some_and(|policy| policy.key() == "fixed");
+    policy_knob(model, lang)
+        .or_else(|| reaction_time_knob(model, lang))
+        .or_else(|| risks_retry_storm.then(|| protection_knob(model, lang)))
+        .or_else(|| retry_knob(model, lang))
         .or_else(|| Some(attempts_knob(lang)))
 }
 
 /// Returns a knob for the scenario's jitter, its first guard or its first admission rule.
-pub fn policy_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let policies = &scenario.policies;
+pub fn policy_knob(model: &Model, lang: Lang) -> Option<Knob> {
     // A single policy is written without a list, so its path has no index.
     let first_path =
         |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
     // Guards are client-side protections, such as retry budgets and circuit breakers.
-    let guards = &policies.guard.0;
-    let rules = &policies.admit.0;
-    (policies.retry.as_ref().and_then(|policy| jitter_knob(lang, policy)))
+    let guards = &model.guard().value.0;
+    let rules = &model.admit().value.0;
+    (model.retry().value.as_ref().and_then(|policy| jitter_knob(lang, policy)))
         .or_else(|| main_param_knob(lang, &first_path("guard", guards.len()), guards.first()?))
         .or_else(|| main_param_knob(lang, &first_path("admit", rules.len()), rules.first()?))
 }
 
 /// Returns a knob for the main parameter of the scenario's retry policy.
-pub fn retry_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    main_param_knob(lang, "retry", scenario.policies.retry.as_ref()?)
+pub fn retry_knob(model: &Model, lang: Lang) -> Option<Knob> {
+    main_param_knob(lang, "retry", model.retry().value.as_ref()?)
 }
 
 fn main_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
@@ -129,9 +126,9 @@ fn jitter_knob(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
 
 /// Returns a knob for the delay between an alarm and the first of the steps taken in response (its
 /// `then`).
-fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let (index, step) = scenario
-        .alarms
+fn reaction_time_knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let (index, step) = model
+        .alarms()
         .iter()
         .enumerate()
         .find_map(|(index, alarm)| Some((index, alarm.then.first()?)))?;
@@ -144,7 +141,7 @@ fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     )
 }
 
-fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
+fn protection_knob(model: &Model, lang: Lang) -> Knob {
     let mut choices = [
         (Text::RequestsNoProtection, "policies.queue", "fcfs"),
         (Text::RequestsBudget, "policies.guard", "{finagle_budget: {reserve: 1}}"),
@@ -155,7 +152,7 @@ fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
     .map(|(name, path, value)| KnobChoice::new(lang.translate(name), path, value));
 
     // Choice 4 is LIFO. If it is in force, choices 1 to 3 must also switch the queue back to FCFS.
-    let chosen = if scenario.policies.queue.key() == "lifo" { 4 } else { 0 };
+    let chosen = if model.queue().value.key() == "lifo" { 4 } else { 0 };
     if chosen > 0 {
         for choice in &mut choices[1..4] {
             choice.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned()));

@@ -12,6 +12,7 @@ use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::guard::Circuit;
+use switchyard_api::scenario;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::view::Health;
 
@@ -197,7 +198,7 @@ fn each_knob_changes_the_result() {
         builtin::ALL_SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
     // `retry-storm` has no fault, so the choice of protection makes no difference there.
     for (key, config) in scenarios.filter(|(key, config)| {
-        PictureKind::from_scenario(&config.scenario) == PictureKind::Requests
+        PictureKind::from_model(&scenario::model::Model::new(&config)) == PictureKind::Requests
             && *key != "retry-storm"
     }) {
         let result = |choice: &crate::pictures::KnobChoice| {
@@ -205,7 +206,7 @@ fn each_knob_changes_the_result() {
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
-        let knob = (PICTURE.knob)(&config, Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&scenario::model::Model::new(&config), Lang::En).unwrap();
         let baseline = result(&knob.choices[knob.chosen]);
         assert!(
             knob.choices

@@ -1,7 +1,8 @@
 //! Checks the claims of each written result against the run that it describes.
 
 use super::*;
-use crate::pictures::{Picture, ring_items};
+use crate::pictures::Knob;
+use crate::pictures::ring_items;
 use crate::player::Player;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
@@ -25,7 +26,7 @@ fn assert_claims(key: &str, text_count: usize, holds: impl Fn(Text, &Frame, &Fra
     assert!(builtin::config(results.next).is_some(), "{}", results.next);
     let config = builtin::config(key).unwrap();
     let original = frame_at(&config, Time::NEVER);
-    let variants = match (Picture::for_scenario(&config.scenario).knob)(&config, Lang::En) {
+    let variants = match Knob::for_config(&config, Lang::En) {
         Some(knob) => knob.choices.iter().map(|it| it.apply_to(&config).unwrap()).collect(),
         None => vec![config],
     };
@@ -80,8 +81,8 @@ fn only_a_lying_disk_leaves_the_leader_incomplete() {
     assert_claims("lying-disk", 3, |text, run, _| {
         let is_honest = run
             .session()
-            .scenario()
-            .script
+            .model()
+            .script()
             .iter()
             .any(|step| matches!(step.input, Input::LyingDisk { writes: 0, .. }));
         match text {

@@ -119,10 +119,9 @@ fn hot_key<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
     let is_skewed = canvas
         .frame
         .session()
-        .scenario()
-        .workload
-        .iter()
-        .flat_map(|source| &source.keys)
+        .model()
+        .sources()
+        .flat_map(|source| source.keys())
         .any(|keys| keys.skew > 0.0);
     if is_skewed && owners.item_noun == Text::RingKeys { owners.items.first() } else { None }
 }

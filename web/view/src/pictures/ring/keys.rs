@@ -49,10 +49,9 @@ pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
 
     let keys = frame
         .session()
-        .scenario()
-        .workload
-        .iter()
-        .filter_map(|source| Some(source.keys.as_ref()?.count))
+        .model()
+        .sources()
+        .filter_map(|source| Some(source.keys().as_ref()?.count))
         .max()?;
     let now = nodes(frame);
     now.iter().find(|node| node.eligible)?;

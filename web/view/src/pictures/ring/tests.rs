@@ -8,6 +8,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::{MICROS_PER_SECOND, Time};
+use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::{EventKind, ResilienceEvent, ScalingEvent};
 
@@ -126,7 +127,7 @@ fn every_kind_of_knob_changes_the_result() {
     for key in ["few-keys", "hot-key", "shard-join", "shard-crash"] {
         let config = builtin::config(key).unwrap().into_overridden(&[("until", "45s")]).unwrap();
         // The knob is the one scenario setting that the user can adjust from the picture.
-        let knob = (PICTURE.knob)(&config, Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap();
         let [baseline, first] = [knob.chosen, 0].map(|index| {
             let mut player = Player::new(knob.choices[index].apply_to(&config).unwrap()).unwrap();
             player.seek(Time::NEVER);

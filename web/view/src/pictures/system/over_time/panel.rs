@@ -7,6 +7,7 @@ use crate::text::{Lang, Text};
 use crate::ticks::axis_max;
 use switchyard_api::clock::Time;
 use switchyard_api::diagnosis::{Goal, GoalKind};
+use switchyard_api::scenario::model::ArrivalProcess;
 use switchyard_api::system::{SystemHistory, Window};
 use switchyard_diagram::svg::Colour;
 
@@ -104,7 +105,7 @@ impl Panel {
     /// Returns the panels that apply to the run, from top to bottom.
     pub fn all(system: &SystemFrame, lang: Lang) -> Vec<Self> {
         use Quantity::{BacklogAge, BacklogLength, Errors, Latency, Load};
-        let sources = &system.run.config.additions.workload;
+        let session = system.session.borrow();
         let mut panels = Vec::new();
         for quantity in [Latency, Errors, BacklogAge, BacklogLength, Load] {
             // A scenario loses its goals when its knob is turned, but its backlog still matters.
@@ -117,7 +118,10 @@ impl Panel {
             let is_wanted = match quantity {
                 Latency | Errors => true,
                 BacklogAge | BacklogLength => goal.is_some(),
-                Load => sources.iter().any(|source| source.arrivals.is_some()),
+                Load => session
+                    .model()
+                    .sources()
+                    .any(|source| matches!(source.arrivals(), Some(ArrivalProcess::Table(_)))),
             };
             if is_wanted {
                 panels.push(Self::new(system, quantity, goal, lang));

@@ -1,0 +1,159 @@
+//! The policies that are in effect, for the page's labels and controls.
+//!
+//! A [`View`] and the `Set*` inputs know only the section `policies`, which a source may override.
+//! The page has one control for each family, and gives it the main policy of the [`Model`]: that of
+//! `policies`, or that of the first source if every source overrides it.
+
+use serde::Serialize;
+use switchyard_api::scenario::model::{Model, PolicyKey};
+use switchyard_api::scenario::{Client, Input, Policies, RunConfig, ScenarioError};
+use switchyard_api::script::{Role, Script};
+use switchyard_api::session::Session;
+use switchyard_api::view::{PolicyView, View};
+
+/// Returns `view` with the main policies of `model` in place of those that no source follows.
+pub(crate) fn view(mut view: View, model: &Model) -> View {
+    if let Some(queue) = model.queue().overriding() {
+        view.queue_policy = PolicyView::from_policy(queue);
+    }
+    if let Some(balance) = model.balance().overriding() {
+        view.balance_policy = PolicyView::from_policy(balance);
+    }
+
+    if let Some(resilience) = &mut view.metrics.resilience {
+        for key in overridden_keys(model) {
+            copy_policy(key, model.main_policies(), &mut resilience.policies);
+        }
+    }
+    view
+}
+
+/// Returns the main policy for `role` if it is a script.
+pub fn script<'a>(model: &'a Model, role: Role) -> Option<&'a Script> {
+    match role {
+        Role::Queue => model.queue().value.script(),
+        Role::Balance => model.balance().value.script(),
+        Role::Retry => model.retry().value.as_ref()?.script(),
+        _ => model.default_policies().script(role),
+    }
+}
+
+/// Removes the sources' policies for `role` if none of them follows `policies`, so that a script or
+/// its rival takes effect there.
+pub fn remove_source_policies(config: &mut RunConfig, role: Role) {
+    let Some(key) = overridden_keys(&Model::new(config)).find(|key| key.name() == role.key())
+    else {
+        return;
+    };
+    for index in 0..config.scenario.workload.len() {
+        config.edit_source(index, |source, added| match key {
+            PolicyKey::Queue => added.queue = None,
+            PolicyKey::Balance => added.balance = None,
+            _ => source.retry = None,
+        });
+    }
+}
+
+/// Returns the configuration to run instead of applying `input`, if that would change a policy
+/// which every source overrides. No input can change a source's own policy.
+pub fn config_for_input(
+    session: &Session,
+    input: &Input,
+) -> Option<Result<RunConfig, ScenarioError>> {
+    let model = session.model();
+    let current = model.main_policies();
+    let mut changed = current.clone();
+    changed.apply_input(input);
+    overridden_keys(model)
+        .find(|key| policy_json(*key, &changed) != policy_json(*key, &current))?;
+    Some(apply_overrides(session.to_config(), &policy_overrides(model, &changed)))
+}
+
+/// Returns the overrides that make `policies` the main policies of `model`.
+pub(crate) fn policy_overrides(model: &Model, policies: &Policies) -> Vec<(String, String)> {
+    let mut defaults = policies.clone();
+    let mut overrides = Vec::new();
+    for key in overridden_keys(model) {
+        let json = policy_json(key, policies);
+        // A source whose key is removed follows `policies`, which must then lack it too.
+        if json != "null" {
+            copy_policy(key, model.default_policies().clone(), &mut defaults);
+        }
+        for path in source_paths(model, key) {
+            overrides.push((path, json.clone()));
+        }
+    }
+    overrides.push(("policies".to_owned(), to_json(&defaults)));
+    overrides
+}
+
+/// Returns the paths at which the setting at `path` takes effect. They differ from `path` if that
+/// leads to or into a policy which every source overrides.
+pub(crate) fn paths(model: &Model, path: &str) -> Vec<String> {
+    for key in overridden_keys(model) {
+        if let Some(rest) = path.strip_prefix(key.path(None).as_str())
+            && (rest.is_empty() || rest.starts_with('.'))
+        {
+            return source_paths(model, key).into_iter().map(|path| path + rest).collect();
+        }
+    }
+    vec![path.to_owned()]
+}
+
+/// Returns `config` with each path of `overrides` set to its value.
+pub(crate) fn apply_overrides(
+    config: RunConfig,
+    overrides: &[(String, String)],
+) -> Result<RunConfig, ScenarioError> {
+    let overrides: Vec<_> =
+        overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+    config.into_overridden(&overrides)
+}
+
+fn overridden_keys(model: &Model) -> impl Iterator<Item = PolicyKey> {
+    PolicyKey::ALL.iter().copied().filter(|key| model.tiers().is_overridden(*key))
+}
+
+/// Returns the paths that set the main policy for the overridden `key`. If all sources agree, the
+/// policy is that of the whole run, so they change together.
+fn source_paths(model: &Model, key: PolicyKey) -> Vec<String> {
+    if !model.is_uniform(key) {
+        return model.source(0).policy_paths(key);
+    }
+    let setters = model.sources().filter(|source| source.sets(key));
+    setters.map(|source| source.path(key.name())).collect()
+}
+
+fn copy_policy(key: PolicyKey, from: Policies, to: &mut Policies) {
+    match key {
+        PolicyKey::Binding => to.binding = from.binding,
+        PolicyKey::Queue => to.queue = from.queue,
+        PolicyKey::Balance => to.balance = from.balance,
+        PolicyKey::QueueLimit => to.queue_limit = from.queue_limit,
+        PolicyKey::Retry => to.retry = from.retry,
+        PolicyKey::Guard => to.guard = from.guard,
+        PolicyKey::Admit => to.admit = from.admit,
+        PolicyKey::Timeout => {
+            let timeout = from.client.and_then(|client| client.timeout);
+            let client = Client { timeout, ..to.client.unwrap_or_default() };
+            to.client = (from.client.is_some() || client != Client::default()).then_some(client);
+        }
+    }
+}
+
+fn policy_json(key: PolicyKey, policies: &Policies) -> String {
+    match key {
+        PolicyKey::Binding => to_json(&policies.binding),
+        PolicyKey::Queue => to_json(&policies.queue),
+        PolicyKey::Balance => to_json(&policies.balance),
+        PolicyKey::QueueLimit => to_json(&policies.queue_limit),
+        PolicyKey::Retry => to_json(&policies.retry),
+        PolicyKey::Guard => to_json(&policies.guard),
+        PolicyKey::Admit => to_json(&policies.admit),
+        PolicyKey::Timeout => to_json(&policies.client.and_then(|client| client.timeout)),
+    }
+}
+
+fn to_json(value: &impl Serialize) -> String {
+    serde_json::to_string(value).unwrap_or_default()
+}
