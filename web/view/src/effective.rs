@@ -4,6 +4,9 @@
 //! The page has one control for each family, and gives it the main policy of the [`Model`]: that of
 //! `policies`, or that of the first source if every source overrides it.
 
+#[cfg(test)]
+mod tests;
+
 use serde::Serialize;
 use switchyard_api::scenario::model::{Model, PolicyKey};
 use switchyard_api::scenario::{Client, Input, Policies, RunConfig, ScenarioError};

@@ -1,0 +1,227 @@
+//! Tests that labels and controls follow the values that a run uses, wherever its file sets them.
+
+use super::*;
+use crate::pictures::{Canvas, Knob, Picture};
+use crate::player::Player;
+use crate::race::{LaneChoice, LaneSessions};
+use crate::text::{Lang, Text};
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::from_text;
+use switchyard_diagram::svg::{Colour, SvgBuilder};
+
+/// A key of a tier changes how a source is served, so this source has one in every variant.
+const ONE_SOURCE: &str = "
+version: 1
+until: 20s
+nodes: [{count: 3}]
+workload:
+  - class: web
+    arrivals: {poisson: {rate: 2.5}}
+    service: {exponential: {mean: 1s}}
+    on_crash: rerun
+";
+
+/// Returns two values of `key`, of which the first is not the default.
+fn values(key: PolicyKey) -> [&'static str; 2] {
+    match key {
+        PolicyKey::Binding => ["late", "early"],
+        PolicyKey::Queue => ["lifo", "sjf"],
+        PolicyKey::Balance => ["least_connections", "round_robin"],
+        // A tier records a refusal in other events than the dispatcher, so no queue gets this long.
+        PolicyKey::QueueLimit => ["100", "5"],
+        PolicyKey::Timeout => ["2s", "3s"],
+        PolicyKey::Retry => ["{full_jitter: {attempts: 3}}", "{fixed: {attempts: 2}}"],
+        PolicyKey::Guard => ["circuit_breaker", "bulkhead"],
+        PolicyKey::Admit => ["queue_length", "token_bucket"],
+    }
+}
+
+fn config(overrides: &[(&str, &str)]) -> RunConfig {
+    RunConfig::parse_with(ONE_SOURCE, overrides).unwrap()
+}
+
+/// Returns the scenario with `value` under `policies`, and with `value` on its source.
+fn variants(key: PolicyKey, value: &str) -> [RunConfig; 2] {
+    [None, Some(0)].map(|origin| config(&[(&key.path(origin), value)]))
+}
+
+fn main_policies(config: &RunConfig) -> Policies {
+    Model::new(config).main_policies()
+}
+
+/// Returns the picture, the captions and the values of the policy menus at the time `at`.
+fn shown(config: RunConfig, at: Time) -> [String; 5] {
+    const SIZE: [f64; 2] = [1344.0, 560.0];
+    let mut player = Player::new(config).unwrap();
+    player.seek(at);
+    let frame = player.frame();
+
+    let picture = Picture::of_kind(frame.picture_kind);
+    let mut svg = SvgBuilder::with_palette(Colour::variable);
+    (picture.draw)(&mut svg, &Canvas::new(&frame, Lang::En, SIZE));
+    let caption = (picture.caption)(&frame, Lang::En);
+    let view = &frame.view;
+    let resilience = view.metrics.resilience.as_ref().map(|view| &view.policies);
+    [
+        format!("{:?} {:?} {resilience:?}", view.queue_policy, view.balance_policy),
+        caption.text,
+        caption.detail,
+        (picture.describe)(&frame, Lang::En).concat(),
+        svg.finish(SIZE, Colour::StageBackground, "en", "", ""),
+    ]
+}
+
+fn assert_knob_changes(name: &str, config: &RunConfig) {
+    let Some(knob) = Knob::for_config(config, Lang::En) else { return };
+    let stride = if knob.is_numeric { switchyard_support::scope::quick_or_full(6, 1) } else { 1 };
+    for (index, choice) in knob.choices.iter().enumerate().step_by(stride) {
+        let context = format!("{name}: {}", choice.label);
+        let mut changed =
+            choice.apply_to(config).unwrap_or_else(|error| panic!("{context}: {error}"));
+
+        // Every value removes these two keys, so they do not count as a change.
+        changed.scenario.expect.clone_from(&config.scenario.expect);
+        changed.scenario.lanes.clone_from(&config.scenario.lanes);
+        assert_eq!(changed == *config, index == knob.chosen, "{context}");
+    }
+}
+
+#[test]
+fn a_policy_is_shown_alike_wherever_it_is_set() {
+    for &key in PolicyKey::ALL {
+        for at in [Time(10_000_000), Time::NEVER] {
+            let [global, local] = variants(key, values(key)[0]).map(|config| shown(config, at));
+            for (global, local) in global.iter().zip(&local) {
+                assert_eq!(global, local, "{key:?} at {at:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_knob_has_the_same_values_and_effects_wherever_a_policy_is_set() {
+    for &key in PolicyKey::ALL {
+        let configs = variants(key, values(key)[0]);
+        let [knob, local_knob] = configs.each_ref().map(|it| Knob::for_config(it, Lang::En));
+        assert_eq!(knob, local_knob, "{key:?}");
+
+        for choice in knob.iter().flat_map(|knob| &knob.choices) {
+            let [global, local] =
+                configs.each_ref().map(|config| main_policies(&choice.apply_to(config).unwrap()));
+            assert_eq!(global, local, "{key:?}: {}", choice.label);
+        }
+    }
+}
+
+#[test]
+fn a_lane_runs_its_policy_wherever_the_scenario_sets_it() {
+    for &key in PolicyKey::ALL {
+        let [originals, others] = values(key).map(|value| variants(key, value));
+        let choices = [&originals[1], &others[1]].map(|it| LaneChoice::from_model(&Model::new(it)));
+        for config in &originals {
+            let lanes = LaneSessions::new(config, &choices).unwrap().snapshots();
+            for (lane, choice) in lanes.iter().zip(&choices) {
+                assert_eq!(lane.session().model().main_policies(), choice.policies, "{key:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_menu_edits_the_source_only_if_that_sets_the_policy() {
+    use PolicyKey::{Admit, Balance, Guard, Queue, Retry, Timeout};
+    for key in [Queue, Balance, Timeout, Retry, Guard, Admit] {
+        let [originals, [_, expected]] = values(key).map(|value| variants(key, value));
+        let current = main_policies(&originals[0]);
+        let input = main_policies(&expected).inputs().find(|it| current.is_changed_by(it)).unwrap();
+
+        let [global, local] = originals
+            .map(|config| config_for_input(&Session::from_config(config).unwrap(), &input));
+        assert!(global.is_none(), "{key:?}");
+        assert_eq!(local.unwrap().unwrap().to_yaml(), expected.to_yaml(), "{key:?}");
+    }
+}
+
+#[test]
+fn sources_of_one_tier_change_together_and_another_tier_keeps_its_policy() {
+    let text = "
+version: 1
+until: 20s
+nodes: [{name: a}, {name: b}]
+workload:
+  - {class: web, nodes: [a], queue: lifo, arrivals: {poisson: {rate: 1}}, service: {fixed: 10ms}}
+  - {class: web, nodes: [a], queue: lifo, arrivals: {poisson: {rate: 2}}, service: {fixed: 10ms}}
+  - {class: db, nodes: [b], queue: sjf, arrivals: {poisson: {rate: 1}}, service: {fixed: 10ms}}
+";
+    let session = Session::from_config(RunConfig::parse(text).unwrap()).unwrap();
+    let input = Input::SetQueue(from_text("fcfs").unwrap());
+    let changed = config_for_input(&session, &input).unwrap().unwrap();
+
+    let model = Model::new(&changed);
+    let queues: Vec<_> = model.sources().map(|source| source.queue().value.key()).collect();
+    assert_eq!(queues, ["fcfs", "fcfs", "sjf"]);
+}
+
+#[test]
+fn the_knob_of_each_builtin_scenario_changes_it() {
+    for (key, _) in builtin::ALL_SCENARIOS {
+        assert_knob_changes(key, &builtin::config(key).unwrap());
+    }
+}
+
+#[test]
+fn a_table_of_rates_has_no_slider_for_a_poisson_rate() {
+    let knob = Knob::for_config(&RunConfig::parse(STAND_INS[0]).unwrap(), Lang::En).unwrap();
+    assert_eq!(knob.label, Lang::En.translate(Text::QueueDiscipline));
+}
+
+#[test]
+fn the_knob_of_a_scenario_with_a_stand_in_changes_it() {
+    for text in STAND_INS {
+        assert_knob_changes(text, &RunConfig::parse(text).unwrap());
+    }
+}
+
+/// Scenarios with a table of rates, measured service times, several calls, and a scale-up by more
+/// than 255 %.
+const STAND_INS: [&str; 4] = [
+    "
+version: 1
+until: 60s
+nodes: [{}]
+workload:
+  - arrivals: {table: [{at: 0s, rate: 0.2}, {at: 20s, rate: 2}, {at: 30s, rate: 0.2}]}
+    service: {exponential: {mean: 1s}}
+",
+    "
+version: 1
+until: 60s
+nodes: [{}]
+workload:
+  - arrivals: {poisson: {rate: 2}}
+    service: {percentiles: {p50: 100ms, p99: 1s}}
+",
+    "
+version: 1
+until: 60s
+nodes: [{count: 3}]
+workload:
+  - class: web
+    arrivals: {poisson: {rate: 2}}
+    service: {fixed: 10ms}
+    calls: [{class: auth}, {class: db, connections: 4}]
+  - {class: auth, service: {fixed: 10ms}}
+  - {class: db, service: {fixed: 10ms}}
+",
+    "
+version: 1
+until: 60s
+nodes: [{count: 4}]
+services: [{name: web, replicas: 1, requests: {cpu: 1}}]
+workload: [{class: web, arrivals: {poisson: {rate: 2}}, service: {fixed: 100ms}}]
+autoscale:
+  services:
+    - {service: web, class: web, max: 4, target: 70, up: {policies: [{percent: 900, period: 15s}]}}
+",
+];
