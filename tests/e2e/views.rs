@@ -28,7 +28,7 @@ const [word, where] = arguments;
 const found = [...document.querySelectorAll(`${where} [data-about~="${word}"]:not(.span-stop)`)];
 const looks = (one) => {
   const style = getComputedStyle(one);
-  const washed = style.backgroundColor !== "rgba(0, 0, 0, 0)" && one.matches(".event, tr, .lane, span");
+  const washed = style.backgroundColor !== "rgba(0, 0, 0, 0)" && one.matches(".event, tr, .term-row, span");
   return (style.outlineStyle === "solid" && parseFloat(style.outlineWidth) >= 2) || washed || (one.matches(".span") && style.strokeWidth === "2px");
 };
 return { all: found.length, marked: found.filter(looks).length };"#;
@@ -110,7 +110,7 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
         // that diagram and the queues.
         page.click("control-n2").await?;
         page.click("tab-terms").await?;
-        expect_selection(page, ".lanes", "control-1", true).await?;
+        expect_selection(page, ".term-rows", "control-1", true).await?;
         page.click("tab-lanes").await?;
         expect_selection(page, ".spacetime-names", "control-1", true).await?;
         expect_selection(page, ".spacetime-names", "worker-2", false).await?;

@@ -124,7 +124,7 @@ const FIND_SMALL_TARGETS_SCRIPT: &str = r#"
 const found = [];
 const over = document.querySelector("dialog");
 for (const one of (over ?? document).querySelectorAll("button, a[href], select, input, summary, [role=slider], [role=option], [data-part=nodes] [role=button], [data-touch^=worker], [data-touch=gateway]")) {
-  if (one.closest(".gantt, .spacetime, .lanes, .log, .tree, .skip, .splitter, table")) continue;
+  if (one.closest(".gantt, .spacetime, .term-rows, .log, .tree, .skip, .splitter, table")) continue;
   const style = getComputedStyle(one);
   if (style.visibility === "hidden" || style.pointerEvents === "none") continue;
   const whole = one.matches("input") ? one.closest("label, .field") ?? one : one;

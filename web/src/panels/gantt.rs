@@ -13,7 +13,7 @@ use switchyard_api::ids::Seq;
 use switchyard_api::view::{Span, TaskPhase};
 use switchyard_diagram::svg::{self, Area};
 use switchyard_view::chart::Scale;
-use switchyard_view::chart::gantt::{self, Row, Window, lane_count, rows, visible_spans};
+use switchyard_view::chart::gantt::{self, Row, Window, rows, track_count, visible_spans};
 use switchyard_view::frame::Frame;
 use switchyard_view::numbers::format_time;
 use switchyard_view::text::Text;
@@ -120,7 +120,7 @@ impl Component for Gantt {
 
         let (window, shown) = visible_spans(frame, spans);
         let rows = rows(&frame.view.workers, &shown);
-        let tracks = lane_count(&rows);
+        let tracks = track_count(&rows);
         let height = (CHART_HEIGHT / tracks).clamp(TRACK_HEIGHT_MIN, TRACK_HEIGHT_MAX);
         let total_height = f64::from(tracks * height);
 
@@ -150,7 +150,7 @@ impl Component for Gantt {
                     { for rows.iter().map(|row| html! {
                         // Not focusable, to avoid a tab stop per row. Keyboard users select a
                         // worker through its card.
-                        <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={data_about_token(SelectedItem::Worker(row.node))}
+                        <span key={row.node.0} ~style={format!("height:{}px", row.tracks * height)} data-about={data_about_token(SelectedItem::Worker(row.node))}
                             onclick={scene.command_callback(Command::Select(SelectedItem::Worker(row.node)))}>{ &row.name }</span>
                     }) }
                 </div>

@@ -19,14 +19,20 @@ use yew::{Html, KeyboardEvent, classes, html};
 /// The width and height of a box.
 const BOX_SIZE: (u32, u32) = (164, 58);
 
-/// Sizes for a graph with edges, leaving space for the edge labels. `lane` is the room for an edge
+/// Sizes for a graph with edges, leaving space for the edge labels. `channel` is the room for an edge
 /// that crosses a layer.
-const WITH_EDGES: LayerSizes =
-    LayerSizes { cell: BOX_SIZE, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
+const WITH_EDGES: LayerSizes = LayerSizes {
+    cell: BOX_SIZE,
+    layer_gap: 112,
+    gap: 14,
+    channel: 24,
+    rows: 2,
+    is_vertical: false,
+};
 
 /// Sizes for a graph with edges on a phone, laid out from top to bottom.
 const WITH_EDGES_VERTICAL: LayerSizes =
-    LayerSizes { layer_gap: 40, gap: 10, lane: 16, is_vertical: true, ..WITH_EDGES };
+    LayerSizes { layer_gap: 40, gap: 10, channel: 16, is_vertical: true, ..WITH_EDGES };
 
 /// Compact sizes for services without dependencies.
 const WITHOUT_EDGES: LayerSizes = LayerSizes { layer_gap: 14, ..WITH_EDGES };

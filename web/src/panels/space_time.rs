@@ -399,11 +399,11 @@ fn participant_label(scene: &Scene, participant: Participant, row_height: f64) -
     let is_unreplicated = frame.view.control.is_empty();
     let (subject, name) = match participant {
         Participant::Clients => {
-            (SelectedItem::System, scene.translate(Text::LaneClients).to_owned())
+            (SelectedItem::System, scene.translate(Text::ParticipantClients).to_owned())
         }
         Participant::Gateway => (SelectedItem::Gateway, scene.translate(Text::Gateway).to_owned()),
         Participant::Control(_) if is_unreplicated => {
-            (SelectedItem::Control, scene.translate(Text::LaneControl).to_owned())
+            (SelectedItem::Control, scene.translate(Text::ParticipantControl).to_owned())
         }
         Participant::Control(id) => (SelectedItem::Replica(id), frame.replica_name(id)),
         Participant::Worker(id) => (SelectedItem::Worker(id), frame.node_name(id)),

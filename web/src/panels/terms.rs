@@ -18,10 +18,10 @@ pub fn panel(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let axis_end = ticks::timeline_end(frame.simulated_until).min(frame.timeline_end);
     html! {
-        <div class="lanes" data-testid="terms">
+        <div class="term-rows" data-testid="terms">
             { for frame.view.control.iter().map(|node| node_row(scene, node, axis_end)) }
-            <div class="lane"><span></span>{ plot::axis(Time::ZERO, axis_end, 8) }</div>
-            <div class="lane-now" ~style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
+            <div class="term-row"><span></span>{ plot::axis(Time::ZERO, axis_end, 8) }</div>
+            <div class="term-now" ~style={format!("--term-rows:{}", frame.view.control.len())} aria-hidden="true">
                 <span class="gantt-now" ~style={plot::left_style(frame.view.now.0 as f64 / axis_end.0.max(1) as f64 * 100.0)}></span>
             </div>
             <p class="soft">{ scene.vocabulary().translate(Text::TermsLegend) }</p>
@@ -32,7 +32,7 @@ pub fn panel(scene: &Scene) -> Html {
 /// Renders the row of `node`. Its `data-about` attribute names the node for the page's selection.
 fn node_row(scene: &Scene, node: &ControlView, axis_end: Time) -> Html {
     html! {
-        <div class="lane" key={node.id.0} data-about={data_about_token(SelectedItem::Replica(node.id))}>
+        <div class="term-row" key={node.id.0} data-about={data_about_token(SelectedItem::Replica(node.id))}>
             <button class="link" onclick={scene.command_callback(Command::Select(SelectedItem::Replica(node.id)))}>{ &node.name }</button>
             <div class="line">
                 { for scene.frame.timeline.term_history().spans_of(node.id).map(|(span, end)| role_span(scene, node, span, end, axis_end)) }

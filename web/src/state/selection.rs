@@ -30,7 +30,7 @@ impl Selection {
     pub fn style(&self) -> String {
         const OUTLINED: [&str; 6] = [".chip", ".first", ".crate", ".pod", ".cell", ".reign"];
         const HIGHLIGHTED: [&str; 6] =
-            [".event", "tr", ".who", ".lane", ".gantt-names span", ".spacetime-names span"];
+            [".event", "tr", ".who", ".term-row", ".gantt-names span", ".spacetime-names span"];
         let mut style = String::new();
         for token in self.tokens() {
             let selector_list = |selectors: &[&str]| {

@@ -40,8 +40,8 @@ texts! {
     PanelsHeight: "Height of the panels", "面板高度";
     PanelsSplit: "Division between the two panels", "两个面板的分界";
     Lanes: "Lanes", "时空图";
-    LaneClients: "clients", "客户端";
-    LaneControl: "scheduler", "调度器";
+    ParticipantClients: "clients", "客户端";
+    ParticipantControl: "scheduler", "调度器";
     SpaceTimeLabel: "Space-time diagram: {0} lanes, time to the right, messages as slanted lines. Arrows go from event to event, Enter goes to its moment. The events panel has the same as text.", "运行的时空图：{0} 条泳道，时间向右，消息为斜线。方向键在事件间移动，回车跳到其时刻。“事件”面板以文字讲述同样的内容。";
     SpaceTimeHint: "Slanted lines: messages. Crosses: failures. Point at one to see its causes and effects.", "斜线是消息，叉号是丢失的消息或故障。指向一个事件，可看到它的原因和结果。";
     SpaceTimeTruncated: "More happened here than can be drawn: only the latest is shown. Zoom in.", "此处事件太多，仅显示最近的部分。请放大。";

@@ -6,7 +6,7 @@ use crate::widgets::drawing::drawing;
 use switchyard_api::view::{Span, TaskPhase};
 use switchyard_diagram::svg::{Colour, Style};
 use switchyard_view::chart::Scale;
-use switchyard_view::chart::gantt::{Gantt, Window, lane_count};
+use switchyard_view::chart::gantt::{Gantt, Window, track_count};
 use switchyard_view::chart::line::Series;
 use switchyard_view::chart::metrics::bucket_points;
 use switchyard_view::race::LaneSnapshot;
@@ -34,7 +34,7 @@ pub(super) fn running_spans(lane: &LaneSnapshot, window: Window) -> Vec<Span> {
 }
 
 pub(super) fn chart(lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
-    let bar_row_count = lane_count(&axes.rows);
+    let bar_row_count = track_count(&axes.rows);
     let height = f64::from(
         (bar_row_count * ROW_HEIGHT).min(TOTAL_HEIGHT_MAX[axes.lanes.saturating_sub(2).min(4)]),
     );

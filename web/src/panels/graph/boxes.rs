@@ -9,16 +9,16 @@ use switchyard_view::text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// Sizes for a horizontal layout of boxes with task and node names. `cell` is the size of a box,
-/// `lane` the room for an edge that crosses a layer, and `rows` the boxes per layer in a graph
+/// `channel` the room for an edge that crosses a layer, and `rows` the boxes per layer in a graph
 /// without dependencies.
 const NAMED: LayerSizes =
-    LayerSizes { cell: (152, 28), layer_gap: 34, gap: 5, lane: 10, rows: 4, is_vertical: false };
+    LayerSizes { cell: (152, 28), layer_gap: 34, gap: 5, channel: 10, rows: 4, is_vertical: false };
 /// Sizes for a vertical layout, whose narrower boxes omit the node name.
 const NAMED_VERTICAL: LayerSizes =
     LayerSizes { cell: (112, 28), layer_gap: 30, is_vertical: true, ..NAMED };
 /// Sizes for small boxes without names.
 const UNNAMED: LayerSizes =
-    LayerSizes { cell: (20, 20), layer_gap: 40, gap: 4, lane: 7, rows: 6, is_vertical: false };
+    LayerSizes { cell: (20, 20), layer_gap: 40, gap: 4, channel: 7, rows: 6, is_vertical: false };
 /// Factor by which a layout with names may overflow more than one without names and still be
 /// preferred.
 const NAMED_GROWTH_MAX: f64 = 2.2;

@@ -1,9 +1,9 @@
-//! The Gantt chart of a run: a row of lanes for each node, and a bar for each span (a period in
+//! The Gantt chart of a run: a row of tracks for each node, and a bar for each span (a period in
 //! which a task runs or does I/O). Time that is already simulated but lies after the playhead is
 //! dimmed.
 //!
-//! A node that runs several tasks at once has a lane for each, followed by lanes for tasks that do
-//! I/O. Spans beyond the lane limit are drawn in the last lane. A long run shows a window that
+//! A node that runs several tasks at once has a track for each, followed by tracks for tasks that do
+//! I/O. Spans beyond the track limit are drawn in the last track. A long run shows a window that
 //! advances in steps.
 
 use super::Scale;
@@ -20,9 +20,9 @@ use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder};
 pub const BARS_MAX: usize = 400;
 /// The maximum number of rows. If there are more workers, only those with bars get a row.
 const ROWS_MAX: usize = 120;
-/// The maximum number of lanes per row, applied separately to running tasks and to tasks that do
+/// The maximum number of tracks per row, applied separately to running tasks and to tasks that do
 /// I/O.
-const LANES_MAX: u32 = 16;
+const TRACKS_MAX: u32 = 16;
 
 /// The time interval that the chart shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -66,76 +66,76 @@ pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a S
     (window, spans.iter().filter(|span| window.overlaps(span)).collect())
 }
 
-/// A node's row. `first_lane` is the index of its first lane, counted over all rows, and `lanes` is
-/// its number of lanes. The I/O lanes come last.
+/// A node's row. `first_track` is the index of its first track, counted over all rows, and `tracks` is
+/// its number of tracks. The I/O tracks come last.
 #[derive(Clone)]
 pub struct Row {
     pub node: NodeId,
     pub name: String,
-    pub first_lane: u32,
-    pub lanes: u32,
-    /// The number of lanes for running tasks.
-    run_lanes: u32,
+    pub first_track: u32,
+    pub tracks: u32,
+    /// The number of tracks for running tasks.
+    run_tracks: u32,
 }
 
 impl Row {
-    /// Returns the index of the lane of `span` within this row.
-    fn lane(&self, span: &Span) -> u32 {
-        let lane = u32::from(span.lane).min(LANES_MAX - 1);
+    /// Returns the index of the track of `span` within this row.
+    fn track(&self, span: &Span) -> u32 {
+        let track = u32::from(span.lane).min(TRACKS_MAX - 1);
         // A span's `stretch` is its phase.
         match span.stretch {
-            TaskPhase::Run => lane,
-            TaskPhase::Io => self.run_lanes + lane,
+            TaskPhase::Run => track,
+            TaskPhase::Io => self.run_tracks + track,
         }
     }
 }
 
-/// Returns the number of lanes that each node needs, as `[running, I/O]`.
-fn lanes_per_node(spans: &[&Span]) -> Vec<[u32; 2]> {
-    let mut lanes = Vec::new();
+/// Returns the number of tracks that each node needs, as `[running, I/O]`.
+fn tracks_per_node(spans: &[&Span]) -> Vec<[u32; 2]> {
+    let mut tracks = Vec::new();
     for span in spans {
-        if lanes.len() <= span.node.index() {
-            lanes.resize(span.node.index() + 1, [0; 2]);
+        if tracks.len() <= span.node.index() {
+            tracks.resize(span.node.index() + 1, [0; 2]);
         }
-        let count = &mut lanes[span.node.index()][usize::from(span.stretch == TaskPhase::Io)];
-        *count = (u32::from(span.lane) + 1).min(LANES_MAX).max(*count);
+        let count = &mut tracks[span.node.index()][usize::from(span.stretch == TaskPhase::Io)];
+        *count = (u32::from(span.lane) + 1).min(TRACKS_MAX).max(*count);
     }
-    lanes
+    tracks
 }
 
 /// Returns the rows of the nodes, in order.
 pub fn rows(workers: &[WorkerView], spans: &[&Span]) -> Vec<Row> {
     let mut top = 0;
-    let lane_counts = lanes_per_node(spans);
+    let track_counts = tracks_per_node(spans);
     // If there are too many workers, keep only those that have bars.
     let has_too_many = workers.len() > ROWS_MAX;
     workers
         .iter()
         .filter_map(|worker| {
-            let [run_lanes, io_lanes] =
-                lane_counts.get(worker.id.index()).copied().unwrap_or_default();
-            if run_lanes == 0 && (has_too_many || worker.health == Health::Removed) {
+            let [run_tracks, io_tracks] =
+                track_counts.get(worker.id.index()).copied().unwrap_or_default();
+            if run_tracks == 0 && (has_too_many || worker.health == Health::Removed) {
                 return None;
             }
-            let run_lanes = run_lanes.max(1);
-            let lanes = run_lanes + io_lanes;
+            let run_tracks = run_tracks.max(1);
+            let tracks = run_tracks + io_tracks;
             let row = Row {
                 node: worker.id,
                 name: worker.name.clone(),
-                first_lane: top,
-                lanes,
-                run_lanes,
+                first_track: top,
+                tracks,
+                run_tracks,
             };
-            top += lanes;
+            top += tracks;
             Some(row)
         })
         .take(ROWS_MAX)
         .collect()
 }
 
-/// Returns the total number of lanes in `rows`.
-pub fn lane_count(rows: &[Row]) -> u32 {
-    rows.last().map_or(1, |row| row.first_lane + row.lanes)
+/// Returns the total number of tracks in `rows`.
+pub fn track_count(rows: &[Row]) -> u32 {
+    rows.last().map_or(1, |row| row.first_track + row.tracks)
 }
 
 pub struct Gantt<'a> {
@@ -154,10 +154,10 @@ pub struct Gantt<'a> {
 impl Gantt<'_> {
     pub fn row_area(&self, row: &Row) -> Area {
         let area = self.scale.area;
-        let lane = area.height / f64::from(lane_count(self.rows));
+        let track = area.height / f64::from(track_count(self.rows));
         Area {
-            y: area.y + f64::from(row.first_lane) * lane,
-            height: f64::from(row.lanes) * lane,
+            y: area.y + f64::from(row.first_track) * track,
+            height: f64::from(row.tracks) * track,
             ..area
         }
     }
@@ -166,11 +166,12 @@ impl Gantt<'_> {
     /// empty or the span's node has no row.
     pub fn span_area(&self, span: &Span, (from, to): (Time, Time)) -> Option<Area> {
         let row = &self.rows[self.rows.binary_search_by_key(&span.node, |row| row.node).ok()?];
-        let lane = self.row_area(row).cell(row.lane(span) as usize, [1, row.lanes as usize], 0.0);
+        let track =
+            self.row_area(row).cell(row.track(span) as usize, [1, row.tracks as usize], 0.0);
         let end = span.end.unwrap_or(self.known_until.max(self.now));
         let area = bar_area(
             self.scale,
-            lane.inset(0.0, (lane.height / 10.0).min(2.0)),
+            track.inset(0.0, (track.height / 10.0).min(2.0)),
             (span.start.max(from), end.min(to)),
         );
         (area.width > 0.0).then_some(area)
@@ -300,9 +301,9 @@ mod tests {
         let rows = [0, 1].map(|node| Row {
             node: NodeId(node),
             name: String::new(),
-            first_lane: 2 * u32::from(node),
-            lanes: 2,
-            run_lanes: 2,
+            first_track: 2 * u32::from(node),
+            tracks: 2,
+            run_tracks: 2,
         });
         let scale = Scale::new(Area::new(0.0, 0.0, 100.0, 40.0), (Time(0), Time(100)));
         let now = Time(50);
@@ -315,7 +316,7 @@ mod tests {
             wrap_bar: None,
         };
 
-        let parts = |node, lane, end: Option<u64>| {
+        let parts = |node, track, end: Option<u64>| {
             let task = TaskId(0);
             let class = ClassId(0);
             let start_event = Seq(0);
@@ -333,7 +334,7 @@ mod tests {
                 start,
                 end,
                 outcome,
-                lane,
+                lane: track,
                 started: start_event,
             };
             [(Time::ZERO, now), (now, Time::NEVER)].map(|part| chart.span_area(&span, part))

@@ -33,7 +33,7 @@ pub struct LayerSizes {
     /// The gap between two boxes of a layer.
     pub gap: u32,
     /// The breadth of the channel in which an edge crosses a layer.
-    pub lane: u32,
+    pub channel: u32,
     /// The number of boxes per layer when there are no dependencies.
     pub rows: usize,
     /// Whether the layers are arranged top to bottom.
@@ -92,7 +92,7 @@ impl LayeredLayout {
         let (along, across) = sizes.extents();
         let breadth = |slot: &Slot| match slot {
             Slot::Box(_) => across + sizes.gap,
-            Slot::Channel(..) => sizes.lane,
+            Slot::Channel(..) => sizes.channel,
         };
         let layer_breadth =
             |layer: &[Slot]| layer.iter().map(breadth).sum::<u32>().saturating_sub(sizes.gap);
@@ -295,8 +295,8 @@ fn route_edges(
             for &(channel_along, channel_across) in channels.get(&(from, to)).into_iter().flatten()
             {
                 points.extend([
-                    (channel_along, channel_across + sizes.lane / 2),
-                    (channel_along + along, channel_across + sizes.lane / 2),
+                    (channel_along, channel_across + sizes.channel / 2),
+                    (channel_along + along, channel_across + sizes.channel / 2),
                 ]);
             }
             points.push(end);
@@ -352,7 +352,7 @@ mod tests {
         cell: (164, 58),
         layer_gap: 112,
         gap: 14,
-        lane: 24,
+        channel: 24,
         rows: 3,
         is_vertical: false,
     };

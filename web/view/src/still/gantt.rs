@@ -4,7 +4,7 @@
 use super::legend::{self, Legend, Symbol, add_to_legend};
 use super::text_fit::{plain_text_width, truncate};
 use crate::chart::Scale;
-use crate::chart::gantt::{Gantt, lane_count, rows, visible_spans};
+use crate::chart::gantt::{Gantt, rows, track_count, visible_spans};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard_api::clock::Duration;
@@ -31,12 +31,12 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     let (window, mut spans) = visible_spans(frame, session.spans());
     let rows = rows(&frame.view.workers, &spans);
     spans.retain(|span| span.start < now);
-    // A node's row has several lanes if its bars overlap in time.
-    let lanes = f64::from(lane_count(&rows));
+    // A node's row has several tracks if its bars overlap in time.
+    let tracks = f64::from(track_count(&rows));
     let names_width =
         rows.iter().map(|row| plain_text_width(&row.name, 12.0)).fold(24.0, f64::max).min(120.0)
             + 14.0;
-    let height = lanes * (360.0 / lanes).clamp(9.0, 26.0).floor();
+    let height = tracks * (360.0 / tracks).clamp(9.0, 26.0).floor();
     let area = Area::new(MARGIN + names_width, TOP, width - 2.0 * MARGIN - names_width, height);
     let scale = Scale::new(area, (window.from, window.to.min(now).max(window.from + Duration(1))));
     let caption = &|span: &Span| frame.task_name(span.task);

@@ -117,10 +117,10 @@ impl SpaceTimeDiagram<'_> {
         let is_unreplicated = self.frame.view.control.is_empty();
         for (row, owner) in self.rows.participants.iter().enumerate() {
             let name = match *owner {
-                Participant::Clients => lang.translate(Text::LaneClients).to_owned(),
+                Participant::Clients => lang.translate(Text::ParticipantClients).to_owned(),
                 Participant::Gateway => lang.translate(Text::Gateway).to_owned(),
                 Participant::Control(_) if is_unreplicated => {
-                    lang.translate(Text::LaneControl).to_owned()
+                    lang.translate(Text::ParticipantControl).to_owned()
                 }
                 Participant::Control(id) => self.frame.replica_name(id),
                 Participant::Worker(id) => self.frame.node_name(id),

@@ -139,7 +139,7 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(LayeredLayout, Area)> 
         cell: (box_width as u32, cell.height as u32),
         layer_gap: layer_gap as u32,
         gap,
-        lane: CHANNEL_HEIGHT,
+        channel: CHANNEL_HEIGHT,
         rows: 1,
         is_vertical: false,
     };

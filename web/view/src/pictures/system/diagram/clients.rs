@@ -13,7 +13,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, card: &Card, system: &SystemFrame, lang
     let form = card.form;
     let is_cause = system.diagnosis.cause.as_ref().is_some_and(|cause| cause.tier.is_none());
     let inner = card.draw_outline(svg, is_cause);
-    let name = lang.translate(Text::LaneClients);
+    let name = lang.translate(Text::ParticipantClients);
     let results = results(system, lang);
     let (x, middle) = inner.middle();
 
@@ -52,7 +52,11 @@ pub(super) fn draw(svg: &mut SvgBuilder, card: &Card, system: &SystemFrame, lang
 pub(super) fn describe(system: &SystemFrame, lang: Lang) -> String {
     let [errors, latency] =
         results(system, lang).map(|(name, value)| format!("{name} {}", value.text()));
-    list_facts(lang, lang.translate(Text::LaneClients), vec![request_rate(system), errors, latency])
+    list_facts(
+        lang,
+        lang.translate(Text::ParticipantClients),
+        vec![request_rate(system), errors, latency],
+    )
 }
 
 fn request_rate(system: &SystemFrame) -> String {

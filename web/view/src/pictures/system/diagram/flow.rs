@@ -35,9 +35,9 @@ impl Flow {
         let topology = &system.history().topology;
         let edge = &topology.edges[index];
         let now = &system.window.edges[index];
-        let caller = edge
-            .from
-            .map_or(lang.translate(Text::LaneClients), |tier| topology.tiers[tier].name.as_str());
+        let caller = edge.from.map_or(lang.translate(Text::ParticipantClients), |tier| {
+            topology.tiers[tier].name.as_str()
+        });
 
         let remark = |applies: bool, text: Text| {
             Label::muted(if applies { lang.translate(text) } else { "" })
