@@ -61,7 +61,7 @@ pub fn role_for_picture(kind: PictureKind) -> Option<Role> {
     })
 }
 
-/// Returns the first role for which `scenario` uses a script.
+/// Returns the first role for which `model` uses a script.
 pub fn scripted_role(model: &Model) -> Option<Role> {
     Role::ALL.into_iter().find(|role| effective::script(model, *role).is_some())
 }

@@ -222,6 +222,6 @@ services: [{name: web, replicas: 1, requests: {cpu: 1}}]
 workload: [{class: web, arrivals: {poisson: {rate: 2}}, service: {fixed: 100ms}}]
 autoscale:
   services:
-    - {service: web, class: web, max: 4, target: 70, up: {policies: [{percent: 900, period: 15s}]}}
+    - {service: web, class: web, max: 4, target: 70, up: {policies: [{by: 900%, per: 15s}]}}
 ",
 ];

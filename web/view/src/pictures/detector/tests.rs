@@ -143,7 +143,7 @@ fn each_knob_changes_the_result() {
     let scenarios =
         builtin::ALL_SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
     for (key, config) in scenarios
-        .filter(|(_, it)| PictureKind::from_model(&Model::new(&it)) == PictureKind::Detector)
+        .filter(|(_, it)| PictureKind::from_model(&Model::new(it)) == PictureKind::Detector)
     {
         let result = |choice: &KnobChoice| {
             let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();

@@ -198,7 +198,7 @@ fn each_knob_changes_the_result() {
         builtin::ALL_SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
     // `retry-storm` has no fault, so the choice of protection makes no difference there.
     for (key, config) in scenarios.filter(|(key, config)| {
-        PictureKind::from_model(&scenario::model::Model::new(&config)) == PictureKind::Requests
+        PictureKind::from_model(&scenario::model::Model::new(config)) == PictureKind::Requests
             && *key != "retry-storm"
     }) {
         let result = |choice: &crate::pictures::KnobChoice| {
