@@ -17,7 +17,7 @@ use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::{Colour, SvgBuilder};
 use switchyard_support::scope::quick_or_full;
 use switchyard_tests::soak::progress;
-use switchyard_view::pictures::{Canvas, Picture};
+use switchyard_view::pictures::{Canvas, Knob, Picture};
 use switchyard_view::player::Player;
 use switchyard_view::still::{ColourScheme, FigureKind, FigureOptions, draw};
 use switchyard_view::text::Lang;
@@ -173,7 +173,7 @@ fn check_picture_renders(config: RunConfig) {
         "crash: leader",
     ];
 
-    let picture = Picture::for_scenario(&config.scenario);
+    let picture = Picture::for_config(&config);
     // Every run can be shown as the whole cluster, too.
     let cluster = Picture::of_kind(PictureKind::Cluster);
     let check_render = |player: &mut Player| {
@@ -195,7 +195,7 @@ fn check_picture_renders(config: RunConfig) {
         }
     };
 
-    let choices = (picture.knob)(&config, Lang::En).map(|knob| knob.choices).unwrap_or_default();
+    let choices = Knob::for_config(&config, Lang::En).map(|knob| knob.choices).unwrap_or_default();
     for variant in choices
         .iter()
         .step_by(choices.len() / 10 * 2 + 1)

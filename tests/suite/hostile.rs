@@ -210,7 +210,7 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
             Ok((player, ui)) => {
                 prop_assert!(options.autoplay || !player.is_playing());
                 prop_assert_eq!(ui.embed, Some(options.layout));
-                prop_assert_eq!(player.session().borrow().scenario().check(), Ok(()));
+                prop_assert_eq!(player.session().borrow().config().check(), Ok(()));
                 Ok(Outcome::Valid)
             }
             Err(error) => check_refusal(error.english()),
