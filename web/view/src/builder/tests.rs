@@ -183,6 +183,20 @@ workload:
 }
 
 #[test]
+fn renaming_a_class_renames_its_nodes_in_network_faults() {
+    let text = "version: 1
+until: 2s
+nodes: [{name: db, count: 2}]
+workload: [{class: db, nodes: [db], arrivals: {poisson: {rate: 1}}, service: {fixed: 1ms}}]
+script: [{at: 1s, cut: {from: db1, to: db2}}, {at: 1s, partition: [[db1], [db2]]}]";
+    let config = RunConfig::parse(text).unwrap();
+    let expected = RunConfig::parse(&text.replace("db", "store")).unwrap();
+
+    let renamed = apply_edit(&config, &Edit::Rename(0, "store".to_owned())).unwrap();
+    assert_eq!(renamed.scenario.script, expected.scenario.script);
+}
+
+#[test]
 fn a_tier_in_front_takes_over_the_table_of_rates() {
     let config = RunConfig::parse(LOOK_ASIDE).unwrap();
     let edited = apply_edit(&config, &Edit::AddUpstream(0)).unwrap();

@@ -6,7 +6,8 @@ use super::fault::Fault;
 use super::setting::quoted;
 use super::system::{TIER_LABEL, Tier, TieredSystem, is_builder_service};
 use switchyard_api::scenario::{
-    Autoscale, Call, Intervention, RunConfig, Scenario, Shared, Source, SourceAdditions, from_text,
+    Autoscale, Call, Input, Intervention, RunConfig, Scenario, Shared, Source, SourceAdditions,
+    from_text,
 };
 
 /// The value of every node label that the builder creates.
@@ -215,15 +216,23 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
         name.strip_prefix(&old).is_some_and(|rest| rest.bytes().all(|b| b.is_ascii_digit()))
             && index_before.select(name).iter().all(|worker| members.contains(worker))
     };
-    let source_selectors = scenario
-        .workload
-        .iter_mut()
-        .flat_map(|source| &mut source.nodes)
-        .filter(|name| is_member(name));
-    let step_selectors =
-        scenario.script.iter_mut().filter_map(|step| step.input.selector_mut(&is_member));
-    for name in source_selectors.chain(step_selectors) {
-        name.replace_range(..old.len(), new);
+
+    let mut selectors = Vec::new();
+    for source in &mut scenario.workload {
+        selectors.extend(&mut source.nodes);
+    }
+    for step in &mut scenario.script {
+        match &mut step.input {
+            Input::Partition(sides) => selectors.extend(sides.iter_mut().flatten()),
+            Input::Cut(link) => selectors.extend([&mut link.from, &mut link.to]),
+            Input::Impair(link) => selectors.extend([&mut link.from, &mut link.to]),
+            input => selectors.extend(input.selector_mut(&is_member)),
+        }
+    }
+    for name in selectors {
+        if is_member(name) {
+            name.replace_range(..old.len(), new);
+        }
     }
 }
 
