@@ -29,11 +29,13 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
     let mut run_link = RunLink::from_session(session);
     let link = &mut run_link.link;
     if let Some(race) = &ui.race {
-        link.lanes = race.lane_choices.iter().map(|choice| choice.policies.clone()).collect();
-        // `lane_sets` holds each lane's overrides other than its policies.
-        if race.lane_choices.iter().any(|choice| !choice.overrides.is_empty()) {
-            link.lane_sets =
-                race.lane_choices.iter().map(|choice| choice.overrides.clone()).collect();
+        for choice in &race.lane_choices {
+            let (policies, overrides) = choice.to_link(session.model());
+            link.lanes.push(policies);
+            link.lane_sets.push(overrides);
+        }
+        if link.lane_sets.iter().all(Vec::is_empty) {
+            link.lane_sets.clear();
         }
     }
 

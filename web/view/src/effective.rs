@@ -74,6 +74,17 @@ pub fn config_for_input(
 
 /// Returns the overrides that make `policies` the main policies of `model`.
 pub(crate) fn policy_overrides(model: &Model, policies: &Policies) -> Vec<(String, String)> {
+    let (defaults, mut overrides) = split_policies(model, policies);
+    overrides.push(("policies".to_owned(), to_json(&defaults)));
+    overrides
+}
+
+/// Splits the main `policies` into the section `policies` and the changes to the sources' own.
+pub(crate) fn split_policies(
+    model: &Model,
+    policies: &Policies,
+) -> (Policies, Vec<(String, String)>) {
+    let current = model.main_policies();
     let mut defaults = policies.clone();
     let mut overrides = Vec::new();
     for key in overridden_keys(model) {
@@ -82,12 +93,29 @@ pub(crate) fn policy_overrides(model: &Model, policies: &Policies) -> Vec<(Strin
         if json != "null" {
             copy_policy(key, model.default_policies().clone(), &mut defaults);
         }
-        for path in source_paths(model, key) {
-            overrides.push((path, json.clone()));
+        if json != policy_json(key, &current) {
+            for path in source_paths(model, key) {
+                overrides.push((path, json.clone()));
+            }
         }
     }
-    overrides.push(("policies".to_owned(), to_json(&defaults)));
-    overrides
+    (defaults, overrides)
+}
+
+/// Returns the main policies of `config` with the section `defaults` and with `overrides`. This is
+/// the inverse of [`split_policies`].
+pub(crate) fn join_policies(
+    config: &RunConfig,
+    defaults: Policies,
+    overrides: &[(String, String)],
+) -> Result<Policies, ScenarioError> {
+    if overridden_keys(&Model::new(config)).next().is_none() {
+        return Ok(defaults);
+    }
+
+    let mut all = vec![("policies".to_owned(), to_json(&defaults))];
+    all.extend_from_slice(overrides);
+    Ok(Model::new(&apply_overrides(config.clone(), &all)?).main_policies())
 }
 
 /// Returns the paths at which the setting at `path` takes effect. They differ from `path` if that

@@ -63,6 +63,13 @@ impl LaneChoice {
         Self::new(model.main_policies(), Vec::new())
     }
 
+    /// Returns the lane as a link stores it: the section `policies`, and all other overrides.
+    pub fn to_link(&self, model: &Model) -> (Policies, Vec<(String, String)>) {
+        let (defaults, mut overrides) = effective::split_policies(model, &self.policies);
+        overrides.extend_from_slice(&self.overrides);
+        (defaults, overrides)
+    }
+
     /// Returns the changes that this lane makes to `model`, named by the letter for `index`.
     pub fn setting(&self, model: &Model, index: usize) -> Setting {
         let mut sets = effective::policy_overrides(model, &self.policies);

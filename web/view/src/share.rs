@@ -1,6 +1,7 @@
 //! Encoding and decoding of share links: a run, its stop conditions, its speed, and parameters for
 //! the view.
 
+use crate::effective;
 use crate::embed_layout::EmbedLayout;
 use crate::player::Player;
 use crate::race::LaneChoice;
@@ -76,13 +77,20 @@ pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
     let link = &mut run_link.link;
     let params = std::mem::take(&mut link.view);
     let lanes = std::mem::take(&mut link.lanes);
-    // The scenario settings that each lane overrides, other than its policies.
+    // The scenario settings that each lane overrides, other than the section `policies`.
     let mut overrides = std::mem::take(&mut link.lane_sets).into_iter();
     let mut player = Player::open(run_link).map_err(Message::verbatim)?;
     player.set_playing(false);
-    let choice = |policies| LaneChoice::new(policies, overrides.next().unwrap_or_default());
-    let lanes: Option<Vec<_>> =
-        (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
+
+    let mut choices = Vec::new();
+    for defaults in lanes {
+        let overrides = overrides.next().unwrap_or_default();
+        let policies =
+            effective::join_policies(player.session().borrow().config(), defaults, &overrides)
+                .map_err(|error| Message::verbatim(error.to_string()))?;
+        choices.push(LaneChoice::new(policies, overrides));
+    }
+    let lanes = (!choices.is_empty()).then_some(choices);
     if let Some(lanes) = &lanes {
         player.begin_race(lanes).map_err(|error| Message::verbatim(error.to_string()))?;
     }

@@ -225,3 +225,24 @@ autoscale:
     - {service: web, class: web, max: 4, target: 70, up: {policies: [{by: 900%, per: 15s}]}}
 ",
 ];
+
+#[test]
+fn a_lane_in_a_link_means_the_same_to_the_page_and_the_command_line() {
+    for &key in PolicyKey::ALL.iter() {
+        let [before, after] = values(key).map(|value| config(&[(&key.path(Some(0)), value)]));
+        let wanted = main_policies(&after);
+        let (defaults, overrides) =
+            LaneChoice::new(wanted.clone(), Vec::new()).to_link(&Model::new(&before));
+        assert_eq!(join_policies(&before, defaults.clone(), &overrides).unwrap(), wanted);
+
+        let settings = switchyard_api::race::settings_from_link(&[defaults], &[overrides]);
+        assert_eq!(main_policies(&apply_overrides(before, &settings[0].sets).unwrap()), wanted);
+    }
+}
+
+#[test]
+fn the_policies_of_a_lane_in_a_link_do_not_replace_those_of_a_source() {
+    let config = config(&[("workload.0.queue", "lifo")]);
+    let policies = join_policies(&config, Policies::default(), &[]).unwrap();
+    assert_eq!(policies.queue.key(), "lifo");
+}
