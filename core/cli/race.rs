@@ -165,7 +165,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
                 Format::Text => writeln!(
                     out,
                     "{}\n{provenance}",
-                    export::race::text_with_rows(&model, &table, &rows)
+                    export::race::text_with_rows(scenario, &table, &rows)
                 )?,
                 Format::Csv => export::race::csv_with_rows(
                     &table,

@@ -150,7 +150,7 @@ fn long_and_chinese_names_stay_whole_and_aligned() {
 }
 
 #[test]
-fn a_race_reports_the_clients_of_a_shared_queue() {
+fn a_race_does_not_pair_the_requests_of_clients() {
     let folder = TestFolder::new("shared-queue-race");
     folder.write(
         "s.yaml",
@@ -159,7 +159,9 @@ fn a_race_reports_the_clients_of_a_shared_queue() {
           workload: [{arrivals: {poisson: {rate: 9}}, service: 100ms, served_by: web}]}",
     );
 
-    let text = folder.run_ok("race s.yaml --policy queue=fcfs,lifo");
-    assert!(text.contains("outage: over 10 % of a second's requests"), "{text}");
-    assert!(!text.contains("no task completed"), "{text}");
+    for lanes in ["--policy queue=fcfs,lifo", "--set binding=early --policy binding=early,late"] {
+        let text = folder.run_ok(&format!("race s.yaml {lanes}"));
+        assert!(text.contains("first difference"), "{text}");
+        assert!(!text.contains("no task completed"), "{text}");
+    }
 }

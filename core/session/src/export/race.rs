@@ -38,15 +38,15 @@ const PAIRED_NOTE: &str =
 /// Returns the results as a text table with a column for each lane. `*` marks the best value, and
 /// `!` marks a metric that a lane cannot win because it leaves work undone.
 pub fn text(scenario: &Scenario, table: &Table) -> String {
-    text_with_rows(&Model::from_scenario(scenario), table, &table.standard_rows())
+    text_with_rows(scenario, table, &table.standard_rows())
 }
 
 /// Returns [`text`] for the metrics in `rows`, with any percentiles below each mean.
 #[doc(hidden)]
-pub fn text_with_rows(model: &Model, table: &Table, rows: &[MetricRow]) -> String {
+pub fn text_with_rows(scenario: &Scenario, table: &Table, rows: &[MetricRow]) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
-    let _ = write_text(&mut out, model, table, rows);
+    let _ = write_text(&mut out, scenario, table, rows);
     trim_lines(&out)
 }
 
@@ -57,26 +57,27 @@ pub(super) fn trim_lines(text: &str) -> String {
 
 fn write_text(
     out: &mut String,
-    model: &Model,
+    scenario: &Scenario,
     table: &Table,
     rows: &[MetricRow],
 ) -> std::fmt::Result {
-    if !model.title().is_empty() {
-        writeln!(out, "{}", model.title())?;
+    if !scenario.title.is_empty() {
+        writeln!(out, "{}", scenario.title)?;
     }
-    super::control::write_injected_bug(out, model)?;
+    super::control::write_injected_bug(out, &Model::from_scenario(scenario))?;
     writeln!(
         out,
         "the same tasks in {} lanes, {}\n",
         table.lanes.len(),
-        describe_seeds(model.seed(), table.seeds)
+        describe_seeds(scenario.seed, table.seeds)
     )?;
 
     // In a scenario with clients, show the clients' metrics instead of the servers' task metrics.
     // There may be no tasks at all if it compares consensus protocols or is supervised (has failure
     // detection, healing, alarms or redundancy).
-    let has_tasks = !model.has_clients()
-        && (model.compare().is_none() && !model.is_supervised() || model.has_sources());
+    let has_tasks = !scenario.has_clients()
+        && (scenario.compare.is_none() && !scenario.is_supervised()
+            || !scenario.workload.is_empty());
 
     let names: Vec<_> = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
     let width = if table.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
@@ -85,7 +86,7 @@ fn write_text(
     let values = Column::right(width + 1);
     let mut lines = TextTable::new(&[labels, values.gap(0), values]);
     lines.labelled_row("", headings.iter().map(unmarked));
-    let reserves_cpu = has_tasks && model.reserves_cpu();
+    let reserves_cpu = has_tasks && scenario.reserves_cpu();
     for row in rows.iter().filter(|row| is_row_shown(row, has_tasks)) {
         let label = match &row.metric {
             metric if reserves_cpu && metric.key() == "utilisation" => RESERVED_LABEL,
@@ -98,10 +99,10 @@ fn write_text(
 
     write_shortfalls(out, table, &headings)?;
     // `probe` is the interval of the test writes that measure outages.
-    if let Some(compare) = model.compare().as_ref().filter(|compare| !compare.probe.is_zero()) {
+    if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.probe.is_zero()) {
         writeln!(out, "outage: writes took over {} (compare.timeout)", compare.timeout)?;
     }
-    if model.has_clients() {
+    if scenario.has_clients() {
         writeln!(
             out,
             "outage: over 10 % of a second's requests failed or stalled; recovered: no outage in the last 5 s"
@@ -113,7 +114,7 @@ fn write_text(
     if reserves_cpu {
         writeln!(out, "{RESERVED_LABEL}: {RESERVED_NOTE}")?;
     }
-    if model.autoscale().is_some() {
+    if scenario.autoscale.is_some() {
         write_cost_against_p99(out, table, &headings)?;
     }
 
@@ -121,8 +122,10 @@ fn write_text(
         return Ok(());
     }
     let other_lanes = || table.lanes.iter().zip(&headings).skip(1);
-    // The tasks of jobs are not paired: later stages and copies differ between lanes.
-    if model.batch().is_none() {
+    // The tasks of jobs are not paired: later stages and copies differ between lanes. Nor are the
+    // attempts of clients, which a lane or a shared queue may add.
+    let has_clients = table.lanes.iter().any(|lane| lane.mean("clients_goodput").is_some());
+    if scenario.batch.is_none() && !has_clients {
         writeln!(out, "\npaired difference in turnaround time from {}", headings[0])?;
         for (lane, heading) in other_lanes() {
             let text = lane.paired.map_or_else(
