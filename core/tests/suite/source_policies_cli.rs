@@ -165,3 +165,20 @@ fn a_race_does_not_pair_the_requests_of_clients() {
         assert!(!text.contains("no task completed"), "{text}");
     }
 }
+
+#[test]
+fn lanes_that_change_different_sources_have_different_names() {
+    let folder = TestFolder::new("lane-names");
+    folder.write(
+        "s.yaml",
+        "{version: 1, until: 2s, nodes: [{name: a}, {name: b}], workload: [
+          {class: a, nodes: [a], arrivals: {poisson: {rate: 9}}, service: 100ms},
+          {class: b, nodes: [b], arrivals: {poisson: {rate: 9}}, service: 100ms}]}",
+    );
+
+    let lanes = "--lane workload.0.queue=lifo --lane workload.1.queue=lifo";
+    let csv = folder.run_ok(&format!("race s.yaml {lanes} --format csv"));
+    for name in ["workload.0.queue=lifo", "workload.1.queue=lifo"] {
+        assert!(csv.lines().any(|line| line.starts_with(name)), "{csv}");
+    }
+}

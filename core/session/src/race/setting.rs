@@ -150,8 +150,24 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
     };
 
     let mut lanes = settings.iter().map(lane).collect::<Result<Vec<_>, _>>()?;
+    for lane in &mut lanes {
+        disambiguate_name(&mut lane.setting, settings);
+    }
     remove_policy_changes(&mut lanes);
     Ok(lanes)
+}
+
+/// Names `setting` by its whole paths, if one of `all` has the same name for other paths.
+fn disambiguate_name(setting: &mut Setting, all: &[Setting]) {
+    let is_ambiguous = all.iter().any(|other| {
+        let mut pairs = other.sets.iter().zip(&setting.sets);
+        other.name == setting.name && pairs.any(|((left, _), (right, _))| left != right)
+    });
+    if is_ambiguous {
+        let names: Vec<_> =
+            setting.sets.iter().map(|(path, value)| format!("{path}={value}")).collect();
+        setting.name = names.join(" ");
+    }
 }
 
 /// Returns whether two workloads have the same requests and calls. They may differ in how these are
