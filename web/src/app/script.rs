@@ -182,9 +182,9 @@ impl App {
         {
             return code_rules.config(&script, session.model().seed());
         }
-        let mut config = session.to_config();
-        effective::remove_source_policies(&mut config, role);
-        config.scenario = config.scenario.with_script(role, script);
+        let current = session.to_config();
+        let scripted = current.scenario.with_script(role, script);
+        let mut config = effective::with_policy_from(&current, scripted, role);
         // The summary and the lanes (the settings that a race compares) describe the previous
         // policy.
         config.scenario.summary.clear();

@@ -9,7 +9,7 @@ mod tests;
 
 use serde::Serialize;
 use switchyard_api::scenario::model::{Model, PolicyKey};
-use switchyard_api::scenario::{Client, Input, Policies, RunConfig, ScenarioError};
+use switchyard_api::scenario::{Client, Input, Policies, RunConfig, Scenario, ScenarioError};
 use switchyard_api::script::{Role, Script};
 use switchyard_api::session::Session;
 use switchyard_api::view::{PolicyView, View};
@@ -41,20 +41,22 @@ pub fn script<'a>(model: &'a Model, role: Role) -> Option<&'a Script> {
     }
 }
 
-/// Removes the sources' policies for `role` if none of them follows `policies`, so that a script or
-/// its rival takes effect there.
-pub fn remove_source_policies(config: &mut RunConfig, role: Role) {
-    let Some(key) = overridden_keys(&Model::new(config)).find(|key| key.name() == role.key())
-    else {
-        return;
+/// Returns `config` with `scenario`, which has another policy for `role` under `policies`. If no
+/// source would follow that policy, it replaces the main policy instead.
+pub fn with_policy_from(config: &RunConfig, scenario: Scenario, role: Role) -> RunConfig {
+    let changed = config.with_scenario(scenario);
+    let model = Model::new(&changed);
+    let Some(key) = overridden_keys(&model).find(|key| key.name() == role.key()) else {
+        return changed;
     };
-    for index in 0..config.scenario.workload.len() {
-        config.edit_source(index, |source, added| match key {
-            PolicyKey::Queue => added.queue = None,
-            PolicyKey::Balance => added.balance = None,
-            _ => source.retry = None,
-        });
+
+    let json = policy_json(key, model.default_policies());
+    let mut overrides = vec![(key.path(None), policy_json(key, &config.scenario.policies))];
+    for path in source_paths(&model, key) {
+        overrides.push((path, json.clone()));
     }
+    // An invalid script stays under `policies`, where the run's validation reports it.
+    apply_overrides(changed.clone(), &overrides).unwrap_or(changed)
 }
 
 /// Returns the configuration to run instead of applying `input`, if that would change a policy
@@ -67,9 +69,19 @@ pub fn config_for_input(
     let current = model.main_policies();
     let mut changed = current.clone();
     changed.apply_input(input);
-    overridden_keys(model)
+    let key = overridden_keys(model)
         .find(|key| policy_json(*key, &changed) != policy_json(*key, &current))?;
-    Some(apply_overrides(session.to_config(), &policy_overrides(model, &changed)))
+
+    // Earlier inputs have copied the source's timeout, and would bring it back once it is removed.
+    let mut config = session.to_config();
+    if key == PolicyKey::Timeout {
+        for step in &mut config.scenario.script {
+            if let Input::SetClient(client) = &mut step.input {
+                client.timeout = None;
+            }
+        }
+    }
+    Some(apply_overrides(config, &policy_overrides(model, &changed)))
 }
 
 /// Returns the overrides that make `policies` the main policies of `model`.
@@ -145,14 +157,10 @@ fn overridden_keys(model: &Model) -> impl Iterator<Item = PolicyKey> {
     PolicyKey::ALL.iter().copied().filter(|key| model.tiers().is_overridden(*key))
 }
 
-/// Returns the paths that set the main policy for the overridden `key`. If all sources agree, the
-/// policy is that of the whole run, so they change together.
+/// Returns the paths that set the main policy for the overridden `key`. Other tiers are left alone
+/// even if their policy is equal, so that every change can be reversed.
 fn source_paths(model: &Model, key: PolicyKey) -> Vec<String> {
-    if !model.is_uniform(key) {
-        return model.source(0).policy_paths(key);
-    }
-    let setters = model.sources().filter(|source| source.sets(key));
-    setters.map(|source| source.path(key.name())).collect()
+    model.source(0).policy_paths(key)
 }
 
 fn copy_policy(key: PolicyKey, from: Policies, to: &mut Policies) {

@@ -152,7 +152,7 @@ nodes: [{name: a}, {name: b}]
 workload:
   - {class: web, nodes: [a], queue: lifo, arrivals: {poisson: {rate: 1}}, service: {fixed: 10ms}}
   - {class: web, nodes: [a], queue: lifo, arrivals: {poisson: {rate: 2}}, service: {fixed: 10ms}}
-  - {class: db, nodes: [b], queue: sjf, arrivals: {poisson: {rate: 1}}, service: {fixed: 10ms}}
+  - {class: db, nodes: [b], queue: lifo, arrivals: {poisson: {rate: 1}}, service: {fixed: 10ms}}
 ";
     let session = Session::from_config(RunConfig::parse(text).unwrap()).unwrap();
     let input = Input::SetQueue(from_text("fcfs").unwrap());
@@ -160,7 +160,14 @@ workload:
 
     let model = Model::new(&changed);
     let queues: Vec<_> = model.sources().map(|source| source.queue().value.key()).collect();
-    assert_eq!(queues, ["fcfs", "fcfs", "sjf"]);
+    assert_eq!(queues, ["fcfs", "fcfs", "lifo"]);
+
+    // The script editor and its rivals change the same sources.
+    let scenario = session.config().scenario.clone();
+    assert_eq!(
+        with_policy_from(session.config(), scenario, Role::Queue).additions,
+        changed.additions
+    );
 }
 
 #[test]
@@ -245,4 +252,15 @@ fn the_policies_of_a_lane_in_a_link_do_not_replace_those_of_a_source() {
     let config = config(&[("workload.0.queue", "lifo")]);
     let policies = join_policies(&config, Policies::default(), &[]).unwrap();
     assert_eq!(policies.queue.key(), "lifo");
+}
+
+#[test]
+fn a_removed_timeout_does_not_return_with_an_earlier_input() {
+    let script = "[{at: 1s, set_client: {timeout: 1s, cancel: true}}]";
+    let config = config(&[("workload.0.timeout", "1s"), ("script", script)]);
+    let session = Session::from_config(config).unwrap();
+
+    let input = Input::SetClient(from_text("{cancel: true}").unwrap());
+    let changed = config_for_input(&session, &input).unwrap().unwrap();
+    assert_eq!(changed.scenario.script[0].input, input);
 }

@@ -199,9 +199,9 @@ impl PolicyComparison {
             })
         };
         let builtin = builtin_policy_keys(role).iter().filter_map(|key| {
-            let mut config = config.clone();
-            effective::remove_source_policies(&mut config, role);
-            config.scenario.policies = with_builtin(&config.scenario.policies, role, key)?;
+            let mut scenario = config.scenario.clone();
+            scenario.policies = with_builtin(&scenario.policies, role, key)?;
+            let config = effective::with_policy_from(config, scenario, role);
             Some(row(ComparedPolicy::Builtin(key), config))
         });
         let mut rows: Vec<_> =
