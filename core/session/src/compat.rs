@@ -17,8 +17,8 @@ use crate::export::shiviz::VectorClockLog;
 use crate::link::{Link, RunLink};
 use crate::race::{
     BetterDirection, Curves, Difference, DivergenceDetector, Estimate, LaneAtLoad, MinimumSearch,
-    MinimumSearchResults, MinimumSearchTrial, Race, RaceError, RaceMetric, Sweep,
-    TurnaroundStatistic, ValueTrials, WorkCounts,
+    MinimumSearchResults, MinimumSearchTrial, Race, RaceMetric, Sweep, TurnaroundStatistic,
+    ValueTrials, WorkCounts,
 };
 use crate::session::{
     ActionRejected, BranchId, BranchPoint, BranchTree, IntermediateHash, ReplayDivergence, Session,
@@ -242,7 +242,7 @@ impl Race {
     pub fn finish(
         self,
         on_progress: &(dyn Fn(f64) + Sync),
-    ) -> Result<crate::race::Table, RaceError> {
+    ) -> Result<crate::race::Table, crate::race::RaceError> {
         self.run_to_end(on_progress)
     }
 }
@@ -338,7 +338,10 @@ impl MinimumSearch {
 #[doc(hidden)]
 impl Sweep {
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn finish(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, RaceError> {
+    pub fn finish(
+        self,
+        on_progress: &(dyn Fn(f64) + Sync),
+    ) -> Result<Curves, crate::race::RaceError> {
         self.run_to_end(on_progress)
     }
 }
