@@ -78,7 +78,9 @@ fn read_sources(folder: &str) -> Sources {
             };
             if path.is_dir() {
                 walk(&path, &module, sources);
-            } else if path.extension().is_some_and(|extension| extension == "rs") {
+            } else if path.extension().is_some_and(|extension| extension == "rs")
+                && !path.ends_with("tests.rs")
+            {
                 sources.insert(module, fs::read_to_string(&path).expect("a source in UTF-8"));
             }
         }

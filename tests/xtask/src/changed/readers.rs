@@ -87,6 +87,8 @@ pub const EXTRA_READERS: &[Row] = &[
     (&["web/module"], &["web/bundle", BROWSER_TESTS, PAGE_TESTS]),
     // The search for paths cannot tell this file from the module's README, which is copied.
     (&["README.md"], &["web/bundle"]),
+    // Nor can it tell this one from the top README.
+    (&["core/README.md"], &[MANUAL_EXAMPLES]),
     // These fixtures are shared.
     (&["core/import/tests/foreign", "core/session/tests/added-keys.yaml"], &["core"]),
     (&["core/import/tests/foreign", "core/tests/tables.xlsx"], &["tests/e2e/files.rs"]),

@@ -106,8 +106,7 @@ fn a_file_chooses_every_test_that_mentions_it() -> Result<()> {
 fn the_tables_name_existing_files_and_test_programs() {
     for (paths, groups) in ONLY_READERS.iter().chain(EXTRA_READERS) {
         for path in paths.iter().chain(*groups).chain(COMPILED_IN) {
-            let is_optional = path.ends_with("/README.md");
-            assert!(is_optional || ROOT.join(path).exists(), "readers.rs lists the missing {path}");
+            assert!(ROOT.join(path).exists(), "readers.rs lists the missing {path}");
         }
         let groups = groups.iter().map(|group| (*group, String::new())).collect();
         Selection::Groups(groups).plan(&WORKSPACE).unwrap();
