@@ -24,7 +24,8 @@ pub(crate) fn view(mut view: View, model: &Model) -> View {
     }
 
     if let Some(resilience) = &mut view.metrics.resilience {
-        for key in overridden_keys(model) {
+        // The view has the dispatcher's binding, which is early when a tier has a shared queue.
+        for key in overridden_keys(model).chain([PolicyKey::Binding]) {
             copy_policy(key, model.main_policies(), &mut resilience.policies);
         }
     }
