@@ -49,7 +49,7 @@ impl<'a> ClientGroupView<'a> {
 
     /// Returns the timeout of one attempt.
     pub fn timeout(self) -> Option<Duration> {
-        self.group.spec.timeout.or(self.world.active_policies.policies.client?.timeout)
+        self.group.spec.timeout.or_else(|| self.world.active_policies.policies.client?.timeout)
     }
 
     /// Returns the guards of the class, or else those of the run.
