@@ -203,7 +203,9 @@ impl World {
             }
         }
 
-        self.replica_host().check_leadership(control, cause, sink);
+        if self.control_plane.nodes[control.index()].must_step_down(control) {
+            self.replica_host().step_down(control, cause, sink);
+        }
         let replica = match &self.control_plane.nodes[control.index()].replica {
             Some(replica) if has_deferrable => replica,
             _ => return out.clear(),
@@ -284,13 +286,8 @@ impl World {
                     }
                 }
                 Effect::Send { to, message } => {
-                    self.transport().send_packet(
-                        control,
-                        to,
-                        PacketContent::Protocol(P::any_message(message)),
-                        cause,
-                        sink,
-                    );
+                    let content = PacketContent::Protocol(P::any_message(message));
+                    self.send_protocol_packet([control, to], content.kind(), content, cause, sink);
                 }
                 Effect::Apply { first, entries } => {
                     self.apply_entries(control, first, &entries, cause, sink)

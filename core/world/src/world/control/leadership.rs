@@ -16,6 +16,7 @@ use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::host::ReplicaHost;
 use crate::world::control::lapsed_primary::LapsedPrimary;
+use crate::world::control::node::ControlNode;
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
@@ -433,25 +434,24 @@ impl World {
     }
 }
 
-impl ReplicaHost<'_> {
-    /// Makes a serving node step down if it is no longer the leader of the term in which it began
-    /// to serve.
+impl ControlNode {
+    /// Returns whether this node serves, but no longer leads the term in which it began to serve.
+    /// Otherwise a node that is not the primary forgets its reason for not serving.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn check_leadership(
-        &mut self,
-        control: ReplicaId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let node = &mut self.control_plane.nodes[control.index()];
-        let Some(replica) = &mut node.replica else { return };
-        if node.serving && !replica.leads_in(replica.serving_term) {
-            self.step_down(control, cause, sink);
-        } else if replica.not_serving.is_some() && !replica.is_primary(control) {
+    pub fn must_step_down(&mut self, control: ReplicaId) -> bool {
+        let Some(replica) = &mut self.replica else { return false };
+        if self.serving && !replica.leads_in(replica.serving_term) {
+            return true;
+        }
+
+        if replica.not_serving.is_some() && !replica.is_primary(control) {
             replica.not_serving = None;
         }
+        false
     }
+}
 
+impl ReplicaHost<'_> {
     /// Stops the node's dispatcher and drops its drafts, the commands that the log has not accepted
     /// yet.
     #[cold]

@@ -44,7 +44,7 @@ pub(in crate::world) enum PacketContent {
 
 impl PacketContent {
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn kind(&self) -> MessageKind {
+    pub fn kind(&self) -> MessageKind {
         match self {
             Self::Protocol(message) => MessageKind::from_consensus_message(message.name()),
             Self::Repair(repair) => MessageKind::Repair(repair.kind()),
@@ -104,6 +104,20 @@ struct Route {
 }
 
 impl World {
+    /// Sends a packet on the hot path, without building a [`Transport`] in memory. The caller knows
+    /// the protocol, so it computes `kind` more cheaply.
+    #[inline(never)]
+    pub(in crate::world) fn send_protocol_packet(
+        &mut self,
+        ends: [ReplicaId; 2],
+        kind: MessageKind,
+        content: PacketContent,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.transport().route_and_schedule(ends, kind, content, cause, sink);
+    }
+
     /// Delivers or drops the packet in `slot` at its arrival time.
     #[inline(never)]
     pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
@@ -168,9 +182,7 @@ impl World {
 }
 
 impl Transport<'_> {
-    /// Sends a packet between two control nodes. The function is inlined because callers know the
-    /// protocol, which lets the compiler remove most of [`PacketContent::kind`].
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    /// Sends a packet between two control nodes.
     pub fn send_packet(
         &mut self,
         from: ReplicaId,
@@ -182,6 +194,7 @@ impl Transport<'_> {
         self.route_and_schedule([from, to], content.kind(), content, cause, sink);
     }
 
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn route_and_schedule(
         &mut self,
         [from, to]: [ReplicaId; 2],
@@ -241,7 +254,7 @@ impl Transport<'_> {
 
     /// Draws a packet's latency, loss and duplication. Returns `None` if the receiver does not
     /// exist.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn route(&mut self, from: ReplicaId, to: ReplicaId) -> Option<Route> {
         self.control_plane.nodes.get(to.index())?;
         let from = Site::Control(from);

@@ -19,7 +19,7 @@ impl Balancers {
         Self { policy: policy.clone(), by_set: vec![policy.build()], next_turns: Vec::new() }
     }
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn for_set(&mut self, set: usize) -> &mut dyn Balancer {
         if set >= self.by_set.len() {
             self.grow(set);

@@ -126,7 +126,7 @@ impl NodeTable {
     }
 
     /// Returns `node` for updating its load, and records it as changed.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn load_mut(&mut self, node: NodeId) -> &mut NodeState {
         if self.cache.is_some() {
             self.changed.push(node);
