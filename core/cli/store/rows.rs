@@ -7,8 +7,15 @@
 use rusqlite::{Connection, Result, TransactionBehavior};
 use switchyard::export::database::Table;
 
-const SWEEP_TABLES: [&str; 6] =
-    ["sweeps", "trial_rows", "trial_values", "trial_work", "estimates", "shortfalls"];
+const SWEEP_TABLES: [&str; 7] = [
+    "sweeps",
+    "trial_rows",
+    "trial_values",
+    "trial_work",
+    "trial_starvation",
+    "estimates",
+    "shortfalls",
+];
 
 /// The kind of record that a row belongs to.
 #[derive(Clone, Copy)]

@@ -146,6 +146,6 @@ fn run_trial(
             .iter()
             .map(|metric| metric.value(&view, &world).and_then(storable))
             .collect(),
-        work: Some(WorkCounts::from_view(&view)),
+        work: Some(WorkCounts::from_run(&view, &world)),
     }))
 }

@@ -159,6 +159,9 @@ impl Trials {
         if db.table_exists(None, "trial_work")? {
             trials.read_work(db)?;
         }
+        if db.table_exists(None, "trial_starvation")? {
+            trials.read_starvation(db)?;
+        }
         Ok(trials)
     }
 
@@ -184,6 +187,21 @@ impl Trials {
             {
                 trial.work =
                     Some(WorkCounts::new([offered, undone, in_flight, stuck, utilisation]));
+            }
+        }
+        Ok(())
+    }
+
+    fn read_starvation(&mut self, db: &Connection) -> Result<()> {
+        let mut query = db.prepare(
+            "SELECT replication * ?2 + setting, starved FROM trial_starvation
+             WHERE sweep = ?1 AND setting < ?2",
+        )?;
+        let mut rows = query.query([self.sweep_number, self.setting_count as i64])?;
+        while let Some(row) = rows.next()? {
+            let (index, starved): (u32, f64) = row.try_into()?;
+            if let Some(Some(Trial { work: Some(work), .. })) = self.all.get_mut(index as usize) {
+                work.starved = starved;
             }
         }
         Ok(())
@@ -247,9 +265,13 @@ impl Trials {
                 rows::single_row_sql(&transaction, table, column_count)?
             ))
         };
-        let mut inserts =
-            [insert("trial_rows", 6)?, insert("trial_values", 5)?, insert("trial_work", 8)?];
-        let [add_trial, add_value, add_work] = &mut inserts;
+        let mut inserts = [
+            insert("trial_rows", 6)?,
+            insert("trial_values", 5)?,
+            insert("trial_work", 8)?,
+            insert("trial_starvation", 4)?,
+        ];
+        let [add_trial, add_value, add_work, add_starvation] = &mut inserts;
 
         for (index, trial) in new_trials {
             let (replication, setting) = self.replication_and_setting(index);
@@ -286,6 +308,16 @@ impl Trials {
                     in_flight,
                     stuck,
                     utilisation
+                ])?;
+            }
+            if let Some(work) = trial.work
+                && work.starves()
+            {
+                add_starvation.execute(params![
+                    self.sweep_number,
+                    replication,
+                    setting,
+                    work.starved
                 ])?;
             }
             self.all[index] = Some(trial);

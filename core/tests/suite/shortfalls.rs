@@ -232,3 +232,41 @@ fn a_control_plane_that_commits_nothing_is_not_the_cheapest() {
         assert!(!is_best_by_lane(&table, metric)[0], "{metric}");
     }
 }
+
+/// Returns a scenario with two values of `key`. Every discipline completes equally many tasks, but
+/// `priority` completes none of the second source.
+fn starvation_scenario(key: &str) -> String {
+    format!(
+        "{{version: 1, nodes: [{{}}], until: 100s, workload: [
+          {{{key}: a, priority: 1, arrivals: {{deterministic: {{every: 1s}}}}, service: {{fixed: 1s}}}},
+          {{{key}: b, priority: 2, start: 2s, arrivals: {{deterministic: {{every: 5s}}}}, service: {{fixed: 1s}}}}]}}"
+    )
+}
+
+#[cfg(feature = "cli")]
+#[test]
+fn a_stored_sweep_keeps_its_starvation() {
+    let folder = super::store_cli::TestFolder::new("starved");
+    folder.write("two.yaml", &starvation_scenario("tenant"));
+    folder.write(
+        "plan.yaml",
+        "{version: 1, scenario: two.yaml, vary: {queue: [fcfs, priority]}, seeds: 2}",
+    );
+
+    let text = folder.run_ok("sweep plan.yaml");
+    assert!(text.contains("fcfs is best"), "{text}");
+    folder.run_ok("merge plan.db --into all.db");
+    assert_eq!(folder.run_ok("show all.db --sweep 1"), text);
+}
+
+#[test]
+fn a_lane_that_starves_a_class_or_a_tenant_falls_short() {
+    for key in ["class", "tenant"] {
+        let text = starvation_scenario(key);
+        let table = race(&Scenario::parse(&text).unwrap(), &["queue=fcfs", "queue=priority"]);
+
+        let falls_short: Vec<_> = table.shortfalls().iter().map(Option::is_some).collect();
+        assert_eq!(falls_short, [false, true], "{key}");
+        assert!(!is_best_by_lane(&table, "fairness")[1], "{key}");
+    }
+}

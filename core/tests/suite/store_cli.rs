@@ -341,8 +341,8 @@ fn a_database_of_version_1_is_read_migrated_and_added_to() {
     folder.write("again.yaml", &folder.run_ok("show old.db 1 --format scenario"));
     folder.run_ok("run again.yaml --store old.db");
     assert!(folder.run_ok("merge old.db --into new.db").contains("finished  4 of 4"));
-    // A sweep adds two optional tables to the file that it writes to.
-    let required = "SELECT sql FROM sqlite_schema WHERE name NOT IN ('trial_work', 'shortfalls') ORDER BY name";
+    // A sweep adds optional tables to the file that it writes to.
+    let required = "SELECT sql FROM sqlite_schema WHERE name NOT IN ('trial_work', 'trial_starvation', 'shortfalls') ORDER BY name";
     let schema = |file| folder.query_rows(file, required);
     assert_eq!(schema("old.db"), schema("new.db"));
 }

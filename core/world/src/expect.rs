@@ -120,16 +120,22 @@ fn has_no_samples(view: &View, key: &str) -> bool {
 
     // `clients.calm` is the time since the last outage.
     let population = match key {
-        "makespan" | "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
+        "makespan" => Some("tally.completed".to_owned()),
+        "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
         "detector.time_to_detect" => sibling_key("detected"),
         "detector.time_to_suspect" if has_value(0.0) => sibling_key("detected"),
         "probe.messages" | "probe.disk_writes" | "probe.round_trips" if has_value(0.0) => {
             sibling_key("answered")
         }
         "clients.amplification" => sibling_key("requests"),
-        // Unlike the count of answers, the goodput leaves out the warm-up.
-        "clients.success" if has_value(1.0) => sibling_key("goodput"),
-        _ if key.starts_with("clients.latency.") => Some("clients.goodput".to_owned()),
+        _ if key.starts_with("clients.latency.")
+            || (key == "clients.success" && has_value(1.0)) =>
+        {
+            return view
+                .metrics
+                .clients()
+                .is_some_and(|clients| clients.measured_latency().is_none());
+        }
         // A system that has received requests and never answered one has not shown that it is up.
         "clients.outage" | "clients.calm" => {
             let clients = view.metrics.clients();

@@ -10,6 +10,7 @@ mod usage;
 mod reservoir;
 mod stopwatch;
 mod gauge;
+mod groups;
 mod tail_latency;
 mod histogram;
 mod distribution;
@@ -24,6 +25,7 @@ pub use usage::{CpuMeters, Usage};
 pub(crate) use backlog::BacklogMeter;
 pub(crate) use distribution::Distribution;
 pub(crate) use gauge::Gauge;
+pub(crate) use groups::{ServiceCounts, TenantSlowdowns, starved_task_count, tenant_fairness};
 pub(crate) use reservoir::Reservoir;
 pub(crate) use stopwatch::Stopwatch;
 

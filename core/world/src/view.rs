@@ -423,9 +423,10 @@ pub struct Metrics {
     pub all: TaskSummary,
     /// The time from the first arrival to the last completion, in seconds.
     pub makespan: f64,
-    /// The number of tasks in `all` per second since the end of the warm-up.
+    /// The number of tasks completed per second since the end of the warm-up.
     pub throughput: f64,
-    /// Busy processor time divided by the processor time of all nodes, including removed ones.
+    /// Busy processor time divided by the processor time of all nodes, including removed ones,
+    /// since the end of the warm-up.
     pub utilisation: f64,
     /// Mean number of tasks in the system (waiting, running or blocked on I/O) since the end of the
     /// warm-up.
@@ -439,7 +440,8 @@ pub struct Metrics {
     /// does it all.
     pub balance: f64,
     /// Jain's fairness index of the tenants' mean slowdowns: 1 when all tenants were slowed down
-    /// alike. With fewer than two tenants, that of the tasks' slowdowns.
+    /// alike. Tenants that complete nothing count too. With fewer than two tenants, it is the index
+    /// of the tasks' slowdowns.
     pub fairness: f64,
     /// The number of tasks that missed their deadline: completed late, rejected, or overdue and
     /// unfinished.

@@ -114,8 +114,12 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneSnapshot]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
     let axes = SharedAxes::new(&scene.frame, &lanes);
     // A lane has a shortfall if it is stuck or leaves far more work undone than another.
-    let shortfalls =
-        shortfalls(&lanes.iter().map(|lane| WorkCounts::from_view(&lane.view)).collect::<Vec<_>>());
+    let shortfalls = shortfalls(
+        &lanes
+            .iter()
+            .map(|lane| WorkCounts::from_run(&lane.view, lane.session().world()))
+            .collect::<Vec<_>>(),
+    );
     let table = metrics::metric_rows(scene, &lanes, &shortfalls);
     let is_removable = race.lane_choices.len() > LANES_MIN;
 

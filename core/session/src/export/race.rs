@@ -219,9 +219,11 @@ fn write_shortfalls(out: &mut String, table: &Table, headings: &[String]) -> std
             None if work.is_stuck() => ("tasks", format!(" ({} stuck)", count(work.stuck))),
             None => ("tasks", String::new()),
         };
+        let starvation = if work.starves() { ", and starves a class or a tenant" } else { "" };
+
         writeln!(
             out,
-            "! {heading} cannot win the marked rows: it leaves {undone} of {offered} {unit} undone{detail}"
+            "! {heading} cannot win the marked rows: it leaves {undone} of {offered} {unit} undone{detail}{starvation}"
         )?;
     }
     Ok(())

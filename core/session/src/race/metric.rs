@@ -466,11 +466,12 @@ pub const RACE_METRICS: &[RaceMetric] = &[
     metric("work_stuck", "work stuck", Unit::Count, BetterDirection::Neither, |m, t| {
         Some(WorkCounts::so_far(m, t).stuck)
     }),
+    metric_from_facts("work_starved", "tasks starved", Unit::Count, BetterDirection::Less),
 ];
 
 /// The index of the first [`WorkCounts`] count in [`RACE_METRICS`]. These counts come last, and
 /// reports show them as a shortfall instead of as metrics.
-pub(super) const FIRST_WORK_METRIC: usize = RACE_METRICS.len() - 4;
+pub(super) const FIRST_WORK_METRIC: usize = RACE_METRICS.len() - 5;
 
 #[cfg(test)]
 mod tests {

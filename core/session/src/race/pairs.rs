@@ -38,6 +38,8 @@ pub(super) struct PairedTasks {
     /// The retained tasks. Invariant: `open[i]` has the ID `first + i`.
     open: VecDeque<PairedTask>,
     first: u32,
+    /// The end of the longest warm-up of any lane. Tasks that arrive earlier are not compared.
+    warm_up_end: Time,
     totals: Vec<PairedTotals>,
     /// The lane and ID of the first task that differed from its arrival in another lane.
     mismatch: Option<(usize, TaskId)>,
@@ -59,10 +61,11 @@ pub(super) struct PairedTotals {
 }
 
 impl PairedTasks {
-    pub fn new(lanes: usize) -> Self {
+    pub fn new(lanes: usize, warm_up_end: Time) -> Self {
         Self {
             open: VecDeque::new(),
             first: 0,
+            warm_up_end,
             totals: vec![PairedTotals::default(); lanes],
             mismatch: None,
             is_disabled: false,
@@ -78,7 +81,8 @@ impl PairedTasks {
                     ResilienceEvent::RequestStarted { .. } | ResilienceEvent::Batch(_)
                 ) && !self.is_disabled =>
             {
-                *self = Self { is_disabled: true, ..Self::new(self.totals.len()) };
+                *self =
+                    Self { is_disabled: true, ..Self::new(self.totals.len(), self.warm_up_end) };
             }
             _ if self.is_disabled => {}
             EventKind::TaskArrived { task, class, work, priority } => {
@@ -111,7 +115,7 @@ impl PairedTasks {
     pub fn totals(&self) -> Vec<PairedTotals> {
         let mut sums = self.totals.clone();
         for pair in &self.open {
-            pair.add_to(&mut sums);
+            pair.add_to(&mut sums, self.warm_up_end);
         }
         sums
     }
@@ -146,14 +150,17 @@ impl PairedTasks {
             .is_some_and(|pair| pair.lanes.iter().all(|(_, end)| *end != TaskOutcome::Open))
         {
             let pair = self.open.pop_front().expect("the queue of open pairs is not empty");
-            pair.add_to(&mut self.totals);
+            pair.add_to(&mut self.totals, self.warm_up_end);
             self.first += 1;
         }
     }
 }
 
 impl PairedTask {
-    fn add_to(&self, sums: &mut [PairedTotals]) {
+    fn add_to(&self, sums: &mut [PairedTotals], warm_up_end: Time) {
+        if self.task.arrival < warm_up_end {
+            return;
+        }
         let (_, TaskOutcome::Done(first)) = self.lanes[0] else { return };
         for (sum, (_, end)) in sums.iter_mut().zip(&self.lanes) {
             let TaskOutcome::Done(turnaround) = *end else { continue };
@@ -194,7 +201,7 @@ mod tests {
 
     #[test]
     fn only_tasks_done_in_both_lanes_are_compared() {
-        let mut pairs = PairedTasks::new(2);
+        let mut pairs = PairedTasks::new(2, Time::ZERO);
         for lane in 0..2 {
             for task in 0..4 {
                 pairs.on_event(lane, &arrives(task, 5));
@@ -213,12 +220,22 @@ mod tests {
     }
 
     #[test]
+    fn tasks_of_the_warm_up_are_not_compared() {
+        let mut pairs = PairedTasks::new(2, Time(1));
+        for (lane, turnaround) in [(0, 10), (1, 20)] {
+            pairs.on_event(lane, &arrives(0, 5));
+            pairs.on_event(lane, &done(0, turnaround));
+        }
+        assert_eq!(pairs.totals(), [PairedTotals::default(); 2]);
+    }
+
+    #[test]
     fn different_or_missing_tasks_are_mismatches() {
-        let mut pairs = PairedTasks::new(2);
+        let mut pairs = PairedTasks::new(2, Time::ZERO);
         pairs.on_event(0, &arrives(0, 5));
         pairs.on_event(1, &arrives(0, 6));
         assert_eq!(pairs.mismatch(), Some((1, TaskId(0))));
-        let mut pairs = PairedTasks::new(2);
+        let mut pairs = PairedTasks::new(2, Time::ZERO);
         pairs.on_event(0, &arrives(0, 5));
         assert_eq!(pairs.mismatch(), None);
         assert_eq!(pairs.final_mismatch(), Some((1, TaskId(0))));

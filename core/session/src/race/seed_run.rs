@@ -62,9 +62,11 @@ impl SeedRun {
                 .map_err(|problem| RaceError::for_lane(lane, problem))?;
             Ok(LaneRun { world, fingerprint: Fingerprint::default(), is_finished: false })
         };
+        let warm_up = lanes.iter().map(|lane| lane.config.additions.warm_up).max();
+
         Ok(Self {
             runners: lanes.iter().map(runner).collect::<Result<_, _>>()?,
-            pairs: PairedTasks::new(lanes.len()),
+            pairs: PairedTasks::new(lanes.len(), Time::ZERO + warm_up.unwrap_or_default()),
             divergences: vec![DivergenceDetector::default(); lanes.len() - 1],
             first_differences: vec![None; lanes.len()],
         })
@@ -171,9 +173,10 @@ impl SeedRun {
             let tally = runner.world.tally();
             // `undone` is all work that was not completed; `stuck` is the part that waits while
             // nothing runs.
-            let WorkCounts { offered, undone, in_flight, stuck, .. } =
-                WorkCounts::at_end(&metrics, &tally, lane.config.scenario.until);
-            let work = [offered, undone, in_flight, stuck].map(Some);
+            let WorkCounts { offered, undone, in_flight, stuck, starved, .. } =
+                WorkCounts::at_end(&metrics, &tally, lane.config.scenario.until)
+                    .with_starved_from(&runner.world);
+            let work = [offered, undone, in_flight, stuck, starved].map(Some);
             let view = LazyCell::new(|| runner.world.view());
             RACE_METRICS[..FIRST_WORK_METRIC]
                 .iter()

@@ -278,7 +278,8 @@ fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, RaceError> {
     let task_counts = world.tally();
     let if_completed = |value: f64| (metrics.all.tasks > 0).then_some(value);
     let turnaround = metrics.all.turnaround;
-    let work = WorkCounts::at_end(&metrics, &task_counts, lane.config.scenario.until);
+    let work = WorkCounts::at_end(&metrics, &task_counts, lane.config.scenario.until)
+        .with_starved_from(world);
     Ok((task_counts.completed, [if_completed(turnaround.mean), if_completed(turnaround.p99)], work))
 }
 

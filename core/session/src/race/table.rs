@@ -125,7 +125,10 @@ impl Table {
     /// Returns each lane's work if the lane leaves too much undone: see [`shortfalls`].
     pub fn shortfalls(&self) -> Vec<Option<WorkCounts>> {
         let keys = ["work_offered", "work_undone", "work_in_flight", "work_stuck", "utilisation"];
-        let work = |row: &Row| WorkCounts::new(keys.map(|key| row.mean(key).unwrap_or(0.0)));
+        let work = |row: &Row| WorkCounts {
+            starved: row.mean("work_starved").unwrap_or(0.0),
+            ..WorkCounts::new(keys.map(|key| row.mean(key).unwrap_or(0.0)))
+        };
         shortfalls(&self.lanes.iter().map(work).collect::<Vec<_>>())
     }
 }

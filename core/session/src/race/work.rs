@@ -8,10 +8,12 @@
 //!
 //! A run has a shortfall if it is stuck, or if it leaves a far larger fraction undone than another
 //! run. Tasks that are merely in flight at the end are not counted, up to the number that a stable
-//! queue holds, or more if two runs differ only in their queueing order.
+//! queue holds, or more if two runs differ only in their queueing order. A run also has a
+//! shortfall if it starves a class or a tenant and another run does not, whatever their totals are.
 
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Time;
+use switchyard_trace::predicate::Facts;
 use switchyard_world::stats::max_stable_queue;
 use switchyard_world::view::{BatchJobView, BatchStatus, Metrics, TaskCounts, View};
 
@@ -42,6 +44,10 @@ pub struct WorkCounts {
     pub stuck: f64,
     /// The utilisation of the nodes, 0 to 1.
     pub utilisation: f64,
+    /// The unserved tasks of the classes or tenants that are served less than half as often as the
+    /// others. A view does not hold this count, so [`WorkCounts::from_view`] leaves it at 0.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub starved: f64,
 }
 
 impl WorkCounts {
@@ -54,9 +60,28 @@ impl WorkCounts {
         }
     }
 
+    /// Returns the work counts of `world`, whose view is `view`. Starved tasks count once the run
+    /// is over, because their turn may still come before.
+    #[doc(hidden)]
+    pub fn from_run(view: &View, world: &dyn Facts) -> Self {
+        let work = Self::from_view(view);
+        if view.over { work.with_starved_from(world) } else { work }
+    }
+
+    pub(super) fn with_starved_from(self, world: &dyn Facts) -> Self {
+        Self { starved: world.metric("work_starved").unwrap_or(0.0), ..self }
+    }
+
+    /// Returns whether a class or a tenant is starved. A mean over several seeds must be at least
+    /// half a task.
+    #[doc(hidden)]
+    pub fn starves(self) -> bool {
+        self.starved >= 0.5
+    }
+
     /// Creates the counts from an array in the order of [`WorkCounts::to_array`].
     pub fn new([offered, undone, in_flight, stuck, utilisation]: [f64; 5]) -> Self {
-        Self { offered, undone, in_flight, stuck, utilisation }
+        Self { offered, undone, in_flight, stuck, utilisation, starved: 0.0 }
     }
 
     /// Returns `[offered, undone, in_flight, stuck, utilisation]`.
@@ -69,7 +94,8 @@ impl WorkCounts {
         let mean = |index: usize| {
             runs.iter().map(|run| run.to_array()[index]).sum::<f64>() / runs.len().max(1) as f64
         };
-        Self::new([0, 1, 2, 3, 4].map(mean))
+        let starved = runs.iter().map(|run| run.starved).sum::<f64>() / runs.len().max(1) as f64;
+        Self { starved, ..Self::new([0, 1, 2, 3, 4].map(mean)) }
     }
 
     /// Returns the fraction of the offered work that is undone, from 0 to 1.
@@ -152,13 +178,21 @@ impl WorkCounts {
     }
 }
 
-/// Returns, for each of the compared `runs`, its work if it is stuck or leaves far more undone than
-/// another run.
+/// Returns, for each of the compared `runs`, its work if it is stuck, leaves far more undone than
+/// another run, or starves a class or a tenant although another run shows that it need not.
 pub fn shortfalls(runs: &[WorkCounts]) -> Vec<Option<WorkCounts>> {
-    let falls_short = |run: &WorkCounts| {
+    let leaves_too_much = |run: &WorkCounts| {
         run.is_stuck() || runs.iter().any(|other| run.leaves_far_more_than(*other))
     };
+    let can_serve_all =
+        runs.iter().any(|run| run.offered > 0.0 && !run.starves() && !leaves_too_much(run));
+
+    let falls_short = |run: &WorkCounts| leaves_too_much(run) || (can_serve_all && run.starves());
     runs.iter().map(|run| Some(*run).filter(falls_short)).collect()
+}
+
+fn is_zero(count: &f64) -> bool {
+    *count == 0.0
 }
 
 /// Returns the numbers of offered, completed and pending tasks.

@@ -18,13 +18,13 @@ pub struct CpuMeters {
 }
 
 impl CpuMeters {
-    fn since(self, earlier: Self) -> Self {
+    pub(crate) fn since(self, earlier: Self) -> Self {
         Self { used: self.used - earlier.used, owned: self.owned - earlier.owned }
     }
 
     /// Returns the fraction of the capacity that was in use, or 0 if there was no capacity.
-    fn share(self) -> f32 {
-        if self.owned == 0 { 0.0 } else { (self.used as f64 / self.owned as f64) as f32 }
+    pub(crate) fn share(self) -> f64 {
+        if self.owned == 0 { 0.0 } else { self.used as f64 / self.owned as f64 }
     }
 }
 
@@ -77,9 +77,10 @@ impl Usage {
     pub fn utilisation_series(&self, now: Time, read: impl Fn(Time) -> CpuMeters) -> Vec<f32> {
         let mut usage = self.clone();
         usage.close_buckets(now, &read);
-        let mut shares: Vec<f32> = usage.buckets.iter().map(|bucket| bucket.share()).collect();
+        let mut shares: Vec<f32> =
+            usage.buckets.iter().map(|bucket| bucket.share() as f32).collect();
         if now.0 > usage.end.0 - usage.width.0 {
-            shares.push(read(now).since(usage.last).share());
+            shares.push(read(now).since(usage.last).share() as f32);
         }
         shares
     }

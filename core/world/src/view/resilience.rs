@@ -109,8 +109,11 @@ pub struct ClientMetrics {
 impl ClientMetrics {
     /// Returns the latency, or `None` if no request that began after the warm-up has been answered.
     pub fn measured_latency(&self) -> Option<Stat> {
-        // The goodput counts the same answers as the latency. `answered` includes the warm-up.
-        (self.goodput > 0.0).then_some(self.latency)
+        // All zeros mean that there is no sample, unless the answers take no time. In that case,
+        // the series of the requests equals that of the answers.
+        let lines = &self.trend.lines;
+        let is_instant = self.goodput > 0.0 && lines.first() == lines.last();
+        (self.latency.max > 0.0 || is_instant).then_some(self.latency)
     }
 
     /// Returns whether there was no outage in the last five seconds.

@@ -2,17 +2,17 @@
 
 use crate::ledger::Command;
 use crate::stats::{
-    BacklogMeter, ClassStats, Mean, Stopwatch, TailLatencies, TaskFlow, TaskSample, Usage,
-    jain_index,
+    BacklogMeter, ClassStats, CpuMeters, Mean, ServiceCounts, Stopwatch, TailLatencies, TaskFlow,
+    TaskSample, TenantSlowdowns, Usage, starved_task_count, tenant_fairness,
 };
 use crate::view::{Series, TaskCounts};
-use crate::world::clients::source::Task;
+use crate::world::clients::source::{Task, Tasks};
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::meters::TierUsage;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::ids::{NodeId, ReplicaId, Seq};
 use switchyard_consensus::Term;
 use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site, Violation};
 
@@ -24,6 +24,10 @@ pub(super) struct Statistics {
     pub flow: TaskFlow,
     /// [`Self::task_times`] at the end of the warm-up, once that is over.
     warm_up_times: Option<[f64; 3]>,
+    /// The meters of each worker at the end of the warm-up, once that is over.
+    warm_up_meters: Vec<CpuMeters>,
+    /// The number of tasks that were completed during the warm-up.
+    warm_up_completions: u64,
     /// The usage of each tier at the end of the warm-up, once that is over.
     pub warm_up_usage: Option<Vec<TierUsage>>,
     /// The attempts of clients that have not started, indexed by class.
@@ -35,9 +39,11 @@ pub(super) struct Statistics {
     pub next_usage_sample_at: Time,
     latency_percentiles: TailLatencies,
     pub by_class: Vec<ClassStats>,
-    /// The number of completed tasks and the sum of their slowdowns in thousandths, indexed by
-    /// tenant.
-    tenant_slowdowns: Vec<(u64, u128)>,
+    /// Indexed by tenant, or empty if there is only one.
+    tenant_slowdowns: Vec<TenantSlowdowns>,
+    /// The completed and rejected tasks of each class, followed by those of each tenant. It leaves
+    /// out calls between tiers, and is empty if there is only one class and one tenant.
+    service: Vec<ServiceCounts>,
     /// The mean absolute difference between predicted and actual work.
     pub prediction_error: Mean,
     first_arrival: Option<Time>,
@@ -88,10 +94,16 @@ pub(super) struct Counts {
 
 impl Statistics {
     pub fn new(setup: &Setup) -> Self {
+        let tenants = setup.tenants.len();
+        let groups = setup.classes.len() + tenants;
         Self {
             by_class: vec![ClassStats::default(); setup.classes.len()],
             backlogs: vec![BacklogMeter::new(setup.warm_up_end); setup.classes.len()],
-            tenant_slowdowns: vec![(0, 0); setup.tenants.len()],
+            tenant_slowdowns: vec![
+                TenantSlowdowns::default();
+                if tenants > 1 { tenants } else { 0 }
+            ],
+            service: vec![ServiceCounts::default(); if groups > 2 { groups } else { 0 }],
             ..Self::default()
         }
     }
@@ -127,16 +139,23 @@ impl Statistics {
             turnaround.saturating_sub(task.busy_time),
             turnaround,
         );
+
         if task.arrival >= setup.warm_up_end {
             self.by_class[task.class.index()].record(sample, task.attributes.weight, lateness);
-            let (completed, slowdown_sum) =
-                &mut self.tenant_slowdowns[task.attributes.tenant.index()];
-            *completed += 1;
-            *slowdown_sum += u128::from(sample.slowdown);
+            if let Some(tenant) = self.tenant_slowdowns.get_mut(task.attributes.tenant.index()) {
+                tenant.record_completed(sample.slowdown);
+            }
+            let predicted = task.predicted_work.unwrap_or(task.work);
+            self.prediction_error.record(Duration(predicted.0.abs_diff(task.work.0)));
+        } else if now <= setup.warm_up_end {
+            self.warm_up_completions += 1;
         }
-        let predicted = task.predicted_work.unwrap_or(task.work);
+        if let Some([class, tenant]) = self.service_indices(task) {
+            self.service[class].served += 1;
+            self.service[tenant].served += 1;
+        }
+
         self.counts.deadlines_missed += u64::from(late);
-        self.prediction_error.record(Duration(predicted.0.abs_diff(task.work.0)));
         self.counts.completed += 1;
         self.last_completion = now;
         self.flow.complete(now);
@@ -149,6 +168,80 @@ impl Statistics {
         self.counts.deadlines_missed += u64::from(task.attributes.deadline.is_some());
         self.counts.rejected += 1;
         self.flow.leave(now);
+    }
+
+    /// Counts a rejected task against its class and its tenant. A cancelled copy is not one.
+    pub fn record_unserved(&mut self, task: &Task, setup: &Setup) {
+        if let Some(tenant) = self.tenant_slowdowns.get_mut(task.attributes.tenant.index()) {
+            tenant.has_rejections |= task.arrival >= setup.warm_up_end;
+        }
+        if let Some([class, tenant]) = self.service_indices(task) {
+            self.service[class].unserved += 1;
+            self.service[tenant].unserved += 1;
+        }
+    }
+
+    /// Returns the indices in `service` of the class and the tenant of `task`, if it counts there.
+    #[inline]
+    fn service_indices(&self, task: &Task) -> Option<[usize; 2]> {
+        if self.service.is_empty() || task.is_call {
+            return None;
+        }
+        Some([task.class.index(), self.by_class.len() + task.attributes.tenant.index()])
+    }
+
+    /// Returns the number of unserved tasks of starved classes or tenants, whichever is larger. An
+    /// open task is unserved if it has waited for longer than any completed task took, and has
+    /// hardly run.
+    pub fn starved_tasks(&self, tasks: &Tasks, now: Time) -> u64 {
+        const MAX_BUSY_SHARE: f64 = 0.1;
+
+        if self.service.is_empty() {
+            return 0;
+        }
+        let longest = self.all_classes().statistic("turnaround", "max").unwrap_or(0.0);
+        let mut service = self.service.clone();
+        for (_, task) in tasks.unfinished() {
+            let age = now.since(task.arrival).as_secs_f64();
+            let is_waiting = task.running_count == 0 && !task.in_io;
+            let is_neglected = age > longest && task.busy_time.as_secs_f64() < MAX_BUSY_SHARE * age;
+            if is_waiting
+                && is_neglected
+                && let Some([class, tenant]) = self.service_indices(task)
+            {
+                service[class].unserved += 1;
+                service[tenant].unserved += 1;
+            }
+        }
+
+        let (classes, tenants) = service.split_at(self.by_class.len());
+        starved_task_count(classes).max(starved_task_count(tenants))
+    }
+
+    /// Returns the number of tasks completed per second since the end of the warm-up.
+    pub fn throughput(&self, setup: &Setup, now: Time) -> f64 {
+        let completed = self.counts.completed - self.warm_up_completions;
+        let seconds = now.since(setup.warm_up_end).as_secs_f64();
+        if seconds > 0.0 { completed as f64 / seconds } else { 0.0 }
+    }
+
+    /// Returns the meters of `node` since the end of the warm-up or, until then, since time 0.
+    pub fn cpu_meters(
+        &self,
+        node: NodeId,
+        workers: &Workers,
+        setup: &Setup,
+        now: Time,
+    ) -> CpuMeters {
+        let before = if now <= setup.warm_up_end || setup.warm_up_end == Time::ZERO {
+            CpuMeters::default()
+        } else if self.warm_up_times.is_some() {
+            self.warm_up_meters.get(node.index()).copied().unwrap_or_default()
+        } else {
+            // Nothing has happened since the end of the warm-up.
+            read_meters(workers, node, setup.warm_up_end)
+        };
+        read_meters(workers, node, now).since(before)
     }
 
     /// Returns the time from the first arrival to the last completion.
@@ -203,7 +296,13 @@ impl Statistics {
         self.next_usage_sample_at = self.usage.bucket_end();
         match setup.warm_up_end {
             end if now < end => self.next_usage_sample_at = self.next_usage_sample_at.min(end),
-            end if self.warm_up_times.is_none() => self.warm_up_times = Some(self.task_times(end)),
+            end if self.warm_up_times.is_none() => {
+                self.warm_up_times = Some(self.task_times(end));
+                if end > Time::ZERO {
+                    self.warm_up_meters =
+                        workers.ids().map(|node| read_meters(workers, node, end)).collect();
+                }
+            }
             _ => {}
         }
     }
@@ -239,15 +338,18 @@ impl Statistics {
         }
     }
 
-    /// Returns Jain's fairness index between tenants, or `task_fairness` if fewer than two tenants
-    /// can be compared.
-    pub fn fairness(&self, task_fairness: f64) -> f64 {
-        let means = self
-            .tenant_slowdowns
-            .iter()
-            .filter(|(tasks, _)| *tasks > 0)
-            .map(|(tasks, sum)| *sum as f64 / *tasks as f64);
-        if means.clone().count() < 2 { task_fairness } else { jain_index(means) }
+    /// Returns Jain's fairness index between tenants, if at least two can be compared.
+    pub fn tenant_fairness(&self, tasks: &Tasks, setup: &Setup, now: Time) -> Option<f64> {
+        let mut tenants = self.tenant_slowdowns.clone();
+        for (_, task) in tasks.unfinished() {
+            let tenant = tenants.get_mut(task.attributes.tenant.index())?;
+            if task.arrival >= setup.warm_up_end {
+                let age = now.since(task.arrival);
+                let so_far = TaskSample::new(task.work, age, age, age);
+                tenant.record_open(so_far.slowdown, task.first_run.is_some());
+            }
+        }
+        tenant_fairness(&tenants)
     }
 
     /// Returns the time at which a worker's report was last recorded.
@@ -286,4 +388,9 @@ impl Statistics {
             EventKind::Fenced { task, node, attempt, current: current_attempt, what: message_kind },
         )
     }
+}
+
+fn read_meters(workers: &Workers, node: NodeId, at: Time) -> CpuMeters {
+    let [used, owned] = workers[node].used_and_available_cpu_time(at);
+    CpuMeters { used, owned }
 }

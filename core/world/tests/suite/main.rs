@@ -11,6 +11,7 @@ mod expect;
 mod growth;
 mod label_selectors;
 mod lying_disk;
+mod measured_window;
 mod work_prediction;
 mod multiprogramming;
 mod parts;

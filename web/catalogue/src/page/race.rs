@@ -39,6 +39,7 @@ texts! {
     DoneShort: "done", "完成";
     BusyShort: "busy", "利用率";
     ReservedShort: "CPU reserved", "CPU 预留率";
+    LaneStarves: "Starves a class or a tenant, so it cannot win on times or cost.", "有任务类别或租户陷入饥饿，因此不参与耗时和成本的评比。";
     LaneUndoneTasks: "Leaves {0} of {1} tasks undone, so it cannot win on times or cost.", "{1} 个任务中有 {0} 个未完成，因此不参与耗时和成本的评比。";
     LaneUndoneRequests: "Leaves {0} of {1} requests unanswered, so it cannot win on times or cost.", "{1} 个请求中有 {0} 个未得到响应，因此不参与耗时和成本的评比。";
     Disqualified: "cannot win: work is left undone", "有工作未完成，不参与评比";

@@ -150,7 +150,9 @@ pub(super) fn shortfall_note(
     lane: &LaneSnapshot,
     work: WorkCounts,
 ) -> Html {
-    let text = if lane.view.metrics.clients().is_some() {
+    let text = if work.starves() {
+        Text::LaneStarves
+    } else if lane.view.metrics.clients().is_some() {
         Text::LaneUndoneRequests
     } else {
         Text::LaneUndoneTasks

@@ -272,7 +272,7 @@ fn outcome(session: &Session, role: Role) -> Outcome {
     Outcome::Done {
         values,
         bars: if is_small { bars(session).unwrap_or_default() } else { Vec::new() },
-        work: WorkCounts::from_view(&view),
+        work: WorkCounts::from_run(&view, session.world()),
     }
 }
 

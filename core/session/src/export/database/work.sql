@@ -12,6 +12,14 @@ CREATE TABLE IF NOT EXISTS trial_work (
   PRIMARY KEY (sweep, replication, setting)
 ) STRICT, WITHOUT ROWID;
 
+CREATE TABLE IF NOT EXISTS trial_starvation (
+  sweep INTEGER NOT NULL REFERENCES sweeps,
+  replication INTEGER NOT NULL,
+  setting INTEGER NOT NULL,
+  starved REAL NOT NULL,    -- the unserved tasks of starved classes or tenants
+  PRIMARY KEY (sweep, replication, setting)
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE IF NOT EXISTS shortfalls (
   sweep INTEGER NOT NULL REFERENCES sweeps,
   setting TEXT NOT NULL,    -- one that is stuck, or leaves far more undone than another

@@ -103,8 +103,11 @@ impl World {
             &self.setup,
             &mut self.timeline,
         );
-        self.stats.counts.cancelled +=
-            u64::from(self.tasks.is_cancelled(id) || self.batch_jobs.is_cancelled(id));
+        if self.tasks.is_cancelled(id) || self.batch_jobs.is_cancelled(id) {
+            self.stats.counts.cancelled += 1;
+        } else {
+            self.stats.record_unserved(self.tasks.get(id)?, &self.setup);
+        }
         self.timeline.emit(sink, site, cause, EventKind::TaskRejected { task: id, reason })
     }
 }

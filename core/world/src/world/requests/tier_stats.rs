@@ -25,6 +25,8 @@ pub(super) struct TierStats {
 pub(super) struct Outcomes {
     /// The latencies of the measured requests that were answered.
     pub latencies: Distribution,
+    /// The number of answers after the warm-up to requests that began during it.
+    carried_over_answers: u64,
     pub measured_failures: u64,
     measured_degraded: u64,
     pub degraded: u64,
@@ -92,6 +94,8 @@ impl Outcomes {
                 if is_measured {
                     self.measured_degraded += u64::from(is_degraded);
                     self.latencies.record(now.since(began));
+                } else if now > setup.warm_up_end {
+                    self.carried_over_answers += 1;
                 }
             }
             Err(reason) => {
@@ -101,9 +105,9 @@ impl Outcomes {
         }
     }
 
-    /// Returns the number of measured requests that were answered per second.
+    /// Returns the number of answers per second since the end of the warm-up.
     pub fn goodput(&self, now: Time, setup: &Setup) -> f64 {
-        let answers = self.latencies.count();
+        let answers = self.latencies.count() + self.carried_over_answers;
         checked_ratio(answers * MICROS_PER_SECOND, now.since(setup.warm_up_end).0).unwrap_or(0.0)
     }
 
@@ -117,6 +121,7 @@ impl Outcomes {
 
     fn merge(&mut self, other: &Self) {
         self.latencies.merge(&other.latencies);
+        self.carried_over_answers += other.carried_over_answers;
         self.measured_failures += other.measured_failures;
         self.measured_degraded += other.measured_degraded;
         self.degraded += other.degraded;

@@ -81,7 +81,10 @@ impl Facts for World {
             NodeGauge::Queue => worker()?.waiting_count() as f64,
             NodeGauge::Running => worker()?.occupant_count() as f64,
             NodeGauge::Finished => worker()?.finished_count as f64,
-            NodeGauge::Utilisation => worker()?.utilisation(self.timeline.now),
+            NodeGauge::Utilisation => {
+                let node = self.workers.node_by_name(name).ok()?;
+                self.stats.cpu_meters(node, &self.workers, &self.setup, self.timeline.now).share()
+            }
             NodeGauge::Speed => f64::from(worker()?.speed.0) / 1_000.0,
             NodeGauge::Term => status()?.term.0 as f64,
             NodeGauge::Log => control()?.last_index().0 as f64,
@@ -127,6 +130,7 @@ impl Facts for World {
             "tally.interrupted" => {
                 Some((self.stats.counts.preempted + self.stats.counts.slices_ended) as f64)
             }
+            "work_starved" => Some(self.stats.starved_tasks(&self.tasks, self.timeline.now) as f64),
             "control.failovers" => {
                 self.control_plane.failovers().map(|failovers| failovers.count() as f64)
             }

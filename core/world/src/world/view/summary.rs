@@ -84,6 +84,7 @@ impl World {
                             &self.control_plane,
                             &self.routes,
                             &self.workers,
+                            &self.stats,
                         )
                     })
                     .collect()
@@ -142,24 +143,34 @@ impl World {
         let overdue = self.overdue_tasks();
         let [mean_waiting, mean_running, mean_blocked] =
             self.stats.mean_counts(&self.setup, self.timeline.now);
-        let utilisation = |worker: &Worker| worker.utilisation(self.timeline.now);
-        let in_service = || self.workers.iter().filter(|worker| !worker.removed);
-        let CpuMeters { used, owned } = self.workers.meters(self.timeline.now);
-        let seconds = self.timeline.now.since(self.setup.warm_up_end).as_secs_f64();
         let all = all.summary_with_overdue(overdue.iter().map(|(_, lateness)| *lateness));
-        let costs = || {
-            self.workers.iter().map(|worker| (worker.cost(self.timeline.now), utilisation(worker)))
-        };
+        let now = self.timeline.now;
+        let costs =
+            || self.workers.iter().map(|worker| (worker.cost(now), worker.utilisation(now)));
+
+        let mut total = CpuMeters::default();
+        let mut utilisations = Vec::new();
+        for node in self.workers.ids() {
+            let meters = self.stats.cpu_meters(node, &self.workers, &self.setup, now);
+            total.used += meters.used;
+            total.owned += meters.owned;
+            if !self.workers[node].removed {
+                utilisations.push(meters.share());
+            }
+        }
 
         Metrics {
             makespan: self.stats.makespan().as_secs_f64(),
-            throughput: if seconds > 0.0 { all.tasks as f64 / seconds } else { 0.0 },
-            utilisation: if owned > 0 { used as f64 / owned as f64 } else { 0.0 },
+            throughput: self.stats.throughput(&self.setup, now),
+            utilisation: total.share(),
             mean_in_system: mean_waiting + mean_running + mean_blocked,
             mean_waiting,
             prediction_error: self.stats.prediction_error.mean(),
-            balance: jain_index(in_service().map(utilisation)),
-            fairness: self.stats.fairness(all.fairness),
+            balance: jain_index(utilisations.iter().copied()),
+            fairness: self
+                .stats
+                .tenant_fairness(&self.tasks, &self.setup, now)
+                .unwrap_or(all.fairness),
             missed: self.stats.counts.deadlines_missed + overdue.len() as u64,
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
@@ -400,6 +411,7 @@ impl QueueViewer<'_> {
         control_plane: &ControlPlane,
         routes: &Routes,
         workers: &Workers,
+        stats: &Statistics,
     ) -> WorkerView {
         let worker = &workers[node];
         let running =
@@ -450,7 +462,7 @@ impl QueueViewer<'_> {
             used: to_scenario_units(&used),
             running,
             queue,
-            utilisation: worker.utilisation(self.timeline.now),
+            utilisation: stats.cpu_meters(node, workers, self.setup, self.timeline.now).share(),
             finished: worker.finished_count,
         }
     }

@@ -1,0 +1,69 @@
+//! Tests that the statistics leave out the warm-up alike, and count the tenants that get nothing.
+
+use switchyard_base::clock::Time;
+use switchyard_scenario::RunConfig;
+use switchyard_world::expect::measured_value;
+use switchyard_world::world::World;
+
+fn assert_metrics(keys: &str, expected: &[(&str, Option<f64>)]) {
+    let config = RunConfig::parse(&format!("{{version: 1, {keys}}}")).unwrap();
+    let mut world = World::from_config(&config).unwrap();
+    world.run(Time::NEVER, &mut ());
+
+    let round = |value: f64| (value * 1e4).round() / 1e4;
+    for (name, value) in expected {
+        let measured = measured_value(&world.view(), &world, name);
+        assert_eq!(measured.map(round), value.map(round), "{name} of {keys}");
+    }
+}
+
+#[test]
+fn a_saturated_server_has_the_same_rates_after_a_warm_up() {
+    // With an arrival every 500 ms, tasks end at half seconds, and with 1 s at the window's edges.
+    for every in ["500ms", "1s"] {
+        let keys = format!(
+            "nodes: [{{}}], until: 200s, warm_up: 100s, workload: [{{class: a, clients: 1,
+             arrivals: {{deterministic: {{every: {every}}}}}, service: {{fixed: 1s}}}}]"
+        );
+        let rates = ["throughput", "clients.goodput", "layers.a.goodput", "utilisation"];
+        assert_metrics(&keys, &rates.map(|name| (name, Some(1.0))));
+    }
+}
+
+#[test]
+fn answers_to_requests_of_the_warm_up_give_no_latency() {
+    assert_metrics(
+        "nodes: [{}], until: 10s, warm_up: 5s, workload: [{clients: 1, tasks: [{work: 7s}]}]",
+        &[("clients.goodput", Some(0.2)), ("clients.latency.p99", None), ("makespan", Some(7.0))],
+    );
+    assert_metrics(
+        "nodes: [{}], until: 2s, workload: [{clients: 1, arrivals: {poisson: {rate: 5}},
+         service: {fixed: 0s}}]",
+        &[("clients.latency.p99", Some(0.0))],
+    );
+}
+
+#[test]
+fn utilisation_and_balance_leave_out_the_warm_up() {
+    assert_metrics(
+        "nodes: [{name: a}, {name: b}], until: 20s, warm_up: 10s,
+         workload: [{tasks: [{work: 15s}, {work: 8s}]}]",
+        &[
+            ("utilisation", Some(0.25)),
+            ("workers.a.utilisation", Some(0.5)),
+            ("workers.b.utilisation", Some(0.0)),
+            ("balance", Some(0.5)),
+        ],
+    );
+}
+
+#[test]
+fn fairness_counts_a_tenant_that_completes_nothing() {
+    let keys = "nodes: [{}], until: 10s, workload: [
+        {tenant: a, tasks: [{work: 1s}, {work: 50s, arrival: 1500ms}]},
+        {tenant: b, tasks: [{work: 1s, arrival: 2s}]}]";
+
+    // The slowdowns are 1 and at least 9.
+    assert_metrics(keys, &[("fairness", Some(100.0 / 164.0))]);
+    assert_metrics(&format!("{keys}, policies: {{queue_limit: 0}}"), &[("fairness", Some(0.5))]);
+}
