@@ -5,6 +5,7 @@ use super::output;
 use serde::Serialize;
 use switchyard::race::Setting;
 use switchyard::scenario::{Note, RunConfig};
+use switchyard_api::scenario::override_pairs;
 use switchyard_text::Message;
 
 /// A note from a command that compares several variants ("lanes") of a scenario: `race` or `sweep`.
@@ -44,8 +45,7 @@ pub fn report_lane_notes<'a>(
     let lanes: Vec<_> = lanes
         .map(|(setting, config)| {
             let mut overrides = overrides.to_vec();
-            overrides
-                .extend(setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())));
+            overrides.extend(override_pairs(&setting.sets));
             (&setting.name, config.notes_after_overrides(&overrides))
         })
         .collect();

@@ -14,6 +14,7 @@ use switchyard::export::database::{EarlyStopRule, SETTINGS_MAX, SweepDesign};
 use switchyard::race::{self, ComparedMetric, Setting};
 use switchyard::scenario::{self, RunConfig};
 use switchyard_api::internal::expand_range;
+use switchyard_api::scenario::override_pairs;
 
 /// The extra memory in bytes allowed for each trial's result, and for each task listed in each
 /// setting's scenario.
@@ -134,7 +135,7 @@ impl LoadedSweep {
         let overrides: Vec<_> = script_files
             .iter()
             .flat_map(ScriptFile::overrides)
-            .chain(override_pairs(&common))
+            .chain(override_pairs(&common.sets))
             .collect();
         let input::LoadedScenario { config: base, mut notes, .. } =
             columns.load_scenario(source, &overrides).context("scenario")?;
@@ -254,17 +255,13 @@ fn build_setting<'a>(overrides: impl Iterator<Item = (&'a String, &'a Value)>) -
     .map_err(anyhow::Error::msg)
 }
 
-fn override_pairs(setting: &Setting) -> Vec<(&str, &str)> {
-    setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect()
-}
-
 /// Returns `base` with `setting` applied. As in `switchyard race`, the scenario's scripted events
 /// may not replace a policy that the setting chooses.
 fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
     let mut config = if setting.sets.is_empty() {
         base.clone()
     } else {
-        base.clone().into_overridden(&override_pairs(setting))?
+        base.clone().into_overridden(&override_pairs(&setting.sets))?
     };
     let mut policies = setting.clone();
     policies.sets.retain(|(path, _)| path.starts_with("policies."));

@@ -80,9 +80,9 @@ pub use metric::{BATCH_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRIC
 pub use multiprogramming::{AdmissionOrder, Multiprogramming};
 pub use notes::Note;
 pub use policies::Policies;
-#[doc(hidden)]
-pub use read::read_checked;
 pub use read::{ScenarioError, TEXT_LIMIT, from_text};
+#[doc(hidden)]
+pub use read::{override_pairs, read_checked};
 #[doc(hidden)]
 pub use repair::{repair_yaml, strip_fence};
 pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, TimedCondition};

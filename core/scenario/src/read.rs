@@ -198,6 +198,12 @@ impl RunConfig {
     }
 }
 
+/// Returns owned `overrides` in the form that [`RunConfig::into_overridden`] takes.
+#[doc(hidden)]
+pub fn override_pairs(overrides: &[(String, String)]) -> Vec<(&str, &str)> {
+    overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect()
+}
+
 /// The keys that the caller accepts: only those of `Scenario`, or all those of `RunConfig`.
 #[derive(Clone, Copy, PartialEq)]
 enum AcceptedKeys {

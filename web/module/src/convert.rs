@@ -15,7 +15,9 @@ use switchyard_api::clock::Time;
 use switchyard_api::hint::{spelling_hint, truncate_for_message};
 use switchyard_api::link;
 use switchyard_api::link::RunLink;
-use switchyard_api::scenario::{Input, Intervention, RunConfig, ScenarioError, from_text};
+use switchyard_api::scenario::{
+    Input, Intervention, RunConfig, ScenarioError, from_text, override_pairs,
+};
 use switchyard_api::session::Session;
 use wasm_bindgen::JsValue;
 
@@ -170,8 +172,7 @@ pub fn parse_scenario(argument: &JsValue, options: &Options) -> Result<RunConfig
         options.set.iter().map(|(path, value)| (path.clone(), yaml(value))).collect();
     overrides.extend(options.until.map(|until| ("until".to_owned(), until.to_string())));
     overrides.extend(options.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
-    let overrides: Vec<_> =
-        overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+    let overrides = override_pairs(&overrides);
     let config = if is_text && link::is_link(&text) {
         let config = RunLink::decode(&text)?.to_config();
         if overrides.is_empty() { config } else { config.into_overridden(&overrides)? }

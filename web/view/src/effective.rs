@@ -7,9 +7,11 @@
 #[cfg(test)]
 mod tests;
 
-use serde::Serialize;
+use std::cell::LazyCell;
 use switchyard_api::scenario::model::{Model, PolicyKey};
-use switchyard_api::scenario::{Client, Input, Policies, RunConfig, Scenario, ScenarioError};
+use switchyard_api::scenario::{
+    Input, Policies, RunConfig, Scenario, ScenarioError, override_pairs,
+};
 use switchyard_api::script::{Role, Script};
 use switchyard_api::session::Session;
 use switchyard_api::view::{PolicyView, View};
@@ -25,8 +27,10 @@ pub(crate) fn view(mut view: View, model: &Model) -> View {
 
     if let Some(resilience) = &mut view.metrics.resilience {
         // The view has the dispatcher's binding, which is early when a tier has a shared queue.
-        for key in overridden_keys(model).chain([PolicyKey::Binding]) {
-            copy_policy(key, model.main_policies(), &mut resilience.policies);
+        resilience.policies.binding = *model.binding().value;
+        let main_policies = LazyCell::new(|| model.main_policies());
+        for key in overridden_keys(model) {
+            key.copy(&main_policies, &mut resilience.policies);
         }
     }
     view
@@ -47,17 +51,18 @@ pub fn script<'a>(model: &'a Model, role: Role) -> Option<&'a Script> {
 pub fn with_policy_from(config: &RunConfig, scenario: Scenario, role: Role) -> RunConfig {
     let changed = config.with_scenario(scenario);
     let model = Model::new(&changed);
-    let Some(key) = overridden_keys(&model).find(|key| key.name() == role.key()) else {
+    let Some(key) = PolicyKey::for_role(role).filter(|key| model.tiers().is_overridden(*key))
+    else {
         return changed;
     };
 
-    let json = policy_json(key, model.default_policies());
-    let mut overrides = vec![(key.path(None), policy_json(key, &config.scenario.policies))];
-    for path in source_paths(&model, key) {
-        overrides.push((path, json.clone()));
+    let mut moved = changed.clone();
+    key.copy(&config.scenario.policies, &mut moved.scenario.policies);
+    for index in model.source(0).policy_origins(key).into_iter().flatten() {
+        key.set_in_source(&mut moved, index, Some(model.default_policies()));
     }
     // An invalid script stays under `policies`, where the run's validation reports it.
-    apply_overrides(changed.clone(), &overrides).unwrap_or(changed)
+    if moved.check().is_ok() { moved } else { changed }
 }
 
 /// Returns the configuration to run instead of applying `input`, if that would change a policy
@@ -70,8 +75,7 @@ pub fn config_for_input(
     let current = model.main_policies();
     let mut changed = current.clone();
     changed.apply_input(input);
-    let key = overridden_keys(model)
-        .find(|key| policy_json(*key, &changed) != policy_json(*key, &current))?;
+    let key = overridden_keys(model).find(|key| key.to_json(&changed) != key.to_json(&current))?;
 
     // Earlier inputs have copied the source's timeout, and would bring it back once it is removed.
     let mut config = session.to_config();
@@ -82,7 +86,7 @@ pub fn config_for_input(
             }
         }
     }
-    Some(apply_overrides(config, &policy_overrides(model, &changed)))
+    Some(config.into_overridden(&override_pairs(&policy_overrides(model, &changed))))
 }
 
 /// Returns the overrides that make `policies` the main policies of `model`.
@@ -101,12 +105,12 @@ pub(crate) fn split_policies(
     let mut defaults = policies.clone();
     let mut overrides = Vec::new();
     for key in overridden_keys(model) {
-        let json = policy_json(key, policies);
+        let json = key.to_json(policies);
         // A source whose key is removed follows `policies`, which must then lack it too.
         if json != "null" {
-            copy_policy(key, model.default_policies().clone(), &mut defaults);
+            key.copy(model.default_policies(), &mut defaults);
         }
-        if json != policy_json(key, &current) {
+        if json != key.to_json(&current) {
             for path in source_paths(model, key) {
                 overrides.push((path, json.clone()));
             }
@@ -128,7 +132,7 @@ pub(crate) fn join_policies(
 
     let mut all = vec![("policies".to_owned(), to_json(&defaults))];
     all.extend_from_slice(overrides);
-    Ok(Model::new(&apply_overrides(config.clone(), &all)?).main_policies())
+    Ok(Model::new(&config.clone().into_overridden(&override_pairs(&all))?).main_policies())
 }
 
 /// Returns the paths at which the setting at `path` takes effect. They differ from `path` if that
@@ -144,16 +148,6 @@ pub(crate) fn paths(model: &Model, path: &str) -> Vec<String> {
     vec![path.to_owned()]
 }
 
-/// Returns `config` with each path of `overrides` set to its value.
-pub(crate) fn apply_overrides(
-    config: RunConfig,
-    overrides: &[(String, String)],
-) -> Result<RunConfig, ScenarioError> {
-    let overrides: Vec<_> =
-        overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-    config.into_overridden(&overrides)
-}
-
 fn overridden_keys(model: &Model) -> impl Iterator<Item = PolicyKey> {
     PolicyKey::ALL.iter().copied().filter(|key| model.tiers().is_overridden(*key))
 }
@@ -164,36 +158,6 @@ fn source_paths(model: &Model, key: PolicyKey) -> Vec<String> {
     model.source(0).policy_paths(key)
 }
 
-fn copy_policy(key: PolicyKey, from: Policies, to: &mut Policies) {
-    match key {
-        PolicyKey::Binding => to.binding = from.binding,
-        PolicyKey::Queue => to.queue = from.queue,
-        PolicyKey::Balance => to.balance = from.balance,
-        PolicyKey::QueueLimit => to.queue_limit = from.queue_limit,
-        PolicyKey::Retry => to.retry = from.retry,
-        PolicyKey::Guard => to.guard = from.guard,
-        PolicyKey::Admit => to.admit = from.admit,
-        PolicyKey::Timeout => {
-            let timeout = from.client.and_then(|client| client.timeout);
-            let client = Client { timeout, ..to.client.unwrap_or_default() };
-            to.client = (from.client.is_some() || client != Client::default()).then_some(client);
-        }
-    }
-}
-
-fn policy_json(key: PolicyKey, policies: &Policies) -> String {
-    match key {
-        PolicyKey::Binding => to_json(&policies.binding),
-        PolicyKey::Queue => to_json(&policies.queue),
-        PolicyKey::Balance => to_json(&policies.balance),
-        PolicyKey::QueueLimit => to_json(&policies.queue_limit),
-        PolicyKey::Retry => to_json(&policies.retry),
-        PolicyKey::Guard => to_json(&policies.guard),
-        PolicyKey::Admit => to_json(&policies.admit),
-        PolicyKey::Timeout => to_json(&policies.client.and_then(|client| client.timeout)),
-    }
-}
-
-fn to_json(value: &impl Serialize) -> String {
-    serde_json::to_string(value).unwrap_or_default()
+fn to_json(policies: &Policies) -> String {
+    serde_json::to_string(policies).unwrap_or_default()
 }

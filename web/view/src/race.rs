@@ -12,7 +12,7 @@ use switchyard_api::clock::Time;
 use switchyard_api::ids::Seq;
 use switchyard_api::race::{self, Difference, DivergenceDetector, RaceError, Setting};
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Note, Policies, RunConfig};
+use switchyard_api::scenario::{Note, Policies, RunConfig, override_pairs};
 use switchyard_api::session::Session;
 use switchyard_api::view::View;
 
@@ -44,7 +44,7 @@ impl LaneChoice {
     pub fn declared_in(config: &RunConfig) -> Vec<Self> {
         let lane = |text: &String| {
             let overrides = race::parse_setting(text).ok()?.sets;
-            let changed = effective::apply_overrides(config.clone(), &overrides).ok()?;
+            let changed = config.clone().into_overridden(&override_pairs(&overrides)).ok()?;
             Some(Self::new(Model::new(&changed).main_policies(), overrides))
         };
         config.scenario.lanes.iter().filter_map(lane).collect()

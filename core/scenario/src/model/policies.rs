@@ -1,7 +1,7 @@
 //! The policies that are in effect at the start of a run, and the paths in the file that set them.
 
 use super::{Model, SourceModel};
-use crate::{Binding, Client, Detect, Policies, Source, SourceAdditions};
+use crate::{Binding, Client, Detect, Policies, RunConfig, Source, SourceAdditions};
 use serde::Serialize;
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::Stack;
@@ -14,6 +14,7 @@ use switchyard_policies::place::PlacePolicy;
 use switchyard_policies::predict::PredictPolicy;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::RetryPolicy;
+use switchyard_policies::script::Role;
 use switchyard_policies::standby::StandbyPolicy;
 
 /// A policy that is in effect, with its origin in the file.
@@ -66,9 +67,11 @@ pub(crate) type Origins = [Option<u16>; PolicyKey::ALL.len()];
 
 /// Defines everything that depends on the list of the policies that a source can override. A row
 /// has the key, its scope and its type, the source's value if it sets one, and the run's value.
+/// Its second line has the fields to which these two values are written.
 macro_rules! source_policies {
     (|$source:ident, $added:ident, $policies:ident|
-     $($variant:ident $name:ident, $scope:ident, $kind:ty, $overriding:expr, $default:expr;)+) => {
+     $($variant:ident $name:ident, $scope:ident, $kind:ty, $overriding:expr, $default:expr,
+       $source_field:expr, $default_field:expr;)+) => {
         /// A policy that a source can set in place of that of `policies`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum PolicyKey {
@@ -82,6 +85,39 @@ macro_rules! source_policies {
             /// Returns the name of the key in a source.
             pub fn name(self) -> &'static str {
                 match self { $(Self::$variant => stringify!($name),)+ }
+            }
+
+            /// Returns the value of the key in a section `policies`, as JSON.
+            pub fn to_json(self, $policies: &Policies) -> String {
+                match self { $(Self::$variant => serde_json::to_string($default),)+ }.unwrap_or_default()
+            }
+
+            /// Copies the value of the key from one section `policies` to another.
+            pub fn copy(self, from: &Policies, to: &mut Policies) {
+                match self {
+                    $(Self::$variant => {
+                        let $policies = from;
+                        let value = <$kind>::clone($default);
+                        let $policies = &mut *to;
+                        $default_field = value;
+                    })+
+                }
+                // The section `client` must not remain only because it held the timeout.
+                if self == Self::Timeout && from.client.is_none() {
+                    to.client.take_if(|client| *client == Client::default());
+                }
+            }
+
+            /// Gives the source at `index` the value that the key has in `from`, or removes the
+            /// source's own value if `from` is `None`.
+            pub fn set_in_source(self, config: &mut RunConfig, index: usize, from: Option<&Policies>) {
+                let $source = &mut config.scenario.workload[index];
+                let $added = config.additions.source_mut(index);
+                match self {
+                    $(Self::$variant => {
+                        $source_field = from.and_then(|$policies| <$kind>::clone($default).into());
+                    })+
+                }
             }
 
             pub(crate) fn scope(self) -> Scope {
@@ -150,17 +186,30 @@ macro_rules! source_policies {
 
 source_policies! {
     |source, added, policies|
-    Binding binding, Tier, Binding, added.binding.as_ref(), &policies.binding;
-    Queue queue, Tier, QueuePolicy, added.queue.as_ref(), &policies.queue;
-    Balance balance, Tier, BalancePolicy, added.balance.as_ref(), &policies.balance;
-    QueueLimit queue_limit, Tier, Option<u32>, if_set(&added.queue_limit), &policies.queue_limit;
-    Timeout timeout, Source, Option<Duration>, if_set(&source.timeout), default_timeout(policies);
-    Retry retry, Source, Option<RetryPolicy>, if_set(&source.retry), &policies.retry;
-    Guard guard, Class, Stack<Guard>, added.guard.as_ref(), &policies.guard;
-    Admit admit, Class, Stack<Admit>, added.admit.as_ref(), &policies.admit;
+    Binding binding, Tier, Binding, added.binding.as_ref(), &policies.binding,
+        added.binding, policies.binding;
+    Queue queue, Tier, QueuePolicy, added.queue.as_ref(), &policies.queue,
+        added.queue, policies.queue;
+    Balance balance, Tier, BalancePolicy, added.balance.as_ref(), &policies.balance,
+        added.balance, policies.balance;
+    QueueLimit queue_limit, Tier, Option<u32>, if_set(&added.queue_limit), &policies.queue_limit,
+        added.queue_limit, policies.queue_limit;
+    Timeout timeout, Source, Option<Duration>, if_set(&source.timeout), default_timeout(policies),
+        source.timeout, policies.client.get_or_insert_default().timeout;
+    Retry retry, Source, Option<RetryPolicy>, if_set(&source.retry), &policies.retry,
+        source.retry, policies.retry;
+    Guard guard, Class, Stack<Guard>, added.guard.as_ref(), &policies.guard,
+        added.guard, policies.guard;
+    Admit admit, Class, Stack<Admit>, added.admit.as_ref(), &policies.admit,
+        added.admit, policies.admit;
 }
 
 impl PolicyKey {
+    /// Returns the key that takes a script for `role`, if a source can set it.
+    pub fn for_role(role: Role) -> Option<Self> {
+        Self::ALL.iter().copied().find(|key| key.name() == role.key())
+    }
+
     /// Returns the path of the key in the source at index `origin`, or else under `policies`.
     pub fn path(self, origin: Option<usize>) -> String {
         match origin {
@@ -175,16 +224,21 @@ impl SourceModel<'_> {
     /// Returns the paths that must be set together to change this source's policy. There are
     /// several if sources of one tier repeat it, because they must agree.
     pub fn policy_paths(&self, key: PolicyKey) -> Vec<String> {
+        self.policy_origins(key).into_iter().map(|origin| key.path(origin)).collect()
+    }
+
+    /// Returns the origin of each of the [`Self::policy_paths`].
+    pub fn policy_origins(&self, key: PolicyKey) -> Vec<Option<usize>> {
         let origin = self.origin(key);
-        let mut paths = vec![key.path(origin)];
+        let mut origins = vec![origin];
         if key.scope() == Scope::Tier {
             for index in self.tier().sources.iter().map(|index| usize::from(*index)) {
                 if Some(index) != origin && self.model.source(index).sets(key) {
-                    paths.push(key.path(Some(index)));
+                    origins.push(Some(index));
                 }
             }
         }
-        paths
+        origins
     }
 
     /// Returns whether the source itself has `key` in the file.

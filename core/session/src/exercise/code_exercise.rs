@@ -12,10 +12,9 @@ use super::entry;
 use super::file::{ExerciseFile, Test};
 use super::judge::{Judge, TestVerdict};
 use super::turn_waits;
-use switchyard_base::policy::Policy;
 use switchyard_policies::script::{Role, Script};
 use switchyard_scenario::model::{Model, PolicyKey};
-use switchyard_scenario::{Bounds, Note, RunConfig, Scenario};
+use switchyard_scenario::{Bounds, Note, Policies, RunConfig, Scenario};
 use switchyard_text::{localise, phrase};
 
 /// The value of a test's `reference` that selects the scenario's own policy.
@@ -157,20 +156,16 @@ impl CodeExerciseRules {
     /// after 0.1.0.
     pub fn config(&self, script: &Script, seed: u64) -> RunConfig {
         let mut config = self.variant(seed).baseline.with_scenario(self.scenario(script, seed));
-        self.set_source_scripts(&mut config, Some(script));
+        let policies = config.scenario.policies.clone();
+        self.set_source_policies(&mut config, Some(&policies));
         config
     }
 
-    /// Gives `script` to the [`replaced_sources`], or removes their own policy if it is `None`.
-    fn set_source_scripts(&self, config: &mut RunConfig, script: Option<&Script>) {
+    /// Gives the [`replaced_sources`] their policy in `from`, or removes their own if it is `None`.
+    fn set_source_policies(&self, config: &mut RunConfig, from: Option<&Policies>) {
+        let Some(key) = PolicyKey::for_role(self.role) else { return };
         for index in replaced_sources(config, self.role) {
-            let added = config.additions.source_mut(index);
-            match self.role {
-                Role::Queue => added.queue = script.cloned().and_then(Policy::scripted),
-                Role::Balance => added.balance = script.cloned().and_then(Policy::scripted),
-                // `Scenario::with_script` has already removed the sources' retry policies.
-                _ => {}
-            }
+            key.set_in_source(config, index, from);
         }
     }
 
@@ -182,7 +177,7 @@ impl CodeExerciseRules {
 
         let mut config = self.config(script, baseline.scenario.seed);
         // With its copies in the sources, the script at `path` would be noted as having no effect.
-        self.set_source_scripts(&mut config, None);
+        self.set_source_policies(&mut config, None);
         let mut notes = config.notes();
         notes.retain(|note| {
             (note.path == path || note.path.is_empty()) && !baseline_notes.contains(note)
@@ -243,10 +238,8 @@ fn check_test(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunC
 /// Returns the indices of the sources whose own policy for `role` the exercise replaces.
 fn replaced_sources(config: &RunConfig, role: Role) -> Vec<usize> {
     let model = Model::new(config);
-    let key = match role {
-        Role::Queue if model.tiers().is_overridden(PolicyKey::Queue) => PolicyKey::Queue,
-        Role::Balance if model.tiers().is_overridden(PolicyKey::Balance) => PolicyKey::Balance,
-        Role::Retry => PolicyKey::Retry,
+    let key = match PolicyKey::for_role(role) {
+        Some(key) if key == PolicyKey::Retry || model.tiers().is_overridden(key) => key,
         _ => return Vec::new(),
     };
     model.sources().filter(|source| source.sets(key)).map(|source| source.index()).collect()

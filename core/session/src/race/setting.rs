@@ -5,7 +5,9 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::RangeInclusive;
-use switchyard_scenario::{BatchJob, Input, Policies, Problem, RunConfig, Scenario, Source, Step};
+use switchyard_scenario::{
+    BatchJob, Input, Policies, Problem, RunConfig, Scenario, Source, Step, override_pairs,
+};
 use switchyard_text::{localise, phrase};
 
 /// The allowed number of lanes in a race.
@@ -117,8 +119,7 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
 
     let base = base.with_scenario(Scenario { expect: BTreeMap::new(), ..base.scenario.clone() });
     let lane = |setting: &Setting| {
-        let overrides: Vec<_> =
-            setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let overrides = override_pairs(&setting.sets);
         let problem = |problem| RaceError { lane: setting.name.clone(), problem };
         let config = if overrides.is_empty() {
             base.check().map(|()| base.clone()).map_err(problem)?
@@ -158,6 +159,7 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
 }
 
 /// Names `setting` by its whole paths, if one of `all` has the same name for other paths.
+/// Settings are parsed and named one at a time, so a clash shows only once they form a race.
 fn disambiguate_name(setting: &mut Setting, all: &[Setting]) {
     let is_ambiguous = all.iter().any(|other| {
         let mut pairs = other.sets.iter().zip(&setting.sets);

@@ -243,7 +243,10 @@ fn a_lane_in_a_link_means_the_same_to_the_page_and_the_command_line() {
         assert_eq!(join_policies(&before, defaults.clone(), &overrides).unwrap(), wanted);
 
         let settings = switchyard_api::race::settings_from_link(&[defaults], &[overrides]);
-        assert_eq!(main_policies(&apply_overrides(before, &settings[0].sets).unwrap()), wanted);
+        assert_eq!(
+            main_policies(&before.into_overridden(&override_pairs(&settings[0].sets)).unwrap()),
+            wanted
+        );
     }
 }
 

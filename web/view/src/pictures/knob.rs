@@ -8,7 +8,7 @@ use crate::text::Lang;
 use crate::ticks;
 use switchyard_api::diagnosis::Goal;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{RunConfig, ScenarioError};
+use switchyard_api::scenario::{RunConfig, ScenarioError, override_pairs};
 use switchyard_api::subject::PictureKind;
 
 /// The label length that fits in two lines of a segmented button, in bytes. A Chinese character
@@ -78,7 +78,7 @@ impl KnobChoice {
             config.scenario.expect.clear();
         }
         config.scenario.lanes.clear();
-        effective::apply_overrides(config, &overrides)
+        config.into_overridden(&override_pairs(&overrides))
     }
 }
 
