@@ -105,6 +105,13 @@ fn random_feature_combinations_have_consistent_metrics() {
     assert!(report.missed_goals().is_empty(), "no seed had {:?}", report.missed_goals());
 }
 
+#[test]
+fn pairs_of_runs_keep_their_relations() {
+    let report = laws::relations::run_all(0..quick_or_full(100, 1_000), None);
+    assert!(report.failures.is_empty(), "{}", report.failures.join("\n"));
+    assert!(report.missed_goals().is_empty(), "no seed had {:?}", report.missed_goals());
+}
+
 /// `SEEDS=FIRST..END` chooses other seeds.
 #[test]
 #[ignore = "takes minutes"]

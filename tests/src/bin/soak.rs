@@ -10,6 +10,7 @@ use switchyard_tests::soak::{Report, Trial, laws, liveness, progress, resilience
 const USAGE: &str =
     "soak FIRST COUNT [PROTOCOL]        runs these seeds; `resilience` for clients, detectors and healing,
                                    `progress` for features drawn together, `laws` for their numbers
+soak FIRST COUNT relations [NAME]  compares pairs of runs by every relation, or by one
 soak mistakes FIRST COUNT [NAME]   the first seed that shows each mistake
 soak show SEED [PROTOCOL]          its scenario under load, for `switchyard run -`
 soak storm SEED [PROTOCOL]         its storm
@@ -64,6 +65,10 @@ fn main() -> ExitCode {
             });
             return ExitCode::from(u8::from(!passed));
         }
+        ("", &[first, count], ..) if name.is_some_and(|name| name == laws::relations::NAME) => {
+            let only = arguments.get(3).map(String::as_str);
+            return check_relations(first..first.saturating_add(count), only);
+        }
         ("show", &[seed], _, Some((.., scenario))) => print!("{}", scenario(seed).to_yaml()),
         ("" | "mistakes", &[first, count], Some(_), _) => {
             let run = if command.is_empty() { soak } else { find_violation };
@@ -91,6 +96,29 @@ fn soak(trial: Trial, seeds: Range<u64>) -> bool {
     run_with_progress(trial.protocol, seeds.end - seeds.start, &|on_seed_done| {
         trial.run_all(seeds.clone(), on_seed_done)
     })
+}
+
+/// Checks the relation called `only`, or else all, and prints the result of each when it is known.
+fn check_relations(seeds: Range<u64>, only: Option<&str>) -> ExitCode {
+    let mut names: Vec<_> = laws::relations::names().collect();
+    if let Some(only) = only {
+        if !names.contains(&only) {
+            eprintln!("{only} is none of the relations: {}", names.join(", "));
+            return ExitCode::from(2);
+        }
+        names.retain(|name| *name == only);
+    }
+
+    let mut exit_code = ExitCode::SUCCESS;
+    for name in names {
+        let report = laws::relations::run_all(seeds.clone(), Some(name));
+        println!("{:>9} seeds met the conditions of {name}", report.coverage[name]);
+        for failure in &report.failures {
+            println!("{failure}");
+            exit_code = ExitCode::FAILURE;
+        }
+    }
+    exit_code
 }
 
 /// A callback that is invoked after each seed.

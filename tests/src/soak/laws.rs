@@ -3,13 +3,15 @@
 //!
 //! `conservation` checks a run's metrics against its events and its scenario. `equivalence`
 //! compares equivalent scenarios. `tiers` has laws of both kinds for services that call each other,
-//! and `combinations` for their threads, pools, caches and policies.
+//! and `combinations` for their threads, pools, caches and policies. `relations` is a suite of its
+//! own, which compares pairs of runs under every scheduling policy.
 
 pub mod combinations;
 mod conservation;
 mod setup;
 mod equivalence;
 mod record;
+pub mod relations;
 mod tiers;
 
 use super::{Report, run_and_report};
