@@ -48,6 +48,13 @@ impl Packing {
         Self { size, nodes_max, free: Vec::new(), pods: 0 }
     }
 
+    /// Describes a packing that was made by other rules: `pods` pods on nodes of this `size`, each
+    /// of which has an entry of `free` left.
+    #[doc(hidden)]
+    pub fn from_nodes(size: Size, free: Vec<Size>, pods: u64) -> Self {
+        Self { size, nodes_max: free.len(), free, pods }
+    }
+
     /// Packs `count` identical pods, and returns how many did not fit.
     pub fn add(&mut self, pod: Size, mut count: u64) -> u64 {
         let fitting = |free: &Size| {

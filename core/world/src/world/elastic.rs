@@ -9,6 +9,7 @@
 //! | `endpoints` | the containers that serve a class |
 //! | `horizontal` | the horizontal autoscaler, which turns measurements into a replica count |
 //! | `pools` | provisioning of pool nodes, and reclaiming of spot nodes |
+//! | `scale_up` | the choice of new nodes for pending work |
 //! | `scale_down` | removal of nodes that are unneeded or too expensive |
 //! | `autoscaler_view` | the view of what both autoscalers are doing |
 //! | `shard_store` | the copies of shards, and reads |
@@ -19,6 +20,7 @@
 mod endpoints;
 mod horizontal;
 mod pools;
+mod scale_up;
 mod scale_down;
 mod autoscaler_view;
 mod shard_store;
@@ -75,6 +77,7 @@ impl World {
 
         match timer {
             Timer::ScaleService(index) => {
+                elastic.find_lost_replicas(index, &self.network, cx);
                 if let Some((change, cause)) = elastic.scale_service(
                     index,
                     &mut self.containers,

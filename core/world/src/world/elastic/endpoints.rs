@@ -54,11 +54,23 @@ pub(in crate::world) struct Endpoint {
     pub is_ready: bool,
     /// The time at which the container became ready; `None` if it was ready before the run began.
     pub ready_since: Option<Time>,
+    /// Whether the autoscaler's latest iteration could not reach the node.
+    pub is_lost: bool,
+    /// Whether the iteration before could not, so that the meters cover only part of the period.
+    pub was_lost: bool,
 }
 
 impl Endpoint {
     fn vacant(node: NodeId, name: Arc<str>) -> Self {
-        Self { node, name, container: None, is_ready: false, ready_since: None }
+        Self {
+            node,
+            name,
+            container: None,
+            is_ready: false,
+            ready_since: None,
+            is_lost: false,
+            was_lost: false,
+        }
     }
 }
 

@@ -1,11 +1,12 @@
 //! The horizontal autoscaler in a run. Each iteration turns the measured usage into a
 //! recommendation, by the rules of [`switchyard_algorithms::kube::hpa`].
 //!
-//! A container that became ready since the last iteration has no metrics yet. A forecast and a
-//! schedule can only raise the recommendation, which then passes through stabilisation windows,
-//! scaling policies and bounds. As in Kubernetes, a service that was scaled to zero is left alone,
-//! unless its requests wait in a shared queue and its minimum is zero. As with KEDA, such a service
-//! has a replica whenever it has had requests since the last iteration.
+//! A container has no metrics if it became ready since the last iteration, or if its node could not
+//! be reached then or now. A forecast and a schedule can only raise the recommendation, which then
+//! passes through stabilisation windows, scaling policies and bounds. As in Kubernetes, a service
+//! that was scaled to zero is left alone, unless its requests wait in a shared queue and its
+//! minimum is zero. As with KEDA, such a service has a replica whenever it has had requests since
+//! the last iteration.
 
 use super::Elastic;
 use super::endpoints::Endpoints;
@@ -13,8 +14,10 @@ use crate::ledger::ContainerCommand;
 use crate::view::{AutoscalerIteration, AutoscalerView};
 use crate::world::Timer;
 use crate::world::containers::services::Services;
+use crate::world::context::Context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
+use crate::world::network::link::Network;
 use crate::world::setup::{Setup, to_thousandths};
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
@@ -34,7 +37,7 @@ use switchyard_scenario::{
     HorizontalScaling, PacePolicy, PaceSelect, Portion, ScaleMetric, ScalingBehaviour,
     ScheduledMinimum,
 };
-use switchyard_trace::trace::{AnySink, ScaleBasis, ScaleLimit, ScalingEvent};
+use switchyard_trace::trace::{AnySink, ScaleBasis, ScaleLimit, ScalingEvent, Site};
 
 /// The maximum number of load samples kept. At this limit, every second sample is dropped.
 const LOADS_MAX: usize = 128;
@@ -68,6 +71,10 @@ pub(super) struct Scaler {
     /// A user script that replaces the built-in recommendation from the metric.
     script: Option<ScriptedAutoscaler>,
     forecast: Option<Forecast>,
+    /// The mean number of requests in progress on all replicas, in the last period.
+    last_busy: f64,
+    /// The mean CPU usage of all replicas in the last period, in thousandths of a processor.
+    last_cpu: f64,
     /// The sequence number of the last scale request, and whether it scaled up.
     last_change: Option<(u16, bool)>,
     /// The constraint that kept the last decision from following the recommendation.
@@ -75,6 +82,20 @@ pub(super) struct Scaler {
 }
 
 impl Elastic {
+    /// Marks the replicas whose metrics the autoscaler at `index` cannot fetch, because their node
+    /// has crashed, is paused or is cut off. They count as ready until the failure is detected.
+    pub(super) fn find_lost_replicas(&mut self, index: u16, network: &Network, cx: &Context<'_>) {
+        let control = cx.control_plane.serving_control().map(Site::Control);
+        for entry in &mut self.scalers[usize::from(index)].endpoints.entries {
+            let worker = Site::Worker(entry.node);
+            let is_cut_off = control.is_some_and(|control| {
+                network.is_dead(control, worker) || network.is_dead(worker, control)
+            });
+            entry.was_lost = entry.is_lost;
+            entry.is_lost = entry.is_ready && (is_cut_off || !cx.workers[entry.node].is_healthy());
+        }
+    }
+
     /// Runs an iteration of the autoscaler at `index`. Returns the change to propose, if any, with
     /// its cause.
     pub(super) fn scale_service(
@@ -183,11 +204,13 @@ impl Scaler {
             vec![PodMeasurement { request: request.into(), usage: Usage::Unready }; unready];
         let mut busy_sum = 0.0;
         let mut cpu_sum = 0.0;
+        let mut reporting = 0;
 
         for replica in self.endpoints.ready() {
             let is_younger =
                 |length| replica.ready_since.is_some_and(|since| now.since(since) < length);
-            let is_new = is_younger(spec.every);
+            let is_lost = replica.is_lost || replica.was_lost;
+            let has_metrics = !is_lost && !is_younger(spec.every);
             let is_warming = is_younger(spec.warm_up);
             let is_initialized = !is_younger(spec.initialization);
             let server =
@@ -197,7 +220,7 @@ impl Scaler {
                 [gauges.busy.take_integral(now) / period, gauges.cpu.take_integral(now) / period]
             });
             let used = cpu.max(if is_warming { self.cpu_limit.into() } else { 0.0 }).round();
-            if is_initialized && !is_new {
+            if is_initialized && has_metrics {
                 self.history.add(now, used as u32);
             }
 
@@ -205,17 +228,27 @@ impl Scaler {
             let usage = if spec.metric == ScaleMetric::Cpu && !is_initialized {
                 Usage::Unready
             } else {
-                Usage::Ready((!is_new).then_some(value as i64))
+                Usage::Ready(has_metrics.then_some(value as i64))
             };
             // The forecast uses the load from served requests, which neither a warm-up nor a new
             // container distorts.
-            busy_sum += busy;
-            cpu_sum += cpu;
+            if !is_lost {
+                busy_sum += busy;
+                cpu_sum += cpu;
+                reporting += 1;
+            }
             pods.push(PodMeasurement { request: request.into(), usage });
         }
 
-        let backlog = self.endpoints.backlog.take_integral(now) / period;
         let ready = self.endpoints.ready().count() as u32;
+        if reporting < ready {
+            busy_sum = estimate_total(busy_sum, self.last_busy, reporting, ready);
+            cpu_sum = estimate_total(cpu_sum, self.last_cpu, reporting, ready);
+        }
+        self.last_busy = busy_sum;
+        self.last_cpu = cpu_sum;
+
+        let backlog = self.endpoints.backlog.take_integral(now) / period;
         let [value, target] = [backlog, spec.target].map(|amount| (amount * 1e3).round() as u64);
         let tolerance = Tolerance { up: spec.tolerance, down: spec.tolerance };
         let (recommended, amount) = match spec.metric {
@@ -255,7 +288,11 @@ impl Scaler {
             self.scales_to_zero && (backlog > 0.0 || self.endpoints.backlog.count > 0);
         let recommended = recommended.unwrap_or(current).max(needs_replica.into());
         let recommended = self.script.as_mut().map_or(Some(recommended), |script| {
-            let (_, value) = measured;
+            let (measured_count, value) = measured;
+            if measured_count == 0 && reporting < ready {
+                // The script would take the missing value for an idle service.
+                return None;
+            }
             let target = spec.target;
             let slots = self.slots;
             let service = spec.service.clone();
@@ -374,6 +411,8 @@ impl Scaler {
             forecast: spec.predict.map(|predict| {
                 Forecast::new(iterations_in(predict.lead), predict.season.map(iterations_in))
             }),
+            last_busy: 0.0,
+            last_cpu: 0.0,
             last_change: None,
             limit: None,
         })
@@ -386,6 +425,16 @@ impl Extensions {
         let scaler = self.scalers().first()?;
         scaler.script.as_ref()?.last_metrics.as_ref().map(AutoscalerMetrics::to_record)
     }
+}
+
+/// Estimates the total load of `ready` replicas from the `sum` of those that are `reporting`. Each
+/// of the others is taken to have between no load and the mean, whichever keeps the total closest
+/// to the `previous` one, so that missing metrics alone move neither a forecast nor a script.
+fn estimate_total(sum: f64, previous: f64, reporting: u32, ready: u32) -> f64 {
+    if reporting == 0 {
+        return previous;
+    }
+    previous.max(sum).min(sum * f64::from(ready) / f64::from(reporting))
 }
 
 /// Returns the number of containers that have metrics, and their mean usage passed through

@@ -1,32 +1,14 @@
-//! Scale-up of node pools: nodes are ordered for pending work, join after their start-up, and may
-//! be reclaimed.
-//!
-//! Pending work consists of containers for which the scheduler found no node, and tasks that wait
-//! at the dispatcher for capacity. Nodes that are starting or still empty count as available, or
-//! every iteration would order them again. One pool grows per iteration. The estimate considers
-//! resources, selectors, node affinity and taints. Containers that stay pending because of
-//! inter-pod rules are handled in a later iteration.
+//! Node pools: nodes are ordered, join after their start-up, and may be reclaimed.
 
 use super::Elastic;
 use crate::view::PoolMetrics;
-use crate::world::clients::keys::KeyTable;
-use crate::world::containers::orchestrate::pod;
-use crate::world::containers::services::ServiceSetup;
-use crate::world::context::{Context, ReadContext, context, read_context};
-use crate::world::elastic::scale_down::has_containers;
-use crate::world::extensions::Extensions;
-use crate::world::scheduler::tiers::Routes;
-use crate::world::setup::{Setup, node_capacity};
+use crate::world::context::{Context, context};
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
-use crate::world::workers::worker::NodeAttributes;
 use crate::world::{Timer, World};
-use switchyard_algorithms::kube;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, ServiceId, TaskId};
+use switchyard_base::ids::{NodeId, Seq};
 use switchyard_base::rng::Rng;
-use switchyard_policies::queue::Item;
-use switchyard_policies::scale::expander::{Packing, ScaleUpOption, Size};
 use switchyard_policies::scale::unneeded::UnneededSince;
 use switchyard_scenario::{Input, NodeSpec, Pool, SCENARIO_NODES_MAX};
 use switchyard_trace::trace::{AnySink, RetirementReason, ScalingEvent};
@@ -38,7 +20,7 @@ pub(super) struct Pools {
     pub pending_node_orders: Vec<NodeOrder>,
     pub last_scale_up: Option<Time>,
     pub metrics: PoolMetrics,
-    rng: Rng,
+    pub rng: Rng,
 }
 
 #[derive(Clone, Copy)]
@@ -71,15 +53,6 @@ pub(super) struct NodeOrder {
     cause: Option<Seq>,
 }
 
-/// A group of `count` identical pending containers of a service, or of tasks if `service` is
-/// `None`.
-#[derive(Clone, Copy)]
-pub(super) struct PendingDemand {
-    pub service: Option<ServiceId>,
-    pub demand: Resources,
-    pub count: u64,
-}
-
 impl Pools {
     pub fn new(seed: u64) -> Self {
         let metrics = PoolMetrics::default();
@@ -91,6 +64,11 @@ impl Pools {
             metrics,
             rng,
         }
+    }
+
+    /// Returns the number of nodes that `pool` has had.
+    pub fn added_count(&self, pool: usize) -> usize {
+        self.members.iter().filter(|member| member.pool == pool).count()
     }
 }
 
@@ -109,8 +87,8 @@ impl World {
 
         self.finish_retirements(control, sink);
         self.extensions.expect_elastic_mut().order_minimum_nodes(&mut context!(self), sink);
-        self.extensions.grow_pools(control, &self.routes, &self.keys, &mut context!(self), sink);
-        self.shrink_pools(control, sink);
+        let awaited = self.grow_pools(control, sink);
+        self.shrink_pools(control, &awaited, sink);
     }
 
     #[inline(never)]
@@ -126,12 +104,9 @@ impl World {
         };
         let NodeOrder { pool, replaces, cause, .. } = pools.pending_node_orders.remove(index);
 
-        let earlier_count = pools.members.iter().filter(|member| member.pool == pool).count();
-        let mut names = (earlier_count + 1..=earlier_count + 1 + SCENARIO_NODES_MAX)
-            .map(|number| format!("{}-{number}", spec.pools[pool].name));
-        let name = names.find(|name| !self.workers.contains_name(name));
+        let name = next_node_name(&spec.pools[pool], &mut pools.added_count(pool), &self.workers);
         self.on_input(
-            &Input::AddNode(NodeSpec { name, ..spec.pools[pool].node.clone() }),
+            &Input::AddNode(NodeSpec { name: Some(name), ..spec.pools[pool].node.clone() }),
             cause,
             sink,
         );
@@ -147,105 +122,6 @@ impl World {
         );
         for old in replaces {
             self.retire_pool_node(old, RetirementReason::Replaced, cause, sink);
-        }
-    }
-}
-
-impl Extensions {
-    fn pending_demand(
-        &self,
-        control: ReplicaId,
-        routes: &Routes,
-        keys: &KeyTable,
-        cx: &ReadContext<'_>,
-    ) -> Vec<PendingDemand> {
-        let node = &cx.control_plane.nodes[control.index()];
-        let mut pending: Vec<PendingDemand> = Vec::new();
-        let mut add = |service, demand| match pending.last_mut() {
-            Some(last) if (last.service, last.demand) == (service, demand) => last.count += 1,
-            _ => pending.push(PendingDemand { service, demand, count: 1 }),
-        };
-
-        for container in node.dispatcher.orchestrator.unplaced.keys() {
-            let Some(record) = node.ledger.containers().get(*container) else { continue };
-            let setup = &cx.setup.services[record.service.index()];
-            if !setup.is_daemon() {
-                add(Some(record.service), setup.demand);
-            }
-        }
-
-        // A request waits for a container and a read for its shard: another node helps neither.
-        let needs_node = |task: &TaskId| {
-            self.shards().is_none_or(|store| store.shard_read_by(*task, cx.tasks, keys).is_none())
-                && !self.is_request(*task, cx.tasks)
-        };
-        // Parked tasks wait at the dispatcher because no node is eligible for them.
-        let parked =
-            node.dispatcher.parked().filter(needs_node).filter_map(|task| cx.tasks.get(task));
-        for task in parked {
-            add(None, task.attributes.demand);
-        }
-        node.dispatcher.central_queue.for_each(&mut |item: &Item| add(None, item.demand));
-        for queue in routes.queues.iter() {
-            queue.for_each(&mut |item| {
-                if needs_node(&item.task) {
-                    add(None, item.demand);
-                }
-            });
-        }
-        pending
-    }
-
-    fn grow_pools(
-        &mut self,
-        control: ReplicaId,
-        routes: &Routes,
-        keys: &KeyTable,
-        cx: &mut Context<'_>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let elastic = self.expect_elastic();
-        let spec = elastic.spec.clone();
-        let mut pending = self.pending_demand(control, routes, keys, &read_context!(cx));
-        if pending.is_empty() {
-            return;
-        }
-
-        for (index, pool) in spec.pools.iter().enumerate() {
-            let is_spare = |member: &&PoolNode| {
-                // The ledger is the control plane's record of nodes, tasks and containers.
-                let record = cx.control_plane.ledger().node(member.node);
-                let is_open = member.retiring.is_none() && !record.down && !record.cordoned;
-                member.pool == index
-                    && is_open
-                    && !has_containers(member.node, cx.control_plane.ledger(), cx.setup)
-                    && !cx.control_plane.has_assigned_tasks(control, member.node, cx.setup)
-            };
-            pack_into_pool(
-                pool,
-                elastic.starting_count(index)
-                    + elastic.pool_members(cx.workers).filter(is_spare).count(),
-                &mut pending,
-                cx.setup,
-            );
-        }
-
-        let offer = |(index, pool): (usize, &Pool)| ScaleUpOption {
-            packing: pack_into_pool(
-                pool,
-                elastic.pool_headroom(index, cx.workers),
-                &mut pending.clone(),
-                cx.setup,
-            ),
-            priority: pool.priority,
-            price: node_price(pool),
-        };
-        let offers: Vec<_> = spec.pools.iter().enumerate().map(offer).collect();
-
-        let elastic = self.expect_elastic_mut();
-        if let Some(index) = spec.nodes.expander.pick(&offers, &mut elastic.pools.rng) {
-            let packing = &offers[index].packing;
-            elastic.order_nodes(index, packing.node_count(), packing.pod_count() as u32, cx, sink);
         }
     }
 }
@@ -299,7 +175,7 @@ impl Elastic {
 
     /// Provisions up to `nodes` nodes for `pool`. Node IDs are never reused, so pools stop growing
     /// once a run has had [`SCENARIO_NODES_MAX`] nodes.
-    fn order_nodes(
+    pub(super) fn order_nodes(
         &mut self,
         pool: usize,
         nodes: usize,
@@ -361,39 +237,14 @@ pub(super) fn node_price(pool: &Pool) -> f64 {
     pool.node.price.unwrap_or(pool.node.cpu)
 }
 
-fn size(resources: Resources) -> Size {
-    [resources.cpu, resources.memory, resources.disk].map(u64::from)
-}
-
-/// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their
-/// daemons. Leaves whatever does not fit in `pending`.
-pub(super) fn pack_into_pool(
-    pool: &Pool,
-    max_nodes: usize,
-    pending: &mut [PendingDemand],
-    setup: &Setup,
-) -> Packing {
-    let NodeAttributes { labels, taints, extended_resources, .. } =
-        NodeAttributes::new(&pool.name, &pool.node);
-    let taints = taints.iter().map(pod::kube_taint).collect();
-    let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
-    let suits = |service: &ServiceSetup| {
-        let has_enough = |(name, amount)| extended_resources.get(name).unwrap_or(&0) >= amount;
-        node.is_eligible_for(&service.pod) && service.extended_demand.iter().all(has_enough)
-    };
-
-    let mut free = size(node_capacity(&pool.node));
-    for daemon in setup.services.iter().filter(|service| service.is_daemon() && suits(service)) {
-        for (amount, demand) in free.iter_mut().zip(size(daemon.demand)) {
-            *amount = amount.saturating_sub(demand);
+/// Advances `number` to the next one that gives a node of `pool` an unused name, and returns that
+/// name.
+pub(super) fn next_node_name(pool: &Pool, number: &mut usize, workers: &Workers) -> String {
+    loop {
+        *number += 1;
+        let name = format!("{}-{number}", pool.name);
+        if !workers.contains_name(&name) {
+            return name;
         }
     }
-
-    let mut packing = Packing::new(free, max_nodes);
-    for group in pending {
-        if group.service.is_none_or(|service| suits(&setup.services[service.index()])) {
-            group.count = packing.add(size(group.demand), group.count);
-        }
-    }
-    packing
 }

@@ -2,35 +2,44 @@
 //!
 //! [`switchyard_policies::scale::unneeded`] decides when a node is unneeded, and a trial run of the
 //! scheduler decides whether its containers fit elsewhere. A node stays while a disruption budget
-//! allows no eviction from it. Tasks are not moved, but finish where they are. Consolidation
-//! follows Karpenter: a node whose containers fit elsewhere is removed however full it is.
-//! Otherwise one or several nodes are replaced by a single cheaper node, which joins before they
-//! are drained.
+//! allows no eviction from it. Tasks are not moved, but finish where they are. Until they have,
+//! scale-up may return their node to service.
+//!
+//! Consolidation follows Karpenter: a node whose containers fit elsewhere is removed however full
+//! it is. Otherwise one or several nodes are replaced by a single cheaper node, which joins before
+//! they are drained.
 
 use super::Elastic;
-use super::pools::{PendingDemand, PoolNode, Retiring, node_price, pack_into_pool};
+use super::pools::{PoolNode, Retiring, next_node_name, node_price};
 use crate::ledger::{Command, ContainerCommand, ContainerRecord, Ledger};
 use crate::world::World;
+use crate::world::containers::orchestrate::Trial;
 use crate::world::containers::services::Services;
 use crate::world::context::{Context, ReadContext, context, read_context};
 use crate::world::setup::Setup;
 use crate::world::workers::table::Workers;
-use switchyard_base::clock::Duration;
-use switchyard_base::ids::{NodeId, ReplicaId, Seq, ServiceId};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Seq};
 use switchyard_base::order::sort_by_key;
 use switchyard_policies::scale::unneeded::{self, ScaleDownRule};
 use switchyard_scenario::{Input, NodeScaling};
 use switchyard_trace::trace::{AnySink, RetirementReason, ScalingEvent};
 
-/// The time after which a drain is abandoned if containers or shards remain.
+/// The time after which a drain is abandoned if containers or shards remain. A drain that
+/// waits only for tasks goes on, but no longer holds up other drains.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(600);
 /// The maximum number of nodes for which one iteration does a trial run of the scheduler.
 const MAX_TRIAL_RUNS: usize = 30;
 
 impl World {
     /// Retires the unneeded pool nodes, or else orders a cheaper replacement. `control` is the
-    /// control node that decides.
-    pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    /// control node that decides. The `awaited` nodes stay, because pending work needs them.
+    pub(super) fn shrink_pools(
+        &mut self,
+        control: ReplicaId,
+        awaited: &[NodeId],
+        sink: &mut AnySink<'_>,
+    ) {
         let elastic = self.extensions.expect_elastic();
         let NodeScaling {
             threshold,
@@ -47,9 +56,17 @@ impl World {
             .filter(|member| member.retiring.is_some())
             .map(|member| member.node)
             .collect();
+        let overdue_count = elastic
+            .pool_members(&self.workers)
+            .filter(|member| member.is_overdue(self.timeline.now))
+            .count();
         let max_leaving = (elastic.pool_members(&self.workers).count() as f64 * max_leaving_share)
             .ceil() as usize;
         let is_settled = elastic.pools.pending_node_orders.is_empty();
+        // Containers that moved to an awaited node would make scale-up order another. Just after a
+        // scale-up nothing moves, and the pending work has yet to arrive.
+        let is_cooldown_over = rule.is_cooldown_over(self.timeline.now, last_add);
+        let reserved = if is_cooldown_over { awaited } else { &[] };
 
         let mut trials = 0;
         let mut replaceable = Vec::new();
@@ -74,15 +91,14 @@ impl World {
             );
             let mut fits_elsewhere = || {
                 trials += 1;
-                trials <= MAX_TRIAL_RUNS
-                    && self
-                        .containers
-                        .unplaced_services(
-                            control,
-                            &[&leaving[..], &[member.node]].concat(),
-                            &read_context!(self),
-                        )
-                        .is_empty()
+                if trials > MAX_TRIAL_RUNS {
+                    return false;
+                }
+                let nodes = [&leaving[..], reserved, &[member.node]].concat();
+                let cx = &read_context!(self);
+                let mut trial = Trial::for_drain(control, &nodes, &[], &self.containers, cx);
+                trial.schedule();
+                trial.is_complete()
             };
             let is_movable = || {
                 may_leave
@@ -97,7 +113,10 @@ impl World {
             );
             self.extensions.expect_elastic_mut().pools.members[index] = member;
 
-            if should_retire && is_settled && leaving.len() < max_leaving {
+            if awaited.contains(&member.node) {
+                continue;
+            }
+            if should_retire && is_settled && leaving.len() - overdue_count < max_leaving {
                 leaving.push(member.node);
                 self.retire_pool_node(member.node, RetirementReason::Unneeded, None, sink);
             } else if is_consolidated && may_leave {
@@ -106,9 +125,10 @@ impl World {
         }
 
         if is_settled
-            && leaving.is_empty()
+            && leaving.len() == overdue_count
             && max_leaving > 0
-            && rule.is_cooldown_over(self.timeline.now, last_add)
+            && is_cooldown_over
+            && awaited.is_empty()
         {
             self.extensions.expect_elastic_mut().order_replacement(
                 control,
@@ -163,12 +183,9 @@ impl World {
     /// service, unless they retire because of a spot notice.
     pub(super) fn finish_retirements(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for index in 0..self.extensions.expect_elastic().pools.members.len() {
-            let PoolNode { node, retiring: Some(Retiring { since, reason, cause }), .. } =
-                self.extensions.expect_elastic().pools.members[index]
-            else {
-                continue;
-            };
-            if self.workers[node].removed {
+            let member = self.extensions.expect_elastic().pools.members[index];
+            let node = member.node;
+            if member.retiring.is_none() || self.workers[node].removed {
                 continue;
             }
 
@@ -177,22 +194,20 @@ impl World {
                 && !self.extensions.expect_elastic().has_shards(node);
             if is_cleared && !self.control_plane.has_assigned_tasks(control, node, &self.setup) {
                 self.remove_pool_node(node, sink);
-            } else if !is_cleared
-                && reason != RetirementReason::SpotNotice
-                && self.timeline.now.since(since) >= DRAIN_TIMEOUT
-            {
-                let member = self.extensions.expect_elastic_mut().pool_member(node);
-                member.retiring = None;
-                member.unneeded = Default::default();
-                let cause = self.timeline.emit_scaling_event(
-                    sink,
-                    cause,
-                    ScalingEvent::NodeKept { node },
-                    &self.control_plane,
-                );
-                self.cordon(node, false, cause, sink);
+            } else if !is_cleared && member.is_overdue(self.timeline.now) {
+                self.keep_pool_node(node, sink);
             }
         }
+    }
+
+    /// Abandons the drain of a pool node, which returns to service.
+    pub(super) fn keep_pool_node(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let member = self.extensions.expect_elastic_mut().pool_member(node);
+        let cause = member.retiring.take().and_then(|retiring| retiring.cause);
+        member.unneeded = Default::default();
+        let kept = ScalingEvent::NodeKept { node };
+        let cause = self.timeline.emit_scaling_event(sink, cause, kept, &self.control_plane);
+        self.cordon(node, false, cause, sink);
     }
 
     #[inline(never)]
@@ -210,6 +225,19 @@ impl World {
             RetirementReason::SpotNotice => &mut metrics.reclaimed,
         } += 1;
         self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
+    }
+}
+
+impl PoolNode {
+    /// Returns whether the node is retiring by the autoscaler's own choice.
+    pub(super) fn may_be_kept(&self) -> bool {
+        self.retiring.is_some_and(|retiring| retiring.reason != RetirementReason::SpotNotice)
+    }
+
+    /// Returns whether the node may be kept, and its drain has lasted for [`DRAIN_TIMEOUT`].
+    pub(super) fn is_overdue(&self, now: Time) -> bool {
+        self.may_be_kept()
+            && self.retiring.is_some_and(|retiring| now.since(retiring.since) >= DRAIN_TIMEOUT)
     }
 }
 
@@ -304,25 +332,28 @@ impl Elastic {
             return None;
         }
 
-        let pending = |service: ServiceId| PendingDemand {
-            service: Some(service),
-            demand: cx.setup.services[service.index()].demand,
-            count: 1,
-        };
-        let unplaced_services: Vec<_> =
-            services.unplaced_services(control, &nodes, cx).into_iter().map(pending).collect();
+        let mut drain = Trial::for_drain(control, &nodes, pools, services, cx);
+        let mut remainder = drain.clone();
+        remainder.schedule();
+        if remainder.is_complete() {
+            return None;
+        }
+        drain.sort_by_priority();
 
         for (index, pool) in pools.iter().enumerate() {
-            let packing = pack_into_pool(
-                pool,
-                self.pool_headroom(index, cx.workers).min(1),
-                &mut unplaced_services.clone(),
-                cx.setup,
-            );
-            if packing.node_count() == 1
-                && packing.pod_count() == unplaced_services.len() as u64
-                && node_price(pool) < best_price
-            {
+            if node_price(pool) >= best_price || self.pool_headroom(index, cx.workers) == 0 {
+                continue;
+            }
+            let name = next_node_name(pool, &mut self.pools.added_count(index), cx.workers);
+            let fits_with_new_node = |trial: &Trial<'_>| {
+                let mut trial = trial.clone();
+                trial.add_node(&name, &pool.node);
+                trial.schedule();
+                trial.is_complete()
+            };
+            // The new node joins before the drain, so the scheduler may also give it containers
+            // that fit elsewhere, and leave no room for the remainder.
+            if fits_with_new_node(&remainder) && fits_with_new_node(&drain) {
                 best_pool = Some(index);
                 best_price = node_price(pool);
             }

@@ -8,6 +8,8 @@
 //! nodes. The first of several nodes with the highest score is chosen. No state carries over
 //! between rounds, so a new leader places containers as its predecessor would have.
 
+mod trial;
+
 use super::census::ContainerCensus;
 use super::pod;
 use crate::world::containers::services::{ServiceSetup, Services};
@@ -21,6 +23,7 @@ use switchyard_algorithms::kube::{
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use switchyard_base::order::{CollectOrdered as _, Sort as _};
 use switchyard_trace::trace::{CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX};
+pub(in crate::world) use trial::Trial;
 
 /// The taint of a node that is believed to be down.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
@@ -153,20 +156,11 @@ impl<'a> RoundBuilder<'a> {
         let pulled_images =
             worker.agent.images.iter().filter(|(_, pulled_at)| *pulled_at <= cx.now);
 
+        let mut base = pod::kube_node(name, capacity, &worker.attributes);
+        if liveness.suspected {
+            base.taints.insert(0, unreachable);
+        }
         kube::Node {
-            name: name.to_owned(),
-            allocatable: pod::with_extended(
-                pod::quantities(capacity),
-                &worker.attributes.extended_resources,
-            ),
-            pods_max: worker.attributes.containers_max,
-            labels: worker.attributes.labels.clone(),
-            taints: liveness
-                .suspected
-                .then_some(unreachable)
-                .into_iter()
-                .chain(worker.attributes.taints.iter().map(pod::kube_taint))
-                .collect(),
             images: pulled_images
                 .map(|(image, _)| {
                     let (name, bytes) = &services.images[usize::from(*image)];
@@ -174,6 +168,7 @@ impl<'a> RoundBuilder<'a> {
                 })
                 .collect_ordered(),
             unschedulable: cx.control_plane.nodes[control.index()].ledger.node(node).cordoned,
+            ..base
         }
     }
 

@@ -5,10 +5,11 @@
 //! request counts as zero, because their unit is up to the scenario. Image sizes are assumed to be
 //! in mebibytes, as in imported scenarios.
 
+use crate::world::workers::worker::NodeAttributes;
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
-    Container, PodTemplate, Quantities, Requirement, Selector, Toleration, TolerationOperator,
-    ValidationError,
+    Container, Node, PodTemplate, Quantities, Requirement, Selector, Toleration,
+    TolerationOperator, ValidationError,
 };
 use switchyard_base::ids::Resources;
 pub(in crate::world) use switchyard_scenario::constraints::kube_taint;
@@ -25,6 +26,8 @@ const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 pub(in crate::world) const NAMESPACE: &str = "default";
 /// The namespace that keeps tasks separate from services.
 const TASK_NAMESPACE: &str = "tasks";
+/// The names that Kubernetes manifests use for CPU, memory and disk.
+pub(super) const RESOURCE_NAMES: [&str; 3] = ["cpu", "memory", "ephemeral-storage"];
 
 /// Builds the pod template of a service. Its image is later replaced with that of a particular
 /// version.
@@ -108,18 +111,27 @@ pub(super) fn same_service_selector(pod: &PodTemplate) -> Selector {
     [Requirement::equals(SERVICE_LABEL, pod.labels[SERVICE_LABEL].clone())].into_iter().collect()
 }
 
+/// Describes a node that is in service and has pulled no image.
+pub(super) fn kube_node(name: &str, capacity: &Resources, attributes: &NodeAttributes) -> Node {
+    Node {
+        name: name.to_owned(),
+        allocatable: with_extended(quantities(capacity), &attributes.extended_resources),
+        pods_max: attributes.containers_max,
+        labels: attributes.labels.clone(),
+        taints: attributes.taints.iter().map(kube_taint).collect(),
+        ..Node::default()
+    }
+}
+
 /// Converts CPU, memory and disk to quantities with the names that Kubernetes manifests use.
 pub(in crate::world) fn quantities(amounts: &Resources) -> Quantities {
-    let named =
-        [("cpu", amounts.cpu), ("memory", amounts.memory), ("ephemeral-storage", amounts.disk)];
+    let [cpu, memory, disk] = RESOURCE_NAMES;
+    let named = [(cpu, amounts.cpu), (memory, amounts.memory), (disk, amounts.disk)];
     named.map(|(name, amount)| (name.to_owned(), i64::from(amount))).into()
 }
 
 /// Adds extended resources, such as GPUs, to `quantities`.
-pub(super) fn with_extended(
-    mut quantities: Quantities,
-    extended: &BTreeMap<String, u64>,
-) -> Quantities {
+fn with_extended(mut quantities: Quantities, extended: &BTreeMap<String, u64>) -> Quantities {
     quantities.extend(extended.iter().map(|(name, amount)| (name.clone(), *amount as i64)));
     quantities
 }
