@@ -1,7 +1,7 @@
 //! Tests of service tiers that call each other, against results that were derived without the
 //! simulator: `examples` has small cases with exact values, and `theory` has queueing formulas.
 
-mod examples;
+pub mod examples;
 mod spans;
 mod stalls;
 mod theory;

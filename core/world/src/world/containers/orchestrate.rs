@@ -27,7 +27,7 @@ use crate::world::scheduler::explain::PlacementDecision;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 pub(in crate::world) use census::ContainerCensus;
-pub(in crate::world) use placement::PlacementRound;
+pub(in crate::world) use placement::{PlacementRound, Trial};
 use plan::{ReconcilePlan, Step};
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -46,7 +46,7 @@ pub fn check_examples<T: DeserializeOwned>(
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-fn assert_examples(text: &str) {
+pub fn assert_examples(text: &str) {
     check_examples::<f64>(text, |base, overrides, expect| {
         let metric = run(base, overrides);
         let mismatches = expect.iter().filter_map(|(name, expected)| {

@@ -161,36 +161,6 @@ impl Services {
         plan.round = Some(Arc::new(builder.into_round()));
         plan
     }
-
-    /// Returns the service of each container on `nodes` for which the scheduler would find no other
-    /// node.
-    pub fn unplaced_services(
-        &self,
-        control_node: ReplicaId,
-        nodes: &[NodeId],
-        cx: &ReadContext<'_>,
-    ) -> Vec<ServiceId> {
-        let census = ContainerCensus::new(
-            cx.control_plane.nodes[control_node.index()].ledger.containers(),
-            &cx.setup.services,
-        );
-        let mut builder = RoundBuilder::new(self, cx, control_node, &census, nodes);
-        let mut unplaced_services = Vec::new();
-        for (_, record) in census.containers.iter() {
-            let is_movable =
-                record.is_wanted() && !census.setup[record.service.index()].is_daemon();
-            if is_movable
-                && record.occupied_node().is_some_and(|node| nodes.contains(&node))
-                && builder
-                    .choose_node(&census, (record.service, record.version, 0), false)
-                    .0
-                    .is_none()
-            {
-                unplaced_services.push(record.service);
-            }
-        }
-        unplaced_services
-    }
 }
 
 impl ContainerCensus<'_> {
