@@ -6,9 +6,16 @@
 //!
 //! The checks do not alter the run, so `switchyard run` on the scenario of a seed shows the same
 //! run.
+//!
+//! Three more searches have their own scenarios: [`failover`] aims faults at each kind of log entry,
+//! [`membership`] changes the voters, and [`controllers`] compares pairs of runs with containers.
 
 mod checks;
+pub mod controllers;
+pub mod failover;
 mod faults;
+pub mod membership;
+mod record;
 mod system;
 
 use faults::Faults;

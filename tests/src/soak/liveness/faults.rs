@@ -5,7 +5,7 @@ use super::Random;
 use super::system::System;
 
 /// Steps of a script, each with its time and its input as YAML.
-type Steps = Vec<(u64, String)>;
+pub(super) type Steps = Vec<(u64, String)>;
 
 /// A fault that never ends, and that the protocol is meant to tolerate.
 #[derive(Clone, Copy, PartialEq)]
@@ -109,12 +109,17 @@ impl Faults {
     }
 
     pub fn to_yaml(&self) -> String {
-        let mut steps: Vec<_> = self.temporary.iter().flatten().chain(&self.closing).collect();
-        steps.sort_by_key(|(time, _)| *time);
-        let lines: Vec<_> =
-            steps.iter().map(|(time, input)| format!("  {{at: {time}us, {input}}},\n")).collect();
-        format!("script: [\n{}]\n", lines.concat())
+        format_script(self.temporary.iter().flatten().chain(&self.closing))
     }
+}
+
+/// Returns the `script` section of a scenario, with `steps` in the order of their times.
+pub(super) fn format_script<'a>(steps: impl IntoIterator<Item = &'a (u64, String)>) -> String {
+    let mut steps: Vec<_> = steps.into_iter().collect();
+    steps.sort_by_key(|(time, _)| *time);
+    let lines: Vec<_> =
+        steps.iter().map(|(time, input)| format!("  {{at: {time}us, {input}}},\n")).collect();
+    format!("script: [\n{}]\n", lines.concat())
 }
 
 struct FaultGenerator<'a> {
