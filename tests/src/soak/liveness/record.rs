@@ -79,21 +79,23 @@ impl Record {
             return self.scenario;
         };
 
-        // The second pass removes the repairs of the faults that the first one has removed.
-        for _ in 0..2 {
-            for index in (0..self.scenario.script.len()).rev() {
-                let input = &self.scenario.script[index].input;
-                let is_repair =
-                    matches!(input, Input::Restart(_) | Input::Resume(_) | Input::Heal(_));
-                if !is_repair || self.has_note(index) {
-                    self.try_edit(*law, |scenario| drop(scenario.script.remove(index)));
-                }
+        for index in (0..self.scenario.script.len()).rev() {
+            let input = &self.scenario.script[index].input;
+            if !matches!(input, Input::Restart(_) | Input::Resume(_) | Input::Heal(_)) {
+                self.try_edit(*law, |scenario| drop(scenario.script.remove(index)));
             }
-            for index in (0..self.scenario.services.len()).rev() {
-                self.try_edit(*law, |scenario| drop(scenario.services.remove(index)));
+        }
+        for index in (0..self.scenario.services.len()).rev() {
+            self.try_edit(*law, |scenario| drop(scenario.services.remove(index)));
+        }
+        self.try_edit(*law, |scenario| scenario.workload.clear());
+        self.try_edit(*law, |scenario| scenario.data = None);
+
+        // The laws need faults to end, so a repair is removed only now, and only if it is skipped.
+        for index in (0..self.scenario.script.len()).rev() {
+            if self.has_note(index) {
+                self.try_edit(*law, |scenario| drop(scenario.script.remove(index)));
             }
-            self.try_edit(*law, |scenario| scenario.workload.clear());
-            self.try_edit(*law, |scenario| scenario.data = None);
         }
         self.scenario
     }
