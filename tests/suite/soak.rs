@@ -6,7 +6,8 @@ use switchyard::scenario::{Input, Step};
 use switchyard::trace::Invariant;
 use switchyard::world::World;
 use switchyard_support::scope::quick_or_full;
-use switchyard_tests::soak::{Trial, laws, liveness, progress, resilience};
+use switchyard_tests::soak::liveness::{controllers, failover, membership};
+use switchyard_tests::soak::{Report, Trial, laws, liveness, progress, resilience};
 
 /// A trial of Raft without a mistake, which is a deliberately injected bug.
 const RAFT: Trial = Trial { protocol: "raft", mistake: None };
@@ -58,6 +59,28 @@ fn liveness_checks_detect_an_unexpected_fault() {
         };
         assert!((0..300).any(fails), "no seed failed with {expected:?}");
     }
+}
+
+#[test]
+fn a_cluster_converges_after_a_leader_fault_at_each_kind_of_entry() {
+    assert_clean(&failover::run_all(0..failover::SEEDS_PER_CYCLE, || {}));
+}
+
+#[test]
+fn random_membership_changes_happen_without_an_outage() {
+    assert_clean(&membership::run_all(0..200, || {}));
+}
+
+#[test]
+fn pairs_of_runs_with_controllers_keep_their_relations() {
+    assert_clean(&controllers::run_all(0..100, || {}));
+}
+
+fn assert_clean(report: &Report) {
+    if let Some(first) = report.failures.first() {
+        panic!("{} seeds fail, the first of them {first}", report.failures.len());
+    }
+    assert!(report.missed_goals().is_empty(), "no seed had {:?}", report.missed_goals());
 }
 
 /// In these seeds a commit takes longer than the gateway's timeout, sessions are scarce, and a

@@ -5,11 +5,14 @@ use indicatif::{ProgressBar, ProgressStyle};
 use std::ops::Range;
 use std::process::ExitCode;
 use switchyard::scenario::Scenario;
+use switchyard_tests::soak::liveness::{controllers, failover, membership};
 use switchyard_tests::soak::{Report, Trial, laws, liveness, progress, resilience};
 
 const USAGE: &str =
     "soak FIRST COUNT [PROTOCOL]        runs these seeds; `resilience` for clients, detectors and healing,
-                                   `progress` for features drawn together, `laws` for their numbers
+                                   `progress` for features drawn together, `laws` for their numbers,
+                                   `failover` for leader faults at each kind of entry, `membership` for its changes,
+                                   `controllers` for node pools, preemption, rollouts and autoscalers
 soak FIRST COUNT relations [NAME]  compares pairs of runs by every relation, or by one
 soak mistakes FIRST COUNT [NAME]   the first seed that shows each mistake
 soak show SEED [PROTOCOL]          its scenario under load, for `switchyard run -`
@@ -21,7 +24,22 @@ soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake
 /// function that returns a seed's scenario.
 type Suite = (&'static str, fn(Range<u64>, OnSeedDone) -> Report, fn(u64) -> Scenario);
 
-const SUITES: [Suite; 3] = [
+const SUITES: [Suite; 6] = [
+    (
+        failover::NAME,
+        |seeds, on_seed_done| failover::run_all(seeds, on_seed_done),
+        failover::scenario,
+    ),
+    (
+        membership::NAME,
+        |seeds, on_seed_done| membership::run_all(seeds, on_seed_done),
+        membership::scenario,
+    ),
+    (
+        controllers::NAME,
+        |seeds, on_seed_done| controllers::run_all(seeds, on_seed_done),
+        controllers::scenario,
+    ),
     // Laws are relations between metrics that must hold in every run.
     (laws::NAME, |seeds, on_seed_done| laws::run_all(seeds, on_seed_done), laws::scenario),
     (

@@ -24,10 +24,10 @@ pub const NAME: &str = "laws";
 
 /// The result of checking a law: whether it applied to the scenario, or a description of the
 /// violation.
-type Verdict = Result<bool, String>;
+pub(super) type Verdict = Result<bool, String>;
 
 /// A law with its name.
-type Law<T> = (&'static str, fn(&T) -> Verdict);
+pub(super) type Law<T> = (&'static str, fn(&T) -> Verdict);
 
 /// Values keyed by dotted path, as in the `--set` option.
 type Overrides = serde_json::Map<String, serde_json::Value>;

@@ -27,12 +27,15 @@ const MANUAL_SOAK_TEST: &str = "soak::many_combinations_of_tiers_satisfy_the_law
 const REAL_TIME_TEST: &str = "linearizable::the_majority_protocols_are_valid_in_real_time";
 /// The long soak tests as `(number of seeds, name)`. `None` runs each consensus protocol; a named
 /// soak picks its protocols at random.
-const SOAKS: [(&str, Option<&str>); 5] = [
+const SOAKS: [(&str, Option<&str>); 8] = [
     ("20000", None),
     ("20000", Some("laws")),
     ("10000", Some("relations")),
     ("20000", Some("resilience")),
     ("3000", Some("progress")),
+    ("10000", Some("failover")),
+    ("10000", Some("membership")),
+    ("10000", Some("controllers")),
 ];
 
 /// A part of the tests. With `--all`, each tries more cases.
