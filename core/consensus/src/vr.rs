@@ -237,7 +237,8 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
 
     /// Lets a primary send its messages before its disk writes are durable. This is safe because a
     /// primary that restarts leaves its view, so it never reuses the number of an operation that
-    /// did not reach its disk.
+    /// did not reach its disk. Its first start must be durable for that, because a replica with an
+    /// empty disk begins in view 0 again.
     fn release_early(
         message: &mut Message<C, S>,
         (durable, _): &Storage<C, S>,
@@ -247,7 +248,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
             Message::Prepare { view, commit, .. }
             | Message::Commit { view, commit }
             | Message::NewState { view, state: State { commit, .. } }
-                if *view == durable.last_normal_view =>
+                if durable.starts > 0 && *view == durable.last_normal_view =>
             {
                 *commit = applied.min(*commit);
                 true

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod raft;
+mod vr;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]
