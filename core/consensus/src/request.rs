@@ -76,6 +76,10 @@ pub enum Request<C, S> {
         bytes: u64,
     },
     /// Campaign now, as if the election timer were due.
+    ///
+    /// This amounts to a jump of the replica's clock. A Raft replica no longer waits for its
+    /// leader's lease to end, so that leader may serve a stale read under [`Reads::Lease`].
+    /// [`Self::Transfer`] changes the leader without that risk.
     Campaign,
 }
 
@@ -89,7 +93,8 @@ pub enum Change {
     AddVoter(ReplicaId),
     /// Remove a replica.
     Remove(ReplicaId),
-    /// Replace any number of voters through joint consensus.
+    /// Replace any number of voters through joint consensus. The learners among the new voters must
+    /// have caught up.
     Joint {
         /// The voters after the change.
         voters: ReplicaSet,

@@ -1,7 +1,9 @@
 //! Leader election (Raft paper, sections 5.2 and 5.4.1; Ongaro's dissertation, sections 4.2.3, 6.2
 //! and 9.6).
 
-use super::{Campaign, FollowReason, LastEntry, Message, Raft, RaftOutbox, Timer, VoteRule, Why};
+use super::{
+    Campaign, FollowReason, LastEntry, Message, Peer, Raft, RaftOutbox, Timer, VoteRule, Why,
+};
 use crate::quorum::{self, VoteResult};
 use crate::{Entries, Entry, Payload, ReplicaSet, Role, Term, Value};
 use switchyard_base::ids::ReplicaId;
@@ -349,7 +351,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.leadership.lapsed_round = self.leadership.heartbeat_round;
         self.leadership.gave_up_lease = false;
         self.leadership.is_ready = false;
-        self.sync_peers(self.storage.log.last_index());
+        self.sync_peers(Peer::new, self.storage.log.last_index());
 
         out.cancel_timer(Timer::Election);
         out.set_timer(Timer::Heartbeat, self.params.heartbeat, self.params.heartbeat);
@@ -367,12 +369,20 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// cannot commit, so with `check_quorum` it steps down and its clients can look elsewhere
     /// (dissertation section 6.2).
     pub(super) fn on_check_quorum(&mut self, out: &mut RaftOutbox<C, S>) {
+        let mut heard = ReplicaSet::EMPTY.with(self.id);
+        // A member that was added since the last check may have had no time to answer.
+        let mut excused = ReplicaSet::EMPTY;
         for peer in &mut self.leadership.peers {
             peer.was_active = std::mem::take(&mut peer.active);
+            if peer.was_active {
+                heard = heard.with(peer.id);
+            }
+            if std::mem::take(&mut peer.is_new) {
+                excused = excused.with(peer.id);
+            }
         }
-        let heard = self.leadership.peers.iter().filter(|peer| peer.was_active).map(|peer| peer.id);
-        let heard: ReplicaSet = heard.chain([self.id]).collect();
-        let has_quorum = quorum::is_quorum(&self.quorum_membership(), heard);
+
+        let has_quorum = quorum::is_quorum(&self.quorum_membership(), heard.union(excused));
         let voters = self.membership.voters.union(self.membership.outgoing);
         if self.params.check_quorum {
             let heard = voters.intersection(heard).len() as u8;

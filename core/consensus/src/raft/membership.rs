@@ -12,6 +12,7 @@ use crate::{
     Change, Entries, Entry, Index, Membership, Payload, Refusal, ReplicaSet, RequestId, Response,
     Role, Value,
 };
+use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::Sort as _;
 
 impl<C: Value, S: Value> Raft<C, S> {
@@ -62,7 +63,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         match change {
             Change::AddLearner(id) => next.learners = learners.with(id).difference(voters),
             Change::AddVoter(id) => {
-                if learners.contains(id) && !self.has_caught_up(id) {
+                if learners.contains(id) && !self.has_caught_up(id, |peer| peer.match_index) {
                     return Err(Refusal::NotCaughtUp);
                 }
                 next.voters = voters.with(id);
@@ -73,6 +74,13 @@ impl<C: Value, S: Value> Raft<C, S> {
                 next.learners = learners.without(id);
             }
             Change::Joint { voters: new_voters, learners } => {
+                // Entries in flight do not count as missing, because under a steady load the
+                // learners might never all have acknowledged enough at the same time.
+                let last_sent = |peer: &Peer| peer.next_index.previous();
+                let promoted = new_voters.intersection(self.membership.learners);
+                if !promoted.iter().all(|id| self.has_caught_up(id, last_sent)) {
+                    return Err(Refusal::NotCaughtUp);
+                }
                 next.learners = learners.difference(new_voters);
                 if new_voters != voters {
                     next.voters = new_voters;
@@ -91,12 +99,15 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    fn has_caught_up(&self, id: switchyard_base::ids::ReplicaId) -> bool {
+    /// Returns whether the learner `id` accepts entries, still answers, and has a `position` near
+    /// the end of the log. Any other learner could stall the cluster as a voter.
+    fn has_caught_up(&self, id: ReplicaId, position: fn(&Peer) -> Index) -> bool {
         let last = self.storage.log.last_index();
         let peer = self.leadership.peers.iter().find(|peer| peer.id == id);
         peer.is_some_and(|peer| {
             peer.progress == Progress::Replicate
-                && last.since(peer.match_index) <= self.params.catch_up_entries
+                && peer.is_responsive()
+                && last.since(position(peer)) <= self.params.catch_up_entries
         })
     }
 
@@ -116,20 +127,18 @@ impl<C: Value, S: Value> Raft<C, S> {
         });
         match self.role {
             // Replication to a new member starts with the entry that added it.
-            Role::Leader => self.sync_peers(index.previous()),
+            Role::Leader => self.sync_peers(Peer::added, index.previous()),
             _ => self.set_election_timer(out),
         }
     }
 
     /// Makes the list of peers match the current configuration. Existing peers keep their progress;
-    /// new ones are assumed to have everything up to `last`.
-    pub(super) fn sync_peers(&mut self, last: Index) {
+    /// new ones come from `create`, and are assumed to have everything up to `last`.
+    pub(super) fn sync_peers(&mut self, create: fn(ReplicaId, Index) -> Peer, last: Index) {
         let others = self.membership.all_members().without(self.id);
         self.leadership.peers.retain(|peer| others.contains(peer.id));
         let existing: ReplicaSet = self.leadership.peers.iter().map(|peer| peer.id).collect();
-        self.leadership
-            .peers
-            .extend(others.difference(existing).iter().map(|id| Peer::new(id, last)));
+        self.leadership.peers.extend(others.difference(existing).iter().map(|id| create(id, last)));
         self.leadership.peers.order_by_key(|peer| peer.id);
     }
 

@@ -53,8 +53,8 @@ pub struct Params {
     /// `election_timeout_min` divided by the factor by which a follower's clock can outrun the
     /// leader's. Default 120 ms, which is safe for clock rates that differ by less than a quarter.
     pub lease: Duration,
-    /// The maximum number of entries that a learner may lack when it is promoted to a voter.
-    /// Default 64.
+    /// The maximum number of entries that a learner may lack when it is promoted to a voter. A
+    /// joint change does not count the entries that are on their way to it. Default 64.
     pub catch_up_entries: u64,
     /// The time after which the leader aborts a leadership transfer; about an election timeout.
     /// Default 300 ms.

@@ -76,7 +76,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.leader = Some(self.id);
         self.leadership.heartbeat_round = 1;
         let last = self.storage.log.last_index();
-        self.sync_peers(last);
+        self.sync_peers(super::Peer::new, last);
         for peer in &mut self.leadership.peers {
             peer.match_index = lookup(matched, peer.id).unwrap_or_default().min(last);
             let default_next =

@@ -25,6 +25,8 @@ pub(super) struct Peer {
     pub(super) active: bool,
     /// Whether the peer was heard between the last two checks of the quorum.
     pub(super) was_active: bool,
+    /// Whether the peer has become a member since the last quorum check.
+    pub(super) is_new: bool,
     /// The number of entries by which the peer may lag while the leader still keeps them from
     /// compaction. It starts at 0, and is raised after a slow snapshot transfer, so that the peer
     /// does not need another snapshot.
@@ -61,10 +63,16 @@ impl Peer {
             progress: Progress::Probe { sent: false },
             active: false,
             was_active: false,
+            is_new: false,
             retained_entries: 0,
             answered_round: 0,
             backtrack_round: 0,
         }
+    }
+
+    /// Creates the state for a peer that the entry after `last` adds to the cluster.
+    pub(super) fn added(id: ReplicaId, last: Index) -> Self {
+        Self { is_new: true, ..Self::new(id, last) }
     }
 
     /// Returns whether the peer has answered within the last one or two election timeouts.
