@@ -73,14 +73,12 @@ fn learner_can_be_promoted_and_the_leader_removed() {
 }
 
 #[test]
-fn concurrent_or_premature_membership_changes_are_refused() {
+fn concurrent_or_premature_membership_changes_have_to_wait() {
     let mut session = raft_session("");
     session.apply_input(Input::AddLearner("n4".into())).unwrap();
     let events = act_and_run_one_second(&mut session, Input::AddLearner("n5".into()));
     assert_eq!(first_refusal(&events), Some(Refusal::ChangeInProgress));
-    assert_eq!(voters_and_learners(&session), [vec![1, 2, 3], vec![4]]);
-    let events = act_and_run_one_second(&mut session, Input::AddLearner("n5".into()));
-    assert_eq!(first_refusal(&events), None);
+    assert_eq!(voters_and_learners(&session), [vec![1, 2, 3], vec![4, 5]]);
     // A learner that cannot keep up gets no vote.
     act_and_run_one_second(&mut session, Input::Isolate("n5".into()));
     for _ in 0..8 {

@@ -1,25 +1,65 @@
-//! Membership changes of a replicated control plane. They are made step by step through inputs to
-//! the leader, or by a simulated operator who drives a whole change to completion, across leader
-//! changes.
+//! Membership changes of a replicated control plane.
+//!
+//! An input asks for a whole set of voters, or for one manual step such as a promotion. Either way
+//! it sets a [`Goal`], in which the later of two requests wins. A simulated operator compares the
+//! goal with the leader's membership and requests what is missing, until the goal is committed. A
+//! change therefore survives a refusal and the loss of a leader.
 
-use crate::world::control::node::Replica;
+mod goal;
+
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::site::Sites;
-use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
-use switchyard_base::clock::Duration;
+use goal::Goal;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    CONTROL_NODES_MAX, Change, Membership, Protocol as _, ReplicaSet, Request, RequestId,
+    CONTROL_NODES_MAX, Change, Membership, Protocol as _, ProtocolParams as _, ReplicaSet,
+    ReplicaView, Request, RequestId, quorum,
 };
-use switchyard_scenario::{Input, MembershipMethod};
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_scenario::Input;
+use switchyard_text::{localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The interval at which the operator checks the progress of a membership change and requests the
 /// next step.
 const OPERATOR_INTERVAL: Duration = Duration::from_millis(100);
+
+/// The time after which the operator checks that a manual step, which a leader has accepted, was
+/// not lost with that leader.
+const ACCEPTED_STEP_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// The state of the operator while a requested membership is not known to be committed.
+#[derive(Clone, Copy)]
+pub(in crate::world) struct MembershipOperator {
+    goal: Goal,
+    /// The time of the latest request.
+    since: Time,
+    /// The time of the next check. A timer for any other time is obsolete.
+    check_at: Time,
+    /// Whether the last check found the goal in the leader's log.
+    awaits_commit: bool,
+}
+
+/// A requested membership that is not committed yet.
+#[derive(Clone, Copy)]
+pub(in crate::world) struct UnfinishedMembershipChange {
+    /// The time of the latest request.
+    pub since: Time,
+    /// The state of the members that explains the wait, if any. A faulty network or disk may also
+    /// explain it.
+    pub obstacle: Option<MembershipObstacle>,
+}
+
+/// A legitimate reason why a membership change waits.
+#[derive(Clone, Copy)]
+pub(in crate::world) enum MembershipObstacle {
+    /// No majority of the old or of the new voters is up.
+    NoQuorum,
+    /// This future voter has not caught up, because it is down, cut off or too slow for the load.
+    LearnerBehind(ReplicaId),
+}
 
 impl World {
     /// Handles a membership `input`. Returns `false` for any other input.
@@ -28,41 +68,103 @@ impl World {
         input: &Input,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let change = |change: fn(ReplicaId) -> Change, name: &str| {
-            self.sites().member_id_by_name(name).map(change)
-        };
-        let change = match input {
-            Input::SetReplicas { voters, way: method } => {
-                let goal: ReplicaSet = voters
-                    .iter()
-                    .filter_map(|name| control_index(name).ok())
-                    .map(ReplicaId)
-                    .collect();
-                self.ensure_control_nodes(
-                    goal.iter().last().map_or(0, |last| last.index() + 1),
-                    sink,
-                );
-                self.control_plane.set_target_voters(goal, *method, &mut self.timeline);
-                return true;
-            }
-            Input::AddLearner(name) => change(Change::AddLearner, name),
-            Input::Promote(name) => change(Change::AddVoter, name),
-            Input::RemoveMember(name) => change(Change::Remove, name),
-            _ => return false,
-        };
-        let (Ok(change), Some(leader)) = (change, self.control_plane.leader()) else { return true };
+        if let Input::SetReplicas { voters, way: method } = input {
+            let voters: ReplicaSet =
+                voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
+            self.ensure_control_nodes(
+                voters.iter().last().map_or(0, |last| last.index() + 1),
+                sink,
+            );
 
-        if let Change::AddLearner(new) = change {
+            // An operator that is busy with another set of voters keeps its pace.
+            let check_at = match self.control_plane.membership_operator() {
+                Some(busy) if busy.goal.method.is_some() && !busy.awaits_commit => busy.check_at,
+                _ => self.timeline.now,
+            };
+            self.set_membership_goal(Goal::from_voters(voters, *method), check_at);
+            return true;
+        }
+
+        let Some((_, step)) = self.sites().manual_step(input) else { return false };
+        if let Ok(step) = step {
+            self.take_manual_step(step, sink);
+        }
+        true
+    }
+
+    /// Returns the requested membership change that is not committed yet, if there is one.
+    pub(in crate::world) fn unfinished_membership_change(
+        &self,
+    ) -> Option<UnfinishedMembershipChange> {
+        let MembershipOperator { goal, since, .. } = self.control_plane.membership_operator()?;
+        let mut up = ReplicaSet::EMPTY;
+        for (node, id) in self.control_plane.nodes.iter().zip(0..) {
+            if node.replica.as_ref()?.is_healthy() {
+                up = up.with(ReplicaId(id));
+            }
+        }
+
+        // Without a leader, the node with the most recent log has the membership that counts.
+        let views = up.iter().filter_map(|id| self.control_plane.protocol_view(id));
+        let leader = self.control_plane.serving_control();
+        let latest = views.max_by_key(|view| {
+            let last_term = view.log_terms.last().copied().or(view.snapshot.map(|(_, term)| term));
+            (Some(view.id) == leader, last_term, view.last_index)
+        });
+
+        let obstacle = match latest {
+            Some(view) if self.control_plane.has_committed(goal, &view) => return None,
+            Some(view)
+                if !view.membership.voters.is_empty()
+                    && quorum::is_quorum(&view.membership, up) =>
+            {
+                let learners = goal.voters.intersection(view.membership.learners);
+                let unresponsive = self.unresponsive_peers(view.id);
+                let behind = view.peers.iter().find(|peer| {
+                    learners.contains(peer.id)
+                        && (unresponsive.contains(peer.id) || peer.match_index < view.last_index)
+                });
+                behind.map(|peer| MembershipObstacle::LearnerBehind(peer.id))
+            }
+            _ => Some(MembershipObstacle::NoQuorum),
+        };
+        Some(UnfinishedMembershipChange { since, obstacle })
+    }
+
+    /// Asks the leader for `step` at once, and lets the operator repeat it if necessary.
+    fn take_manual_step(&mut self, step: Change, sink: &mut AnySink<'_>) {
+        if let Change::AddLearner(new) = step {
             self.ensure_control_nodes(new.index() + 1, sink);
         }
-        if let Some(plane) = &mut self.control_plane.replicated {
-            // A manual step cancels the operator's change, which would undo it.
-            plane.target_voters = None;
+        let goal = self.control_plane.membership_goal().with_step(step);
+
+        let before = self.control_plane.leader_membership();
+        if let Some((leader, members)) = self.control_plane.leader().zip(before) {
+            // A promotion that overtook its `add_learner` would add a voter with an empty log.
+            let missing = goal.missing_learners(&members);
+            if !matches!(step, Change::AddVoter(id) if missing.contains(id)) {
+                self.step_on_request(leader, Request::Change(RequestId(0), step), None, sink);
+            }
         }
 
-        let request = Request::Change(RequestId(0), change);
-        self.step_on_request(leader, request, None, sink);
-        true
+        let is_accepted = self.control_plane.leader_membership() != before;
+        let delay = if is_accepted { ACCEPTED_STEP_TIMEOUT } else { OPERATOR_INTERVAL };
+        self.set_membership_goal(goal, self.timeline.now + delay);
+    }
+
+    fn set_membership_goal(&mut self, goal: Goal, check_at: Time) {
+        let since = self.timeline.now;
+        self.schedule_operator(MembershipOperator { goal, since, check_at, awaits_commit: false });
+    }
+
+    fn schedule_operator(&mut self, operator: MembershipOperator) {
+        let Some(plane) = &mut self.control_plane.replicated else { return };
+        plane.membership_operator = Some(operator);
+        self.timeline.event_queue.push(
+            operator.check_at,
+            EventRank::Timer,
+            Timer::MembershipOperator,
+        );
     }
 
     /// Creates and starts control nodes until there are `count` of them.
@@ -79,97 +181,117 @@ impl World {
     /// Runs the operator, which asks the leader for the next step towards the target membership.
     #[inline(never)]
     pub(in crate::world) fn run_membership_operator(&mut self, sink: &mut AnySink<'_>) {
-        let Some((goal, method)) =
-            self.control_plane.replicated.as_ref().and_then(|plane| plane.target_voters)
-        else {
+        let Some(mut operator) = self.control_plane.membership_operator() else { return };
+        if operator.check_at != self.timeline.now {
             return;
-        };
+        }
 
-        let leader = self
-            .control_plane
-            .leader()
-            .filter(|leader| self.control_plane.nodes[leader.index()].serving);
-        let is_healthy = |replica: &&Replica| replica.is_healthy();
-        let replica = leader
-            .and_then(|leader| self.control_plane.nodes[leader.index()].replica.as_deref())
-            .filter(is_healthy);
-        let members = replica
-            .and_then(|replica| replica.process.as_ref())
-            .map(|process| process.view().membership);
-
-        if let (Some(leader), Some(members)) = (leader, members) {
-            if members.voters == goal && !members.is_joint() && members.learners.is_empty() {
+        if let Some(leader) = self.control_plane.serving_control()
+            && let Some(view) = self.control_plane.protocol_view(leader)
+            // The leader leaves a joint configuration by itself.
+            && !view.membership.is_joint()
+        {
+            if self.control_plane.has_committed(operator.goal, &view) {
                 if let Some(plane) = &mut self.control_plane.replicated {
-                    plane.target_voters = None;
+                    plane.membership_operator = None;
                 }
                 return;
             }
-            if let Some(change) = next_step(goal, method, &members) {
-                let request = Request::Change(RequestId(0), change);
-                self.step_on_request(leader, request, None, sink);
+            let change =
+                operator.goal.next_change(&view.membership, self.unresponsive_peers(leader));
+            operator.awaits_commit = change.is_none();
+            if let Some(change) = change {
+                self.step_on_request(leader, Request::Change(RequestId(0), change), None, sink);
             }
         }
 
-        self.timeline.event_queue.push(
-            self.timeline.now + OPERATOR_INTERVAL,
-            EventRank::Timer,
-            Timer::MembershipOperator,
-        );
+        operator.check_at = self.timeline.now + OPERATOR_INTERVAL;
+        self.schedule_operator(operator);
+    }
+
+    /// Returns the control nodes that cannot acknowledge an entry of `leader` within an election
+    /// timeout.
+    fn unresponsive_peers(&self, leader: ReplicaId) -> ReplicaSet {
+        let mut unresponsive = ReplicaSet::EMPTY;
+        let Some(plane) = &self.control_plane.replicated else { return unresponsive };
+        let [min_election_timeout, _] = plane.params.patience();
+        let is_cut = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
+
+        for (node, id) in self.control_plane.nodes.iter().zip((0..).map(ReplicaId)) {
+            let can_write = node.replica.as_ref().is_some_and(|replica| {
+                replica.is_healthy()
+                    && !replica.disk.full
+                    && replica.delay.max(replica.disk.sync_time) < min_election_timeout
+            });
+            if !can_write || is_cut(leader, id) || is_cut(id, leader) {
+                unresponsive = unresponsive.with(id);
+            }
+        }
+        unresponsive.without(leader)
     }
 }
 
 impl Sites<'_> {
     /// Checks whether a membership `input` would be accepted. Returns `None` for any other input.
     pub fn check_membership_input(&self, input: &Input) -> Option<Result<(), String>> {
-        let require = |name: &str, condition: fn(&Membership, ReplicaId) -> bool, error: Phrase| {
-            let id = self.member_id_by_name(name)?;
-            let members = self
-                .control_plane
-                .leader_membership()
-                .ok_or(phrase!("there is no leader", "没有领导者"))?;
-            if condition(&members, id) { Ok(()) } else { Err(format!("{name} {error}")) }
-        };
-        let require_exists = |name: &str| match self.control_by_name(name) {
-            Some(_) => Ok(()),
-            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
-        };
-
-        Some(match input {
-            Input::SetReplicas { .. }
-            | Input::AddLearner(_)
-            | Input::Promote(_)
-            | Input::RemoveMember(_)
-                if !self.control_plane.is_replicated() =>
-            {
-                Err(localise!("there are no control nodes", "没有控制节点"))
-            }
-            Input::SetReplicas { voters, .. } if voters.is_empty() => {
-                Err(localise!("no voting member would be left", "这样就没有投票成员了"))
-            }
+        let verdict = match input {
+            Input::SetReplicas { voters, .. } if voters.is_empty() => Err(describe_no_voters()),
             Input::SetReplicas { voters, .. } => {
                 voters.iter().try_for_each(|name| control_index(name).map(drop))
             }
-            Input::AddLearner(name) => require(
-                name,
-                |members, id| !members.all_members().contains(id),
-                phrase!("is a member already", "已经是成员"),
-            ),
-            Input::Promote(name) => require_exists(name).and_then(|()| {
-                require(
-                    name,
-                    |members, id| !members.voters.contains(id),
-                    phrase!("votes already", "已经有投票权"),
-                )
-            }),
-            Input::RemoveMember(name) => require_exists(name).and_then(|()| {
-                require(
-                    name,
-                    |members, id| members.all_members().contains(id),
-                    phrase!("is no member", "不是成员"),
-                )
-            }),
+            Input::Promote(name) | Input::RemoveMember(name)
+                if self.control_by_name(name).is_none() =>
+            {
+                Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”"))
+            }
+            _ => {
+                let (name, step) = self.manual_step(input)?;
+                step.and_then(|step| self.check_manual_step(name, step))
+            }
+        };
+        if !self.control_plane.is_replicated() {
+            return Some(Err(localise!("there are no control nodes", "没有控制节点")));
+        }
+        Some(verdict)
+    }
+
+    /// Checks a `step` for the node `name` against the leader's membership and against the requests
+    /// that are on their way.
+    fn check_manual_step(&self, name: &str, step: Change) -> Result<(), String> {
+        let goal = self.control_plane.membership_goal();
+        let members = self.control_plane.leader_membership();
+        if members.is_some_and(|members| goal.with_step(step).final_voters(&members).is_empty()) {
+            return Err(describe_no_voters());
+        }
+        if goal.is_revised_by(step) {
+            return Ok(());
+        }
+
+        let members = members.ok_or(phrase!("there is no leader", "没有领导者"))?;
+        let error = match step {
+            Change::AddLearner(id) if members.all_members().contains(id) => {
+                phrase!("is a member already", "已经是成员")
+            }
+            Change::AddVoter(id) if members.voters.contains(id) => {
+                phrase!("votes already", "已经有投票权")
+            }
+            Change::Remove(id) if !members.all_members().contains(id) => {
+                phrase!("is no member", "不是成员")
+            }
+            _ => return Ok(()),
+        };
+        Err(format!("{name} {error}"))
+    }
+
+    /// Returns the name of the node and the requested change, if `input` is a manual step.
+    fn manual_step<'a>(&self, input: &'a Input) -> Option<(&'a str, Result<Change, String>)> {
+        let (name, change): (_, fn(ReplicaId) -> Change) = match input {
+            Input::AddLearner(name) => (name, Change::AddLearner),
+            Input::Promote(name) => (name, Change::AddVoter),
+            Input::RemoveMember(name) => (name, Change::Remove),
             _ => return None,
-        })
+        };
+        Some((name, self.member_id_by_name(name).map(change)))
     }
 
     /// Returns the ID of the control node called `name`, whether or not the node exists yet.
@@ -181,28 +303,35 @@ impl Sites<'_> {
 impl ControlPlane {
     /// Returns the membership according to the leader.
     pub fn leader_membership(&self) -> Option<Membership> {
-        let replica = self.nodes[self.leader()?.index()].replica.as_ref()?;
-        replica.process.as_ref().map(|process| process.view().membership)
+        Some(self.protocol_view(self.leader()?)?.membership)
     }
 
-    /// Starts the operator that changes the voters to `goal`, whose nodes must exist.
-    fn set_target_voters(
-        &mut self,
-        goal: ReplicaSet,
-        method: MembershipMethod,
-        timeline: &mut Timeline,
-    ) {
-        if let Some(plane) = &mut self.replicated {
-            let idle = plane.target_voters.replace((goal, method)).is_none();
-            if idle {
-                timeline.event_queue.push(
-                    timeline.now,
-                    EventRank::Timer,
-                    Timer::MembershipOperator,
-                );
-            }
-        }
+    fn protocol_view(&self, control: ReplicaId) -> Option<ReplicaView> {
+        Some(self.nodes[control.index()].replica.as_ref()?.process.as_ref()?.view())
     }
+
+    fn membership_operator(&self) -> Option<MembershipOperator> {
+        self.replicated.as_ref()?.membership_operator
+    }
+
+    fn membership_goal(&self) -> Goal {
+        self.membership_operator().map(|operator| operator.goal).unwrap_or_default()
+    }
+
+    /// Returns whether the membership in `view` meets `goal`, and is the latest committed one.
+    fn has_committed(&self, goal: Goal, view: &ReplicaView) -> bool {
+        // An entry is applied only once it is durable. A deposed leader's commit index is behind.
+        let is_current = self.replicated.as_ref().is_some_and(|plane| {
+            (view.membership_index..=view.commit_index).contains(&plane.last_applied)
+        });
+        is_current
+            && !view.membership.is_joint()
+            && goal.next_change(&view.membership, ReplicaSet::EMPTY).is_none()
+    }
+}
+
+fn describe_no_voters() -> String {
+    localise!("no voting member would be left", "这样就没有投票成员了")
 }
 
 /// Parses a control node name such as `n1` into its index, whether or not the node exists.
@@ -215,25 +344,4 @@ fn control_index(name: &str) -> Result<u8, String> {
             "“{name}”不是控制节点：应为 n1 到 n{CONTROL_NODES_MAX}"
         )
     })
-}
-
-/// Returns the next membership change towards `goal`. New voters join as learners first and are
-/// then promoted, all at once or one at a time. The other members are removed last.
-fn next_step(goal: ReplicaSet, method: MembershipMethod, members: &Membership) -> Option<Change> {
-    if members.is_joint() {
-        return None; // the leader leaves the joint configuration by itself
-    }
-    let missing = goal.difference(members.voters);
-    if let Some(new) = missing.difference(members.learners).iter().next() {
-        return Some(Change::AddLearner(new));
-    }
-    match method {
-        MembershipMethod::Joint => {
-            Some(Change::Joint { voters: goal, learners: ReplicaSet::EMPTY })
-        }
-        MembershipMethod::Single => match missing.iter().next() {
-            Some(new) => Some(Change::AddVoter(new)),
-            None => members.all_members().difference(goal).iter().next().map(Change::Remove),
-        },
-    }
 }
