@@ -12,6 +12,8 @@ mod wire;
 mod record;
 mod disk;
 mod link;
+mod repeats;
+mod channel;
 mod timers;
 mod requests;
 mod host;

@@ -3,9 +3,14 @@
 //! A follower forwards a request to its leader once, and relays the answer. Nothing is proposed
 //! twice, so the store needs no client sessions. Messages leave only through [`Host::flush`], after
 //! the writes are durable.
+//!
+//! The protocols assume that a message travels in much less than an election timeout, but a full
+//! store can take seconds. While such a transfer advances, both ends therefore restart their
+//! failure timeouts. They ask the other nodes to do the same, since those may be waiting for the
+//! election that needs the transfer.
 
+use super::channel::{Channel, Payload};
 use super::disk::Disk;
-use super::link::Link;
 use super::options::Config;
 use super::requests::{PendingRequest, PendingRequests, Requester};
 use super::store::{Command, ErrorCode, Operation, Outcome, Store};
@@ -14,7 +19,6 @@ use super::wire::{Envelope, Members};
 use super::{Message, Replica, Write};
 use crate::output;
 use anyhow::{Context as _, Result, ensure};
-use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::{
@@ -29,30 +33,24 @@ use switchyard::rng::Rng;
 const UNCOMMITTED_MAX: u64 = 1_024;
 /// The request timeout, as a multiple of the longest election timeout.
 const REQUEST_TIMEOUT_FACTOR: u64 = 10;
-
-/// The payload of an ordered link. Forwarded requests use the link under every protocol, because a
-/// duplicate would be applied twice.
-#[derive(Clone, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-enum Payload {
-    Replica(Message),
-    Forward(RequestId, Operation),
-    Answer(RequestId, Outcome),
-}
+/// The number of times per shortest election timeout that a node announces an advancing transfer.
+const ANNOUNCEMENTS_PER_TIMEOUT: u64 = 4;
 
 pub struct Host {
     id: ReplicaId,
     members: Members,
     protocol: &'static str,
-    needs_ordered_links: bool,
     replica: Replica,
     store: Store,
     disk: Disk,
     now: Time,
     timers: Timers,
     requests: PendingRequests,
-    /// The ordered link to each replica, indexed by replica ID.
-    links: Vec<Link<Payload>>,
+    /// The channel to each replica, indexed by replica ID.
+    channels: Vec<Channel>,
+    announcement_interval: Duration,
+    /// The earliest time at which a transfer is announced again.
+    next_announcement: Time,
     unsynced_writes: Vec<Write>,
     unsent_messages: Vec<Envelope>,
 }
@@ -78,11 +76,11 @@ impl Host {
             replica.break_rule(injected_bug);
         }
 
-        let [_, max_election_timeout] = config.params.patience();
+        let [min_election_timeout, max_election_timeout] = config.params.patience();
+        let needs_order = config.params.abilities().ordered_links;
         let mut host = Self {
             id,
             protocol,
-            needs_ordered_links: config.params.abilities().ordered_links,
             replica,
             store: Store::default(),
             now,
@@ -91,9 +89,11 @@ impl Host {
                 disk.start_count(),
                 Duration(max_election_timeout.0 * REQUEST_TIMEOUT_FACTOR),
             )?,
-            links: (0..node_count)
-                .map(|_| Link::new(disk.start_count(), max_election_timeout))
+            channels: (0..node_count)
+                .map(|_| Channel::new(disk.start_count(), max_election_timeout, needs_order))
                 .collect(),
+            announcement_interval: Duration(min_election_timeout.0 / ANNOUNCEMENTS_PER_TIMEOUT),
+            next_announcement: now,
             unsynced_writes: Vec::new(),
             unsent_messages: Vec::new(),
             members,
@@ -156,21 +156,34 @@ impl Host {
             envelope.src,
             self.protocol
         );
+
         let content = envelope.body["content"].take();
+        let channel = &mut self.channels[from.index()];
         let payloads = if envelope.kind() == "link" {
-            self.links[from.index()].receive(serde_json::from_value(content)?)
+            let received = channel.receive(serde_json::from_value(content)?);
+            if received.advances_transfer || received.announces_transfer {
+                self.timers.restart_failure_timeouts(self.now);
+            }
+            if received.advances_transfer {
+                self.announce_transfer();
+            }
+            received.payloads
         } else {
             vec![Payload::Replica(serde_json::from_value(content)?)]
         };
+
         for payload in payloads {
             match payload {
                 Payload::Replica(message) => {
+                    self.channels[from.index()].on_replica_heard();
                     self.step(|replica, outbox| replica.on_message(from, message, outbox))
                 }
                 Payload::Forward(id, operation) => {
                     self.submit(Requester::Peer(from, id), operation)
                 }
                 Payload::Answer(id, outcome) => self.complete(id, outcome),
+                // The channel delivers only whole messages.
+                Payload::Part(_) => {}
             }
         }
         Ok(())
@@ -187,8 +200,8 @@ impl Host {
                 ErrorCode::Timeout.with_message("the request timed out, and may still take effect"),
             );
         }
-        for index in 0..self.links.len() {
-            for frame in self.links[index].poll(self.now) {
+        for index in 0..self.channels.len() {
+            for frame in self.channels[index].poll(self.now) {
                 self.send_datagram(ReplicaId(index as u8), "link", json!(frame));
             }
         }
@@ -197,11 +210,23 @@ impl Host {
     }
 
     pub fn next_deadline(&self) -> Option<Time> {
-        let retransmissions = self.links.iter().filter_map(Link::next_deadline);
+        let retransmissions = self.channels.iter().filter_map(Channel::next_deadline);
         retransmissions
             .chain(self.timers.next_deadline())
             .chain(self.requests.next_deadline())
             .min()
+    }
+
+    fn announce_transfer(&mut self) {
+        if self.now < self.next_announcement {
+            return;
+        }
+        self.next_announcement = self.now + self.announcement_interval;
+        for (index, channel) in self.channels.iter_mut().enumerate() {
+            if index != self.id.index() {
+                channel.announce_transfer();
+            }
+        }
     }
 
     fn has_full_backlog(&self) -> bool {
@@ -231,10 +256,7 @@ impl Host {
         for effect in outbox.into_effects() {
             match effect {
                 Effect::Persist(write) => self.unsynced_writes.push(write),
-                Effect::Send { to, message } if self.needs_ordered_links => {
-                    self.send_ordered(to, Payload::Replica(message));
-                }
-                Effect::Send { to, message } => self.send_datagram(to, "replica", json!(message)),
+                Effect::Send { to, message } => self.send_to_replica(to, message),
                 Effect::SetTimer { timer, min, max } => self.timers.set(timer, self.now, min, max),
                 Effect::CancelTimer(timer) => self.timers.cancel(timer),
                 Effect::Apply { entries, .. } => self.apply(&entries),
@@ -309,9 +331,17 @@ impl Host {
         }
     }
 
+    fn send_to_replica(&mut self, to: ReplicaId, message: Message) {
+        if let Some(channel) = self.channels.get_mut(to.index())
+            && let Some(datagram) = channel.route(message, self.replica.status().term)
+        {
+            self.send_datagram(to, "replica", json!(datagram));
+        }
+    }
+
     fn send_ordered(&mut self, to: ReplicaId, payload: Payload) {
-        if let Some(link) = self.links.get_mut(to.index()) {
-            link.send(payload);
+        if let Some(channel) = self.channels.get_mut(to.index()) {
+            channel.send(payload);
         }
     }
 

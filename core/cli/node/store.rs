@@ -9,8 +9,7 @@ use std::collections::BTreeMap;
 use switchyard::consensus::RequestId;
 use switchyard::ids::ReplicaId;
 
-/// The limit on all keys and values together. A snapshot travels in one message, and
-/// `switchyard test` allows 4 MB for it. The limit decides which logged writes take effect, so
+/// The limit on all keys and values together. The limit decides which logged writes take effect, so
 /// changing it changes the meaning of existing logs.
 const STORE_BYTES_MAX: usize = 1_000_000;
 

@@ -4,10 +4,12 @@
 #![cfg(all(unix, feature = "cli"))]
 
 mod process;
+mod network;
 mod linearizable;
 mod kills; // durability across SIGKILL
 mod contract; // the guarantees that the node owes its consensus replica
 mod log;
 mod input;
+mod slow_links;
 
 const PROTOCOLS: [&str; 6] = ["raft", "multi_paxos", "zab", "vr", "paxos", "primary_backup"];
