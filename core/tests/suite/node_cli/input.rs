@@ -34,6 +34,14 @@ fn each_request_gets_its_result_or_its_error_code() {
 }
 
 #[test]
+fn a_read_returns_exactly_the_float_that_was_written() {
+    let floats = json!([0.945_270_695_553_922_3, f64::MAX, f64::MIN_POSITIVE]);
+    let write = json!({"type": "write", "key": 1, "value": floats});
+    let run = run_single_node(&empty_folder(), "", &[write, read_body(1)]);
+    assert_eq!(run.replies[2]["value"], floats);
+}
+
+#[test]
 fn an_invalid_init_is_answered_with_the_reason() {
     for (flags, name, names, reason) in [
         ("", "a/b", vec!["a/b"], "expected a name of"),
