@@ -19,6 +19,7 @@ mod layers;
 pub mod lives;
 pub mod metrics;
 pub mod ndjson;
+mod lease;
 mod outcome;
 // The results of one workload under several sets of policies.
 pub mod race;

@@ -179,3 +179,17 @@ fn stale_reads_are_reported_without_an_expectation() {
     assert_eq!(race["lanes"][0]["figures"]["stale_reads"]["mean"], 1.0);
     assert_eq!(race["lanes"][1]["figures"]["stale_reads"]["mean"], 0.0);
 }
+
+#[test]
+fn a_forced_timeout_explains_a_stale_read_under_a_lease() {
+    let scenario = "{version: 1, until: 3s, control: {raft: {reads: lease}}, nodes: [],
+        network: {latency: {fixed: 5ms}},
+        script: [{at: 0s, timeout: n1}, {at: 1s, cut: {from: n1, to: n3}}, {at: 2s, isolate: n1},
+                 {at: 2s, timeout: n2}, {at: 2040ms, write: A}, {at: 2070ms, read: n1}]}";
+    let folder = folder_with("forced-timeout", scenario);
+    for (reads, is_explained) in [("lease", true), ("local", false)] {
+        let summary = folder.run_ok(&format!("run raft.yaml --set control.raft.reads={reads}"));
+        assert_has_line(&summary, "1 stale read of 1 requested");
+        assert_eq!(summary.contains("a forced timeout is a jump of the clock"), is_explained);
+    }
+}

@@ -1,7 +1,8 @@
 //! The opening of the text summary: the main result of a run, and whether the safety rules and the
 //! scenario's expectations held.
 
-use super::control::{exceeds_lease_drift, invariant_name, write_injected_bug};
+use super::control::{invariant_name, write_injected_bug};
+use super::lease::{write_clock_drift, write_forced_timeout};
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_scenario::model::Model;
@@ -114,12 +115,7 @@ fn write_safety(out: &mut String, model: &Model, view: &View) -> Result {
         let node = violation.replica.0 + 1;
         let event = view.broken_at.map_or_else(String::new, |seq| format!(", in event {seq}"));
         writeln!(out, "Safety violated: the rule \"{rule}\" was broken at n{node}{event}.")?;
-        if exceeds_lease_drift(model.written_scenario()) {
-            writeln!(
-                out,
-                "The run leaves the protocol's assumptions: a clock drifts further than the lease allows for."
-            )?;
-        }
+        write_clock_drift(out, model.written_scenario())?;
     } else if view.protocol.is_some() {
         write!(out, "The protocol broke no safety rule")?;
         let stale_reads = view.control_tally.stale_reads;
@@ -127,6 +123,10 @@ fn write_safety(out: &mut String, model: &Model, view: &View) -> Result {
             write!(out, ", but served {}", count_with_noun(stale_reads, "stale read"))?;
         }
         writeln!(out, ".")?;
+        if stale_reads > 0 {
+            write_clock_drift(out, model.written_scenario())?;
+            write_forced_timeout(out, model.written_scenario(), view.now)?;
+        }
     }
     Ok(())
 }

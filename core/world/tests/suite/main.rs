@@ -13,6 +13,7 @@ mod growth;
 mod label_selectors;
 mod lying_disk;
 mod measured_window;
+mod membership;
 mod work_prediction;
 mod multiprogramming;
 mod parts;

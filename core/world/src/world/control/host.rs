@@ -9,6 +9,7 @@ use crate::view::{DiskMetrics, ProtocolView};
 use crate::world::World;
 use crate::world::clients::probe::Probe;
 use crate::world::control::call_gaps::ReorderWindow;
+use crate::world::control::membership::MembershipOperator;
 use crate::world::control::node::{ControlNode, ProposalReason};
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::link::Network;
@@ -28,7 +29,7 @@ use switchyard_consensus::{
     StartupConfig, Term,
 };
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{Disks, Input, MembershipMethod, Step};
+use switchyard_scenario::{Disks, Input, Step};
 use switchyard_trace::check::LogChecker;
 use switchyard_trace::trace::AnySink;
 
@@ -78,8 +79,8 @@ pub(in crate::world) struct ReplicatedPlane {
     pub gateway: crate::world::clients::gateway::Gateway,
     /// The replicas that were recovering when availability was last counted.
     pub recovering: ReplicaSet,
-    /// The target voters of the membership change in progress, and the method of the change.
-    pub target_voters: Option<(ReplicaSet, MembershipMethod)>,
+    /// The operator of the membership change in progress.
+    pub membership_operator: Option<MembershipOperator>,
     /// The last recorded log index at the time that each read was requested, indexed by read.
     pub read_indices: Vec<Index>,
     pub failovers: Box<crate::world::failover::Failovers>,
@@ -165,7 +166,7 @@ impl World {
             ),
             gateway,
             recovering: ReplicaSet::EMPTY,
-            target_voters: None,
+            membership_operator: None,
             read_indices: Vec::new(),
             failovers: Box::default(),
             outboxes: vec![
