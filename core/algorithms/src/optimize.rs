@@ -10,6 +10,7 @@
 //! | --- | --- | --- |
 //! | [`fit`] | items into bins, one after the other | next, first, best and worst fit, dot product; decreasing orders |
 //! | [`list`] | independent tasks on heterogeneous machines | minimum completion time, min-min, max-min, sufferage |
+//! | [`machine`] | the ready time of a machine with several processors | list scheduling |
 //! | [`heft`] | tasks with precedences on heterogeneous machines | HEFT, CPOP |
 //! | [`start_order`] | start order from dependencies | Kahn's topological sort |
 //! | [`knapsack`] | the most profit in one bin | core and dominance |
@@ -25,6 +26,7 @@
 
 pub mod fit;
 pub mod list;
+pub mod machine;
 pub mod heft;
 pub mod start_order;
 pub mod knapsack;

@@ -68,7 +68,7 @@ pub struct NodeState {
     pub weight: u32,
     /// Number of unfinished tasks assigned to the node.
     pub active: u32,
-    /// Unfinished work assigned to the node, as time on a worker of speed 1.
+    /// The predicted work that the node's tasks have left to do, as time on a worker of speed 1.
     pub backlog: Duration,
     /// The node's speed, in thousandths.
     pub speed: u32,
@@ -225,8 +225,18 @@ pub trait Balancer: Send {
     fn finished(&mut self, _now: Time, _node: NodeId, _task: TaskId, _response: Option<Duration>) {}
 
     /// Receives the queue's full record of a task, such as its priority and deadline, just before
-    /// the balancer picks its node. Built-in balancers do not get this call.
+    /// the balancer picks its node. Built-in balancers do not use it.
     fn set_next_item(&mut self, _item: &Item) {}
+
+    /// Returns whether a custom balancer may read [`NodeState::backlog`]. Returning `false` saves
+    /// a pass over the busy nodes before each pick, but backlogs then include work that is done.
+    fn reads_backlog(&self) -> bool {
+        true
+    }
+
+    /// Receives how long the next task would wait on each node, multiplied by the node's speed.
+    #[doc(hidden)]
+    fn set_work_ahead(&mut self, _work_ahead: &[Duration]) {}
 
     /// Returns a boxed copy of the balancer, including its state.
     fn boxed_clone(&self) -> Box<dyn Balancer>;

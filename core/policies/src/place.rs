@@ -33,7 +33,7 @@ mod node_selection;
 mod test_fixture;
 
 pub use crate::balance::{Context, NodeState, Request};
-use crate::queue::Item;
+use crate::queue::{Item, PlacedTask};
 use switchyard_algorithms::kube::Profile;
 use switchyard_base::clock::Duration;
 use switchyard_base::graph::Graph;
@@ -126,6 +126,20 @@ pub trait Placer: Send {
     /// Receives the queue's full record of the first waiting task, such as its priority and
     /// deadline, just before [`Placer::place`]. Built-in rules do not get this call.
     fn set_next_item(&mut self, _item: &Item) {}
+
+    /// Returns whether the rule needs [`Placer::set_running`] to be called.
+    #[doc(hidden)]
+    fn watches(&self) -> bool {
+        false
+    }
+
+    /// Receives the tasks that hold resources, just before [`Placer::place`].
+    #[doc(hidden)]
+    fn set_running(&mut self, _running: Vec<PlacedTask>) {}
+
+    /// Records that the task of `vertex` was dispatched or rejected before this rule took over.
+    #[doc(hidden)]
+    fn mark_dispatched(&mut self, _vertex: usize) {}
 
     /// Returns a boxed copy of the rule, including its state.
     fn boxed_clone(&self) -> Box<dyn Placer>;

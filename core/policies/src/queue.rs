@@ -173,7 +173,7 @@ pub struct PlacedTask {
     pub item: Item,
     /// The machine.
     pub node: NodeId,
-    /// The time from which the task has held the resources.
+    /// The time from which the task works. It is in the future while the task fetches its input.
     pub since: Time,
 }
 
@@ -330,6 +330,16 @@ pub trait QueueDiscipline: Send {
     /// Updates the queue's view of the cluster. If [`Self::watches`] is true, this is called before
     /// each `peek` that will be acted on, and counts as a change of the queue.
     fn watch(&mut self, _now: Time, _cluster: &Cluster) {}
+
+    /// Lets the queue ask how long its tasks would fetch their input on each of `nodes`. If tasks
+    /// depend on each other, this is called before each [`Self::watch`].
+    #[doc(hidden)]
+    fn learn_fetch_times(
+        &mut self,
+        _nodes: &[NodeId],
+        _fetch: &dyn Fn(TaskId, NodeId) -> Duration,
+    ) {
+    }
 
     /// Returns the running tasks that must be preempted before the queue offers another task, as of
     /// the last [`Self::watch`].

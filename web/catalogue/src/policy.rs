@@ -271,7 +271,7 @@ const POLICIES: &[Translation] = &[
     (
         "place/assignment",
         "最优指派",
-        "每个空闲节点分一个任务，使运行时间之和最小：用匈牙利算法精确求解。",
+        "节点的每个空位分一个任务，使运行时间之和最小：用匈牙利算法精确求解。",
     ),
     (
         "place/knapsack",

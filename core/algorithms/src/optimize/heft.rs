@@ -8,11 +8,16 @@
 //! ready task with the largest sum of both ranks, and keeps the critical path on the one processor
 //! that runs it fastest. A transfer takes time only between different processors.
 //!
+//! In the paper, a processor runs one task at a time. Given capacities and demands, it runs all
+//! tasks that fit together, and a task's mean time is taken over the processors that it fits on.
+//!
 //! Ties go to the lowest index. Upward ranks are doubles, computed as the mean plus the maximum
 //! over the outgoing paths. Two mathematically equal ranks may differ in the last bit, which then
 //! decides the order, as it does in the paper (task 4 of figure 2 comes before task 3).
 
+use super::machine::ONE_PROCESSOR;
 use super::start_order::{Cycle, start_order};
+use switchyard_base::ids::Resources;
 
 /// A task graph, with each task's execution time on each processor.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,6 +30,10 @@ pub struct Dag {
     predecessors: Vec<Vec<(usize, u64)>>,
     /// The tasks in topological order.
     order: Vec<usize>,
+    /// The resources of each processor.
+    capacity: Vec<Resources>,
+    /// The resources that each task needs.
+    demand: Vec<Resources>,
 }
 
 /// The time interval and processor assigned to a task.
@@ -75,15 +84,40 @@ impl Dag {
             .map(|from: &Vec<(usize, u64)>| from.iter().map(|&(task, _)| task).collect())
             .collect();
         let order = start_order(&dependencies)?.order;
-        Ok(Self { time, successors, predecessors, order })
+        let capacity = vec![ONE_PROCESSOR; time.first().map_or(0, Vec::len)];
+        let demand = vec![ONE_PROCESSOR; time.len()];
+        Ok(Self { time, successors, predecessors, order, capacity, demand })
+    }
+
+    /// Sets the `capacity` of each processor and the `demand` of each task. A task needs a
+    /// prohibitive time on a processor that is too small for it.
+    #[doc(hidden)]
+    pub fn set_resources(&mut self, capacity: Vec<Resources>, demand: Vec<Resources>) {
+        self.capacity = capacity;
+        self.demand = demand;
     }
 
     fn processors(&self) -> usize {
-        self.time.first().map_or(0, Vec::len)
+        self.capacity.len()
+    }
+
+    fn fits(&self, task: usize, processor: usize) -> bool {
+        self.capacity[processor].fits(&self.demand[task])
+    }
+
+    /// Returns the mean time of `task`, multiplied by the number of processors.
+    fn scaled_mean_time(&self, task: usize) -> u128 {
+        let mut sum = 0;
+        let mut count = 0;
+        for processor in (0..self.processors()).filter(|processor| self.fits(task, *processor)) {
+            sum += u128::from(self.time[task][processor]);
+            count += 1;
+        }
+        sum * self.processors() as u128 / count.max(1)
     }
 
     fn mean_time(&self, task: usize) -> f64 {
-        self.time[task].iter().sum::<u64>() as f64 / self.time[task].len() as f64
+        self.scaled_mean_time(task) as f64 / self.processors() as f64
     }
 
     /// Returns the upward rank of each task.
@@ -114,7 +148,7 @@ impl Dag {
             (0..self.processors()).min_by_key(|&processor| path_time(processor)).unwrap_or(0);
         self.schedule(
             |a, b| path_lengths[a].cmp(&path_lengths[b]),
-            |task| path.contains(&task).then_some(fastest),
+            |task| (path.contains(&task) && self.fits(task, fastest)).then_some(fastest),
         )
     }
 
@@ -122,7 +156,7 @@ impl Dag {
     /// processors so that mean times are integers.
     fn path_lengths(&self) -> Vec<u128> {
         let scale = self.processors() as u128;
-        let total = |task: usize| u128::from(self.time[task].iter().sum::<u64>());
+        let total = |task: usize| self.scaled_mean_time(task);
         let mut upward = vec![0; self.time.len()];
         for &task in self.order.iter().rev() {
             let lengths = self.successors[task]
@@ -167,7 +201,7 @@ impl Dag {
         let mut in_degree: Vec<usize> = self.predecessors.iter().map(Vec::len).collect();
         let mut ready: Vec<usize> =
             (0..self.time.len()).filter(|&task| in_degree[task] == 0).collect();
-        let mut busy: Vec<Vec<Slot>> = vec![Vec::new(); self.processors()];
+        let mut busy: Vec<Vec<usize>> = vec![Vec::new(); self.processors()];
         let mut slots = vec![Slot { start: 0, finish: 0, processor: 0 }; self.time.len()];
         let mut order = Vec::with_capacity(self.time.len());
 
@@ -186,9 +220,10 @@ impl Dag {
             };
 
             slots[task] = slot;
-            let insert_at = busy[slot.processor]
-                .partition_point(|other| (other.start, other.finish) <= (slot.start, slot.finish));
-            busy[slot.processor].insert(insert_at, slot);
+            let insert_at = busy[slot.processor].partition_point(|&other| {
+                (slots[other].start, slots[other].finish) <= (slot.start, slot.finish)
+            });
+            busy[slot.processor].insert(insert_at, task);
             order.push(task);
 
             for &(next, _) in &self.successors[task] {
@@ -201,20 +236,47 @@ impl Dag {
         Schedule { order, slots }
     }
 
-    /// Returns the earliest slot for `task` on `processor`, either in a gap between the `busy`
-    /// slots or after them.
-    fn earliest_slot(&self, task: usize, processor: usize, slots: &[Slot], busy: &[Slot]) -> Slot {
+    /// Returns the earliest slot for `task` on `processor`, beside, between or after the `busy`
+    /// tasks, which are in the order of their starts.
+    fn earliest_slot(&self, task: usize, processor: usize, slots: &[Slot], busy: &[usize]) -> Slot {
         let arrivals = self.predecessors[task].iter().map(|&(previous, transfer)| {
             let from = slots[previous];
             from.finish + if from.processor == processor { 0 } else { transfer }
         });
         let mut start = arrivals.max().unwrap_or(0);
         let length = self.time[task][processor];
-        for other in busy {
-            if start + length <= other.start {
+
+        // The tasks in `concurrent`, of which the last ends first, leave room for `task` and for
+        // `spare` more.
+        let mut concurrent: Vec<usize> = Vec::new();
+        let mut spare = Resources::default();
+        if self.fits(task, processor) {
+            spare = self.capacity[processor];
+            spare.reserve(&self.demand[task]);
+        }
+
+        for &other in busy {
+            let finish = slots[other].finish;
+            let demand = &self.demand[other];
+            if start + length <= slots[other].start {
                 break;
             }
-            start = start.max(other.finish);
+
+            while let Some(ended) =
+                concurrent.pop_if(|first| !spare.fits(demand) && slots[*first].finish <= finish)
+            {
+                spare.release(&self.demand[ended]);
+                if slots[ended].finish > slots[other].start {
+                    start = start.max(slots[ended].finish);
+                }
+            }
+            if spare.fits(demand) {
+                spare.reserve(demand);
+                let index = concurrent.partition_point(|&later| slots[later].finish >= finish);
+                concurrent.insert(index, other);
+            } else {
+                start = start.max(finish);
+            }
         }
         Slot { start, finish: start + length, processor }
     }

@@ -8,6 +8,9 @@
 //! which is within 4/3 − 1/(3m) of the optimum if the longest task comes first. Ties go to the
 //! lowest task or machine index. Arrivals during a batch are not modelled.
 
+use super::machine::{MachinePlan, ONE_PROCESSOR};
+use switchyard_base::ids::Resources;
+
 /// A heuristic that chooses the next task and its machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
@@ -43,29 +46,39 @@ impl Mapping {
     pub fn makespan(&self) -> u64 {
         self.ready.iter().copied().max().unwrap_or(0)
     }
+}
 
-    fn assign(&mut self, time: &[Vec<u64>], task: usize, machine: usize) {
-        self.ready[machine] += time[task][machine];
+/// A mapping that is being built.
+struct PartialMapping<'a> {
+    time: &'a [Vec<u64>],
+    demand: &'a [Resources],
+    plans: Vec<MachinePlan>,
+    machine: Vec<usize>,
+    finish: Vec<u64>,
+}
+
+impl PartialMapping<'_> {
+    fn assign(&mut self, task: usize, machine: usize) {
         self.machine[task] = machine;
-        self.finish[task] = self.ready[machine];
+        self.finish[task] = self.plans[machine].add(&self.demand[task], self.time[task][machine]);
     }
 
-    fn completion(&self, time: &[Vec<u64>], task: usize, machine: usize) -> u64 {
-        self.ready[machine] + time[task][machine]
+    fn completion(&self, task: usize, machine: usize) -> u64 {
+        self.plans[machine].ready_time(&self.demand[task]) + self.time[task][machine]
     }
 
     /// Returns the earliest finish time of `task`, and the machine that achieves it.
-    fn earliest_finish(&self, time: &[Vec<u64>], task: usize) -> (u64, usize) {
+    fn earliest_finish(&self, task: usize) -> (u64, usize) {
         let machines =
-            (0..self.ready.len()).map(|machine| (self.completion(time, task, machine), machine));
+            (0..self.plans.len()).map(|machine| (self.completion(task, machine), machine));
         machines.min().expect("there is a machine")
     }
 
     /// Returns how much later `task` would finish on its second-best machine.
-    fn sufferage(&self, time: &[Vec<u64>], task: usize, (first, chosen): (u64, usize)) -> u64 {
-        let others = (0..self.ready.len()).filter(|&machine| machine != chosen);
+    fn sufferage(&self, task: usize, (first, chosen): (u64, usize)) -> u64 {
+        let others = (0..self.plans.len()).filter(|&machine| machine != chosen);
         others
-            .map(|machine| self.completion(time, task, machine))
+            .map(|machine| self.completion(task, machine))
             .min()
             .map_or(0, |second| second - first)
     }
@@ -83,48 +96,61 @@ impl Mapping {
 /// assert_eq!(map_tasks(Rule::Opportunistic, &time, &[0, 0]).makespan(), 10);
 /// ```
 pub fn map_tasks(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
+    let plans = ready.iter().map(|ready| MachinePlan::new(ONE_PROCESSOR, *ready)).collect();
+    map_with_demands(rule, time, &vec![ONE_PROCESSOR; time.len()], plans)
+}
+
+/// Maps tasks like [`map_tasks`], to machines that run as many tasks at once as their capacity
+/// allows. `demand` has the resources that each task needs.
+pub fn map_with_demands(
+    rule: Rule,
+    time: &[Vec<u64>],
+    demand: &[Resources],
+    plans: Vec<MachinePlan>,
+) -> Mapping {
     let tasks = time.len();
+    let machines = plans.len();
     let mut mapping =
-        Mapping { machine: vec![0; tasks], finish: vec![0; tasks], ready: ready.to_vec() };
-    let lowest = |key: &dyn Fn(usize) -> u64| {
-        (0..ready.len()).min_by_key(|&machine| key(machine)).unwrap_or(0)
-    };
+        PartialMapping { time, demand, plans, machine: vec![0; tasks], finish: vec![0; tasks] };
+    let lowest =
+        |key: &dyn Fn(usize) -> u64| (0..machines).min_by_key(|&machine| key(machine)).unwrap_or(0);
 
     match rule {
         Rule::Opportunistic => {
-            for task in 0..tasks {
-                let (_, machine) =
-                    mapping.ready.iter().copied().zip(0..).min().expect("there is a machine");
-                mapping.assign(time, task, machine);
+            for (task, demand) in demand.iter().enumerate() {
+                let machine = lowest(&|machine| mapping.plans[machine].ready_time(demand));
+                mapping.assign(task, machine);
             }
         }
         Rule::MinimumExecutionTime => {
-            for task in 0..tasks {
-                mapping.assign(time, task, lowest(&|machine| time[task][machine]));
+            for (task, time) in time.iter().enumerate() {
+                mapping.assign(task, lowest(&|machine| time[machine]));
             }
         }
         Rule::MinimumCompletionTime => {
             for task in 0..tasks {
-                let (_, machine) = mapping.earliest_finish(time, task);
-                mapping.assign(time, task, machine);
+                let (_, machine) = mapping.earliest_finish(task);
+                mapping.assign(task, machine);
             }
         }
-        Rule::MinMin | Rule::MaxMin => assign_min_min_or_max_min(rule, time, &mut mapping),
+        Rule::MinMin | Rule::MaxMin => assign_min_min_or_max_min(rule, &mut mapping),
         Rule::Sufferage => {
             let mut remaining: Vec<usize> = (0..tasks).collect();
             while !remaining.is_empty() {
-                remaining = sufferage_round(time, &mut mapping, &remaining);
+                remaining = sufferage_round(&mut mapping, &remaining);
             }
         }
     }
-    mapping
+
+    let ready = mapping.plans.iter().map(MachinePlan::idle_time).collect();
+    Mapping { machine: mapping.machine, finish: mapping.finish, ready }
 }
 
-fn assign_min_min_or_max_min(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
-    let mut remaining: Vec<usize> = (0..time.len()).collect();
+fn assign_min_min_or_max_min(rule: Rule, mapping: &mut PartialMapping) {
+    let mut remaining: Vec<usize> = (0..mapping.time.len()).collect();
     while !remaining.is_empty() {
         let finish = |index: &usize| {
-            let (finish, _) = mapping.earliest_finish(time, remaining[*index]);
+            let (finish, _) = mapping.earliest_finish(remaining[*index]);
             finish
         };
         let next = match rule {
@@ -132,18 +158,18 @@ fn assign_min_min_or_max_min(rule: Rule, time: &[Vec<u64>], mapping: &mut Mappin
             _ => (0..remaining.len()).min_by_key(finish),
         };
         let task = remaining.remove(next.expect("a task remains"));
-        let (_, machine) = mapping.earliest_finish(time, task);
-        mapping.assign(time, task, machine);
+        let (_, machine) = mapping.earliest_finish(task);
+        mapping.assign(task, machine);
     }
 }
 
 /// Runs one round of the sufferage heuristic, which gives each machine at most one task. Returns
 /// the unassigned tasks.
-fn sufferage_round(time: &[Vec<u64>], mapping: &mut Mapping, remaining: &[usize]) -> Vec<usize> {
-    let mut claims: Vec<Option<(u64, usize)>> = vec![None; mapping.ready.len()];
+fn sufferage_round(mapping: &mut PartialMapping, remaining: &[usize]) -> Vec<usize> {
+    let mut claims: Vec<Option<(u64, usize)>> = vec![None; mapping.plans.len()];
     for &task in remaining {
-        let (finish, machine) = mapping.earliest_finish(time, task);
-        let sufferage = mapping.sufferage(time, task, (finish, machine));
+        let (finish, machine) = mapping.earliest_finish(task);
+        let sufferage = mapping.sufferage(task, (finish, machine));
         let claim = &mut claims[machine];
         if claim.is_none_or(|(current, _)| current < sufferage) {
             *claim = Some((sufferage, task));
@@ -151,7 +177,7 @@ fn sufferage_round(time: &[Vec<u64>], mapping: &mut Mapping, remaining: &[usize]
     }
     for (machine, claim) in claims.iter().enumerate() {
         if let Some((_, task)) = *claim {
-            mapping.assign(time, task, machine);
+            mapping.assign(task, machine);
         }
     }
     let is_assigned = |task: &usize| claims.iter().flatten().any(|(_, winner)| winner == task);

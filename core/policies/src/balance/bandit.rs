@@ -2,8 +2,8 @@
 //! well.
 //!
 //! Up to four balancers are the arms, and one arm makes each decision. When the task completes, its
-//! arm is rewarded with work ÷ response time, between 0 and 1. The reward is 1 if the task finished
-//! as fast as a worker of speed 1 could run it, and less if it waited or ran on a slow node. A task
+//! arm is rewarded with the task's running time at a typical speed ÷ its response time, up to 1.
+//! The typical speed is the geometric mean of the lowest and the highest speed of the nodes. A task
 //! that was taken off its node rewards no arm. `algorithm` selects the next arm:
 //!
 //! - `ucb1` (Auer, Cesa-Bianchi and Fischer 2002): the largest mean + √(2 ln n / nⱼ), n rewards so
@@ -111,7 +111,7 @@ struct Bandit {
     /// Number of decisions made by each arm.
     decision_counts: Vec<u64>,
     arms: ArmStatistics,
-    /// The deciding arm and the work of each unfinished task.
+    /// The deciding arm and the typical running time of each unfinished task.
     unfinished: BTreeMap<TaskId, (usize, Duration)>,
 }
 
@@ -214,6 +214,14 @@ fn sample_normal(rng: &mut Rng) -> f64 {
     }
 }
 
+/// Returns the time that `work` takes at the typical speed of `nodes`.
+fn typical_time(work: Duration, nodes: &[NodeState]) -> Duration {
+    let speeds = || nodes.iter().filter(|node| !node.removed).map(|node| node.speed);
+    let product = f64::from(speeds().min().unwrap_or(1)) * f64::from(speeds().max().unwrap_or(1));
+    // Speeds are in thousandths.
+    Duration((work.0 as f64 * 1_000.0 / product.sqrt()) as u64)
+}
+
 impl Bandit {
     fn select_arm(&self, rng: &mut Rng) -> usize {
         let unrewarded = (0..self.decision_counts.len()).filter(|arm| self.arms.plays[*arm] == 0.0);
@@ -242,16 +250,22 @@ impl Balancer for Bandit {
         let node = self.balancers[arm].pick(&mut arm_cx, request, nodes)?;
         cx.record_candidate(node, arm as i64 + 1);
         self.decision_counts[arm] += 1;
-        self.unfinished.insert(request.task, (arm, request.work));
+        self.unfinished.insert(request.task, (arm, typical_time(request.work, nodes)));
         Some(node)
+    }
+
+    fn set_work_ahead(&mut self, work_ahead: &[Duration]) {
+        for balancer in &mut self.balancers {
+            balancer.set_work_ahead(work_ahead);
+        }
     }
 
     fn finished(&mut self, now: Time, node: NodeId, task: TaskId, response: Option<Duration>) {
         for balancer in &mut self.balancers {
             balancer.finished(now, node, task, response);
         }
-        if let (Some((arm, work)), Some(response)) = (self.unfinished.remove(&task), response) {
-            let reward = work.0.max(1) as f64 / response.0.max(1) as f64;
+        if let (Some((arm, time)), Some(response)) = (self.unfinished.remove(&task), response) {
+            let reward = time.0.max(1) as f64 / response.0.max(1) as f64;
             self.arms.record_reward(arm, reward.min(1.0), self.discount);
         }
     }

@@ -2,12 +2,15 @@
 //!
 //! Minimum completion time of Maheswaran et al., *Dynamic Mapping of a Class of Independent Tasks
 //! onto Heterogeneous Computing Systems* (1999); on equal machines it is Graham's list scheduling,
-//! within 2 − 1/m of the best makespan. The expectation is (backlog + work) / speed: the unfinished
-//! work given to the node and the task's own, at the node's speed, as if it did one task after the
-//! other. Ties go to the lowest index. Latency is left out, and so is looking at several tasks
-//! before dispatching the first (min-min, max-min).
+//! within 2 − 1/m of the best makespan. A task is expected to start when the node's earlier tasks,
+//! served in order, have freed enough resources for it, and then to run at the node's speed. On a
+//! single processor, it thus ends after (backlog + work) / speed. Ties go to the node where that
+//! quotient is smallest, and then to the lowest index. Latency and the fetching of the task's own
+//! input are left out, and so is looking at several tasks at once (min-min, max-min).
 
 use super::{Balancer, Context, NodeState, Request};
+use std::cmp::Ordering;
+use switchyard_base::clock::Duration;
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, ScoreUnit};
 
@@ -18,22 +21,40 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     source: "Maheswaran et al.: Dynamic Mapping of a Class of Independent Tasks onto Heterogeneous Computing Systems (1999)",
     measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: &[],
-    build: |_| Box::new(Greedy),
+    build: |_| Box::<Greedy>::default(),
 };
 
-#[derive(Clone)]
-struct Greedy;
+#[derive(Clone, Default)]
+struct Greedy {
+    /// The work that the next task would wait for on each node. Without it, the backlog is used.
+    work_ahead: Vec<Duration>,
+}
 
 impl Balancer for Greedy {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        let mut best: Option<&NodeState> = None;
+        let plus_task = |work: Duration| u128::from(work.0) + u128::from(request.work.0);
+        let mut best: Option<(&NodeState, u128)> = None;
         for node in nodes.iter().filter(|node| node.eligible) {
-            cx.record_candidate(node.id, expected_micros(request, node));
-            if best.is_none_or(|best| finishes_before(request, node, best)) {
-                best = Some(node);
+            let work = plus_task(*self.work_ahead.get(node.id.index()).unwrap_or(&node.backlog));
+            let micros = work * 1_000 / u128::from(node.speed.max(1));
+            cx.record_candidate(node.id, i64::try_from(micros).unwrap_or(i64::MAX));
+
+            let is_better = best.is_none_or(|best @ (other, _)| {
+                let by_backlog = compare_times(
+                    (node, plus_task(node.backlog)),
+                    (other, plus_task(other.backlog)),
+                );
+                compare_times((node, work), best).then(by_backlog).is_lt()
+            });
+            if is_better {
+                best = Some((node, work));
             }
         }
-        best.map(|node| node.id)
+        best.map(|(node, _)| node.id)
+    }
+
+    fn set_work_ahead(&mut self, work_ahead: &[Duration]) {
+        work_ahead.clone_into(&mut self.work_ahead);
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -41,15 +62,9 @@ impl Balancer for Greedy {
     }
 }
 
-/// Returns whether `a` would finish the task before `b`. Cross-multiplying avoids rounding.
-fn finishes_before(request: &Request, a: &NodeState, b: &NodeState) -> bool {
-    let work = |node: &NodeState| u128::from(node.backlog.0) + u128::from(request.work.0);
-    work(a) * u128::from(b.speed) < work(b) * u128::from(a.speed)
-}
-
-fn expected_micros(request: &Request, node: &NodeState) -> i64 {
-    let work = u128::from(node.backlog.0) + u128::from(request.work.0);
-    i64::try_from(work * 1_000 / u128::from(node.speed.max(1))).unwrap_or(i64::MAX)
+/// Compares the times that two nodes need for their work. Cross-multiplying avoids rounding.
+fn compare_times((a, a_work): (&NodeState, u128), (b, b_work): (&NodeState, u128)) -> Ordering {
+    (a_work * u128::from(b.speed)).cmp(&(b_work * u128::from(a.speed)))
 }
 
 #[cfg(test)]

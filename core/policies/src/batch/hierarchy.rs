@@ -31,6 +31,7 @@ pub struct Queue {
 #[derive(Clone, Debug)]
 pub struct Hierarchy {
     queues: Vec<Queue>,
+    /// Each queue's part of its parent's guarantee, before its own `max` is applied.
     guaranteed: Vec<f64>,
     /// The children of each queue. The extra last entry belongs to the root.
     children: Vec<Vec<usize>>,
@@ -48,7 +49,8 @@ impl Hierarchy {
             let siblings = &children[queue.parent.unwrap_or(queues.len())];
             let weights: f64 =
                 siblings.iter().map(|sibling| f64::from(queues[*sibling].weight)).sum();
-            let parent_share = queue.parent.map_or(1.0, |parent| guaranteed[parent]);
+            let parent_share =
+                queue.parent.map_or(1.0, |parent| guaranteed[parent].min(queues[parent].max));
             guaranteed.push(parent_share * f64::from(queue.weight) / weights);
         }
         Self { queues, guaranteed, children }
@@ -119,7 +121,16 @@ impl Usage<'_> {
 
     /// Returns whether `queue` and its ancestors stay within their `max` after adding `extra`.
     pub fn admits(&self, queue: usize, extra: Amounts) -> bool {
-        self.limits(queue).all(|(queue, max)| self.share_with(queue, extra) <= max + EPSILON)
+        self.limiting_queue(queue, extra).is_none()
+    }
+
+    /// Returns the lowest of `queue` and its ancestors that would exceed its `max` after adding
+    /// `extra`.
+    #[doc(hidden)]
+    pub fn limiting_queue(&self, queue: usize, extra: Amounts) -> Option<usize> {
+        self.limits(queue)
+            .find(|(queue, max)| self.share_with(*queue, extra) > max + EPSILON)
+            .map(|(queue, _)| queue)
     }
 
     /// Returns whether `amounts` would be within the `max` of `queue` and its ancestors if they
@@ -130,7 +141,7 @@ impl Usage<'_> {
 
     /// Returns whether `queue` stays within its guarantee after adding `extra`.
     pub fn is_within_guarantee(&self, queue: usize, extra: Amounts) -> bool {
-        self.share_with(queue, extra) <= self.tree.guaranteed[queue] + EPSILON
+        self.share_with(queue, extra) <= self.tree.guaranteed_share(queue) + EPSILON
     }
 
     /// Returns whether `claimant` may preempt tasks of `victim` to gain `extra` resources.

@@ -16,7 +16,7 @@ use switchyard_base::order::sort_by_key;
 pub struct FreeCapacity(pub Vec<Option<Resources>>);
 
 /// Returns how many times `need` fits into `free`.
-fn fit_count(free: Option<Resources>, need: &Resources) -> u64 {
+pub(crate) fn fit_count(free: Option<Resources>, need: &Resources) -> u64 {
     let Some(free) = free else { return 0 };
     let parts = [(free.cpu, need.cpu), (free.memory, need.memory), (free.disk, need.disk)];
     parts

@@ -1,13 +1,13 @@
 //! Shared code of the policies for task graphs. The whole graph is scheduled once for the nodes
 //! that are up, and again when that set changes. Each node then gets its tasks in the order of the
-//! schedule.
+//! schedule, and runs as many at once as its resources allow.
 //!
 //! The schedule accounts only for the declared work of the graph's tasks, so the run may fall
 //! behind it; its order and nodes are kept regardless. Tasks outside the graph go to the first node
 //! that fits. If nothing is running and the next scheduled task cannot start, for example because
 //! it was not admitted, the schedule is bypassed.
 
-use super::mapping::run_time;
+use super::mapping::{run_time, usable_capacity};
 use super::{Context, NodeState, Placement, Placer, Request, TaskGraphInfo};
 use crate::balance::Key;
 use std::sync::Arc;
@@ -41,6 +41,10 @@ impl Placer for GraphPlanner {
 
     fn prepare(&mut self, graph_info: &TaskGraphInfo) {
         self.plan.prepare(graph_info);
+    }
+
+    fn mark_dispatched(&mut self, vertex: usize) {
+        self.plan.is_dispatched[vertex] = true;
     }
 
     fn place(
@@ -194,7 +198,13 @@ impl Tasks {
             .iter()
             .map(|task| nodes.iter().map(|node| run_time(task, node)).collect())
             .collect();
-        let schedule = rule(&Dag::new(times, &self.edges).ok()?);
+        let mut dag = Dag::new(times, &self.edges).ok()?;
+        dag.set_resources(
+            nodes.iter().map(|node| usable_capacity(node)).collect(),
+            self.requests.iter().map(|task| task.demand).collect(),
+        );
+        let schedule = rule(&dag);
+
         let mut queues = vec![Vec::new(); nodes.len()];
         let mut vertices: Vec<usize> = (0..schedule.slots.len()).collect();
         vertices
@@ -228,7 +238,7 @@ pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
     let mut placer = PlacePolicy::new(policy).unwrap().build();
     placer.prepare(&TaskGraphInfo { graph: &graph, work: &work, demand: &demand, fetch: &fetch });
 
-    let nodes = [node_with_cpus(0, 9), NodeState { speed: 2_000, ..node_with_cpus(1, 9) }];
+    let nodes = [node_with_cpus(0, 1), NodeState { speed: 2_000, ..node_with_cpus(1, 1) }];
     let waiting = |vertex: usize| Request {
         vertex: Some(vertex as u32),
         work: work[vertex],

@@ -1,9 +1,16 @@
 //! Shared code of the heuristics for independent tasks on heterogeneous machines. The whole window
 //! (the first waiting tasks) is mapped to machines as if no more tasks will arrive, and the tasks
 //! that can start now are dispatched. Each decision computes a new mapping.
+//!
+//! A node is ready for a task as soon as the tasks before it have freed enough resources, so a node
+//! with several cores takes several tasks at once.
 
 use super::{Context, NodeState, Placement, Placer, Request};
-use switchyard_algorithms::optimize::list::{Rule, map_tasks};
+use crate::queue::PlacedTask;
+use switchyard_algorithms::optimize::list::{Rule, map_with_demands};
+use switchyard_algorithms::optimize::machine::MachinePlan;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::Resources;
 use switchyard_base::policy::{Param, ParamKind, Values};
 
 /// The time of a task on a machine that can never run it, in microseconds: above 30 years.
@@ -16,16 +23,18 @@ pub(super) const PARAMS: &[Param] = &[Param {
 }];
 
 /// A placement policy that maps a window of waiting tasks with a heuristic `rule`, such as min-min.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Mapper {
     rule: Rule,
     window: usize,
+    /// The tasks that hold resources, for the next decision only.
+    running: Vec<PlacedTask>,
 }
 
 impl Mapper {
     /// Creates a mapper from the values of [`PARAMS`].
     pub fn new(rule: Rule, values: &Values) -> Self {
-        Self { rule, window: values.by_key(PARAMS).integer("window") as usize }
+        Self { rule, window: values.by_key(PARAMS).integer("window") as usize, running: Vec::new() }
     }
 }
 
@@ -40,11 +49,19 @@ impl Placer for Mapper {
         waiting: &[Request],
         nodes: &[NodeState],
     ) -> Option<Placement> {
-        next_placement(self.rule, cx, waiting, nodes)
+        next_placement(self.rule, cx, waiting, nodes, &std::mem::take(&mut self.running))
+    }
+
+    fn watches(&self) -> bool {
+        true
+    }
+
+    fn set_running(&mut self, running: Vec<PlacedTask>) {
+        self.running = running;
     }
 
     fn boxed_clone(&self) -> Box<dyn Placer> {
-        Box::new(*self)
+        Box::new(self.clone())
     }
 }
 
@@ -55,6 +72,7 @@ fn next_placement(
     cx: &mut Context,
     waiting: &[Request],
     nodes: &[NodeState],
+    running: &[PlacedTask],
 ) -> Option<Placement> {
     let machines: Vec<&NodeState> = nodes.iter().filter(|node| node.up).collect();
     if machines.is_empty() || waiting.is_empty() {
@@ -65,8 +83,9 @@ fn next_placement(
         .iter()
         .map(|task| machines.iter().map(|node| run_time(task, node)).collect())
         .collect();
-    let ready: Vec<u64> = machines.iter().map(|node| ready_time(node)).collect();
-    let mapping = map_tasks(rule, &time, &ready);
+    let demands: Vec<_> = waiting.iter().map(|task| task.demand).collect();
+    let plans = plan_running(&machines, running, cx.now);
+    let mapping = map_with_demands(rule, &time, &demands, plans.clone());
     let start = |task: usize| mapping.finish[task] - time[task][mapping.machine[task]];
 
     // Find the first task mapped to each machine; its later tasks have to wait.
@@ -90,7 +109,8 @@ fn next_placement(
     {
         cx.record_candidate(
             machine.id,
-            (ready[index] + time[task][index]).min(i64::MAX as u64) as i64,
+            (plans[index].ready_time(&demands[task]) + time[task][index]).min(i64::MAX as u64)
+                as i64,
         );
     }
     Some(Placement { task, node })
@@ -99,16 +119,55 @@ fn next_placement(
 /// Returns the microseconds that `node` needs to run `task` alone, or `NEVER` if the task cannot
 /// fit.
 pub(super) fn run_time(task: &Request, node: &NodeState) -> u64 {
-    // On a node without tasks, any used capacity is held by containers and is not worth waiting
-    // for.
-    let is_idle = node.active == 0 && node.backlog.is_zero();
-    let available = if is_idle { node.free } else { node.capacity };
-    if available.fits(&task.demand) { node.time_for(task.work).0.min(NEVER / 2) } else { NEVER }
+    if usable_capacity(node).fits(&task.demand) {
+        node.time_for(task.work).0.min(NEVER / 2)
+    } else {
+        NEVER
+    }
 }
 
-/// Returns the estimated microseconds until `node` finishes its backlog, spread over all its CPUs.
-fn ready_time(node: &NodeState) -> u64 {
-    node.time_for(node.backlog).0.min(NEVER) / u64::from((node.capacity.cpu / 1_000).max(1))
+/// Returns the resources of `node` that a task can wait for.
+pub(super) fn usable_capacity(node: &NodeState) -> Resources {
+    // On a node without tasks, any used capacity is held by containers.
+    let is_idle = node.active == 0 && node.backlog.is_zero();
+    if is_idle { node.free } else { node.capacity }
+}
+
+/// Returns the plan of each machine with its `running` tasks, in microseconds from `now`.
+fn plan_running(machines: &[&NodeState], running: &[PlacedTask], now: Time) -> Vec<MachinePlan> {
+    let mut by_machine = vec![Vec::new(); machines.len()];
+    for (index, task) in running.iter().enumerate() {
+        if let Ok(machine) = machines.binary_search_by_key(&task.node, |node| node.id) {
+            by_machine[machine].push(index);
+        }
+    }
+
+    let mut plans = Vec::new();
+    for (node, indices) in machines.iter().zip(by_machine) {
+        if indices.is_empty() {
+            // A caller that lists no tasks has its backlog spread over the cores.
+            let cores = u64::from((node.capacity.cpu / 1_000).max(1));
+            let ready = node.time_for(node.backlog).0.min(NEVER) / cores;
+            plans.push(MachinePlan::new(usable_capacity(node), ready));
+            continue;
+        }
+
+        let mut capacity = node.free;
+        for &index in &indices {
+            capacity.release(&running[index].item.demand);
+            // Under processor sharing, the tasks have reserved no CPU.
+            capacity.cpu = capacity.cpu.min(node.capacity.cpu);
+        }
+        let mut plan = MachinePlan::new(capacity, 0);
+        for index in indices {
+            let PlacedTask { item, since, .. } = &running[index];
+            // A task that has run longer than predicted is expected to end imminently.
+            let time_left = (*since + node.time_for(item.remaining)).since(now);
+            plan.add(&item.demand, time_left.0.clamp(1, NEVER));
+        }
+        plans.push(plan);
+    }
+    plans
 }
 
 /// Simulates `policy` and returns the node of each task, in task order. The policies' tests use it.
@@ -120,7 +179,7 @@ pub(super) fn placed_nodes(
 ) -> Vec<switchyard_base::ids::NodeId> {
     use crate::place::PlacePolicy;
     use crate::place::test_fixture::{node_with_cpus, request_for_cpus};
-    use switchyard_base::clock::{Duration, Time};
+    use switchyard_base::clock::Duration;
     use switchyard_base::ids::NodeId;
 
     let mut placer = PlacePolicy::new(policy).unwrap().build();

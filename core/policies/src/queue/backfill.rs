@@ -24,10 +24,10 @@ use super::{Cluster, EnqueueReason, Item, QueueDiscipline};
 use plan::{Plan, ReservedSlot};
 use profile::{Amounts, fits};
 use std::collections::BTreeSet;
-use switchyard_base::clock::Time;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::order::CollectOrdered as _;
-use wait_list::{WaitList, WaitingTask};
+use wait_list::{FetchTime, WaitList, WaitingTask};
 
 #[derive(Clone)]
 pub(super) struct Backfill {
@@ -62,7 +62,9 @@ impl Backfill {
 
     /// Replaces or clears the reservation of the task at `index`.
     fn set_slot(&mut self, index: usize, slot: Option<ReservedSlot>) {
-        let Some(WaitingTask { item, slot: current }) = self.waiting.get_mut(index) else { return };
+        let Some(WaitingTask { item, slot: current, .. }) = self.waiting.get_mut(index) else {
+            return;
+        };
         if let Some(current) = current.take() {
             self.starts.remove(&(current.start, index));
         }
@@ -75,13 +77,14 @@ impl Backfill {
     fn postpone_overdue(&mut self, now: Time) {
         while let Some((_, index)) = self.starts.first().copied().filter(|(start, _)| *start < now)
         {
-            let Some(WaitingTask { item, slot: Some(slot) }) = self.waiting.get(index).cloned()
+            let Some(task @ WaitingTask { slot: Some(slot), .. }) =
+                self.waiting.get(index).cloned()
             else {
                 return;
             };
-            self.plan.remove(slot, &item);
+            self.plan.remove(slot, &task);
             let slot = ReservedSlot { start: now, ..slot };
-            self.plan.insert(slot, &item);
+            self.plan.insert(slot, &task);
             self.set_slot(index, Some(slot));
         }
     }
@@ -90,13 +93,14 @@ impl Backfill {
     fn restore_reservations(&mut self, now: Time) -> bool {
         let indices: Vec<usize> = self.starts.iter().map(|(_, index)| *index).collect();
         indices.into_iter().all(|index| {
-            let Some(WaitingTask { item, slot: Some(slot) }) = self.waiting.get(index).cloned()
+            let Some(task @ WaitingTask { slot: Some(slot), .. }) =
+                self.waiting.get(index).cloned()
             else {
                 return true;
             };
             let slot = ReservedSlot { start: slot.start.max(now), ..slot };
             self.set_slot(index, Some(slot));
-            self.plan.insert(slot, &item)
+            self.plan.insert(slot, &task)
         })
     }
 
@@ -137,11 +141,11 @@ impl Backfill {
     }
 
     fn reserve_earliest_slot(&mut self, index: usize) {
-        let Some(WaitingTask { item, slot }) = self.waiting.get(index) else { return };
-        let Some(earlier) = self.plan.earliest_slot(item, *slot) else { return };
-        match *slot {
-            Some(slot) => self.plan.move_reservation(slot, earlier, item),
-            None => drop(self.plan.insert(earlier, item)),
+        let Some(task) = self.waiting.get(index) else { return };
+        let Some(earlier) = self.plan.earliest_slot(task, task.slot) else { return };
+        match task.slot {
+            Some(slot) => self.plan.move_reservation(slot, earlier, task),
+            None => drop(self.plan.insert(earlier, task)),
         }
         self.set_slot(index, Some(earlier));
     }
@@ -150,12 +154,22 @@ impl Backfill {
     /// reservation, and its node.
     fn backfill_candidate(&self) -> Option<(usize, NodeId)> {
         let gaps = self.plan.gaps(&self.waiting.min_request().need());
-        let index = self.waiting.find(self.front, |min_request| {
-            gaps.first_fitting_node(&min_request.need(), min_request.work).is_some()
-        })?;
-        let item = &self.waiting.get(index)?.item;
-        // An item's `remaining` is its predicted remaining work.
-        Some((index, gaps.first_fitting_node(&item.demand.amounts(), item.remaining)?))
+        let mut from = self.front;
+        // The search ignores fetches, so the task that it finds may still be too long.
+        loop {
+            let index = self.waiting.find(from, |min_request| {
+                gaps.first_fitting_node(&min_request.need(), min_request.work, FetchTime::default())
+                    .is_some()
+            })?;
+            let WaitingTask { item, fetch, .. } = self.waiting.get(index)?;
+            // An item's `remaining` is its predicted remaining work.
+            if let Some(node) =
+                gaps.first_fitting_node(&item.demand.amounts(), item.remaining, *fetch)
+            {
+                return Some((index, node));
+            }
+            from = index + 1;
+        }
     }
 
     fn take(&mut self, index: usize) -> Option<WaitingTask> {
@@ -188,7 +202,11 @@ impl QueueDiscipline for Backfill {
         if !self.waiting.has_space() {
             self.compact();
         }
-        self.waiting.push(WaitingTask { item: Item { mark: 0, ..item }, slot: None });
+        self.waiting.push(WaitingTask {
+            item: Item { mark: 0, ..item },
+            slot: None,
+            fetch: FetchTime::default(),
+        });
     }
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
@@ -198,11 +216,11 @@ impl QueueDiscipline for Backfill {
 
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
         let (index, _) = self.next.take()?;
-        let WaitingTask { item, slot } = self.take(index)?;
-        if let Some(slot) = slot {
-            self.plan.record_start(slot, &item);
+        let task = self.take(index)?;
+        if let Some(slot) = task.slot {
+            self.plan.record_start(slot, &task);
         }
-        Some(Item { mark: 0, ..item })
+        Some(Item { mark: 0, ..task.item })
     }
 
     fn find(&mut self, task: TaskId) -> Option<Item> {
@@ -213,11 +231,11 @@ impl QueueDiscipline for Backfill {
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         let index = self.waiting.index_of(task)?;
         self.next = None;
-        let WaitingTask { item, slot } = self.take(index)?;
-        if let Some(slot) = slot {
-            self.plan.remove(slot, &item);
+        let task = self.take(index)?;
+        if let Some(slot) = task.slot {
+            self.plan.remove(slot, &task);
         }
-        Some(Item { mark: 0, ..item })
+        Some(Item { mark: 0, ..task.item })
     }
 
     fn len(&self) -> usize {
@@ -236,6 +254,14 @@ impl QueueDiscipline for Backfill {
     /// Returns `true`, because the order depends on the machines and their running tasks.
     fn watches(&self) -> bool {
         true
+    }
+
+    fn learn_fetch_times(&mut self, nodes: &[NodeId], fetch: &dyn Fn(TaskId, NodeId) -> Duration) {
+        for task in self.waiting.without_fetch_times() {
+            for &node in nodes {
+                task.fetch.record(node, fetch(task.item.task, node));
+            }
+        }
     }
 
     fn watch(&mut self, now: Time, cluster: &Cluster) {

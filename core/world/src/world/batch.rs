@@ -13,6 +13,7 @@
 //! | `stages` | the life of a job: its stages, their tasks, its end |
 //! | `batch_ledger` | a leader's waiting and assigned tasks, and their recalls from workers |
 //! | `scheduler` | the choice of the next tasks and their nodes |
+//! | `reservation` | the time at which a waiting job will fit |
 //! | `reclaim` | preemption for a queue's guaranteed share |
 //! | `execution` | a task on its worker: its input and its checkpoints |
 //! | `gangs` | the view of jobs that wait for capacity |
@@ -24,6 +25,7 @@ mod plan;
 mod stages;
 mod batch_ledger;
 mod scheduler;
+mod reservation;
 mod reclaim;
 mod execution;
 mod gangs;

@@ -9,6 +9,8 @@
 //! | `job_pool` | the limit on the tasks in memory |
 //! | `dispatch` | early and late binding |
 //! | `assign` | the choice of a node, and the reservation of its capacity |
+//! | `task_progress` | the record of an assigned task's progress, and its predicted end |
+//! | `backlog` | the work that is left on each node, for the policies that read it |
 //! | `balancers`, `pick` | the state of the load balancers, and their choice |
 //! | `tiers`, `tier_status` | the members of tiers; their reachability and backlog |
 //! | `loads`, `candidates` | the load of each replica, and each tier's list of replicas |
@@ -38,6 +40,8 @@ pub(super) mod dispatcher;
 pub(super) mod job_pool;
 pub(super) mod dispatch;
 mod assign;
+pub(super) mod task_progress;
+mod backlog;
 pub(super) mod placement;
 pub(super) mod explain;
 pub(super) mod detection;

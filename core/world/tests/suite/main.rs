@@ -26,6 +26,10 @@ mod slow_disk;
 mod system_history;
 mod task_states;
 mod tiers;
+mod measurements;
+mod task_progress;
+mod unequal_nodes;
+mod batch_guarantees;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]

@@ -9,7 +9,8 @@
 //! nothing.
 
 use super::profile::{Amounts, AvailabilityProfile, FreeSpan};
-use crate::queue::{Cluster, Item};
+use super::wait_list::{FetchTime, WaitingTask};
+use crate::queue::Cluster;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 
@@ -158,9 +159,9 @@ impl Plan {
         self.profiles.iter().any(AvailabilityProfile::is_overcommitted)
     }
 
-    /// Returns the predicted end of the queued task `item` if it starts in `slot`.
-    fn end(&self, slot: ReservedSlot, item: &Item) -> Option<Time> {
-        Some(slot.start + self.profiles[self.index_of(slot.node)?].time_for(item.remaining))
+    /// Returns the predicted end of `task` if it starts in `slot`.
+    fn end(&self, slot: ReservedSlot, task: &WaitingTask) -> Option<Time> {
+        Some(slot.start + task.time_on(&self.profiles[self.index_of(slot.node)?]))
     }
 
     /// Returns the earliest slot for a task, with ties going to the lowest node, or `None` if no
@@ -168,22 +169,19 @@ impl Plan {
     /// returned.
     pub fn earliest_slot(
         &mut self,
-        item: &Item,
+        task: &WaitingTask,
         current: Option<ReservedSlot>,
     ) -> Option<ReservedSlot> {
-        let need = item.demand.amounts();
+        let need = task.item.demand.amounts();
         let mut best = current;
         for profile in &mut self.profiles {
             let latest = best.map_or(Time::NEVER, |best| best.start);
             let reserved_from = current
                 .filter(|slot| slot.node == profile.node)
                 .map_or(Time::NEVER, |slot| slot.start);
-            if let Some(start) = profile.earliest_start(
-                &need,
-                profile.time_for(item.remaining),
-                latest,
-                reserved_from,
-            ) {
+            if let Some(start) =
+                profile.earliest_start(&need, task.time_on(profile), latest, reserved_from)
+            {
                 let slot = ReservedSlot { start, node: profile.node };
                 best = Some(best.map_or(slot, |best| best.min(slot)));
             }
@@ -192,27 +190,27 @@ impl Plan {
     }
 
     /// Adds a reservation. Returns `false` if the machine is gone.
-    pub fn insert(&mut self, slot: ReservedSlot, item: &Item) -> bool {
-        let end = self.end(slot, item);
+    pub fn insert(&mut self, slot: ReservedSlot, task: &WaitingTask) -> bool {
+        let end = self.end(slot, task);
         end.is_some_and(|end| {
-            self.reserve(slot.node, slot.start, end, &item.demand.amounts());
+            self.reserve(slot.node, slot.start, end, &task.item.demand.amounts());
             true
         })
     }
 
     /// Releases a reservation.
-    pub fn remove(&mut self, slot: ReservedSlot, item: &Item) {
-        if let Some(end) = self.end(slot, item) {
-            self.release(slot.node, slot.start.max(self.now), end, &item.demand.amounts());
+    pub fn remove(&mut self, slot: ReservedSlot, task: &WaitingTask) {
+        if let Some(end) = self.end(slot, task) {
+            self.release(slot.node, slot.start.max(self.now), end, &task.item.demand.amounts());
         }
     }
 
     /// Moves a reservation to an earlier slot. The overlap of the two slots is left unchanged.
-    pub fn move_reservation(&mut self, from: ReservedSlot, to: ReservedSlot, item: &Item) {
-        let (Some(old_end), Some(new_end)) = (self.end(from, item), self.end(to, item)) else {
+    pub fn move_reservation(&mut self, from: ReservedSlot, to: ReservedSlot, task: &WaitingTask) {
+        let (Some(old_end), Some(new_end)) = (self.end(from, task), self.end(to, task)) else {
             return;
         };
-        let need = item.demand.amounts();
+        let need = task.item.demand.amounts();
         let overlap = from.node == to.node && from.start < new_end;
         let (reserve_until, release_from) =
             if overlap { (from.start, new_end) } else { (new_end, from.start) };
@@ -221,13 +219,13 @@ impl Plan {
     }
 
     /// Records that a task starts running in its reserved slot.
-    pub fn record_start(&mut self, slot: ReservedSlot, item: &Item) {
-        if let Some(end) = self.end(slot, item) {
+    pub fn record_start(&mut self, slot: ReservedSlot, task: &WaitingTask) {
+        if let Some(end) = self.end(slot, task) {
             self.running.push(RunningTask {
-                task: item.task,
+                task: task.item.task,
                 node: slot.node,
                 end,
-                need: item.demand.amounts(),
+                need: task.item.demand.amounts(),
             });
         }
     }
@@ -242,6 +240,13 @@ impl Plan {
     }
 }
 
+impl WaitingTask {
+    /// Returns how long the task is predicted to hold resources on the machine of `profile`.
+    fn time_on(&self, profile: &AvailabilityProfile) -> Duration {
+        self.fetch.on(profile.node) + profile.time_for(self.item.remaining)
+    }
+}
+
 /// The capacity of each machine that is free from now until reservations need it.
 pub(super) struct Gaps<'a> {
     now: Time,
@@ -249,10 +254,15 @@ pub(super) struct Gaps<'a> {
 }
 
 impl Gaps<'_> {
-    /// Returns the first machine on which a task with this `need` and `work` can start now.
-    pub fn first_fitting_node(&self, need: &Amounts, work: Duration) -> Option<NodeId> {
+    /// Returns the first machine on which a task with this `need`, `work` and `fetch` can start now.
+    pub fn first_fitting_node(
+        &self,
+        need: &Amounts,
+        work: Duration,
+        fetch: FetchTime,
+    ) -> Option<NodeId> {
         let fits = |(profile, span): &&(&AvailabilityProfile, FreeSpan)| {
-            span.fits(need, self.now + profile.time_for(work))
+            span.fits(need, self.now + fetch.on(profile.node) + profile.time_for(work))
         };
         self.gaps.iter().find(fits).map(|(profile, _)| profile.node)
     }

@@ -8,7 +8,7 @@ use super::profile::Amounts;
 use crate::queue::Item;
 use crate::queue::task_index::TaskIndex;
 use switchyard_base::clock::Duration;
-use switchyard_base::ids::{Resources, TaskId};
+use switchyard_base::ids::{NodeId, Resources, TaskId};
 
 /// A waiting task with its reservation, if any.
 #[derive(Clone)]
@@ -16,6 +16,32 @@ pub(super) struct WaitingTask {
     /// The task as the queue sees it.
     pub item: Item,
     pub slot: Option<ReservedSlot>,
+    pub fetch: FetchTime,
+}
+
+/// The time for which a task holds a node before it works. Its inputs are fetched in parallel, so
+/// the time is the same on all nodes but the one that has the largest input.
+#[derive(Clone, Copy, Default)]
+pub(super) struct FetchTime {
+    nearest: Option<(Duration, NodeId)>,
+    elsewhere: Duration,
+}
+
+impl FetchTime {
+    /// Records that the fetch takes `time` on `node`.
+    pub fn record(&mut self, node: NodeId, time: Duration) {
+        if self.nearest.is_none_or(|(shortest, _)| time < shortest) {
+            self.nearest = Some((time, node));
+        }
+        self.elsewhere = self.elsewhere.max(time);
+    }
+
+    pub fn on(&self, node: NodeId) -> Duration {
+        match self.nearest {
+            Some((time, nearest)) if nearest == node => time,
+            _ => self.elsewhere,
+        }
+    }
 }
 
 /// The minimum demand for each resource, and the minimum work, over a set of tasks.
@@ -79,6 +105,12 @@ impl WaitList {
 
     pub fn get_mut(&mut self, index: usize) -> Option<&mut WaitingTask> {
         self.entries.get_mut(index)?.as_deref_mut()
+    }
+
+    /// Returns the latest tasks, whose fetch times have not been recorded yet.
+    pub fn without_fetch_times(&mut self) -> impl Iterator<Item = &mut WaitingTask> {
+        let latest = self.entries[self.first..].iter_mut().rev().flatten();
+        latest.map(|waiting| &mut **waiting).take_while(|waiting| waiting.fetch.nearest.is_none())
     }
 
     /// Returns the index of `task`.

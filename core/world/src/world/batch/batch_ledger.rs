@@ -8,7 +8,6 @@ use super::Batch;
 use crate::view::{MAX_ITEMS_SHOWN, QueueView};
 use crate::world::World;
 use crate::world::control::plane::ControlPlane;
-use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::timeline::Timeline;
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -54,8 +53,8 @@ pub(super) struct Assignment {
     pub stage: usize,
     /// Whether the task is a speculative copy of another.
     pub is_copy: bool,
-    pub since: Time,
-    pub expected_end: Time,
+    /// The work that the task was expected to have left, which ignores that it may straggle.
+    pub expected_work: Duration,
     pub recall: Option<Recall>,
 }
 
@@ -74,6 +73,8 @@ pub(super) struct PreemptionClaim {
     pub nodes: Vec<NodeId>,
     /// The preempted tasks that their workers have not returned yet.
     pub victims: Vec<TaskId>,
+    /// Whether the job also waits for an ancestor of its queue to fall below its `max`.
+    pub is_limited: bool,
 }
 
 impl Assignment {
@@ -115,13 +116,9 @@ impl Batch {
         task: TaskId,
         node: NodeId,
         need: Resources,
-        dispatcher: &Dispatcher,
-        now: Time,
     ) {
         let Some(batch_task) = self.batch_task(task) else { return };
-        let speed = dispatcher.nodes[node.index()].speed;
-        let since = now;
-        let expected_end = self.expected_end(batch_task, speed, since);
+        let expected_work = self.expected_work(batch_task);
         let job_ledger = &mut self.batch_ledger_mut(control).jobs[batch_task.job];
         job_ledger.assignments.push(Assignment {
             task,
@@ -129,8 +126,7 @@ impl Batch {
             need,
             stage: batch_task.stage,
             is_copy: batch_task.is_copy,
-            since,
-            expected_end,
+            expected_work,
             recall: None,
         });
         job_ledger.used = std::array::from_fn(|resource| {

@@ -37,38 +37,52 @@ impl Batch {
         sink: &mut AnySink<'_>,
     ) -> Duration {
         let Some(batch_task) = self.batch_task(task) else { return Duration::ZERO };
-        let now = timeline.now;
-        let specs = &self.plan.spec.jobs[batch_task.job].stages;
-        let stage = &self.plan.stages[batch_task.job][batch_task.stage];
-        let relative_size = stage.tasks[batch_task.index].weight;
-        let progress = &mut self.jobs[batch_task.job];
-        progress.started.get_or_insert(now);
-
-        let is_local = stage.block_holders(batch_task.index).contains(&node);
-        let block_size = specs[batch_task.stage].input.map_or(0.0, |input| {
+        self.jobs[batch_task.job].started.get_or_insert(timeline.now);
+        if self.plan.spec.jobs[batch_task.job].stages[batch_task.stage].input.is_some() {
+            let is_local = self.holds_input(batch_task, node);
             self.counts.local_starts += u64::from(is_local);
             self.counts.remote_starts += u64::from(!is_local);
-            if is_local { 0.0 } else { input.size * relative_size }
-        });
-        let output = batch_task
-            .stage
-            .checked_sub(1)
-            .map_or(0.0, |previous_stage| specs[previous_stage].output);
-        let shuffled =
-            output * progress.remote_output(node) * relative_size / stage.tasks.len() as f64;
+        }
 
-        let time = setup
-            .transfer_time(((block_size + shuffled) * 1_000.0).min(MAX_FETCH_SIZE) as u64)
-            .min(Duration::LONGEST);
+        let time = self.time_to_fetch(task, node, setup).unwrap_or_default();
         if !time.is_zero() {
+            let shuffle = self.shuffled_size(batch_task, node) > 0.0;
             timeline.emit_job_event(
                 sink,
                 Site::Worker(node),
                 cause,
-                JobEvent::InputFetching { task, shuffle: shuffled > 0.0, time },
+                JobEvent::InputFetching { task, shuffle, time },
             );
         }
         time
+    }
+
+    /// Returns the time that `task` needs to fetch its input on `node`, if it is a batch task.
+    #[inline(never)]
+    pub fn time_to_fetch(&self, task: TaskId, node: NodeId, setup: &Setup) -> Option<Duration> {
+        let batch_task @ BatchTask { job, stage, index, .. } = self.batch_task(task)?;
+        let mut size = self.shuffled_size(batch_task, node);
+        if let Some(input) = self.plan.spec.jobs[job].stages[stage].input
+            && !self.holds_input(batch_task, node)
+        {
+            size += input.size * self.plan.stages[job][stage].tasks[index].weight;
+        }
+        Some(
+            setup.transfer_time((size * 1_000.0).min(MAX_FETCH_SIZE) as u64).min(Duration::LONGEST),
+        )
+    }
+
+    /// Returns whether `node` holds the input block of a task.
+    pub(super) fn holds_input(&self, task: BatchTask, node: NodeId) -> bool {
+        self.plan.stages[task.job][task.stage].block_holders(task.index).contains(&node)
+    }
+
+    /// Returns how much of the previous stage's output a task on `node` fetches from other nodes.
+    fn shuffled_size(&self, BatchTask { job, stage, index, .. }: BatchTask, node: NodeId) -> f64 {
+        let Some(previous) = stage.checked_sub(1) else { return 0.0 };
+        let output = self.plan.spec.jobs[job].stages[previous].output;
+        let tasks = &self.plan.stages[job][stage].tasks;
+        output * self.jobs[job].remote_output(node) * tasks[index].weight / tasks.len() as f64
     }
 
     /// Records the last checkpoint that `item` (a task as a queue sees it) has reached, and returns

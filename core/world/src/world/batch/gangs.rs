@@ -3,6 +3,7 @@
 use super::scheduler::{BatchScheduler, TaskRequest};
 use crate::view::{GangView, MAX_ITEMS_SHOWN};
 use crate::world::World;
+use crate::world::context::read_context;
 use crate::world::faults::input::to_scenario_units;
 use switchyard_scenario::GangAdmission;
 
@@ -24,7 +25,7 @@ impl World {
             return Vec::new();
         };
 
-        let scheduler = BatchScheduler::new(batch, batch_ledger, dispatcher, self.timeline.now);
+        let scheduler = BatchScheduler::new(batch, batch_ledger, dispatcher, &read_context!(self));
         let mut may_reserve = batch.plan.spec.gangs == GangAdmission::Backfill;
         let view = |request: TaskRequest| {
             let is_blocked = may_reserve

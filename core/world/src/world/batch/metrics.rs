@@ -3,8 +3,8 @@
 use crate::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 use crate::world::batch::Batch;
 use crate::world::clients::source::Tasks;
+use crate::world::context::ReadContext;
 use crate::world::control::plane::ControlPlane;
-use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;
@@ -38,20 +38,19 @@ impl BatchCounts {
 impl Batch {
     /// Records, after a scheduling pass, which queues are starved: they have waiting tasks that fit
     /// within their guaranteed share.
-    pub(super) fn record_starved_queues(
-        &mut self,
-        control: ReplicaId,
-        dispatcher: &Dispatcher,
-        now: Time,
-    ) {
+    pub(super) fn record_starved_queues(&mut self, control: ReplicaId, cx: &ReadContext<'_>) {
+        let now = cx.now;
         let mut is_starved = vec![false; self.counts.starved.len()];
         if is_starved.is_empty() {
             return;
         }
-        let scheduler = self.scheduler(control, dispatcher, now);
+        let scheduler = self.scheduler(control, cx);
         let plan = &self.plan;
-        for request in scheduler.requests() {
-            for queue in plan.queues.path_to_root(plan.queue_of[request.job]) {
+        for request in scheduler.requests_with_limited() {
+            // A queue at its `max` is not starved, and neither are its ancestors on its behalf.
+            let limit = scheduler.limiting_queue(&request);
+            let path = plan.queues.path_to_root(plan.queue_of[request.job]);
+            for queue in path.take_while(|queue| Some(*queue) != limit) {
                 is_starved[queue] |=
                     scheduler.usage.is_within_guarantee(queue, request.total_demand());
             }

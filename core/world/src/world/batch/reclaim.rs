@@ -4,6 +4,9 @@
 //! that lose the least work go first: speculative copies, then those that have done the least since
 //! their last checkpoint. The minimum members of a gang are preempted as a unit. A second pass in
 //! reverse order spares every victim that turns out not to be needed.
+//!
+//! A queue whose ancestor is at its `max` reclaims from the other queues below that ancestor, even
+//! if the cluster has free capacity.
 
 use super::batch_ledger::{Assignment, PreemptionClaim};
 use super::scheduler::{BatchScheduler, TaskRequest};
@@ -12,6 +15,7 @@ use crate::world::timeline::Timeline;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::Sort as _;
+use switchyard_policies::batch::hierarchy::Amounts;
 use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
 /// The processor time that a group of tasks would lose, and those tasks, which must be preempted
@@ -19,10 +23,27 @@ use switchyard_trace::trace::{AnySink, JobEvent, Site};
 type Victims = (u128, Vec<Assignment>);
 
 impl BatchScheduler<'_> {
+    /// Plans a preemption for `request`, unless one was `tried` for the same queue and size.
+    /// Planning is costly, because it visits all running tasks.
+    pub fn claim_once(
+        &mut self,
+        request: TaskRequest,
+        tried: &mut Vec<(usize, Amounts)>,
+    ) -> Option<PreemptionClaim> {
+        let key = (self.batch.plan.queue_of[request.job], request.total_demand());
+        if tried.contains(&key) {
+            return None;
+        }
+        tried.push(key);
+        self.plan_preemption(request)
+    }
+
     /// Returns the tasks of other queues to preempt for `request` and the nodes that this frees, or
     /// `None` if preemption cannot free enough.
-    pub fn plan_preemption(&mut self, request: TaskRequest) -> Option<PreemptionClaim> {
+    fn plan_preemption(&mut self, request: TaskRequest) -> Option<PreemptionClaim> {
         let requesting_queue = self.batch.plan.queue_of[request.job];
+        let queues = &self.batch.plan.queues;
+        let demand = request.total_demand();
         let count = request.count as u64;
         let mut capacity = self.free_capacity.clone();
         let mut usage = self.usage.clone();
@@ -32,9 +53,13 @@ impl BatchScheduler<'_> {
 
         // `need` is the resource demand of one task.
         let mut fitting_tasks = capacity.total_fit_count(&request.need);
-        while fitting_tasks < count {
+        while fitting_tasks < count || !usage.admits(requesting_queue, demand) {
+            let limit = usage.limiting_queue(requesting_queue, demand);
             let mut donor_queues = usage.service_order().into_iter().rev().filter(|queue| {
-                usage.may_preempt(requesting_queue, request.total_demand(), *queue)
+                usage.may_preempt(requesting_queue, demand, *queue)
+                    && limit.is_none_or(|limit| {
+                        queues.path_to_root(*queue).any(|ancestor| ancestor == limit)
+                    })
             });
             let (queue, victims) = donor_queues.find_map(|queue| {
                 let (_, group) =
@@ -45,25 +70,25 @@ impl BatchScheduler<'_> {
                 fitting_tasks += capacity.release(assignment.node, &assignment.need, &request.need);
                 usage.add(queue, assignment.need.amounts(), -1);
             }
-            taken.push(victims);
+            taken.push((queue, victims));
         }
 
         let mut victims = Vec::new();
         // Try to spare each group, and keep it as a victim only if the request no longer fits.
-        for group in taken.into_iter().rev() {
+        for (queue, group) in taken.into_iter().rev() {
             for assignment in &group {
                 fitting_tasks -= capacity.fit_count_on(assignment.node, &request.need);
                 capacity.try_allocate(assignment.node, &assignment.need);
                 fitting_tasks += capacity.fit_count_on(assignment.node, &request.need);
+                usage.add(queue, assignment.need.amounts(), 1);
             }
-            if fitting_tasks < count {
-                fitting_tasks += group
-                    .iter()
-                    .map(|assignment| {
-                        capacity.release(assignment.node, &assignment.need, &request.need)
-                    })
-                    .sum::<u64>();
-                victims.extend(group.iter().map(|assignment| assignment.task));
+            if fitting_tasks < count || !usage.admits(requesting_queue, demand) {
+                for assignment in &group {
+                    fitting_tasks +=
+                        capacity.release(assignment.node, &assignment.need, &request.need);
+                    usage.add(queue, assignment.need.amounts(), -1);
+                    victims.push(assignment.task);
+                }
             }
         }
 
@@ -71,7 +96,8 @@ impl BatchScheduler<'_> {
             .nodes()
             .filter(|node| capacity.fit_count_on(*node, &request.need) > 0)
             .collect();
-        Some(PreemptionClaim { job: request.job, nodes, victims })
+        let is_limited = self.limiting_queue(&request).is_some();
+        Some(PreemptionClaim { job: request.job, nodes, victims, is_limited })
     }
 
     /// Returns the groups of tasks that can be preempted in `queue`, with the cheapest last.
@@ -90,14 +116,18 @@ impl BatchScheduler<'_> {
                 .collect();
             // Skip a job that has only just started a task. Otherwise two queues could preempt each
             // other forever without the clock advancing.
-            if running.iter().any(|assignment| assignment.since == self.now) {
+            if running
+                .iter()
+                .any(|assignment| self.tasks.progress(assignment.task).since == self.now)
+            {
                 self.wake_at = self.wake_at.min(self.now + Duration::SECOND);
                 continue;
             }
 
             let loss = |assignment: &Assignment| {
-                let ran = self.now.since(assignment.since);
-                u128::from(ran.saturating_sub(stage.checkpointed_work(ran)).0)
+                let task = assignment.task;
+                let done = self.tasks.progress(task).work_done(task, self.workers, self.now);
+                u128::from(done.saturating_sub(stage.checkpointed_work(done)).0)
                     * u128::from(assignment.need.cpu)
                     * u128::from(!assignment.is_copy)
             };

@@ -10,15 +10,17 @@
 //! [`BatchScheduler`] decides only one step from the current state, and the world executes that
 //! step before the next is decided.
 
+use super::Batch;
 use super::batch_ledger::{BatchLedger, PreemptionClaim};
 use super::plan::StagePlan;
-use super::{Batch, BatchTask};
 use crate::progress::Cause;
-use crate::world::context::{Context, context};
-use crate::world::control::plane::ControlPlane;
+use crate::world::clients::source::Tasks;
+use crate::world::context::{Context, ReadContext, context, read_context};
 use crate::world::scheduler::dispatcher::Dispatcher;
+use crate::world::setup::Setup;
+use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
-use switchyard_base::clock::{Duration, Time};
+use switchyard_base::clock::Time;
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, TaskId};
 use switchyard_base::order::Sort as _;
@@ -37,7 +39,10 @@ pub(super) struct BatchScheduler<'a> {
     pub batch: &'a Batch,
     /// The leader's record of each job's waiting and assigned tasks, and of the speculative copies.
     pub ledger: &'a BatchLedger,
-    dispatcher: &'a Dispatcher,
+    pub dispatcher: &'a Dispatcher,
+    pub tasks: &'a Tasks,
+    pub workers: &'a Workers,
+    pub setup: &'a Setup,
     pub now: Time,
     /// The capacity that is free and not held for a gang.
     pub free_capacity: FreeCapacity,
@@ -73,35 +78,27 @@ pub(super) enum Step {
 }
 
 impl Batch {
-    /// Returns the expected end time of a task that starts at `now` on a node whose `speed` is
-    /// given in thousandths.
-    pub(super) fn expected_end(&self, batch_task: BatchTask, speed: u32, now: Time) -> Time {
-        let remaining = self.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index]
-            .expected_work
-            .saturating_sub(batch_task.checkpointed_work);
-        now + Duration(
-            (remaining.0 as f64 * 1_000.0 / f64::from(speed)).min(Duration::LONGEST.0 as f64)
-                as u64,
-        )
-    }
-
     pub(super) fn scheduler<'a>(
         &'a self,
         control: ReplicaId,
-        dispatcher: &'a Dispatcher,
-        now: Time,
+        cx: &ReadContext<'a>,
     ) -> BatchScheduler<'a> {
-        BatchScheduler::new(self, &self.ledgers[control.index()], dispatcher, now)
+        BatchScheduler::new(
+            self,
+            &self.ledgers[control.index()],
+            cx.control_plane.dispatcher(control),
+            cx,
+        )
     }
 
     /// Returns the reason why no job can start in an idle cluster, or `None` if one could.
-    pub fn gang_obstacle(&self, control_plane: &ControlPlane, now: Time) -> Option<Cause> {
-        let (control, dispatcher) = control_plane.acting_dispatcher()?;
+    pub fn gang_obstacle(&self, cx: &ReadContext<'_>) -> Option<Cause> {
+        let (control, dispatcher) = cx.control_plane.acting_dispatcher()?;
         let batch_ledger = self
             .ledgers
             .get(control.index())
             .filter(|batch_ledger| !batch_ledger.jobs.is_empty())?;
-        let scheduler = BatchScheduler::new(self, batch_ledger, dispatcher, now);
+        let scheduler = BatchScheduler::new(self, batch_ledger, dispatcher, cx);
         let has_requests = (0..batch_ledger.jobs.len()).any(|job| scheduler.request(job).is_some());
         let lacks_capacity = |request: &TaskRequest| {
             scheduler.free_capacity.total_fit_count(&request.need)
@@ -118,12 +115,12 @@ impl Batch {
 
     /// Drops held capacity if its node is gone, a task of the central queue has taken it, or its
     /// job no longer needs it.
-    fn drop_stale_holds(&mut self, control: ReplicaId, dispatcher: &Dispatcher, now: Time) {
+    fn drop_stale_holds(&mut self, control: ReplicaId, cx: &ReadContext<'_>) {
         if self.plan.spec.gangs != GangAdmission::OneByOne {
             return;
         }
-        let mut capacity = dispatcher.free_capacity();
-        let scheduler = self.scheduler(control, dispatcher, now);
+        let mut capacity = cx.control_plane.dispatcher(control).free_capacity();
+        let scheduler = self.scheduler(control, cx);
         let requests: Vec<_> = (0..self.jobs.len()).map(|job| scheduler.request(job)).collect();
         for (job_ledger, request) in self.batch_ledger_mut(control).jobs.iter_mut().zip(requests) {
             job_ledger.held_nodes.truncate(
@@ -145,9 +142,8 @@ impl Batch {
         emits_events: bool,
         cx: &mut Context<'_>,
     ) -> Option<Item> {
-        let is_local = self.batch_task(task).is_some_and(|batch_task| {
-            self.plan.stages[job][batch_task.stage].block_holders(batch_task.index).contains(&node)
-        });
+        let is_local =
+            self.batch_task(task).is_some_and(|batch_task| self.holds_input(batch_task, node));
         let BatchLedger { jobs, copies, claim } = self.batch_ledger_mut(control);
         let job_ledger = &mut jobs[job];
         match job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task) {
@@ -168,14 +164,7 @@ impl Batch {
             cx.control_plane.dispatcher_mut(control).mark_eligible(&item.demand);
         }
         let need = cx.control_plane.dispatcher(control).resources_to_reserve(&item.demand);
-        self.record_assignment(
-            control,
-            task,
-            node,
-            need,
-            cx.control_plane.dispatcher(control),
-            cx.timeline.now,
-        );
+        self.record_assignment(control, task, node, need);
         Some(item)
     }
 }
@@ -193,7 +182,7 @@ impl<'a> BatchScheduler<'a> {
         batch: &'a Batch,
         ledger: &'a BatchLedger,
         dispatcher: &'a Dispatcher,
-        now: Time,
+        cx: &ReadContext<'a>,
     ) -> Self {
         let capacities = dispatcher
             .nodes
@@ -209,7 +198,10 @@ impl<'a> BatchScheduler<'a> {
             batch,
             ledger,
             dispatcher,
-            now,
+            tasks: cx.tasks,
+            workers: cx.workers,
+            setup: cx.setup,
+            now: cx.now,
             free_capacity,
             usage,
             skipping: Vec::new(),
@@ -258,20 +250,33 @@ impl<'a> BatchScheduler<'a> {
         })
     }
 
-    /// Returns the jobs' requests that their queues' limits admit, in scheduling order. A job that
-    /// waits for its queue to fall below its `max` blocks the later jobs of that queue, except with
-    /// `GangAdmission::Skip`.
+    /// Returns the jobs' requests that their queues' limits admit, in scheduling order.
     pub fn requests(&self) -> Vec<TaskRequest> {
+        let mut requests = self.requests_with_limited();
+        requests.retain(|request| self.limiting_queue(request).is_none());
+        requests
+    }
+
+    /// Returns the queue whose `max` keeps `request` waiting, if any.
+    pub fn limiting_queue(&self, request: &TaskRequest) -> Option<usize> {
+        self.usage.limiting_queue(self.batch.plan.queue_of[request.job], request.total_demand())
+    }
+
+    /// Returns the requests in scheduling order, including those that wait for a queue to fall
+    /// below its `max`. Such a job blocks the later jobs of its queue, except with
+    /// `GangAdmission::Skip`.
+    pub fn requests_with_limited(&self) -> Vec<TaskRequest> {
         let plan = &self.batch.plan;
         let mut requests = Vec::new();
         for queue in self.usage.service_order() {
             for request in plan.jobs_by_queue[queue].iter().filter_map(|job| self.request(*job)) {
                 if self.usage.admits(queue, request.total_demand()) {
                     requests.push(request);
-                } else if plan.spec.gangs != GangAdmission::Skip
-                    && self.usage.could_admit(queue, request.total_demand())
-                {
-                    break;
+                } else if self.usage.could_admit(queue, request.total_demand()) {
+                    requests.push(request);
+                    if plan.spec.gangs != GangAdmission::Skip {
+                        break;
+                    }
                 }
             }
         }
@@ -283,17 +288,24 @@ impl<'a> BatchScheduler<'a> {
 
     fn next_step(&mut self) -> Option<Step> {
         let spec = &self.batch.plan.spec;
-        let requests = self.requests();
+        let requests = self.requests_with_limited();
         if let Some(claim) = &self.ledger.claim {
             let claimant = requests.iter().find(|request| request.job == claim.job);
-            if let Some(placements) =
-                claimant.and_then(|request| self.choose_nodes(*request, None, false))
+            if let Some(request) = claimant
+                && self.limiting_queue(request).is_none()
+                && let Some(placements) = self.choose_nodes(*request, None, false)
             {
                 return Some(Step::Place(claim.job, placements));
             }
             if !claim.victims.is_empty() {
                 for node in &claim.nodes {
                     self.free_capacity.0[node.index()] = None;
+                }
+                // The victims that have stopped must not use up the limit again on other nodes.
+                if claim.is_limited
+                    && let Some(request) = claimant
+                {
+                    self.usage.add(self.batch.plan.queue_of[claim.job], request.total_demand(), 1);
                 }
             }
         }
@@ -307,6 +319,12 @@ impl<'a> BatchScheduler<'a> {
         // nodes.
         let mut cached_count: Option<(Resources, u64)> = None;
         for request in requests {
+            if self.limiting_queue(&request).is_some() {
+                if may_claim && let Some(claim) = self.claim_once(request, &mut claimed) {
+                    return Some(Step::Reclaim(claim));
+                }
+                continue;
+            }
             if spec.gangs == GangAdmission::OneByOne && request.count > 1 {
                 match self.hold(request) {
                     Some(step) => return Some(step),
@@ -327,14 +345,8 @@ impl<'a> BatchScheduler<'a> {
                 }
             }
 
-            let queue = self.batch.plan.queue_of[request.job];
-            // Computing a claim visits all running tasks, so try it only once per queue and request
-            // size.
-            if may_claim && !claimed.contains(&(queue, request.total_demand())) {
-                claimed.push((queue, request.total_demand()));
-                if let Some(claim) = self.plan_preemption(request) {
-                    return Some(Step::Reclaim(claim));
-                }
+            if may_claim && let Some(claim) = self.claim_once(request, &mut claimed) {
+                return Some(Step::Reclaim(claim));
             }
             match spec.gangs {
                 GangAdmission::Strict if self.could_fit(request) => return None,
@@ -345,33 +357,6 @@ impl<'a> BatchScheduler<'a> {
 
         self.ledger.copies.first()?;
         self.place_copy(reservation.or_else(|| self.reserve(&blocked)).as_ref())
-    }
-
-    /// Returns whether `request` would fit if no batch task were running. A request that would not
-    /// fit blocks no others.
-    fn could_fit(&self, request: TaskRequest) -> bool {
-        self.reserve(&[request]).is_some()
-    }
-
-    /// Returns a reservation for the first request in `blocked` that will fit once enough running
-    /// tasks have ended.
-    pub fn reserve(&self, blocked: &[TaskRequest]) -> Option<Reservation> {
-        blocked.iter().find_map(|request| {
-            let assignments = self.ledger.jobs.iter().flat_map(|job| &job.assignments);
-            let ending = assignments
-                .map(|assignment| {
-                    (assignment.expected_end.max(self.now), assignment.node, assignment.need)
-                })
-                .collect();
-            Reservation::new(self.free_capacity.clone(), ending, request.need, request.count as u64)
-        })
-    }
-
-    fn expected_end_on(&self, task: TaskId, node: NodeId) -> Time {
-        let speed = self.dispatcher.nodes[node.index()].speed;
-        self.batch
-            .batch_task(task)
-            .map_or(Time::NEVER, |batch_task| self.batch.expected_end(batch_task, speed, self.now))
     }
 
     /// Returns the best of the `candidates` for a task, respecting `reservation`.
@@ -526,15 +511,14 @@ impl World {
 
         let batch = self.batch_jobs.expect_jobs_mut();
         batch.stop_incomplete_gangs(control, &mut self.timeline, sink);
-        batch.drop_stale_holds(control, self.control_plane.dispatcher(control), self.timeline.now);
+        batch.drop_stale_holds(control, &read_context!(self));
         let mut next_wake = self.send_recalls(control, sink);
 
         // Wait while the central queue is preempting tasks, because the freed capacity is meant for
         // that queue.
         while self.control_plane.dispatcher(control).recalled.is_empty() {
             let batch = self.batch_jobs.expect_jobs_mut();
-            let mut scheduler =
-                batch.scheduler(control, self.control_plane.dispatcher(control), self.timeline.now);
+            let mut scheduler = batch.scheduler(control, &read_context!(self));
             let step = scheduler.next_step();
             let BatchScheduler { skipping, wake_at: retry_at, .. } = scheduler;
 
@@ -574,11 +558,7 @@ impl World {
         }
 
         let batch = self.batch_jobs.expect_jobs_mut();
-        batch.record_starved_queues(
-            control,
-            self.control_plane.dispatcher(control),
-            self.timeline.now,
-        );
+        batch.record_starved_queues(control, &read_context!(self));
         let previous_timer = std::mem::replace(&mut batch.wake_timer, TimerId::NONE);
         self.timeline.event_queue.cancel(previous_timer);
         batch.wake_timer = self.timeline.set_timer_at(next_wake, Timer::Reschedule);

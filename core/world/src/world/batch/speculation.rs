@@ -9,12 +9,9 @@
 use super::scheduler::BatchScheduler;
 use super::{Batch, BatchTask};
 use crate::world::Timer;
-use crate::world::clients::source::Tasks;
-use crate::world::context::Context;
+use crate::world::context::{Context, read_context};
 use crate::world::timeline::Timeline;
-use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
-use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId};
 use switchyard_base::order::Sort as _;
 use switchyard_policies::batch::speculate::{LateScheduler, TaskProgress};
@@ -67,17 +64,10 @@ impl Batch {
         cx.control_plane.dispatcher_mut(leader).needs_decision |= has_waiting_copies;
 
         let max_copies = ((processors * config.copies) as usize).max(1);
-        let mut scheduler =
-            self.scheduler(leader, cx.control_plane.dispatcher(leader), cx.timeline.now);
+        let mut scheduler = self.scheduler(leader, &read_context!(cx));
         let mut chosen = Vec::new();
         for job in 0..self.jobs.len() {
-            let found = scheduler.slow_tasks(
-                job,
-                max_copies.saturating_sub(copies),
-                cx.workers,
-                cx.tasks,
-                cx.timeline.now,
-            );
+            let found = scheduler.slow_tasks(job, max_copies.saturating_sub(copies));
             copies += found.len();
             chosen.extend(found);
         }
@@ -89,15 +79,8 @@ impl Batch {
 impl BatchScheduler<'_> {
     /// Returns up to `max_copies` tasks of `job` that should be copied, with their progress.
     /// Deducts the copies from the free capacity of the scheduler.
-    fn slow_tasks(
-        &mut self,
-        job: usize,
-        max_copies: usize,
-        workers: &Workers,
-        tasks: &Tasks,
-        now: Time,
-    ) -> Vec<(BatchTask, f64)> {
-        let batch = self.batch;
+    fn slow_tasks(&mut self, job: usize, max_copies: usize) -> Vec<(BatchTask, f64)> {
+        let Self { batch, workers, tasks, now, .. } = *self;
         let need = self.task_demand(job);
         let job_ledger = &self.ledger.jobs[job];
         let progress = &batch.jobs[job];
@@ -113,10 +96,9 @@ impl BatchScheduler<'_> {
         let mut originals = Vec::new();
         let mut running = Vec::new();
         // Skip the tasks that are being recalled from their workers.
-        for assignment in job_ledger
-            .placed_originals(progress.stage)
-            .filter(|assignment| assignment.recall.is_none() && assignment.since < now)
-        {
+        for assignment in job_ledger.placed_originals(progress.stage).filter(|assignment| {
+            assignment.recall.is_none() && tasks.progress(assignment.task).since < now
+        }) {
             let (Some(batch_task), Some(task)) =
                 (batch.batch_task(assignment.task), tasks.get(assignment.task))
             else {
@@ -137,7 +119,7 @@ impl BatchScheduler<'_> {
             let copied = progress.slots[batch_task.index].is_copied
                 || batch.cancellation(assignment.task).is_some();
             running.push(TaskProgress {
-                age: now.since(assignment.since).as_secs_f64(),
+                age: now.since(task.progress.since).as_secs_f64(),
                 progress: share,
                 copied,
             });

@@ -107,7 +107,7 @@ impl Batch {
         let Some(batch_task) = self.batch_task(task) else { return };
         let Some(task_state) = tasks.get(task) else { return };
         let work = task_state.work;
-        let duration = timeline.now.since(task_state.dispatched_at);
+        let duration = timeline.now.since(task_state.progress.since);
 
         if self.cancellation(task).is_some() {
             self.cancelled.retain(|(cancelled, _)| *cancelled != task);

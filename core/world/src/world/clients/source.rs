@@ -10,6 +10,7 @@ use crate::world::clients::archive::TaskArchive;
 use crate::world::clients::flags::TaskFlags;
 use crate::world::clients::keys::TaskKey;
 use crate::world::network::message::MessageBody;
+use crate::world::scheduler::task_progress::Progress;
 use crate::world::setup::{Setup, TaskAttributes};
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
@@ -70,8 +71,8 @@ pub(in crate::world) struct Task {
     pub is_predicted: bool,
     /// Whether the task waits in the shared queue of its tier.
     pub is_in_shared_queue: bool,
-    /// The work that the task adds to the backlog of its assigned node.
-    pub backlog_work: Duration,
+    /// The scheduler's record of the task's last assignment.
+    pub progress: Progress,
     /// The time at which the dispatcher assigned the task to its node, or found it already there.
     /// Before that, the time at which the task was recorded.
     pub dispatched_at: Time,
@@ -119,7 +120,7 @@ impl Task {
             predicted_work: None,
             is_predicted: false,
             is_in_shared_queue: false,
-            backlog_work: Duration::ZERO,
+            progress: Progress::default(),
             dispatched_at: arrival,
             queue_mark: 0,
             unspent_slice: Duration::ZERO,

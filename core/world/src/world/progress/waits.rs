@@ -97,9 +97,7 @@ impl<'a> LivenessSurvey<'a> {
             .fold(world.stats.last_report(), Time::max);
 
         let gang_obstacle = match world.batch_jobs.get() {
-            Some(batch) if !is_busy => {
-                batch.gang_obstacle(&world.control_plane, world.timeline.now)
-            }
+            Some(batch) if !is_busy => batch.gang_obstacle(&read_context!(world)),
             _ => None,
         };
 

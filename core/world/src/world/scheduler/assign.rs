@@ -8,6 +8,7 @@ use crate::world::World;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::route::Routing;
+use crate::world::scheduler::task_progress::Progress;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
 use switchyard_policies::balance::NodeState;
@@ -161,11 +162,25 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let reserved =
-            self.control_plane.dispatcher_mut(control).reserve(item, node, self.timeline.now);
+        let may_fetch = !self.dependencies.is_empty() || self.batch_jobs.is_some();
+        let fetch = if may_fetch { self.predict_fetch(item.task, node) } else { Duration::ZERO };
+        let dispatcher = self.control_plane.dispatcher_mut(control);
+        let reserved = dispatcher.reserve(item, node);
+        let progress = Progress {
+            assignment: Some((control, node)),
+            since: self.timeline.now,
+            fetch,
+            work: item.remaining,
+            speed: dispatcher.nodes[node.index()].speed,
+        };
+        if dispatcher.tracks(item.task, &self.batch_jobs) {
+            dispatcher.track(item, item.attempt + 1, progress);
+        }
+
         let Some(task) = self.tasks.get_mut(item.task) else { return };
-        // An item's `remaining` is its predicted remaining work.
-        task.backlog_work = item.remaining;
+        if self.control_plane.may_record_progress(item.task) {
+            task.progress = progress;
+        }
         task.dispatched_at = self.timeline.now;
         task.reserved = reserved;
         // Keep the queue discipline's private state for the task.
@@ -279,7 +294,7 @@ impl Routing<'_> {
         response: Option<Duration>,
     ) {
         let Some((backlog_work, reserved)) =
-            self.tasks.get(task).map(|task| (task.backlog_work, task.reserved))
+            self.tasks.get(task).map(|task| (task.progress.work, task.reserved))
         else {
             return;
         };
@@ -354,30 +369,30 @@ impl Routing<'_> {
             self.restore_route(control, &item, node);
         }
 
-        let mut previous_attempt = Item { attempt: item.attempt - 1, ..item };
         let dispatcher = self.control_plane.dispatcher_mut(control);
-        let free = dispatcher.nodes[node.index()].free;
+        let NodeState { free, speed, .. } = dispatcher.nodes[node.index()];
+        let Some(state) = self.tasks.get_mut(task) else { return };
+        // If the predecessor's order never reached the worker, the task starts with the new one.
+        if !state.has_run_since_assignment() {
+            state.progress.since = self.timeline.now;
+        }
+        // A ledger that has lost entries may name another node than the record.
+        state.progress = Progress { assignment: Some((control, node)), speed, ..state.progress };
+        state.dispatched_at = self.timeline.now;
+
+        let mut item = Item { remaining: state.progress.work, ..item };
         // A ledger that lost the end of a task to a corrupted entry has more on a node than fits.
         if dispatcher.is_late_binding && !free.fits(&dispatcher.resources_to_reserve(&item.demand))
         {
-            previous_attempt.demand = Resources::default();
+            item.demand = Resources::default();
         }
-        let reserved = dispatcher.reserve(&previous_attempt, node, self.timeline.now);
+        state.reserved = dispatcher.reserve(&item, node);
+        if dispatcher.tracks(task, self.batch_jobs) {
+            dispatcher.track(&item, item.attempt, state.progress);
+        }
 
-        if let Some(task) = self.tasks.get_mut(task) {
-            task.backlog_work = item.remaining;
-            task.dispatched_at = self.timeline.now;
-            task.reserved = reserved;
-        }
         if let Some(batch) = self.batch_jobs.get_mut() {
-            batch.record_assignment(
-                control,
-                task,
-                node,
-                reserved,
-                self.control_plane.dispatcher(control),
-                self.timeline.now,
-            );
+            batch.record_assignment(control, task, node, state.reserved);
         }
     }
 }

@@ -148,7 +148,7 @@ impl ControlPlane {
             && let Some(assigned) = tasks.get(task)
         {
             let router = &mut self.routing_mut(CALLERS).router;
-            router.add_load(task, (node, None), assigned.backlog_work, assigned.reserved, None);
+            router.add_load(task, (node, None), assigned.progress.work, assigned.reserved, None);
         }
     }
 

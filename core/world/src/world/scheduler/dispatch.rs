@@ -7,13 +7,14 @@
 //! capacity.
 
 use crate::world::World;
+use crate::world::batch::OptionalBatch;
 use crate::world::clients::source::Tasks;
 use crate::world::control::node::ControlNode;
 use crate::world::control::plane::ControlPlane;
+use crate::world::scheduler::dispatcher::pass_cluster;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
-use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ReplicaId, Seq, TaskId};
 use switchyard_policies::queue::{EnqueueReason, Item};
@@ -24,7 +25,7 @@ pub(in crate::world) struct Queueing<'a> {
     pub control_plane: &'a mut ControlPlane,
     pub tasks: &'a mut Tasks,
     pub timeline: &'a mut Timeline,
-    pub workers: &'a Workers,
+    pub batch_jobs: &'a OptionalBatch,
     pub active_policies: &'a ActivePolicies,
     pub setup: &'a Setup,
 }
@@ -36,7 +37,7 @@ impl World {
             control_plane: &mut self.control_plane,
             tasks: &mut self.tasks,
             timeline: &mut self.timeline,
-            workers: &self.workers,
+            batch_jobs: &self.batch_jobs,
             active_policies: &self.active_policies,
             setup: &self.setup,
         }
@@ -97,6 +98,12 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        if self.control_plane.may_record_progress(task)
+            && let Some(task) = self.tasks.get_mut(task)
+        {
+            task.progress.assignment = None;
+        }
+
         if self.extensions.is_active() && self.reject_if_dropped(control, task, sink) {
             return;
         }
@@ -177,8 +184,8 @@ impl World {
     fn balance_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let now = self.timeline.now;
         loop {
+            self.pass_cluster_to_queue(control);
             let dispatcher = self.control_plane.dispatcher_mut(control);
-            dispatcher.pass_cluster_to_queue(now);
             let Some(head) = dispatcher.central_queue.peek(now) else {
                 return self.reclaim_for_tenants(control, sink);
             };
@@ -191,6 +198,27 @@ impl World {
             let Some(item) = dispatcher.central_queue.dequeue(now) else { return };
             self.assign(control, &item, None, sink);
         }
+    }
+
+    /// Passes the nodes and the dispatched tasks to the central queue, if its discipline uses them.
+    #[inline]
+    pub(super) fn pass_cluster_to_queue(&mut self, control: ReplicaId) {
+        if self.control_plane.dispatcher(control).central_queue.watches() {
+            self.pass_cluster_and_fetch_times(control);
+        }
+    }
+
+    #[inline(never)]
+    fn pass_cluster_and_fetch_times(&mut self, control: ReplicaId) {
+        let dispatcher = self.control_plane.dispatcher_mut(control);
+        let queue = &mut *dispatcher.central_queue;
+        if !self.dependencies.is_empty() {
+            let nodes: Vec<_> = self.workers.ids().collect();
+            queue.learn_fetch_times(&nodes, &|task, node| {
+                self.dependencies.time_to_fetch(task, node, &self.tasks, &self.setup)
+            });
+        }
+        pass_cluster(queue, &dispatcher.nodes, &dispatcher.dispatched, self.timeline.now);
     }
 }
 

@@ -1,12 +1,14 @@
 //! The state of a dispatcher: its policies, its central queue and its view of the nodes.
 //!
 //! A dispatcher assigns tasks to nodes. Its knowledge of a node comes only from the ledger (the
-//! control plane's replicated state) and from heartbeats.
+//! control plane's replicated state) and from heartbeats, except for the progress of its tasks.
 
 use crate::ledger::Ledger;
+use crate::world::batch::OptionalBatch;
 use crate::world::change_log::ChangeLog;
 use crate::world::clients::source::{Task, Tasks};
 use crate::world::containers::orchestrate::Orchestrator;
+use crate::world::scheduler::backlog::Backlogs;
 use crate::world::scheduler::balancers::{BalancerRngs, Balancers};
 use crate::world::scheduler::candidates::Router;
 use crate::world::scheduler::nodes::{Eligibility, NodeTable, UNLIMITED_RESOURCES};
@@ -40,11 +42,15 @@ pub(in crate::world) struct Dispatcher {
     pub balancer: Balancers,
     /// The placement policy.
     pub placer: Box<dyn Placer>,
+    /// Whether the placement policy has yet to learn which tasks were dispatched before it.
+    pub is_placer_new: bool,
+    pub backlogs: Backlogs,
     pub rng: BalancerRngs,
     /// The predictor of a task's work.
     pub predictor: Box<dyn Predictor>,
     /// Whether the predictor is any other than `exact`, which need not be asked or trained.
     pub makes_predictions: bool,
+    /// The nodes. Except during a decision, their backlogs include the work that is done.
     pub nodes: NodeTable,
     /// A lower bound on the capacity of every node.
     pub min_capacity: Resources,
@@ -59,9 +65,10 @@ pub(in crate::world) struct Dispatcher {
     pub liveness: Vec<NodeLiveness>,
     /// Tasks for which no node is currently eligible, under early binding.
     pub parked: VecDeque<TaskId>,
-    /// The dispatched tasks. They are tracked only under late binding, for disciplines that inspect
-    /// them.
+    /// The dispatched tasks that the dispatcher [tracks](Self::tracks).
     pub dispatched: Vec<PlacedTask>,
+    /// Whether the queue discipline or the placement policy inspects the dispatched tasks.
+    pub tracks_all: bool,
     /// The tasks in `dispatched` that are being recalled from their nodes, to preempt them.
     pub recalled: Vec<TaskId>,
     /// Whether tasks were recalled for the head of the central queue and the placement policy has
@@ -108,7 +115,10 @@ impl Dispatcher {
         rng: BalancerRngs,
         queue_rng: Rng,
     ) -> Self {
-        Self {
+        let mut dispatcher = Self {
+            is_placer_new: true,
+            backlogs: Backlogs::default(),
+            tracks_all: false,
             placer: new_placer(&policies.place, graph_info),
             is_late_binding: policies.binding == Binding::Late,
             queue_limit: policies.queue_limit,
@@ -134,7 +144,9 @@ impl Dispatcher {
             priority_boost_timer: TimerId::NONE,
             no_capacity_for: None,
             orchestrator: Orchestrator::default(),
-        }
+        };
+        dispatcher.update_tracking();
+        dispatcher
     }
 
     /// Creates a placeholder dispatcher for a node that is not the serving leader.
@@ -188,6 +200,8 @@ impl Dispatcher {
 
     pub fn set_placer(&mut self, policy: &PlacePolicy, graph_info: Option<TaskGraphInfo>) {
         self.placer = new_placer(policy, graph_info);
+        self.is_placer_new = true;
+        self.update_tracking();
         self.needs_decision = true;
     }
 
@@ -196,6 +210,7 @@ impl Dispatcher {
     pub fn set_queue(&mut self, policy: &QueuePolicy, queue_rng: Rng, now: Time) {
         if self.is_late_binding {
             move_queue(&mut self.central_queue, build_queue(policy, queue_rng), now);
+            self.update_tracking();
             self.mark_capacity_may_have_grown();
         }
     }
@@ -235,19 +250,19 @@ impl Dispatcher {
         has_eligible
     }
 
-    /// Returns whether the central queue's discipline inspects the dispatched tasks.
-    #[inline]
-    pub fn tracks_dispatched(&self) -> bool {
-        // A discipline that `watches` orders its queue by the machines and their running tasks.
-        self.central_queue.preemptive() || self.central_queue.watches()
+    /// Returns whether `task` is listed in `dispatched` while it is assigned. Batch jobs list their
+    /// own tasks, but their reservations depend on the others too.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn tracks(&self, task: TaskId, batch_jobs: &OptionalBatch) -> bool {
+        self.is_late_binding
+            && (self.tracks_all || batch_jobs.is_some() && !batch_jobs.contains(task))
     }
 
-    /// Passes the nodes and the dispatched tasks to the central queue, if its discipline uses them.
-    #[inline]
-    pub fn pass_cluster_to_queue(&mut self, now: Time) {
-        if self.central_queue.watches() {
-            pass_cluster(&mut *self.central_queue, &self.nodes, &self.dispatched, now);
-        }
+    fn update_tracking(&mut self) {
+        // A policy that `watches` decides by the machines and their running tasks.
+        self.tracks_all = self.central_queue.preemptive()
+            || self.central_queue.watches()
+            || self.placer.watches();
     }
 
     /// Restricts the eligible nodes to the one that the central queue has chosen for its first
@@ -255,9 +270,7 @@ impl Dispatcher {
     #[inline]
     pub fn restrict_to_queue_choice(&mut self) {
         if let Some(chosen) = self.central_queue.place() {
-            for node in self.nodes.iter_mut() {
-                node.eligible &= node.id == chosen;
-            }
+            self.nodes.restrict_to(chosen);
         }
     }
 
@@ -280,7 +293,7 @@ impl Dispatcher {
 
     /// Adds a task to the load of `node`. Returns the resources reserved for it.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn reserve(&mut self, item: &Item, node: NodeId, now: Time) -> Resources {
+    pub fn reserve(&mut self, item: &Item, node: NodeId) -> Resources {
         let need = self.resources_to_reserve(&item.demand);
         let state = self.nodes.load_mut(node);
         state.active += 1;
@@ -288,10 +301,6 @@ impl Dispatcher {
         state.backlog += item.remaining;
         if self.is_late_binding {
             state.free.reserve(&need);
-            if self.tracks_dispatched() {
-                let item = Item { attempt: item.attempt + 1, ..*item };
-                self.dispatched.push(PlacedTask { item, node, since: now });
-            }
         }
         need
     }

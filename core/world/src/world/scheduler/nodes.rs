@@ -156,6 +156,13 @@ impl NodeTable {
         }
     }
 
+    /// Makes all nodes but `chosen` ineligible for the next choice.
+    pub fn restrict_to(&mut self, chosen: NodeId) {
+        for node in self.iter_mut() {
+            node.eligible &= node.id == chosen;
+        }
+    }
+
     /// Returns the nodes that have changed since the balancer last chose, if they are known.
     #[inline]
     pub fn changes(&self) -> Option<&[NodeId]> {

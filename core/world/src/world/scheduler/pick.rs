@@ -3,8 +3,10 @@
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
+use crate::world::scheduler::backlog::{BacklogQuery, Backlogs};
 use crate::world::scheduler::candidates::CandidateList;
 use crate::world::scheduler::dispatcher::Dispatcher;
+use crate::world::scheduler::nodes::NodeTable;
 use crate::world::scheduler::placement::policy_request;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::scheduler::route::{Host, Route, Routing};
@@ -23,6 +25,10 @@ const ROUND_ROBIN: usize = BalancePolicy::index_of("round_robin");
 /// load, draw no number and remember nothing.
 const LEAST_LOADED: [usize; 2] =
     [BalancePolicy::index_of("least_connections"), BalancePolicy::index_of("power_of_d_choices")];
+
+/// The indices of the built-in balancers that read backlogs.
+const GREEDY: usize = BalancePolicy::index_of("greedy");
+const BANDIT: usize = BalancePolicy::index_of("bandit");
 
 pub(super) struct Pick {
     /// The chosen candidate.
@@ -83,7 +89,7 @@ impl Routing<'_> {
         let Route { set, is_restricted, .. } = route.copied().unwrap_or_default();
         let setup = self.setup;
         let request = policy_request(self.keys, self.tasks, setup, item);
-        let Dispatcher { balancer, rng, nodes, router, .. } =
+        let Dispatcher { balancer, rng, nodes, router, backlogs, is_late_binding, .. } =
             self.control_plane.choosing_mut(control, route.is_some());
         let mut cx = Context {
             now: self.timeline.now,
@@ -112,29 +118,29 @@ impl Routing<'_> {
             None => balancers.for_set(set),
         };
 
-        // Only custom and scripted balancers, which have the highest indices, use the queue item.
-        if index >= CUSTOM_INDEX {
-            balancer.set_next_item(item);
-        }
         let rule = Rule::Balance(index as u8);
+        let list = route.and_then(|route| router.lists.get_mut(route.group));
+        // Custom and scripted balancers have the highest indices.
+        if matches!(index, GREEDY | BANDIT | CUSTOM_INDEX..) {
+            let query = BacklogQuery {
+                tasks: self.tasks,
+                workers: self.workers,
+                assignments: &router.assignments,
+                now: cx.now,
+                tier: group.and_then(|group| group.configured_tier),
+                is_late: group.map_or(*is_late_binding, |group| group.queue.is_some()),
+                demand: &item.demand,
+            };
+            let shows_all_nodes = group.is_some_and(|group| group.shows_all_nodes_to(index));
+            balancer.set_next_item(item);
+            let offer = Offer { nodes, list, backlogs, shows_all_nodes, is_canary };
+            let (id, balancer_id) = offer.pick(balancer, &mut cx, &request, &query)?;
+            return Some(Pick { id, balancer_id, rule });
+        }
 
         let node_count = nodes.len();
-        let table = match route.and_then(|route| router.lists.get_mut(route.group)) {
-            Some(list) if group.is_some_and(|group| group.shows_all_nodes_to(index)) => {
-                let node = list.pick_among_all(balancer, &mut cx, &request, nodes)?;
-                return Some(Pick { id: list.ids_on(node).next()?, balancer_id: node, rule });
-            }
-            Some(list) => &mut list.table,
-            None => nodes,
-        };
-        let picked = table.pick_with_changes(|states, changed| match changed {
-            Some(changed) if !is_canary => balancer.pick_after(&mut cx, &request, states, changed),
-            _ => balancer.pick(&mut cx, &request, states),
-        });
-        if is_canary {
-            table.forget_changes(); // The regular balancer has not seen these changes.
-        }
-        let id = picked?;
+        let table = list.map_or(nodes, |list| &mut list.table);
+        let id = pick_from(table, balancer, &mut cx, &request, is_canary)?;
 
         // Round robin's score in the trace counts the nodes of other tiers too.
         if let Some(group) = group
@@ -148,6 +154,72 @@ impl Routing<'_> {
         }
         Some(Pick { id, balancer_id: id, rule })
     }
+}
+
+/// The candidates for a balancer that may read backlogs.
+struct Offer<'a> {
+    nodes: &'a mut NodeTable,
+    /// The candidates, unless they are all `nodes`.
+    list: Option<&'a mut CandidateList>,
+    backlogs: &'a mut Backlogs,
+    /// Whether the balancer gets all `nodes` although there is a list.
+    shows_all_nodes: bool,
+    is_canary: bool,
+}
+
+impl Offer<'_> {
+    /// Lets `balancer` choose by current backlogs. Returns the chosen candidate, and the ID by
+    /// which the balancer knows it.
+    #[inline(never)]
+    fn pick(
+        self,
+        balancer: &mut dyn Balancer,
+        cx: &mut Context,
+        request: &Request,
+        query: &BacklogQuery,
+    ) -> Option<(NodeId, NodeId)> {
+        let Self { nodes, mut list, backlogs, shows_all_nodes, is_canary } = self;
+        if balancer.reads_backlog() {
+            match &mut list {
+                Some(list) => backlogs.update(&mut list.table, &list.candidates, query),
+                None => backlogs.update(nodes, &[], query),
+            }
+            balancer.set_work_ahead(&backlogs.work_ahead);
+        }
+
+        let picked = match &mut list {
+            Some(list) if shows_all_nodes => list
+                .pick_among_all(balancer, cx, request, nodes)
+                .and_then(|node| Some((list.ids_on(node).next()?, node))),
+            list => {
+                let table = list.as_mut().map_or(&mut *nodes, |list| &mut list.table);
+                pick_from(table, balancer, cx, request, is_canary).map(|id| (id, id))
+            }
+        };
+
+        let chosen =
+            picked.map(|(id, _)| (request.task, list.as_ref().map_or(id, |list| list.node_of(id))));
+        backlogs.restore(list.map_or(nodes, |list| &mut list.table), chosen, query.tasks);
+        picked
+    }
+}
+
+#[cfg_attr(inline_hot_paths, inline(always))]
+fn pick_from(
+    table: &mut NodeTable,
+    balancer: &mut dyn Balancer,
+    cx: &mut Context,
+    request: &Request,
+    is_canary: bool,
+) -> Option<NodeId> {
+    let picked = table.pick_with_changes(|states, changed| match changed {
+        Some(changed) if !is_canary => balancer.pick_after(cx, request, states, changed),
+        _ => balancer.pick(cx, request, states),
+    });
+    if is_canary {
+        table.forget_changes(); // The regular balancer has not seen these changes.
+    }
+    picked
 }
 
 impl Routes {

@@ -1,10 +1,12 @@
 //! Placement from the central queue. The active placement policy receives the waiting tasks in
 //! queue order and the nodes with their free resources, and assigns one task at a time.
 
+use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::clients::keys::KeyTable;
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
+use crate::world::scheduler::backlog::BacklogQuery;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::explain::{NodeSnapshot, PlacementDecision, PlacementSnapshot};
 use crate::world::setup::Setup;
@@ -44,7 +46,12 @@ pub(in crate::world) fn policy_request<'a>(
 impl World {
     /// Dispatches tasks from the control node `control` until the placement policy places no more.
     pub(in crate::world) fn place_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        if std::mem::take(&mut self.control_plane.dispatcher_mut(control).is_placer_new) {
+            self.pass_dispatched_vertices(control);
+        }
+
         loop {
+            self.pass_cluster_to_queue(control);
             let waiting =
                 self.control_plane.dispatcher_mut(control).first_waiting(self.timeline.now);
             if waiting.is_empty() {
@@ -65,11 +72,16 @@ impl World {
                 continue;
             }
 
+            let is_custom = self.active_policies.policies.place.index()
+                >= switchyard_base::policy::CUSTOM_INDEX;
             let setup = &self.setup;
             let requests =
                 waiting.iter().map(|item| policy_request(&self.keys, &self.tasks, setup, item));
             let requests: Vec<Request> = requests.collect();
             let dispatcher = self.control_plane.dispatcher_mut(control);
+            if dispatcher.placer.watches() {
+                dispatcher.pass_running_to_placer(&self.tasks, &self.workers, self.timeline.now);
+            }
             let mut cx = Context {
                 now: self.timeline.now,
                 rng: &mut dispatcher.rng.common,
@@ -84,16 +96,30 @@ impl World {
                 },
             };
 
-            // A user-defined policy also gets the queue's first item.
-            if self.active_policies.policies.place.index() >= switchyard_base::policy::CUSTOM_INDEX
-            {
+            // A user-defined policy also gets the queue's first item, and may read backlogs.
+            if is_custom {
                 dispatcher.placer.set_next_item(&waiting[0]);
+                let query = BacklogQuery {
+                    tasks: &self.tasks,
+                    workers: &self.workers,
+                    assignments: &dispatcher.router.assignments,
+                    now: cx.now,
+                    tier: None,
+                    is_late: true,
+                    demand: &waiting[0].demand,
+                };
+                dispatcher.backlogs.update(&mut dispatcher.nodes, &[], &query);
             }
             // A policy that follows kube-scheduler has a scoring profile, from which its decision
             // can be explained.
             let profile = if sink.is_enabled { dispatcher.placer.profile() } else { None };
-            let Some(placement) = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes)
-            else {
+            let placement = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes);
+            if is_custom {
+                let chosen =
+                    placement.map(|placement| (waiting[placement.task].task, placement.node));
+                dispatcher.backlogs.restore(&mut dispatcher.nodes, chosen, &self.tasks);
+            }
+            let Some(placement) = placement else {
                 self.timeline.decisions.candidates.clear();
                 return self.preempt_for_head(control, sink);
             };
@@ -119,6 +145,18 @@ impl World {
             dispatcher.has_preempted = false;
             let rule = Rule::Place(self.active_policies.policies.place.index() as u8);
             self.propose_assignment(control, &item, placement.node, rule, None, sink);
+        }
+    }
+
+    /// Tells a new placement policy which tasks of the dependency graph it must not wait for.
+    #[cold]
+    fn pass_dispatched_vertices(&mut self, control: ReplicaId) {
+        for (vertex, state) in self.graph_progress().iter().enumerate() {
+            let is_proposed =
+                state.task.is_some_and(|task| self.tasks.progress(task).node().is_some());
+            if is_proposed || state.node.is_some() || state.status == Some(TaskStatus::Rejected) {
+                self.control_plane.dispatcher_mut(control).placer.mark_dispatched(vertex);
+            }
         }
     }
 }
@@ -148,7 +186,6 @@ impl Dispatcher {
     /// Returns the first tasks of the central queue, up to the placement policy's window size.
     fn first_waiting(&mut self, now: Time) -> Vec<Item> {
         let window = self.placer.window();
-        self.pass_cluster_to_queue(now);
         let head = self.central_queue.peek(now).copied();
         // A queue that inspects (`watches`) the nodes offers only the task that should run next.
         if window == 1 || self.central_queue.watches() || self.central_queue.len() < 2 {

@@ -287,6 +287,7 @@ impl Queueing<'_> {
         let graph_info = self.setup.task_graph_info();
         let is_replicated = self.control_plane.is_replicated();
         let dispatcher = self.control_plane.dispatcher_mut(control);
+        let tracked_all = dispatcher.tracks_all;
 
         match self.active_policies.choices.get(choice as usize) {
             Some(PolicyChoice::Place(policy)) => dispatcher.set_placer(policy, graph_info),
@@ -306,7 +307,9 @@ impl Queueing<'_> {
             None => {}
         }
 
-        if family == PolicyFamily::Queue {
+        if family == PolicyFamily::Queue
+            || self.control_plane.dispatcher(control).tracks_all != tracked_all
+        {
             self.rebuild_dispatched_list(control);
         }
     }

@@ -6,9 +6,9 @@ use crate::world::World;
 use crate::world::control::node::ControlNode;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::message::MessageBody;
-use crate::world::scheduler::dispatch::Queueing;
 use crate::world::scheduler::dispatcher::Dispatcher;
-use switchyard_base::clock::{Duration, Time};
+use crate::world::scheduler::task_progress::item_at;
+use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_base::order::sort_descending;
 use switchyard_policies::balance::NodeState;
@@ -138,35 +138,6 @@ impl ControlPlane {
     }
 }
 
-impl Queueing<'_> {
-    /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the
-    /// new one inspects running tasks.
-    pub fn rebuild_dispatched_list(&mut self, replica_id: ReplicaId) {
-        self.control_plane.dispatcher_mut(replica_id).dispatched.clear();
-        self.control_plane.dispatcher_mut(replica_id).recalled.clear();
-        if !self.active_policies.is_late_binding()
-            || !self.control_plane.dispatcher(replica_id).tracks_dispatched()
-        {
-            return;
-        }
-        for node in self.workers.ids() {
-            let assigned_tasks =
-                self.control_plane.nodes[replica_id.index()].ledger.assigned_to(node);
-            let assigned_tasks = assigned_tasks.filter_map(|(task, _)| {
-                self.control_plane.nodes[replica_id.index()].queue_item(
-                    task,
-                    self.tasks,
-                    self.timeline.now,
-                )
-            });
-            let dispatched: Vec<_> = assigned_tasks
-                .map(|item| PlacedTask { item, node, since: self.timeline.now })
-                .collect();
-            self.control_plane.dispatcher_mut(replica_id).dispatched.extend(dispatched);
-        }
-    }
-}
-
 /// Returns the indices in `dispatched` of the tasks to recall so that `head` fits on one node:
 /// those with the largest queue keys, on the node where the smallest key among them is the
 /// largest.
@@ -178,15 +149,7 @@ pub(super) fn victims(
     now: Time,
 ) -> Vec<usize> {
     let key = |dispatched: &PlacedTask| {
-        let speed = u64::from(nodes[dispatched.node.index()].speed);
-        // `speed` is in thousandths.
-        let done = Duration(now.since(dispatched.since).0 * speed / 1_000);
-        // An item's `remaining` is its predicted remaining work.
-        let item = Item {
-            remaining: dispatched.item.remaining.saturating_sub(done),
-            queued: dispatched.since,
-            ..dispatched.item
-        };
+        let item = item_at(dispatched, nodes[dispatched.node.index()].speed, now);
         (queue.key(now, &item), item.arrival, item.task)
     };
 

@@ -306,6 +306,20 @@ impl World {
                 .then_some(());
         }
 
+        let queue = &self.routes.queues.all[number];
+        // A reservation holds only if tasks go where the discipline has planned them. It plans by
+        // cores, which do not limit a tier with threads.
+        if let Some(planned) = queue.discipline.place()
+            && queue.discipline.len() > 1
+            && group == self.routes.group_of_tier[queue.tier]
+            && self.setup.tiers[queue.tier].threads.is_none()
+            && let table = self.control_plane.routing_mut(CALLERS).table_mut(group)
+            && table[planned.index()].eligible
+            && table.iter().any(|state| state.capacity.cpu > head.demand.cpu)
+        {
+            table.restrict_to(planned);
+        }
+
         let pick = self.routing().pick_on_route(leader.unwrap_or(CALLERS), &head, &route, sink)?;
         let host @ (node, _) = self.control_plane.routing(CALLERS).host_of(route.group, pick.id);
         if !self.workers.is_alive(host) {

@@ -99,7 +99,7 @@ impl Server {
     }
 
     /// Returns the index in `running` of the given attempt at `task`, or of any.
-    pub(super) fn running_index(&self, task: TaskId, attempt: Option<u32>) -> Option<usize> {
+    pub fn running_index(&self, task: TaskId, attempt: Option<u32>) -> Option<usize> {
         let Some(share) = self.sharing_of_all() else {
             return self
                 .running

@@ -103,6 +103,11 @@ impl World {
                 return;
             }
             if needs_cluster_state {
+                if !self.dependencies.is_empty() {
+                    server.queue.learn_fetch_times(&[id.node], &|task, node| {
+                        self.dependencies.time_to_fetch(task, node, &self.tasks, &self.setup)
+                    });
+                }
                 server.pass_state_to_queue(id.node, now);
             }
 

@@ -381,7 +381,7 @@ pub(super) fn throttled_speed(speed: Speed, cpu_share: u64) -> u64 {
 
 /// Returns the time that `work` takes at `speed`, in the unit of [`Server::speed`].
 #[inline]
-pub(super) fn time_at_speed(work: Duration, speed: u64) -> Duration {
+pub(in crate::world) fn time_at_speed(work: Duration, speed: u64) -> Duration {
     match speed {
         FULL_SPEED => work,
         speed => {

@@ -19,7 +19,7 @@ use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, Rule};
 
 /// One core, which is the most that a thread uses, in thousandths of a processor.
-pub(super) const CORE: u32 = 1_000;
+pub(in crate::world) const CORE: u32 = 1_000;
 
 /// The time slice of a task that starts, and the cost of a context switch to it.
 #[derive(Clone, Copy, Default)]
