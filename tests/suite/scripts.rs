@@ -93,8 +93,20 @@ fn scripted_queues_give_the_schedules_of_the_built_in_ones() {
             takes_the_head
         ) > 20
     );
-    let policies = ["fcfs", "sjf", "srtf", "hrrn", "edf"].map(|key| (key, key));
+    let policies = ["fcfs", "sjf", "srtf", "edf"].map(|key| (key, key));
     assert!(assert_same_events(Role::Queue, &policies, has_one_queue) > 20);
+
+    // A script sees neither the time of I/O nor that of lost attempts, and decides only at events,
+    // so a small task does not pass a large one between them.
+    let has_plain_tasks = |scenario: &Scenario| {
+        let workload = serde_json::to_string(&scenario.workload).expect("a workload is JSON");
+        let has_key = |key| workload.contains(&format!("\"{key}\":"));
+        has_one_queue(scenario)
+            && scenario.script.is_empty()
+            && scenario.faults.is_none()
+            && !["io", "cpu", "memory", "disk"].into_iter().any(has_key)
+    };
+    assert!(assert_same_events(Role::Queue, &[("hrrn", "hrrn")], has_plain_tasks) > 10);
 }
 
 #[test]

@@ -35,6 +35,7 @@ mod round_robin;
 mod sjf;
 mod srtf;
 mod stride;
+mod virtual_clock;
 mod edf;
 mod rate_monotonic;
 mod least_laxity;
@@ -62,7 +63,7 @@ pub use levels::level_of_key;
 
 use switchyard_base::candidate::{CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId, TenantId};
+use switchyard_base::ids::{ClassId, NodeId, Resources, Speed, TaskId, TenantId};
 use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 use switchyard_base::rng::Rng;
@@ -317,9 +318,35 @@ pub trait QueueDiscipline: Send {
     /// Sets the queue's random stream. It is called before the first `enqueue`.
     fn set_chance(&mut self, _rng: Rng) {}
 
+    /// Sets the speed at which the queue's tasks run: that of its worker, or of the fastest worker
+    /// if it serves several. It may be called at any time, and counts as a change of the queue.
+    fn set_speed(&mut self, _speed: Speed) {}
+
     /// Returns whether a waiting task with a strictly smaller key preempts a running one.
     fn preemptive(&self) -> bool {
         false
+    }
+
+    /// Returns whether tasks gain rank by waiting, so that [`Self::next_overtaking`] must be
+    /// called. Such a discipline has no boosts, and its running tasks have `item.queued == now`
+    /// when they are compared for a preemption.
+    #[doc(hidden)]
+    fn ages(&self) -> bool {
+        false
+    }
+
+    /// Returns the next time at which the head may become able to start through waiting alone.
+    /// It is called after `peek(now)` has returned a task that cannot start.
+    ///
+    /// `key_to_beat` returns the key below which a task with the given demand can start. That is
+    /// `i64::MAX` if it fits without a preemption, and `None` if no key is enough.
+    #[doc(hidden)]
+    fn next_overtaking(
+        &self,
+        _now: Time,
+        _key_to_beat: &dyn Fn(&Resources) -> Option<i64>,
+    ) -> Option<Time> {
+        None
     }
 
     /// Returns whether the order depends on the machines and their running tasks.
@@ -383,7 +410,8 @@ pub trait QueueDiscipline: Send {
     /// Updates the state stored in `item` when a running task blocks for I/O.
     fn block(&self, _item: &mut Item) {}
 
-    /// Returns whether the discipline needs [`Self::set_burst_end`] to be called.
+    /// Returns whether the discipline needs [`Self::set_burst_end`] and [`Self::set_busy_time`] to
+    /// be called.
     fn tracks_bursts(&self) -> bool {
         false
     }
@@ -391,6 +419,10 @@ pub trait QueueDiscipline: Send {
     /// Records the current CPU burst of a task that is about to be enqueued. The burst ends when
     /// the task has done `end` of its work; `None` means that it is the last burst.
     fn set_burst_end(&self, _item: &mut Item, _end: Option<Duration>) {}
+
+    /// Records the time that a task which is about to be enqueued has spent running or in I/O. The
+    /// rest of the time since its arrival is its waiting time.
+    fn set_busy_time(&self, _item: &mut Item, _busy_time: Duration) {}
 
     /// Returns the first time after `now` at which the queue reorders itself, as in a priority
     /// boost.

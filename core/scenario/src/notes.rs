@@ -7,6 +7,7 @@
 //! under `fcfs`. The tests in `tests/suite/effect` check these rules against actual runs.
 
 mod backlog;
+mod disciplines;
 mod fields;
 mod logs;
 mod overrides;
@@ -34,6 +35,7 @@ const NOTES_MAX: usize = 50;
 const RULES: &[fn(&Context, &mut Vec<Note>)] = &[
     policies::notes,
     quantum::notes,
+    disciplines::notes,
     fields::notes,
     scripts::notes,
     timeouts::notes,

@@ -3,16 +3,17 @@
 //! Molnár's Linux scheduler (2007), as described by Arpaci-Dusseau and Arpaci-Dusseau, *Operating
 //! Systems: Three Easy Pieces*, chapter 9. A task's virtual runtime advances by the time it ran,
 //! times 1024 (the weight of nice 0), divided by its weight. The task with the lowest runs for its
-//! weighted share of `sched_latency` among all runnable tasks, but for at least `min_granularity`.
-//! A new task starts at the minimum virtual runtime as of the latest slice's start, and a task
-//! returning from I/O at the larger of that and its own, so neither gets more than a slice of
-//! credit. Ties go to the earlier arrival, then to the lower ID. Wake-up preemption, groups and
-//! balancing between processors are not modelled.
+//! weighted share of `sched_latency` among itself and the waiting tasks, but for at least
+//! `min_granularity`. A new task starts at the minimum virtual runtime, which [`VirtualClock`]
+//! follows, and a task returning from I/O at the larger of that and its own, so neither can save up
+//! credit. Ties go to the earlier arrival, then to the lower ID. All processors share one queue.
+//! Wake-up preemption and groups are not modelled.
 
 use super::task_heap::TaskHeap;
+use super::virtual_clock::{VIRTUAL_TIME_MAX, VirtualClock};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
-use switchyard_base::ids::TaskId;
+use switchyard_base::ids::{Speed, TaskId};
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -48,16 +49,13 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             total_weight: 0,
             latency: values.duration("sched_latency"),
             granularity: values.duration("min_granularity"),
-            min_virtual_runtime: 0,
+            clock: VirtualClock::default(),
         })
     },
 };
 
 /// The weight of nice 0.
 const NICE_0_WEIGHT: i128 = 1_024;
-
-/// Upper limit on virtual runtimes.
-const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 
 #[derive(Clone)]
 struct Cfs {
@@ -66,15 +64,13 @@ struct Cfs {
     total_weight: u64,
     latency: Duration,
     granularity: Duration,
-    /// The highest virtual runtime at which a task started a slice. New tasks and tasks that return
-    /// from I/O are queued no lower than this.
-    min_virtual_runtime: i64,
+    clock: VirtualClock,
 }
 
 impl Cfs {
-    /// Returns the virtual runtime that a task has accumulated through its own work.
-    fn virtual_work(item: &Item) -> i64 {
-        let virtual_work = i128::from(item.done.0) * NICE_0_WEIGHT / i128::from(item.weight.max(1));
+    /// Returns the virtual runtime that a task accumulates through `work`.
+    fn virtual_work(item: &Item, work: Duration) -> i64 {
+        let virtual_work = i128::from(work.0) * NICE_0_WEIGHT / i128::from(item.weight.max(1));
         virtual_work.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
@@ -82,7 +78,14 @@ impl Cfs {
     /// holds the virtual runtime minus the task's own work, which stays constant while the task
     /// runs. It is stored as 2x + 1, because 0 means unset.
     fn mark(virtual_runtime: i64, item: &Item) -> i64 {
-        2 * (virtual_runtime.min(VIRTUAL_TIME_MAX) - Self::virtual_work(item)) + 1
+        2 * (virtual_runtime.min(VIRTUAL_TIME_MAX) - Self::virtual_work(item, item.done)) + 1
+    }
+
+    /// Advances the clock for a task that starts a slice, and returns that slice.
+    fn start_slice(&mut self, now: Time, item: &Item) -> Duration {
+        let slice = self.time_slice(item);
+        self.clock.start_slice(self.key(now, item), Self::virtual_work(item, slice));
+        slice
     }
 
     /// Returns a task's time slice: its weighted share of the latency against all waiting tasks,
@@ -97,12 +100,8 @@ impl Cfs {
 impl QueueDiscipline for Cfs {
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason) {
         let current = self.key(now, &item);
-        let virtual_runtime = match reason {
-            _ if item.mark == 0 => self.min_virtual_runtime,
-            EnqueueReason::Arrived => self.min_virtual_runtime,
-            EnqueueReason::Unblocked => current.max(self.min_virtual_runtime),
-            EnqueueReason::Preempted | EnqueueReason::Expired => current,
-        };
+        let max_step = Self::virtual_work(&item, self.latency.max(self.granularity));
+        let virtual_runtime = self.clock.enqueue(now, &item, reason, current, max_step);
         let mark = Self::mark(virtual_runtime, &item);
         self.total_weight += u64::from(item.weight.max(1));
         self.waiting.push_by_arrival(virtual_runtime, Item { mark, ..item });
@@ -115,8 +114,7 @@ impl QueueDiscipline for Cfs {
     fn dequeue(&mut self, now: Time) -> Option<Item> {
         let item = self.waiting.pop()?;
         self.total_weight -= u64::from(item.weight.max(1));
-        self.min_virtual_runtime = self.min_virtual_runtime.max(self.key(now, &item));
-        Some(Item { unspent: self.time_slice(&item), ..item })
+        Some(Item { unspent: self.start_slice(now, &item), ..item })
     }
 
     fn find(&mut self, task: TaskId) -> Option<Item> {
@@ -139,7 +137,7 @@ impl QueueDiscipline for Cfs {
 
     /// Returns the virtual runtime, in microseconds.
     fn key(&self, _now: Time, item: &Item) -> i64 {
-        (item.mark >> 1) + Self::virtual_work(item)
+        (item.mark >> 1) + Self::virtual_work(item, item.done)
     }
 
     /// Returns the unspent part of the slice assigned by `dequeue`, or a fresh slice if that is
@@ -150,8 +148,12 @@ impl QueueDiscipline for Cfs {
 
     /// Returns the next slice of a task that keeps running because no other task waits.
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
-        self.min_virtual_runtime = self.min_virtual_runtime.max(self.key(now, item));
-        Some(self.time_slice(item))
+        self.clock.end_slice(self.key(now, item));
+        Some(self.start_slice(now, item))
+    }
+
+    fn set_speed(&mut self, speed: Speed) {
+        self.clock.set_speed(speed);
     }
 
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {

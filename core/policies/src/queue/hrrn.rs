@@ -3,14 +3,15 @@
 //! Brinch Hansen, *An Analysis of Response Ratio Scheduling* (1971). At each decision the ratio of
 //! a waiting task is (time waited + length) / length. It starts at 1 and grows, fastest for short
 //! tasks, so short ones are preferred and none starves. Time waited is what has passed since the
-//! task's arrival less what it ran. Ties go to the earlier arrival, then to the lower ID. The
-//! length comes from the active predictor; there is no preemption.
+//! task's arrival less the time that it ran or did I/O. Ties go to the earlier arrival, then to the
+//! lower ID. The length comes from the active predictor, and is that on a worker of speed 1: any
+//! other speed gives the same order. There is no preemption.
 
 use super::kinetic::{KineticOrder, KineticTournament};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::cmp::Ordering;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::TaskId;
+use switchyard_base::ids::{Resources, TaskId};
 use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -20,13 +21,24 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Brinch Hansen: An Analysis of Response Ratio Scheduling (1971)",
     measure: ScoreUnit::ResponseRatio, // The unit of the queue's sort key.
     params: &[],
-    build: |_| Box::new(Hrrn { waiting: KineticTournament::new(ResponseRatioOrder) }),
+    build: |_| Box::new(Hrrn::new()),
 };
 
 #[derive(Clone)]
 struct Hrrn {
     /// A tournament tree that repeats a comparison only when its result may have changed with time.
     waiting: KineticTournament<ResponseRatioOrder>,
+    /// A lower bound on the demand of every waiting task.
+    min_demand: Resources,
+}
+
+impl Hrrn {
+    fn new() -> Self {
+        Self {
+            waiting: KineticTournament::new(ResponseRatioOrder),
+            min_demand: Resources::default(),
+        }
+    }
 }
 
 /// The order by response ratio. Ratios are linear in time, so two of them cross at most once.
@@ -45,11 +57,11 @@ impl KineticOrder for ResponseRatioOrder {
 /// 1 / length, so they meet at the t where (t − s) · length' = (t − s') · length, with s the time
 /// from which a task counts as waiting.
 fn overtake_time(now: Time, trailing: &Item, leading: &Item) -> Time {
-    let waits_from = |item: &Item| item.arrival + item.done;
+    let waits_from = |item: &Item| item.arrival + busy_time(item);
     let from = waits_from(trailing);
     let leading_from = waits_from(leading);
     if now < from.max(leading_from) {
-        return now + Duration(1); // On a fast worker, the work done can exceed the elapsed time.
+        return now + Duration(1); // One of the ratios has not begun to grow.
     }
     if trailing.work.is_zero() || trailing.work >= leading.work {
         return Time::NEVER;
@@ -60,9 +72,15 @@ fn overtake_time(now: Time, trailing: &Item, leading: &Item) -> Time {
     Time(u64::try_from(crossing).unwrap_or(u64::MAX)).max(now + Duration(1))
 }
 
-/// Returns the microseconds since the task's arrival, minus the work that it has done.
+/// Returns the time that a task has run or done I/O. `Item::mark`, the discipline's private state
+/// for the task, holds the difference between that time and the work done.
+fn busy_time(item: &Item) -> Duration {
+    Duration(item.done.0.saturating_add_signed(item.mark))
+}
+
+/// Returns the task's waiting time in microseconds.
 fn waited(now: Time, item: &Item) -> u64 {
-    now.since(item.arrival).saturating_sub(item.done).0
+    now.since(item.arrival).saturating_sub(busy_time(item)).0
 }
 
 /// Orders tasks by decreasing response ratio. The comparison is exact, because it cross-multiplies
@@ -80,6 +98,12 @@ fn compare(now: Time, a: &Item, b: &Item) -> Ordering {
 
 impl QueueDiscipline for Hrrn {
     fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
+        let bound = if self.is_empty() { item.demand } else { self.min_demand };
+        self.min_demand = Resources {
+            cpu: bound.cpu.min(item.demand.cpu),
+            memory: bound.memory.min(item.demand.memory),
+            disk: bound.disk.min(item.demand.disk),
+        };
         self.waiting.push(item);
     }
 
@@ -114,6 +138,28 @@ impl QueueDiscipline for Hrrn {
         -i64::try_from((waited + work) * 1_000 / work).unwrap_or(i64::MAX)
     }
 
+    fn ages(&self) -> bool {
+        true
+    }
+
+    /// Returns the next time at which the head may change, if a smaller task could then start.
+    fn next_overtaking(
+        &self,
+        _now: Time,
+        key_to_beat: &dyn Fn(&Resources) -> Option<i64>,
+    ) -> Option<Time> {
+        key_to_beat(&self.min_demand)?;
+        Some(self.waiting.expiry()).filter(|at| *at != Time::NEVER)
+    }
+
+    fn tracks_bursts(&self) -> bool {
+        true
+    }
+
+    fn set_busy_time(&self, item: &mut Item, busy_time: Duration) {
+        item.mark = busy_time.0 as i64 - item.done.0 as i64;
+    }
+
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
         Box::new(self.clone())
     }
@@ -133,7 +179,7 @@ mod tests {
 
     #[test]
     fn ratios_are_compared_exactly() {
-        let mut queue = Hrrn { waiting: KineticTournament::new(ResponseRatioOrder) };
+        let mut queue = Hrrn::new();
         // 3,000,000 / 3,000,001 is more than 2,999,999 / 3,000,000 by one part in 10¹³.
         queue.enqueue(Time(0), queue_item(0, 1, 3_000_000, 0), EnqueueReason::Arrived);
         queue.enqueue(Time(0), queue_item(1, 0, 3_000_001, 0), EnqueueReason::Arrived);
@@ -152,7 +198,7 @@ mod tests {
             items.iter().min_by(|a, b| compare(now, a, b)).map(|item| item.task)
         };
         for seed in 0..20 {
-            let mut queue = Hrrn { waiting: KineticTournament::new(ResponseRatioOrder) };
+            let mut queue = Hrrn::new();
             assert_matches_linear_search(seed, &mut queue, random_item, linear_search, |item| {
                 Some(item.task)
             });

@@ -72,6 +72,16 @@ impl<O: KineticOrder> KineticTournament<O> {
         &self.waiting
     }
 
+    /// Returns a time until which the last result of [`Self::first`] is sure to hold.
+    pub fn expiry(&self) -> Time {
+        self.matches.first().map_or(Time::NEVER, |last_match| last_match.until)
+    }
+
+    /// Marks all matches for replay, after a change of `order`.
+    pub fn invalidate(&mut self) {
+        self.matches.fill(UNPLAYED);
+    }
+
     fn take(&mut self, index: usize) -> Item {
         self.invalidate_path(index);
         self.invalidate_path(self.waiting.len() - 1);

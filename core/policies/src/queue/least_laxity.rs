@@ -1,7 +1,7 @@
 //! Least laxity first: the task with the least time to spare runs.
 //!
 //! Mok, *Fundamental Design Problems of Distributed Systems for the Hard-Real-Time Environment*
-//! (1983); Dertouzos and Mok (1989). The laxity of a task is deadline − now − remaining work. It
+//! (1983); Dertouzos and Mok (1989). The laxity of a task is deadline − now − remaining time. It
 //! shrinks while the task waits and stays while it runs, so a waiting task becomes the more urgent
 //! one: two tasks of equal laxity would take turns without end. Two parameters bound that:
 //!
@@ -10,13 +10,14 @@
 //!
 //! Ties leave the running task where it is, then go to the earlier arrival, then to the lower id.
 //! Tasks without a deadline come last. On one worker it meets all deadlines that can be met,
-//! provided that ticks are short; the laxity is that on a worker of speed 1.
+//! provided that ticks are short. The remaining time is that at the worker's speed, or at that of
+//! the fastest worker if the queue serves several.
 
 use super::keyed_queue::time_key;
 use super::kinetic::{KineticOrder, KineticTournament};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
-use switchyard_base::ids::TaskId;
+use switchyard_base::ids::{Speed, TaskId};
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -49,7 +50,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         let values = values.by_key(ENTRY.params);
         let tick = values.duration("tick");
         let hysteresis = values.duration("hysteresis");
-        Box::new(LeastLaxity { waiting: KineticTournament::new(Laxity { hysteresis }), tick })
+        let order = Laxity { hysteresis, speed: Speed::default() };
+        Box::new(LeastLaxity { waiting: KineticTournament::new(order), tick })
     },
 };
 
@@ -73,6 +75,7 @@ fn ran_until_mark(now: Time) -> i64 {
 #[derive(Clone)]
 struct Laxity {
     hysteresis: Duration,
+    speed: Speed,
 }
 
 impl Laxity {
@@ -81,9 +84,10 @@ impl Laxity {
         if item.deadline == Time::NEVER {
             return i64::MAX;
         }
-        let laxity = time_key(item.deadline)
-            .saturating_sub(time_key(now))
-            .saturating_sub(item.remaining.0 as i64);
+        // A speed is in thousandths.
+        let run_time = item.remaining.0.saturating_mul(1_000).div_ceil(self.speed.0.max(1).into());
+        let laxity =
+            time_key(item.deadline).saturating_sub(time_key(now)).saturating_sub_unsigned(run_time);
         if item.mark == RUNNING || item.mark == ran_until_mark(now) {
             laxity.saturating_sub(self.hysteresis.0 as i64)
         } else {
@@ -139,6 +143,13 @@ impl QueueDiscipline for LeastLaxity {
         self.waiting.order.key(now, item)
     }
 
+    fn set_speed(&mut self, speed: Speed) {
+        if self.waiting.order.speed != speed {
+            self.waiting.order.speed = speed;
+            self.waiting.invalidate();
+        }
+    }
+
     fn preemptive(&self) -> bool {
         true
     }
@@ -188,7 +199,7 @@ mod tests {
     #[test]
     fn head_matches_a_linear_search() {
         for seed in 0..20 {
-            let order = Laxity { hysteresis: Duration(seed * 10) };
+            let order = Laxity { hysteresis: Duration(seed * 10), speed: Speed::default() };
             let linear_search = |now: Time, items: &[Item]| {
                 items.iter().min_by_key(|item| order.sort_key(now, item)).map(|item| item.task)
             };

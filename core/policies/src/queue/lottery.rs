@@ -7,6 +7,9 @@
 //! ticket starves. A task that ends within its quantum frees the processor at once. Draws may be
 //! recorded (`draws`); after them, and without any, they come from the run's random stream. Ticket
 //! transfers, currencies and compensation tickets are left out.
+//!
+//! The paper has one processor. On several, each draws among the waiting tasks only, so shares are
+//! more even than the tickets.
 
 use super::tickets::Tickets;
 use super::{EnqueueReason, Item, QueueDiscipline};

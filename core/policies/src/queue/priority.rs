@@ -7,7 +7,8 @@
 //! - `aging_interval` and `aging_step`: a waiting task's number falls by the step for each whole
 //!   interval that it has waited in this queue. It keeps the number that it started with while it
 //!   runs, or else a waiting task would preempt it at once, and restarts from its base priority
-//!   when it is requeued.
+//!   when it is requeued. With `preemptive`, it preempts at the step that takes its number below
+//!   that of a running task.
 //! - `quantum`: tasks of equal number take turns of that length (the tenth edition's priority with
 //!   round robin).
 //! - `larger_first`: the larger number is the higher priority. The key is then the number's
@@ -27,7 +28,7 @@ use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
 use aging::AgingQueue;
 use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
-use switchyard_base::ids::TaskId;
+use switchyard_base::ids::{Resources, TaskId};
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -210,6 +211,21 @@ impl QueueDiscipline for Priority {
         self.preemptive
     }
 
+    fn ages(&self) -> bool {
+        matches!(self.waiting, Waiting::Aging(_))
+    }
+
+    fn next_overtaking(
+        &self,
+        now: Time,
+        key_to_beat: &dyn Fn(&Resources) -> Option<i64>,
+    ) -> Option<Time> {
+        match &self.waiting {
+            Waiting::Fixed(_) => None,
+            Waiting::Aging(waiting) => waiting.next_overtaking(now, key_to_beat),
+        }
+    }
+
     fn slice(&self, _item: &Item) -> Option<Duration> {
         (!self.quantum.is_zero()).then_some(self.quantum)
     }
@@ -285,7 +301,7 @@ mod tests {
         // first.
         let jobs = "0,9,0 0,4,3 5,9,0 10,9,0 15,9,0";
         assert_eq!(gantt("priority", jobs), "P1 0-9 P3 9-18 P4 18-27 P5 27-36 P2 36-40");
-        let policy = r#"{"priority": {"aging_interval": "4us", "preemptive": true}}"#;
+        let policy = r#"{"priority": {"aging_interval": "4us"}}"#;
         assert_eq!(gantt(policy, jobs), "P1 0-9 P3 9-18 P4 18-27 P2 27-31 P5 31-40");
     }
 }

@@ -5,14 +5,15 @@
 //! grows by its stride. So for any two tasks over any interval, each is within one quantum of its
 //! proportional share. Ties go to the lower ID, as in *Operating Systems: Three Easy Pieces*,
 //! chapter 9. A task that stops within its quantum pays for the part that it ran. A new task joins
-//! at the highest pass at which any task has started a quantum, and one returning from I/O at the
-//! larger of that and its own, so neither can save up credit. Ticket transfers and changes are not
-//! modelled.
+//! at the lowest pass among the runnable tasks, which [`VirtualClock`] follows, and one returning
+//! from I/O at the larger of that and its own, so neither can save up credit. Ticket transfers and
+//! changes are not modelled.
 
 use super::task_heap::TaskHeap;
+use super::virtual_clock::{VIRTUAL_TIME_MAX, VirtualClock};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
-use switchyard_base::ids::TaskId;
+use switchyard_base::ids::{Speed, TaskId};
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -43,27 +44,27 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             waiting: TaskHeap::default(),
             quantum: values.duration("quantum"),
             stride_numerator: values.integer("big"),
-            global_pass: 0,
+            clock: VirtualClock::default(),
         })
     },
 };
-
-/// Upper limit on pass values.
-const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 
 #[derive(Clone)]
 struct Stride {
     waiting: TaskHeap,
     quantum: Duration,
     stride_numerator: i64,
-    /// The highest pass at which a task started running.
-    global_pass: i64,
+    clock: VirtualClock,
 }
 
 impl Stride {
+    fn stride(&self, item: &Item) -> i64 {
+        (self.stride_numerator / i64::from(item.weight.max(1))).max(1)
+    }
+
     /// Returns the pass that a task has accumulated through its own work.
     fn pass_advance(&self, item: &Item) -> i64 {
-        let stride = (self.stride_numerator / i64::from(item.weight.max(1))).max(1);
+        let stride = self.stride(item);
         let advance = i128::from(item.done.0) * i128::from(stride) / i128::from(self.quantum.0);
         advance.min(VIRTUAL_TIME_MAX.into()) as i64
     }
@@ -79,12 +80,7 @@ impl Stride {
 impl QueueDiscipline for Stride {
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason) {
         let current = self.key(now, &item);
-        let pass = match reason {
-            _ if item.mark == 0 => self.global_pass,
-            EnqueueReason::Arrived => self.global_pass,
-            EnqueueReason::Unblocked => current.max(self.global_pass),
-            EnqueueReason::Preempted | EnqueueReason::Expired => current,
-        };
+        let pass = self.clock.enqueue(now, &item, reason, current, self.stride(&item));
         let mark = self.mark(pass, &item);
         self.waiting.push(pass, 0, Item { mark, ..item });
     }
@@ -95,7 +91,7 @@ impl QueueDiscipline for Stride {
 
     fn dequeue(&mut self, now: Time) -> Option<Item> {
         let item = self.waiting.pop()?;
-        self.global_pass = self.global_pass.max(self.key(now, &item));
+        self.clock.start_slice(self.key(now, &item), self.stride(&item));
         Some(item)
     }
 
@@ -126,8 +122,14 @@ impl QueueDiscipline for Stride {
 
     /// Returns the next slice of a task that keeps running because no other task waits.
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
-        self.global_pass = self.global_pass.max(self.key(now, item));
+        let pass = self.key(now, item);
+        self.clock.end_slice(pass);
+        self.clock.start_slice(pass, self.stride(item));
         self.slice(item)
+    }
+
+    fn set_speed(&mut self, speed: Speed) {
+        self.clock.set_speed(speed);
     }
 
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {

@@ -160,6 +160,8 @@ impl Worker<'_> {
         let run = self.running.as_ref().map(|run| run.stops_at().min(run.slice_end));
         let io_end = self.blocked.iter().map(|(end, _)| *end).min();
         let next = arrival.into_iter().chain(run).chain(io_end).min()?;
+        // The harness compares aging tasks at every tick, so it needs no prediction from the queue.
+        let next = if self.queue.ages() { next.min(now + 1) } else { next };
         Some(next.min(self.next_boost.map_or(u64::MAX, |at| at.0)).max(now))
     }
 
@@ -194,8 +196,11 @@ impl Worker<'_> {
             self.queue.enqueue(Time(now), item, EnqueueReason::Arrived);
         }
         while let Some(index) = self.blocked.iter().position(|(end, _)| *end <= now) {
-            let (_, item) =
+            let (_, mut item) =
                 self.blocked.remove(index).expect("the index is that of a blocked task");
+            let (io_interval, io_length) = self.ios[item.task.index()];
+            let busy_time = item.done + Duration(item.done.0 / io_interval * io_length);
+            self.queue.set_busy_time(&mut item, busy_time);
             self.queue.enqueue(
                 Time(now),
                 Item { queued: Time(now), ..item },

@@ -51,8 +51,16 @@ pub(super) fn check_size_limits(
         check_draws(case, policy, slices, count)?;
     }
 
+    let overtakings = max_overtakings(policy, jobs, context_switch);
+    if overtakings > SLICES_MAX {
+        return Err(case.problem_at(
+            "params.aging_interval",
+            format!("up to {overtakings} preemptions are too many: expected at most {SLICES_MAX}"),
+        ));
+    }
+
     // An arrival may cut one switch short and cause another.
-    let switches = context_switch.0.saturating_mul(slices + ticks + count);
+    let switches = context_switch.0.saturating_mul(slices + ticks + overtakings + count);
     let durations = jobs
         .iter()
         .map(|job| processor_time(policy, job.length).0)
@@ -77,6 +85,20 @@ pub(super) fn check_size_limits(
             format!("all together would take more than {} ticks", LONGEST_MICROS / 1_000_000),
         ))
     }
+}
+
+/// Estimates how many preemptions aging can cause. Each needs a wait of one more interval than the
+/// one before, so their number grows with the square root of the total wait.
+fn max_overtakings(policy: &QueuePolicy, jobs: &[Job], context_switch: Duration) -> u64 {
+    if policy.key() != "priority" || !policy.keyed_values().flag("preemptive") {
+        return 0;
+    }
+    let interval = policy.keyed_values().duration("aging_interval").0;
+    let others = (jobs.len() as u64).saturating_sub(1);
+    let work = jobs.iter().map(|job| job.length.0).fold(0, u64::saturating_add);
+    let intervals = |time: u64| time.saturating_mul(others).checked_div(interval).unwrap_or(0);
+    // No work is done until a turn outlasts its context switch.
+    intervals(work).saturating_mul(2).isqrt().saturating_add(intervals(context_switch.0))
 }
 
 /// Returns whether each decision of `policy` scans all waiting jobs. `least_laxity` does too, but

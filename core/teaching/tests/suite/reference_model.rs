@@ -36,6 +36,8 @@ struct Job {
     used: u64,
     /// The position of the job's last entry among all entries at the back of the ready queue.
     turn: i64,
+    /// The ticks spent in I/O or waiting for a device.
+    io_time: u64,
     admitted: u64,
     end: u64,
 }
@@ -96,8 +98,8 @@ impl<'a> Model<'a> {
 
     /// Returns the negated response ratio in millionths, which tells all ratios of small jobs apart.
     fn ratio_key(&self, job: usize) -> i64 {
-        let Job { arrival, work, .. } = self.jobs[job];
-        -((self.now - arrival) as i64 + self.remaining_cpu(job, usize::MAX)) * 1_000_000
+        let Job { arrival, work, io_time, .. } = self.jobs[job];
+        -((self.now - arrival - io_time) as i64 + self.remaining_cpu(job, usize::MAX)) * 1_000_000
             / work as i64
     }
 
@@ -192,6 +194,7 @@ impl<'a> Model<'a> {
             Some(Burst::Io(ticks, device)) => {
                 self.devices[device] =
                     ticks + if device == 0 { self.now } else { self.now.max(self.devices[device]) };
+                self.jobs[job].io_time += self.devices[device] - self.now;
                 self.io.push((job, self.devices[device]));
             }
         }

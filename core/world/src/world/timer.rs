@@ -55,6 +55,12 @@ pub(super) enum Timer {
     Boost(ServerId),
     /// The central queue boosts the priorities of its tasks.
     BoostCentral(ReplicaId),
+    /// A task in a server's queue may have waited long enough to start.
+    Overtaking(ServerId),
+    /// A task in the central queue may have waited long enough to start.
+    OvertakingCentral(ReplicaId),
+    /// A task in the shared queue with this number may have waited long enough to start.
+    OvertakingShared(u16),
     /// A container's next lifecycle step or health check is due.
     Container { node: NodeId, container: ContainerId },
     /// A worker sends a heartbeat.
@@ -157,6 +163,13 @@ impl World {
                 self.workers.on_boost(server, &self.active_policies, &mut self.timeline, sink)
             }
             Timer::BoostCentral(control) => self.queueing().on_boost_central(control, sink),
+            Timer::Overtaking(server) => self.workers.on_overtaking(server),
+            Timer::OvertakingCentral(control) => {
+                self.control_plane.nodes[control.index()].request_decision()
+            }
+            Timer::OvertakingShared(number) => {
+                self.routes.queues.wake(number.into(), &mut self.timeline)
+            }
             Timer::Container { node, container } => {
                 (self.parts.expect_containers().on_container_due)(self, node, container, sink)
             }

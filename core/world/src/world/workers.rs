@@ -11,6 +11,8 @@
 //! | `meters` | the CPU and threads that each tier uses |
 //! | `arrival` | tasks that arrive, and start or are queued |
 //! | `run` | starts, time slices and ends of tasks |
+//! | `preemption` | the running tasks that make room for a waiting one |
+//! | `overtaking` | timers for tasks that gain rank by waiting |
 //! | `stop` | preemptions, recalls and losses of tasks |
 //! | `awaiting` | tasks that wait for their calls |
 //! | `context_switch` | the time between two tasks |
@@ -31,6 +33,8 @@ mod cpu_shares;
 pub(super) mod meters;
 mod arrival;
 pub(super) mod run;
+pub(super) mod preemption;
+pub(super) mod overtaking;
 mod stop;
 pub(super) mod awaiting;
 mod context_switch;

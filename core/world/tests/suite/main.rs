@@ -6,10 +6,13 @@ mod autoscalers;
 mod client_metrics;
 mod cluster;
 mod combined;
+mod context_switches;
 mod default_demands;
 mod disciplines;
 mod expect;
+mod fair_shares;
 mod growth;
+mod input_fetches;
 mod label_selectors;
 mod lying_disk;
 mod measured_window;
@@ -17,6 +20,7 @@ mod membership;
 mod work_prediction;
 mod multiprogramming;
 mod parts;
+mod preemption;
 mod probes;
 mod random_services;
 mod recovery;
@@ -24,12 +28,14 @@ mod routing;
 mod sessions;
 mod slow_disk;
 mod system_history;
+mod task_ends;
 mod task_states;
 mod tiers;
 mod measurements;
 mod task_progress;
 mod unequal_nodes;
 mod batch_guarantees;
+mod waiting_ranks;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]

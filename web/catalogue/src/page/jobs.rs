@@ -130,7 +130,7 @@ texts! {
     PracticeRuleFcfs: "The job that has been ready longest runs, and is not interrupted.", "最早就绪的作业运行，中途不被抢占。";
     PracticeRuleSjf: "When the CPU is free, the shortest ready job runs, and is not interrupted.", "CPU 空闲时选最短的就绪作业，中途不被抢占。";
     PracticeRuleSrtf: "The job with the least time left runs. Only a strictly shorter one preempts it.", "剩余时间最短的作业运行；只有更短的作业才能抢占它。";
-    PracticeRuleHrrn: "When the CPU is free, the job with the highest (wait + length) ÷ length runs, and is not interrupted. Time in I/O counts as waiting here.", "CPU 空闲时选响应比（等待时间 + 运行时间）÷ 运行时间最高的作业，中途不被抢占。这里 I/O 时间计入等待时间。";
+    PracticeRuleHrrn: "When the CPU is free, the job with the highest (wait + length) ÷ length runs, and is not interrupted. Time in I/O does not count as waiting.", "CPU 空闲时选响应比（等待时间 + 运行时间）÷ 运行时间最高的作业，中途不被抢占。I/O 时间不计入等待时间。";
     PracticeRuleRr: "The front job runs for at most 1 quantum, then goes to the back, behind any job that arrives at that moment.", "队首作业最多运行一个时间片，然后排到队尾，位于此刻到达的作业之后。";
     PracticeRuleRrAfter: "The front job runs for at most 1 quantum, then goes to the back, before any job that arrives at that moment.", "队首作业最多运行一个时间片，然后排到队尾，位于此刻到达的作业之前。";
     PracticeRulePriority: "When the CPU is free, the most urgent ready job runs, and is not interrupted.", "CPU 空闲时选优先级最高的就绪作业，中途不被抢占。";

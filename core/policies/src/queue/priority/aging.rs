@@ -13,7 +13,7 @@ use super::search_tree::SearchTree;
 use crate::queue::Item;
 use crate::queue::task_heap::{HeapEntry, TaskHeap};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::TaskId;
+use switchyard_base::ids::{Resources, TaskId};
 
 #[derive(Clone)]
 pub(super) struct AgingQueue {
@@ -22,8 +22,8 @@ pub(super) struct AgingQueue {
     /// The amount by which a priority number falls per interval.
     step: i64,
     /// The tasks by phase, ranked by their priority number as of the run's first interval, then
-    /// tie-breaker, then ID.
-    tree: SearchTree<(i128, i64, TaskId)>,
+    /// tie-breaker, then ID. The last field is the task's demand.
+    tree: SearchTree<(i128, i64, TaskId, [u32; 3])>,
     heap: TaskHeap,
 }
 
@@ -54,7 +54,7 @@ impl AgingQueue {
         let key = key_of(&item, self.interval);
         let number = i128::from(priority)
             + i128::from(item.queued.0 / self.interval.0) * i128::from(self.step);
-        self.tree.insert(((number, tie_breaker, item.task), key));
+        self.tree.insert(((number, tie_breaker, item.task, item.demand.amounts()), key));
         self.heap.push(priority, tie_breaker, item);
     }
 
@@ -81,13 +81,48 @@ impl AgingQueue {
         self.heap.iter()
     }
 
+    /// Returns the first time after `now` at which a step leaves a task at the head with a number
+    /// below `key_to_beat` for its demand.
+    ///
+    /// The same tasks become the head in every interval: each that ranks before all tasks of
+    /// earlier phases, and is less than a step behind the first of all.
+    pub fn next_overtaking(
+        &self,
+        now: Time,
+        key_to_beat: &dyn Fn(&Resources) -> Option<i64>,
+    ) -> Option<Time> {
+        let interval = self.interval.0;
+        let step = i128::from(self.step);
+        let mut candidate = self.tree.min_point();
+        let ((number, tie_breaker, task, demand), _) = candidate?;
+        let behind = (number + step, tie_breaker, task, demand);
+
+        let mut earliest = Time::NEVER;
+        while let Some((rank, tree_key)) = candidate
+            && rank < behind
+        {
+            let (number, .., [cpu, memory, disk]) = rank;
+            let phase = (tree_key >> 64) as u64;
+            if let Some(limit) = key_to_beat(&Resources { cpu, memory, disk }) {
+                // The task's number falls to `number - n * step` at `n * interval + phase`.
+                let next = now.0 / interval + u64::from(now.0 % interval >= phase);
+                let needed = (number - i128::from(limit)).div_euclid(step) + 1;
+                let steps = u64::try_from(needed.max(next.into())).unwrap_or(u64::MAX);
+                earliest = earliest.min(Time(steps.saturating_mul(interval).saturating_add(phase)));
+            }
+            candidate =
+                phase.checked_sub(1).and_then(|bound| self.tree.min_up_to(key(bound, u64::MAX)));
+        }
+        (earliest != Time::NEVER).then_some(earliest)
+    }
+
     /// Returns the task that runs next, with its index in the heap.
     fn find_first(&mut self, now: Time) -> Option<(usize, &Item)> {
         let passed = self.tree.min_up_to(key(now.0 % self.interval.0, u64::MAX));
         // A point of the tree is a task's rank and its key.
-        let ((number, tie_breaker, task), key) = self.tree.min_point()?;
-        let behind = ((number + i128::from(self.step), tie_breaker, task), key);
-        let ((.., task), first) = passed.map_or(behind, |passed| passed.min(behind));
+        let ((number, tie_breaker, task, demand), key) = self.tree.min_point()?;
+        let behind = ((number + i128::from(self.step), tie_breaker, task, demand), key);
+        let ((.., task, _), first) = passed.map_or(behind, |passed| passed.min(behind));
         self.heap.find_where(task, |item| key_of(item, self.interval) == first)
     }
 }

@@ -4,7 +4,8 @@
 //! a task is rejected, its dependents can never run, so they are rejected too.
 //!
 //! A task first fetches the output of each dependency that ran on another node. The fetches run in
-//! parallel, each at the network's full bandwidth.
+//! parallel, each at the network's full bandwidth. They begin when the task first runs on a node,
+//! and continue if it is preempted. The node keeps the input until it crashes.
 
 use crate::ledger::Ledger;
 use crate::view::{TaskStatus, VertexProgress, VertexView};
@@ -12,19 +13,30 @@ use crate::world::World;
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
 use crate::world::setup::Setup;
-use switchyard_base::clock::Duration;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_trace::trace::{AnySink, EventKind, RejectReason, Site};
 
 /// The progress of a task in the dependency graph.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Vertex {
     /// The ID of the task, once it has arrived.
     task: Option<TaskId>,
     /// The node that completed the task, once it is completed.
     done_on: Option<NodeId>,
     rejected: bool,
+    /// The fetches of the task's input, oldest first: at most one for each boot of a node.
+    fetches: Vec<Fetch>,
+}
+
+/// The transfer of a task's input to a node.
+#[derive(Clone, Copy, Debug)]
+struct Fetch {
+    node: NodeId,
+    boot_count: u32,
+    start: Time,
+    end: Time,
 }
 
 /// The progress of the tasks that depend on each other.
@@ -121,6 +133,50 @@ impl Dependencies {
             done_on.is_some_and(|producer| producer != node)
         });
         remote.map(|other| setup.vertex_fetch_time[*other as usize]).max().unwrap_or_default()
+    }
+
+    /// Returns the time for which `task` would wait for its input if it started on `node` now.
+    pub fn fetch_time_left(
+        &self,
+        task: TaskId,
+        node: NodeId,
+        boot_count: u32,
+        tasks: &Tasks,
+        setup: &Setup,
+        now: Time,
+    ) -> Duration {
+        let vertex = tasks.vertex(task, setup).and_then(|vertex| self.vertices.get(vertex));
+        match vertex.and_then(|vertex| vertex.fetch_on(node, boot_count)) {
+            Some(fetch) => fetch.end.since(now),
+            None => self.time_to_fetch(task, node, tasks, setup),
+        }
+    }
+
+    /// Begins to fetch the input of `task`, unless `node` has done so since it last booted. Returns
+    /// the time until the input is there.
+    #[inline(never)]
+    pub fn fetch(
+        &mut self,
+        task: TaskId,
+        node: NodeId,
+        boot_count: u32,
+        tasks: &Tasks,
+        setup: &Setup,
+        now: Time,
+    ) -> Duration {
+        let time = self.fetch_time_left(task, node, boot_count, tasks, setup, now);
+        if !time.is_zero()
+            && let Some(vertex) = tasks.vertex(task, setup)
+            && self.vertices[vertex].fetch_on(node, boot_count).is_none()
+        {
+            self.vertices[vertex].fetches.push(Fetch {
+                node,
+                boot_count,
+                start: now,
+                end: now + time,
+            });
+        }
+        time
     }
 }
 
@@ -251,6 +307,19 @@ impl World {
         (0..graph.len()).map(view).collect()
     }
 
+    /// Returns the time at which a run of `task` that began on `node` at `start` has the outputs of
+    /// its dependencies.
+    #[doc(hidden)]
+    pub fn fetch_end(&self, node: NodeId, task: TaskId, start: Time) -> Time {
+        if self.has_graph()
+            && let Some(vertex) = self.tasks.vertex(task, &self.setup)
+            && let Some(fetch) = self.dependencies.vertices[vertex].last_fetch(node, start)
+        {
+            return fetch.end.max(start);
+        }
+        start
+    }
+
     /// Returns whether any task depends on another.
     pub fn has_graph(&self) -> bool {
         self.setup.graph.is_some()
@@ -260,7 +329,7 @@ impl World {
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let progress = |index: usize| {
-            let Vertex { task, done_on, rejected } = self.dependencies.vertices[index];
+            let Vertex { task, done_on, rejected, .. } = self.dependencies.vertices[index];
             let record = task.and_then(|task| self.control_plane.ledger().get(task));
             VertexProgress {
                 task,
@@ -302,6 +371,16 @@ impl ControlPlane {
 }
 
 impl Vertex {
+    /// Returns the fetch that `node` has begun since its last boot, which is number `boot_count`.
+    fn fetch_on(&self, node: NodeId, boot_count: u32) -> Option<&Fetch> {
+        self.last_fetch(node, Time::NEVER).filter(|fetch| fetch.boot_count == boot_count)
+    }
+
+    /// Returns the last fetch that `node` had begun by the time `at`.
+    fn last_fetch(&self, node: NodeId, at: Time) -> Option<&Fetch> {
+        self.fetches.iter().rfind(|fetch| fetch.node == node && fetch.start <= at)
+    }
+
     fn is_done(&self, ledger: &Ledger) -> bool {
         !self.rejected && self.task.is_some_and(|task| ledger.is_done(task))
     }

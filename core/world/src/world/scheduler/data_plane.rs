@@ -153,10 +153,12 @@ impl ControlPlane {
     }
 
     #[inline(never)]
+    #[allow(clippy::too_many_arguments)]
     fn mirror_cluster(
         &mut self,
         command: &Command,
         routes: &mut Routes,
+        tasks: &Tasks,
         workers: &Workers,
         active_policies: &ActivePolicies,
         setup: &Setup,
@@ -178,7 +180,7 @@ impl ControlPlane {
             Command::SetPolicy { choice, .. } => {
                 match (active_policies.choices.get(usize::from(choice)), &mut self.data_plane) {
                     (Some(PolicyChoice::Queue(policy)), _) => {
-                        routes.queues.set_discipline(policy, choice, setup, timeline.now)
+                        routes.queues.set_discipline(policy, choice, tasks, setup, timeline.now)
                     }
                     (Some(PolicyChoice::Balance(policy)), Some(dispatcher)) => {
                         dispatcher.set_balancer(policy)
@@ -247,6 +249,7 @@ impl Routing<'_> {
             _ => self.control_plane.mirror_cluster(
                 command,
                 self.routes,
+                self.tasks,
                 self.workers,
                 self.active_policies,
                 self.setup,

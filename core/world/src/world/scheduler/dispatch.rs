@@ -165,6 +165,9 @@ impl World {
         if !self.active_policies.is_late_binding() {
             return;
         }
+        self.control_plane
+            .dispatcher_mut(control)
+            .prepare_queue(self.workers.top_speed, &mut self.timeline);
         // The placement policy may defer the choice of a node to the load balancer.
         if self.control_plane.dispatcher(control).placer.defers() {
             self.balance_all(control, sink)

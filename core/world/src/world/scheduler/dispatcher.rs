@@ -81,7 +81,7 @@ pub(in crate::world) struct Dispatcher {
     /// Tasks that are blocked on I/O and will return to the central queue, each with the end time
     /// of its I/O.
     pub blocked: Vec<(TaskId, Time)>,
-    /// Timer for the central queue's next priority boost.
+    /// Timer for the central queue's next priority boost, or for its next overtaking if tasks age.
     pub priority_boost_timer: TimerId,
     /// A demand that fitted on no node in the last search. It is cleared when any node may have
     /// gained capacity.
@@ -207,9 +207,9 @@ impl Dispatcher {
 
     /// Switches the queue discipline. Waiting tasks move to the new queue in the order in which
     /// they were enqueued.
-    pub fn set_queue(&mut self, policy: &QueuePolicy, queue_rng: Rng, now: Time) {
+    pub fn set_queue(&mut self, policy: &QueuePolicy, queue_rng: Rng, tasks: &Tasks, now: Time) {
         if self.is_late_binding {
-            move_queue(&mut self.central_queue, build_queue(policy, queue_rng), now);
+            move_queue(&mut self.central_queue, build_queue(policy, queue_rng), tasks, now);
             self.update_tracking();
             self.mark_capacity_may_have_grown();
         }

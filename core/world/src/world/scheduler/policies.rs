@@ -5,6 +5,7 @@
 
 use crate::ledger::Command;
 use crate::world::World;
+use crate::world::clients::source::Tasks;
 use crate::world::scheduler::dispatch::Queueing;
 use crate::world::setup::{Setup, TierSetup};
 use crate::world::workers::server::{Server, ServerId};
@@ -255,7 +256,7 @@ impl World {
                     &self.active_policies,
                     &self.setup,
                 );
-                move_queue(&mut self.workers[id].queue, queue, self.timeline.now);
+                move_queue(&mut self.workers[id].queue, queue, &self.tasks, self.timeline.now);
                 self.workers[id].clear_discipline_state();
                 // Restart the timer of a feedback queue's periodic priority boost.
                 self.timeline.event_queue.cancel(std::mem::replace(
@@ -298,7 +299,7 @@ impl Queueing<'_> {
                 self.timeline
                     .event_queue
                     .cancel(std::mem::replace(&mut dispatcher.priority_boost_timer, TimerId::NONE));
-                dispatcher.set_queue(policy, rng, self.timeline.now);
+                dispatcher.set_queue(policy, rng, self.tasks, self.timeline.now);
                 self.control_plane
                     .dispatcher_mut(control)
                     .schedule_central_boost(control, self.timeline);
@@ -350,6 +351,7 @@ impl Workers {
 pub(in crate::world) fn move_queue(
     from: &mut Box<dyn QueueDiscipline>,
     to: Box<dyn QueueDiscipline>,
+    tasks: &Tasks,
     now: Time,
 ) {
     let mut items: Vec<Item> = Vec::with_capacity(from.len());
@@ -358,6 +360,10 @@ pub(in crate::world) fn move_queue(
     *from = to;
     for item in items {
         // `mark` is the old discipline's private state for the task.
-        from.enqueue(now, Item { mark: 0, ..item }, EnqueueReason::Arrived);
+        let mut item = Item { mark: 0, ..item };
+        if let Some(task) = tasks.get(item.task) {
+            from.set_busy_time(&mut item, task.busy_time);
+        }
+        from.enqueue(now, item, EnqueueReason::Arrived);
     }
 }

@@ -2,14 +2,16 @@
 //! capacity for one that ranks before them.
 
 use crate::view::TaskStatus;
-use crate::world::World;
 use crate::world::control::node::ControlNode;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::task_progress::item_at;
+use crate::world::workers::overtaking::next_overtaking;
+use crate::world::workers::preemption::{Victim, choose_victims, running_rank};
+use crate::world::{Timer, World};
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
 use switchyard_base::order::sort_descending;
 use switchyard_policies::balance::NodeState;
 use switchyard_policies::queue::{Item, PlacedTask, QueueDiscipline};
@@ -17,13 +19,23 @@ use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
     /// Recalls running tasks that rank behind the head of the central queue, unless some are being
-    /// recalled already.
+    /// recalled already. Sets the timer for the next overtaking if tasks age.
     pub(in crate::world) fn preempt_for_head(
         &mut self,
         replica_id: ReplicaId,
         sink: &mut AnySink<'_>,
     ) {
         let dispatcher = self.control_plane.dispatcher_mut(replica_id);
+        if dispatcher.central_queue.ages() {
+            let at = next_overtaking_on(
+                &mut *dispatcher.central_queue,
+                &dispatcher.dispatched,
+                &dispatcher.nodes,
+                self.timeline.now,
+            );
+            let next = at.map(|at| (at, Timer::OvertakingCentral(replica_id)));
+            self.timeline.reset_overtaking_timer(&mut dispatcher.priority_boost_timer, next);
+        }
         if !dispatcher.central_queue.preemptive()
             || dispatcher.dispatched.is_empty()
             || !dispatcher.recalled.is_empty()
@@ -138,9 +150,26 @@ impl ControlPlane {
     }
 }
 
-/// Returns the indices in `dispatched` of the tasks to recall so that `head` fits on one node:
-/// those with the largest queue keys, on the node where the smallest key among them is the
-/// largest.
+/// Returns the time of the next overtaking in a queue whose head fits on none of `nodes`, or `None`
+/// if the head can preempt already.
+#[inline(never)]
+pub(super) fn next_overtaking_on(
+    queue: &mut dyn QueueDiscipline,
+    dispatched: &[PlacedTask],
+    nodes: &[NodeState],
+    now: Time,
+) -> Option<Time> {
+    let head = *queue.peek(now)?;
+    if queue.preemptive() && !victims(queue, dispatched, nodes, &head, now).is_empty() {
+        return None;
+    }
+    let fits = |demand: &Resources| nodes.iter().any(|node| node.up && node.free.fits(demand));
+    let victims =
+        |demand: &Resources| ranked_victims(queue, dispatched, nodes, demand, i64::MIN, now);
+    next_overtaking(queue, &head, &fits, &victims, now)
+}
+
+/// Returns the indices in `dispatched` of the tasks to recall so that `head` fits on one node.
 pub(super) fn victims(
     queue: &dyn QueueDiscipline,
     dispatched: &[PlacedTask],
@@ -148,31 +177,41 @@ pub(super) fn victims(
     head: &Item,
     now: Time,
 ) -> Vec<usize> {
+    let victims = ranked_victims(queue, dispatched, nodes, &head.demand, queue.key(now, head), now);
+    victims.iter().map(|(_, index)| *index).collect()
+}
+
+/// Returns the tasks to recall for one with `demand` and the queue key `head_key`: those with the
+/// largest keys, on the node where the smallest key among them is the largest.
+fn ranked_victims(
+    queue: &dyn QueueDiscipline,
+    dispatched: &[PlacedTask],
+    nodes: &[NodeState],
+    demand: &Resources,
+    head_key: i64,
+    now: Time,
+) -> Vec<Victim> {
     let key = |dispatched: &PlacedTask| {
         let item = item_at(dispatched, nodes[dispatched.node.index()].speed, now);
-        (queue.key(now, &item), item.arrival, item.task)
+        running_rank(queue, item, now)
     };
 
-    let head_key = queue.key(now, head);
     let mut running: Vec<_> =
         dispatched.iter().enumerate().map(|(index, dispatched)| (key(dispatched), index)).collect();
     running.retain(|((key, ..), _)| *key > head_key);
     let running = sort_descending(running);
 
-    let mut best = None;
+    let mut best = Vec::new();
+    if running.is_empty() {
+        return best;
+    }
+    let demand_of = |index: usize| dispatched[index].item.demand;
     for node in nodes.iter().filter(|node| node.up) {
-        let mut free = node.free;
-        let mut victims = Vec::new();
-        for (key, index) in running.iter().filter(|(_, index)| dispatched[*index].node == node.id) {
-            free.release(&dispatched[*index].item.demand);
-            victims.push(*index);
-            if free.fits(&head.demand) {
-                if best.as_ref().is_none_or(|(other, _)| key > other) {
-                    best = Some((*key, victims));
-                }
-                break;
-            }
+        let on_node = running.iter().filter(|(_, index)| dispatched[*index].node == node.id);
+        let victims = choose_victims(on_node.copied().collect(), &demand_of, node.free, demand);
+        if victims.last() > best.last() {
+            best = victims;
         }
     }
-    best.map_or_else(Vec::new, |(_, victims)| victims)
+    best
 }

@@ -14,7 +14,7 @@ use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
 use switchyard_base::event_queue::{EventRank, TimerId};
-use switchyard_base::ids::{ReplicaId, TaskId};
+use switchyard_base::ids::{ReplicaId, Speed, TaskId};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl Workers {
@@ -72,6 +72,14 @@ impl Workers {
 }
 
 impl ControlNode {
+    /// Makes the dispatcher decide again because its queue's order has changed, unless the node is
+    /// down or paused.
+    #[inline(never)]
+    pub fn request_decision(&mut self) {
+        self.dispatcher.needs_decision |=
+            self.replica.as_ref().is_none_or(|replica| replica.is_healthy());
+    }
+
     /// Cancels the central queue's boost timer if the last task has ended.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn cancel_central_boost_if_idle(&mut self, timeline: &mut Timeline) {
@@ -87,6 +95,16 @@ impl ControlNode {
 }
 
 impl Dispatcher {
+    /// Prepares the central queue for a decision. That sets the timer for an overtaking again, if
+    /// one is still to come.
+    #[inline]
+    pub fn prepare_queue(&mut self, top_speed: Speed, timeline: &mut Timeline) {
+        self.central_queue.set_speed(top_speed);
+        if self.priority_boost_timer != TimerId::NONE && self.central_queue.ages() {
+            timeline.reset_overtaking_timer(&mut self.priority_boost_timer, None);
+        }
+    }
+
     /// Sets the timer for the next boost of the central queue, after a task has arrived there.
     #[inline]
     pub fn schedule_central_boost(&mut self, control: ReplicaId, timeline: &mut Timeline) {
@@ -137,11 +155,7 @@ impl Queueing<'_> {
             }
         }
 
-        let is_healthy = self.control_plane.nodes[control.index()]
-            .replica
-            .as_ref()
-            .is_none_or(|replica| replica.is_healthy());
-        self.control_plane.dispatcher_mut(control).needs_decision |= is_healthy;
+        self.control_plane.nodes[control.index()].request_decision();
         self.timeline.emit(sink, Site::Control(control), None, EventKind::QueueBoosted);
         self.control_plane.dispatcher_mut(control).schedule_central_boost(control, self.timeline);
     }

@@ -10,16 +10,17 @@ use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::dispatcher::pass_cluster;
 use crate::world::scheduler::policies::{build_queue, move_queue};
-use crate::world::scheduler::preempt::victims;
+use crate::world::scheduler::preempt::{next_overtaking_on, victims};
 use crate::world::scheduler::route::{CALLERS, Host};
 use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::agent::Phase;
+use crate::world::workers::io::pass_bursts;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Time;
-use switchyard_base::event_queue::EventRank;
+use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_base::rng::Rng;
@@ -49,6 +50,7 @@ struct SharedQueue {
     recalled: Vec<TaskId>,
     /// The time at which the queue was last checked for a priority boost.
     boosted_until: Time,
+    overtaking_timer: TimerId,
 }
 
 impl SharedQueue {
@@ -105,6 +107,7 @@ impl SharedQueues {
             is_due: false,
             recalled: Vec::new(),
             boosted_until: Time::ZERO,
+            overtaking_timer: TimerId::NONE,
         });
         number
     }
@@ -115,20 +118,24 @@ impl SharedQueues {
         &mut self,
         policy: &QueuePolicy,
         choice: u16,
+        tasks: &Tasks,
         setup: &Setup,
         now: Time,
     ) {
         for (number, queue) in self.all.iter_mut().enumerate() {
             if setup.tiers[queue.tier].queue.is_none() {
                 let rng = Rng::stream(setup.seed, &format!("queue/shared/{number}/{choice}"));
-                move_queue(&mut queue.discipline, build_queue(policy, rng), now);
+                move_queue(&mut queue.discipline, build_queue(policy, rng), tasks, now);
             }
         }
     }
 
     /// Has a queue served at the end of this instant, if tasks wait in it.
-    pub(super) fn wake(&mut self, number: usize, timeline: &mut Timeline) {
+    pub fn wake(&mut self, number: usize, timeline: &mut Timeline) {
         let queue = &mut self.all[number];
+        if queue.overtaking_timer != TimerId::NONE {
+            timeline.reset_overtaking_timer(&mut queue.overtaking_timer, None);
+        }
         if !queue.is_due && !queue.discipline.is_empty() {
             queue.is_due = true;
             if self.due.is_empty() {
@@ -212,6 +219,9 @@ impl World {
         }
 
         let site = leader.map_or(Site::Client(task.class), Site::Control);
+        if queue.discipline.tracks_bursts() {
+            pass_bursts(&*queue.discipline, &mut item, &self.tasks, &self.setup);
+        }
         queue.discipline.enqueue(now, item, reason);
         let kind = EventKind::TaskQueued { task: item.task, length: queue.discipline.len() as u32 };
         self.timeline.emit(sink, site, cause, kind);
@@ -235,6 +245,7 @@ impl World {
     fn serve_queue(&mut self, number: usize, sink: &mut AnySink<'_>) {
         let queue = &mut self.routes.queues.all[number];
         queue.is_due = false;
+        queue.discipline.set_speed(self.workers.top_speed);
         queue.catch_up_on_boosts(self.timeline.now);
         // A preempted task may have ended instead of coming back.
         queue.recalled.retain(|task| {
@@ -345,24 +356,35 @@ impl World {
     }
 
     /// Recalls working tasks that rank behind `head`, if the discipline is preemptive. A request
-    /// never loses its thread.
+    /// never loses its thread. Sets the timer for the next overtaking if tasks age.
     fn preempt_for(&mut self, number: usize, group: usize, head: &Item, sink: &mut AnySink<'_>) {
         let queue = &self.routes.queues.all[number];
-        if !queue.discipline.preemptive()
+        let is_preemptive = queue.discipline.preemptive();
+        if !(is_preemptive || queue.discipline.ages())
             || !queue.recalled.is_empty()
             || self.setup.tiers[queue.tier].threads.is_some()
         {
             return;
         }
-        let running = self.routes.running_from(
-            group,
-            &self.control_plane,
-            &self.workers,
-            &self.tasks,
-            &self.setup,
-            self.timeline.now,
-        );
+        let running = if is_preemptive {
+            self.routes.running_from(
+                group,
+                &self.control_plane,
+                &self.workers,
+                &self.tasks,
+                &self.setup,
+                self.timeline.now,
+            )
+        } else {
+            Vec::new()
+        };
         let table = &self.control_plane.routing(CALLERS).router.lists[group].table;
+        let queue = &mut self.routes.queues.all[number];
+        if queue.discipline.ages() {
+            let at = next_overtaking_on(&mut *queue.discipline, &running, table, self.timeline.now);
+            let next = at.map(|at| (at, Timer::OvertakingShared(number as u16)));
+            self.timeline.reset_overtaking_timer(&mut queue.overtaking_timer, next);
+        }
         for index in victims(&*queue.discipline, &running, table, head, self.timeline.now) {
             let PlacedTask { item, node: id, .. } = running[index];
             let (node, _) = self.control_plane.routing(CALLERS).host_of(group, id);

@@ -5,7 +5,7 @@
 
 use crate::world::World;
 use crate::world::setup::Setup;
-use crate::world::workers::io::pass_burst_end;
+use crate::world::workers::io::pass_bursts;
 use crate::world::workers::run::TaskRunner;
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
@@ -50,7 +50,7 @@ impl TaskRunner<'_> {
         if id.slot == 0 || server.fixed_rule.is_none() {
             self.active_policies.pass_burst_to_discipline(&mut item, self.tasks, self.setup);
         } else if server.queue.tracks_bursts() {
-            pass_burst_end(&*server.queue, &mut item, self.tasks, self.setup);
+            pass_bursts(&*server.queue, &mut item, self.tasks, self.setup);
         }
         let lacks_capacity = self.workers.is_crowded_out(id, &item, self.setup);
         self.workers[id.node].must_recheck_fit |= lacks_capacity;

@@ -7,6 +7,7 @@ use crate::world::context::context;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
+use crate::world::workers::context_switch::CoreHistory;
 use crate::world::workers::replica::{ReplicaIndex, ServingState};
 use crate::world::workers::server::{FULL_SPEED, ServerId, throttled_speed};
 use crate::world::workers::table::Workers;
@@ -38,7 +39,7 @@ impl World {
         server.free = server.capacity;
         server.cpu_beyond_requests = 0;
         server.cpu_share = FULL_SPEED;
-        server.last_task = None;
+        server.core_history = CoreHistory::default();
         server.is_suspended = true;
         if let Some(plane) = &mut self.control_plane.replicated {
             plane.outboxes[node.index()].clear_volatile();
@@ -112,12 +113,13 @@ impl Workers {
         {
             return;
         }
-        let speed = throttled_speed(worker.speed, self[id].cpu_share);
+        let speed = worker.speed;
         let server = &mut self[id];
         server.accrue_busy_time(timeline.now);
         server.advance_cpu_clock(timeline.now);
         server.is_suspended = false;
-        server.speed = speed;
+        server.speed = throttled_speed(speed, server.cpu_share);
+        server.queue.set_speed(speed);
         if server.sharing_of_all().is_some() {
             return self.arm_sharing_timer(id, timeline);
         }

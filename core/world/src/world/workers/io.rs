@@ -280,18 +280,19 @@ impl Tasks {
 }
 
 impl ActivePolicies {
-    /// Passes the end of the task's current CPU burst to the active discipline, if it uses bursts.
+    /// Calls [`pass_bursts`] for the active discipline, if it uses bursts.
     #[inline]
     pub fn pass_burst_to_discipline(&self, item: &mut Item, tasks: &Tasks, setup: &Setup) {
         if self.uses_cpu_bursts {
-            pass_burst_end(&*self.discipline, item, tasks, setup);
+            pass_bursts(&*self.discipline, item, tasks, setup);
         }
     }
 }
 
-/// Passes the end of the task's current CPU burst to `discipline`.
+/// Passes the end of the task's current CPU burst to `discipline`, and the time of its earlier
+/// bursts of CPU and I/O.
 #[inline(never)]
-pub(in crate::world) fn pass_burst_end(
+pub(in crate::world) fn pass_bursts(
     discipline: &dyn QueueDiscipline,
     item: &mut Item,
     tasks: &Tasks,
@@ -308,6 +309,7 @@ pub(in crate::world) fn pass_burst_end(
         };
         let end = burst.map(|burst| item.done + Duration(burst as u64));
         discipline.set_burst_end(item, end);
+        discipline.set_busy_time(item, task.busy_time);
     }
 }
 

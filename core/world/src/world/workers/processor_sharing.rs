@@ -169,8 +169,6 @@ impl Server {
         now: Time,
     ) -> Duration {
         let left = running.service_goal.saturating_sub(self.served(share, now) + SLACK);
-        // Clamp, because the goal of a task that is still fetching its input exceeds its remaining
-        // work.
         Duration(left.div_ceil(1 << FRACTION_BITS) as u64)
             .clamp(running.work_left_at_next_io, running.item.left.get())
     }
@@ -201,19 +199,18 @@ impl Server {
     pub fn add_running(&mut self, running: RunningTask) {
         self.running.push(running);
         if self.processor_share.is_some() {
-            self.add_last_sharer();
+            self.add_sharer(self.running.len() - 1);
         }
     }
 
-    fn add_last_sharer(&mut self) {
-        if let Some((share, running)) = self
-            .processor_share
-            .as_mut()
-            .zip(self.running.last().filter(|running| running.is_sharing()))
+    fn add_sharer(&mut self, index: usize) {
+        let running = &self.running[index];
+        if let Some(share) = &mut self.processor_share
+            && running.is_sharing()
         {
             share.load += u64::from(running.item.demand.cpu);
             share.stops.insert((stop_point(running), run_key(running)));
-            share.positions.insert(run_key(running), self.running.len() - 1);
+            share.positions.insert(run_key(running), index);
         }
     }
 
@@ -252,7 +249,9 @@ impl Server {
         let (numerator, denominator) = self.speed_ratio();
         let running = self.running.swap_remove(index);
         if let Some(share) = &mut self.processor_share {
-            share.load -= u64::from(running.item.demand.cpu);
+            if running.is_sharing() {
+                share.load -= u64::from(running.item.demand.cpu);
+            }
             share.stops.remove(&(stop_point(&running), run_key(&running)));
             share.positions.remove(&run_key(&running));
             if let Some(moved) = self.running.get(index)
@@ -313,6 +312,25 @@ impl World {
 }
 
 impl Workers {
+    /// Lets the running task at `index` share the processors, because its input has arrived.
+    #[cold]
+    pub(super) fn end_fetch(&mut self, id: ServerId, index: usize, timeline: &mut Timeline) {
+        let now = timeline.now;
+        let server = &mut self[id];
+        server.accrue_busy_time(now);
+        let service_goal = server.served_target(server.running[index].item.left.get(), now);
+        let running = &mut server.running[index];
+        running.service_goal = service_goal;
+        running.shares_after_fetch = false;
+        running.timer = TimerId::NONE;
+        server.add_sharer(index);
+
+        self.arm_sharing_timer(id, timeline);
+        if self[id.node].has_several_servers() {
+            self.request_scheduling(id.node);
+        }
+    }
+
     /// Sets the single timer of a processor-sharing server to the time at which its next task
     /// stops.
     #[inline]

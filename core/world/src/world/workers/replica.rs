@@ -172,6 +172,7 @@ impl World {
             if replica.accepts_requests() {
                 self.start_queued_beside_host(id, sink);
             } else {
+                self.workers[id].cancel_overtaking(&mut self.timeline);
                 self.send_back_requests(id, sink);
             }
             let replica = &mut self.workers[node].replicas[index];

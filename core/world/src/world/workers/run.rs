@@ -4,6 +4,9 @@
 //! A running task has one timer, set to its end, its next I/O or the end of its time slice,
 //! whichever comes first. Any change to its rate of progress (its worker freezes or slows down, or
 //! the discipline changes) accounts for the work done so far and sets the timer again.
+//!
+//! A task whose input is on another node begins with a fetch, in which it uses neither its slice
+//! nor a share of the processors. The fetch ends at a fixed time, whatever the server does.
 
 use crate::world::batch::OptionalBatch;
 use crate::world::clients::dependencies::Dependencies;
@@ -21,11 +24,8 @@ use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
-use switchyard_base::order::sort_descending;
 use switchyard_policies::queue::{Item, QueueDiscipline};
-use switchyard_trace::trace::{
-    AnySink, CandidateVerdict, DecisionCandidate, DecisionReason, EventKind, Rule, Site,
-};
+use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 
 /// The parts that queue, start and drop tasks on a server, without reporting to the control plane.
 pub(in crate::world) struct TaskRunner<'a> {
@@ -35,7 +35,7 @@ pub(in crate::world) struct TaskRunner<'a> {
     pub extensions: &'a mut Extensions,
     pub stats: &'a mut Statistics,
     pub timeline: &'a mut Timeline,
-    pub dependencies: &'a Dependencies,
+    pub dependencies: &'a mut Dependencies,
     pub active_policies: &'a ActivePolicies,
     pub setup: &'a Setup,
 }
@@ -50,7 +50,7 @@ impl World {
             extensions: &mut self.extensions,
             stats: &mut self.stats,
             timeline: &mut self.timeline,
-            dependencies: &self.dependencies,
+            dependencies: &mut self.dependencies,
             active_policies: &self.active_policies,
             setup: &self.setup,
         }
@@ -111,7 +111,9 @@ impl World {
                 server.pass_state_to_queue(id.node, now);
             }
 
-            let Some(&head) = server.queue.peek(now) else { return };
+            let Some(&head) = server.queue.peek(now) else {
+                return server.cancel_overtaking(&mut self.timeline);
+            };
             if server.has_capacity(&head.demand) {
                 // `Rule::Order` means that the worker follows an order of the control plane rather
                 // than its own queue policy. `among` is the number of candidates.
@@ -136,6 +138,10 @@ impl World {
                 || server.threads.is_some()
                 || !self.preempt(id, &head, sink)
             {
+                let server = &mut self.workers[id];
+                if server.queue.ages() {
+                    server.schedule_overtaking(id, &head, &mut self.timeline);
+                }
                 return;
             }
         }
@@ -151,53 +157,6 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         self.start_task(ServerId::of_worker(node), item, decision, None, sink);
-    }
-
-    /// Preempts running tasks that rank behind `head`, if that frees enough capacity for it.
-    /// Returns whether it did.
-    #[inline(never)]
-    fn preempt(&mut self, id: ServerId, head: &Item, sink: &mut AnySink<'_>) -> bool {
-        let now = self.timeline.now;
-        let server = &self.workers[id];
-        let head_key = server.queue.key(now, head);
-        let with_key = |(index, running): (usize, &RunningTask)| {
-            let item = server.current_item(running, now);
-            ((server.queue.key(now, &item), item.arrival, item.task), index)
-        };
-        let running = server.running.iter().enumerate().map(with_key);
-        let victims = sort_descending(running.filter(|((key, ..), _)| *key > head_key).collect());
-
-        let mut free = server.free;
-        let last_victim = victims.iter().position(|(_, index)| {
-            free.release(&server.running[*index].item.demand);
-            free.fits(&head.demand)
-        });
-        let Some(last) = last_victim else { return false };
-
-        let rule = self.active_policies.rule_of(server);
-        for ((key, _, task), _) in &victims[..=last] {
-            let index =
-                self.workers[id].running.iter().position(|running| running.item.task == *task);
-            if sink.is_enabled {
-                self.timeline.decisions.candidates.push(DecisionCandidate {
-                    verdict: CandidateVerdict::Chosen,
-                    ..DecisionCandidate::task(head.task, head_key)
-                });
-                self.timeline.decisions.candidates.push(DecisionCandidate::task(*task, *key));
-            }
-            if let Some(index) = index {
-                self.stop_task(
-                    id,
-                    index,
-                    Some(head.task),
-                    rule,
-                    ReturnReason::Recalled,
-                    None,
-                    sink,
-                );
-            }
-        }
-        true
     }
 
     /// Starts a task, after a context switch if one is needed. The task must fit on the server.
@@ -246,12 +205,12 @@ impl World {
         };
 
         let switch_time = match tier_timing {
-            _ if server.last_task.is_none_or(|last| last == item.task) => Duration::ZERO,
             Some(timing) => timing.switch_cost,
             None => self.active_policies.context_switch_cost,
         };
-        server.last_task = Some(item.task);
-        if !switch_time.is_zero() {
+        if switch_time.is_zero() {
+            server.core_history.skip(item.task);
+        } else if server.assign_cores(item, &self.tasks, now) {
             return self.workers.begin_context_switch(
                 id,
                 RunningTask::new(item, slice, now, now + switch_time),
@@ -265,7 +224,7 @@ impl World {
     }
 
     /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of
-    /// its slice or context switch.
+    /// its slice, context switch or fetch.
     #[inline]
     pub(in crate::world) fn on_task_timer(
         &mut self,
@@ -304,6 +263,9 @@ impl World {
         let running = &server.running[index];
         if server.context_switch_index(&running.item).is_some() {
             return self.runner().end_context_switch(id, index, sink);
+        }
+        if running.shares_after_fetch {
+            return self.workers.end_fetch(id, index, &mut self.timeline);
         }
         match server.remaining_work(running, now) {
             Duration::ZERO
@@ -438,7 +400,8 @@ impl TaskRunner<'_> {
         let mut input_fetch_time = if self.dependencies.is_empty() {
             Duration::ZERO
         } else {
-            self.dependencies.time_to_fetch(item.task, node, self.tasks, self.setup)
+            let boot_count = self.workers[node].boot_count;
+            self.dependencies.fetch(item.task, node, boot_count, self.tasks, self.setup, now)
         };
 
         let mut work_left_at_io = Duration::ZERO;
@@ -475,7 +438,9 @@ impl TaskRunner<'_> {
         let server = &mut self.workers[id];
         // Under processor sharing, the task is done when the server's cumulative service reaches
         // this.
-        let service_goal = server.served_target(item.left.get() + input_fetch_time, now);
+        let service_goal = server.served_target(item.left.get(), now);
+        let shares_after_fetch =
+            !input_fetch_time.is_zero() && server.processor_share.is_some() && item.demand.cpu > 0;
         let mut meter = None;
         if let Some(source) = source {
             meter = Some(server.start_meter(source, self.setup, now));
@@ -484,6 +449,7 @@ impl TaskRunner<'_> {
         server.add_running(RunningTask {
             work_left_at_next_io: work_left_at_io,
             service_goal,
+            shares_after_fetch,
             meter,
             start_event,
             ..RunningTask::new(item, slice, now, now + input_fetch_time)
@@ -521,7 +487,9 @@ impl Workers {
             }
         };
         let (time, rank) = match running.slice {
-            _ if server.context_switch_index(&running.item).is_some() => {
+            _ if running.shares_after_fetch
+                || server.context_switch_index(&running.item).is_some() =>
+            {
                 (Duration::ZERO, EventRank::Completion)
             }
             Some(slice) if slice < time_to_stop => (slice, slice_rank(EventRank::Slice)),

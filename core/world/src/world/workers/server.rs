@@ -5,7 +5,7 @@
 //! see a server, and so cannot tell them apart.
 
 use crate::world::workers::awaiting::{AwaitingTask, Hold};
-use crate::world::workers::context_switch::ContextSwitch;
+use crate::world::workers::context_switch::{ContextSwitch, CoreHistory};
 use crate::world::workers::io::BlockedTask;
 use crate::world::workers::meters::{CpuClock, RunMeter};
 use crate::world::workers::processor_sharing::SharingState;
@@ -76,10 +76,9 @@ pub(in crate::world) struct Server {
     pub held_cpu: u32,
     /// The tasks' progress under processor sharing, or `None` without it.
     pub processor_share: Option<SharingState>,
-    /// Timer for the queue's next priority boost.
+    /// Timer for the queue's next priority boost, or for its next overtaking if its tasks age.
     pub priority_boost_timer: TimerId,
-    /// The task that was scheduled most recently.
-    pub last_task: Option<TaskId>,
+    pub(super) core_history: CoreHistory,
     /// Thousandths of processors that count as busy although they are free: replicas use them
     /// beyond their requests, or the servers of tiers do.
     pub cpu_beyond_requests: u32,
@@ -106,6 +105,8 @@ pub(in crate::world) struct RunningTask {
     pub work_left_at_next_io: Duration,
     /// The cumulative service per task at which this task is done, under processor sharing.
     pub service_goal: u128,
+    /// Whether the task is fetching its input, and joins processor sharing at `since`.
+    pub shares_after_fetch: bool,
     pub timer: TimerId,
     /// The event that started this run of the task.
     pub start_event: Option<Seq>,
@@ -124,6 +125,7 @@ impl RunningTask {
             slice,
             work_left_at_next_io: Duration::ZERO,
             service_goal: 0,
+            shares_after_fetch: false,
             timer: TimerId::NONE,
             start_event: None,
             meter: None,
@@ -132,7 +134,7 @@ impl RunningTask {
 
     /// Returns whether the task takes part in processor sharing.
     pub fn is_sharing(&self) -> bool {
-        self.item.demand.cpu > 0
+        self.item.demand.cpu > 0 && !self.shares_after_fetch
     }
 }
 
@@ -140,9 +142,10 @@ impl Server {
     pub fn new(
         capacity: Resources,
         speed: Speed,
-        queue: Box<dyn QueueDiscipline>,
+        mut queue: Box<dyn QueueDiscipline>,
         now: Time,
     ) -> Self {
+        queue.set_speed(speed);
         Self {
             capacity,
             free: capacity,
@@ -162,7 +165,7 @@ impl Server {
             held_cpu: 0,
             processor_share: None,
             priority_boost_timer: TimerId::NONE,
-            last_task: None,
+            core_history: CoreHistory::default(),
             cpu_beyond_requests: 0,
             switching_cpu: 0,
             busy: 0,
@@ -244,19 +247,20 @@ impl Server {
     pub fn pass_state_to_queue(&mut self, node: NodeId, now: Time) {
         let Self { mut capacity, mut free, speed, .. } = *self;
         let mut placed = Vec::with_capacity(self.running.len());
-        let mut add = |item| placed.push(PlacedTask { item, node, since: now });
+        let mut add = |item, since| placed.push(PlacedTask { item, node, since });
         for running in &self.running {
-            add(self.current_item(running, now));
+            // The work of a task begins after its context switch or fetch.
+            add(self.current_item(running, now), running.since.max(now));
         }
         if self.threads.is_some() || self.held_cpu > 0 {
             let holders = self.awaiting.iter().filter(|awaiting| awaiting.hold != Hold::Nothing);
             for awaiting in holders {
-                add(awaiting.item);
+                add(awaiting.item, now);
             }
         }
         if let Some(threads) = self.threads {
             for blocked in &self.blocked {
-                add(blocked.item);
+                add(blocked.item, now);
             }
             capacity.cpu = threads.saturating_mul(CORE);
             free.cpu = capacity.cpu - placed.iter().map(|task| task.item.demand.cpu).sum::<u32>();

@@ -253,6 +253,7 @@ impl Workers {
         let start_event = running.start_event;
         timeline.event_queue.cancel(running.timer);
         server.release_running(index, now);
+        server.keep_context(&item);
         if server.take_context_switch(&item).is_none() {
             tasks.end_run(item.task, &mut stats.flow, now);
         }

@@ -11,7 +11,7 @@ use crate::world::workers::worker::Worker;
 use std::collections::BTreeMap;
 use std::ops::{Index, IndexMut};
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_base::ids::{NodeId, Speed, TaskId};
 use switchyard_text::localise;
 use switchyard_trace::trace::Site;
 
@@ -28,6 +28,8 @@ pub(in crate::world) struct Workers {
     uncounted: Vec<NodeId>,
     /// The number of workers that were removed.
     pub removed_count: usize,
+    /// The highest configured speed of any worker.
+    pub top_speed: Speed,
     /// The time until which each I/O device is busy.
     pub(super) device_busy_until: BTreeMap<String, Time>,
     /// The meters of each tier.
@@ -72,6 +74,9 @@ impl Workers {
     pub fn push(&mut self, worker: Worker) {
         let (Ok(index) | Err(index)) = self.index_by_name(&worker.name);
         self.by_name.insert(index, NodeId(self.len() as u16));
+        if self.by_id.is_empty() || worker.nominal_speed > self.top_speed {
+            self.top_speed = worker.nominal_speed;
+        }
         self.by_id.push(worker);
     }
 

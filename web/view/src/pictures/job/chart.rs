@@ -268,7 +268,7 @@ fn draw_bars(
         let row = row_area(bar.node.index(), bar.lane.into());
         let Some(full_bar) = recent.area(scale, bar, row) else { continue };
         let input_fetch_width =
-            scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - full_bar.x;
+            scale.x(session.world().fetch_end(bar.node, bar.task, bar.start)) - full_bar.x;
         let (fetching, area) = full_bar.split_left(input_fetch_width.min(full_bar.width), 0.0);
 
         let (colour, texts) = bar_colour_and_labels(model, bar);
