@@ -333,11 +333,9 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         ));
     }
 
-    let violates_liveness =
-        run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken);
     // Expectations apply to the end of a run, so they are not checked after an early stop.
     let checked = if run.stopped { &[] } else { report.claims.as_slice() };
-    let code = exit_code(options, &report, checked, violates_liveness);
+    let code = exit_code(options, &report, checked, run_progress.violates_liveness());
     if let Some(world) = initial_world {
         causes::print_causes(world, checked);
     }

@@ -2,6 +2,6 @@
 //!
 //! The description continues in [`mod@switchyard_api::progress`].
 
-pub use switchyard_api::progress::{Cause, Progress, UnfinishedWork};
+pub use switchyard_api::progress::{Cause, ChangeKind, Progress, StuckChange, UnfinishedWork};
 
 old_names!(progress);

@@ -331,8 +331,7 @@ fn is_ruled_out(config: &RunConfig, condition: &Condition) -> bool {
 /// Returns whether `condition` covers liveness and `world` violates it.
 fn is_stalled(world: &World, condition: &Condition) -> bool {
     matches!(condition, Condition::AnyViolation | Condition::Violation(Guarantee::Progress))
-        // `broken` means that the unfinished work violates liveness.
-        && world.progress().unfinished.is_some_and(|unfinished| unfinished.broken)
+        && world.progress().violates_liveness()
 }
 
 fn first_hit(config: &RunConfig, condition: &Condition) -> Result<Option<Hit>, String> {

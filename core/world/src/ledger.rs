@@ -171,7 +171,7 @@ impl Ledger {
                     is_new_boot
                 });
                 if let Outcome::Applied { .. } = outcome {
-                    self.containers.restart_bound_containers(node);
+                    self.containers.end_attempts_on(node);
                     // `boot` counts the node's starts. A restarted node no longer holds its shards.
                     if boot > 1 {
                         self.shards.vacate(node);

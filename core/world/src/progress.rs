@@ -18,6 +18,14 @@
 //!
 //! Two cases do not count as violations: a task that starves while others keep the workers busy,
 //! and a task that is restarted again and again. The latter is reported as [`Cause::Restarted`].
+//!
+//! Within the same bound, the workers must host the containers that the control plane has recorded,
+//! and an operator's requests and membership changes must take effect. [`Progress::stuck_changes`]
+//! lists those that are overdue.
+
+mod change;
+
+pub use change::{ChangeKind, StuckChange};
 
 use crate::view::Stat;
 use serde::Serialize;
@@ -55,6 +63,17 @@ pub struct Progress {
     pub reads: u64,
     /// The number of answers to the outermost clients that lack the result of an optional call.
     pub degraded: u64,
+    /// The overdue changes: at most one each for containers, requests and the membership.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub stuck_changes: Vec<StuckChange>,
+}
+
+impl Progress {
+    /// Returns whether a task or a change is stuck although no fault explains that.
+    pub fn violates_liveness(&self) -> bool {
+        self.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken)
+            || self.stuck_changes.iter().any(|change| change.broken)
+    }
 }
 
 /// The tasks that have arrived and not ended, with the reason and the liveness verdict.
@@ -85,8 +104,8 @@ pub struct UnfinishedWork {
 
 macro_rules! causes {
     ($($name:ident: $description:literal,)+) => {
-        /// The reason why tasks are unfinished. If several apply, the first in declaration order is
-        /// reported.
+        /// The reason why tasks are unfinished or a change is stuck. If several apply, the first in
+        /// declaration order is reported.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(rename_all = "snake_case")]
@@ -136,6 +155,17 @@ causes! {
     InProgress: "the run ended while work was in progress",
     DeafLeader: "the leader can send but hears no majority, and without a quorum check it is never replaced",
     PausedReplica: "{0} is paused, and its calls wait until it resumes",
+    LearnerBehind: "the new member {0} has not caught up with the leader",
+}
+
+impl Cause {
+    /// Returns [`Cause::words`] with `subject` in place of the placeholder.
+    fn describe(self, subject: &str) -> String {
+        match self.words().split_once("{0}") {
+            Some((before, after)) => format!("{before}{subject}{after}"),
+            None => self.words().to_owned(),
+        }
+    }
 }
 
 impl UnfinishedWork {
@@ -154,11 +184,7 @@ impl UnfinishedWork {
             _ => format!("{stuck} of them stuck "),
         };
         let noun = if tasks == 1 { "task is" } else { "tasks are" };
-        let template = self.cause.words();
-        let reason = template.split_once("{0}").map_or_else(
-            || template.to_owned(),
-            |(before, after)| format!("{before}{}{after}", self.subject),
-        );
+        let reason = self.cause.describe(&self.subject);
         format!("{tasks} {noun} unfinished, {state}since {since}: {reason}.")
     }
 }

@@ -21,13 +21,21 @@ pub(super) fn write_outcome(
     write_main_result(out, view, progress, expectations)?;
     write_safety(out, model, view)?;
     write_injected_bug(out, model)?;
-    if let Some(unfinished) = &progress.unfinished {
-        writeln!(out, "{}", unfinished.sentence)?;
-        if unfinished.broken {
-            writeln!(out, "Liveness violated: no progress for more than {}.", unfinished.bound)?;
+    write_liveness(out, progress)?;
+    write_expectations(out, expectations, view.over)
+}
+
+fn write_liveness(out: &mut String, progress: &Progress) -> Result {
+    let tasks = progress.unfinished.iter().map(|work| (&work.sentence, work.broken, work.bound));
+    let changes =
+        progress.stuck_changes.iter().map(|change| (&change.sentence, change.broken, change.bound));
+    for (sentence, is_violation, bound) in tasks.chain(changes) {
+        writeln!(out, "{sentence}")?;
+        if is_violation {
+            writeln!(out, "Liveness violated: no progress for more than {bound}.")?;
         }
     }
-    write_expectations(out, expectations, view.over)
+    Ok(())
 }
 
 /// Writes what became of the work, measured as close to the system's users as the run allows.

@@ -36,6 +36,9 @@ pub struct ContainerRecord {
     pub stop: Option<StopReason>,
     /// Whether the container is still bound to a node that is believed to be down.
     pub lost: bool,
+    /// Whether a restart of the node has ended the current attempt. Any leader that finds such a
+    /// container on its node displaces it.
+    pub(crate) ended_by_restart: bool,
     /// The lowest serial number that the next report may have.
     next_serial: u32,
 }
@@ -129,16 +132,16 @@ impl Containers {
         }
     }
 
-    /// Starts a new attempt for each container that stays bound to `node`, after the node has
-    /// restarted and lost its state.
-    pub(super) fn restart_bound_containers(&mut self, node: NodeId) {
-        let services = &self.services;
-        let stays_bound = |record: &ContainerRecord| {
-            record.occupied_node() == Some(node)
-                && record.stop.is_none()
-                && services[record.service.index()].stays
-        };
-        for record in self.records.values_mut().filter(|record| stays_bound(record)) {
+    /// Ends every attempt on `node`, which has restarted and lost its state. A container that stays
+    /// bound to the node starts a new attempt there.
+    pub(super) fn end_attempts_on(&mut self, node: NodeId) {
+        for record in
+            self.records.values_mut().filter(|record| record.occupied_node() == Some(node))
+        {
+            if record.stop.is_some() || !self.services[record.service.index()].stays {
+                record.ended_by_restart = true;
+                continue;
+            }
             record.status = ContainerStatus::Placed;
             record.attempt += 1;
             record.next_serial = 0;
@@ -206,6 +209,11 @@ impl Containers {
         }
     }
 
+    /// Returns whether the placement that began `attempt` has been applied to this ledger.
+    pub(crate) fn knows_attempt(&self, container: ContainerId, attempt: u32) -> bool {
+        self.get(container).map_or(container.0 < self.created, |record| attempt <= record.attempt)
+    }
+
     fn create(
         &mut self,
         container: ContainerId,
@@ -232,6 +240,7 @@ impl Containers {
             started: false,
             stop: None,
             lost: false,
+            ended_by_restart: false,
             next_serial: 0,
         };
         self.records.insert(container, new);
@@ -248,6 +257,7 @@ impl Containers {
         record.attempt += 1;
         record.next_serial = 0;
         record.started = false;
+        record.ended_by_restart = false;
         Outcome::Applied { attempt: record.attempt }
     }
 
@@ -411,7 +421,7 @@ impl Ledger {
     }
 
     /// Applies a change to the containers.
-    pub(super) fn apply_container_command(&mut self, change: &ContainerCommand) -> Outcome {
+    pub(crate) fn apply_container_command(&mut self, change: &ContainerCommand) -> Outcome {
         if let ContainerCommand::Place { container, node } = *change
             && !self.can_place(container, node)
         {

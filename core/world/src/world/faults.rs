@@ -8,6 +8,7 @@
 //! | `crash` | crashes and partitions of control nodes |
 //! | `inject` | faults of timers, disks, clocks and messages |
 //! | `intervention` | delaying a message, mending one link, and cancelling the scripted faults |
+//! | `pending` | requests that are not recorded yet |
 
 pub(super) mod input;
 mod selectors;
@@ -15,3 +16,4 @@ pub(super) mod schedule;
 pub(super) mod crash;
 pub(super) mod inject;
 mod intervention;
+mod pending;

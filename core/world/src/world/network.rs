@@ -10,6 +10,7 @@
 //! | `message` | the messages between clients, control nodes and workers |
 //! | `transport` | the parts that sending a message needs |
 //! | `stream` | reliable, ordered delivery like TCP, for all messages except those between control nodes |
+//! | `reassembly` | the order of a stream after a cut |
 //! | `direct` | calls between workers, each on a connection of its own |
 //! | `datagram` | messages between control nodes: lost ones are not sent again |
 
@@ -20,6 +21,7 @@ pub(super) mod site;
 pub(super) mod message;
 pub(super) mod transport;
 pub(super) mod stream;
+mod reassembly;
 mod regions;
 mod direct;
 pub(super) mod datagram;

@@ -10,14 +10,16 @@
 #![expect(clippy::type_complexity, reason = "an entry is clearest with its whole signature")]
 
 use crate::ledger::{Command, ContainerCommand, ContainerReport, Outcome};
+use crate::progress::StuckChange;
 use crate::view::{BatchView, ContainerView, ElasticView, QueueView, ResilienceView, ServiceView};
 use crate::world::batch::Batch;
-use crate::world::containers::services::is_service_input;
+use crate::world::containers::inputs::is_service_input;
 use crate::world::context::context;
 use crate::world::control::propose::ProposalContext;
 use crate::world::elastic::Elastic;
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{MessageBody, ReturnReason};
+use crate::world::progress::Deadline;
 use crate::world::requests::serving::Refusal;
 use crate::world::setup::TaskAttributes;
 use crate::world::supervision::Supervision;
@@ -212,7 +214,7 @@ pub(super) struct ContainersTable {
     ) -> Option<Seq>,
     pub act_on_container_command:
         fn(&mut World, ReplicaId, &ContainerCommand, Outcome, Option<Seq>, &mut AnySink<'_>),
-    pub send_container_order: fn(&mut World, ReplicaId, ContainerId, Option<Seq>, &mut AnySink<'_>),
+    pub reconcile_all_workers: fn(&mut World, ReplicaId, Option<Seq>, &mut AnySink<'_>),
     pub on_container_report: fn(
         &mut World,
         ReplicaId,
@@ -222,13 +224,15 @@ pub(super) struct ContainersTable {
         &mut AnySink<'_>,
     ),
     pub admit_containers: fn(&mut World, NodeId, &mut AnySink<'_>) -> bool,
-    pub on_stop_container: fn(&mut World, NodeId, ContainerId, u32, Option<Seq>, &mut AnySink<'_>),
+    pub on_stop_container:
+        fn(&mut World, NodeId, (ContainerId, u32), Option<u32>, Option<Seq>, &mut AnySink<'_>),
     pub displace_containers:
         fn(&mut World, ReplicaId, NodeId, DisplacementReason, Option<Seq>, &mut AnySink<'_>),
-    pub recall_containers: fn(&mut World, ReplicaId, NodeId, Option<Seq>, &mut AnySink<'_>),
+    pub reconcile_returned_worker: fn(&mut World, ReplicaId, NodeId, Option<Seq>, &mut AnySink<'_>),
     pub resend_container_states: fn(&mut World, NodeId, Option<Seq>, &mut AnySink<'_>),
     pub on_input: fn(&mut World, &Input, &mut AnySink<'_>) -> bool,
     pub check_input: fn(&World, &Input) -> Option<Result<(), String>>,
+    pub stuck_containers: fn(&World, &Deadline) -> Option<StuckChange>,
     pub service_views: fn(&World) -> Vec<ServiceView>,
     pub container_views: fn(&World) -> Vec<ContainerView>,
 }
@@ -247,22 +251,16 @@ static CONTAINERS: ContainersTable = ContainersTable {
     orchestrate: World::orchestrate,
     report_container_command: World::report_container_command,
     act_on_container_command: World::act_on_container_command,
-    send_container_order: World::send_container_order,
+    reconcile_all_workers: World::reconcile_all_workers,
     on_container_report: World::on_container_report,
     admit_containers: World::admit_containers,
     on_stop_container: World::on_stop_container,
     displace_containers: World::displace_containers,
-    recall_containers: World::recall_containers,
+    reconcile_returned_worker: World::reconcile_returned_worker,
     resend_container_states: World::resend_container_states,
     on_input: World::on_service_input,
-    check_input: |world, input| {
-        world.containers.check_input(
-            input,
-            world.control_plane.ledger(),
-            &world.workers,
-            &world.setup,
-        )
-    },
+    check_input: World::check_service_input,
+    stuck_containers: World::stuck_containers,
     service_views: |world| world.containers.views(world.control_plane.ledger(), &world.setup),
     container_views: |world| {
         world.containers.container_views(&world.control_plane, &world.workers, &world.setup)

@@ -2,15 +2,21 @@
 //! liveness property in [`crate::progress`].
 //!
 //! The check is read-only and emits no events, so it does not affect the run. Its cost grows with
-//! the number of unfinished tasks and of workers.
+//! the number of unfinished tasks, containers and workers.
 //!
 //! | module | holds |
 //! | --- | --- |
+//! | `changes` | the verdict on containers, requests and membership changes |
+//! | `containers` | the differences between the workers and the recorded containers |
 //! | `control` | whether the control plane can commit, and why not |
 //! | `waits` | what one task waits for |
 
+mod changes;
+mod containers;
 mod control;
 mod waits;
+
+pub(super) use changes::Deadline;
 
 use crate::ledger::TaskRecord;
 use crate::progress::{Cause, Progress, UnfinishedWork};
@@ -80,6 +86,10 @@ fn add_to_group(group: &mut Option<Group>, cause: Cause, since: Time, task: Task
     }
 }
 
+fn format_in_whole_millis(time: Time) -> String {
+    Time(time.0 / 1_000 * 1_000).to_string()
+}
+
 /// The parts that show where unfinished tasks are, how many wait, and what they wait for.
 pub(in crate::world) struct WaitExplainer<'a> {
     pub control_plane: &'a ControlPlane,
@@ -117,6 +127,7 @@ impl World {
         let plane = self.control_plane.replicated.as_ref();
         Progress {
             unfinished: self.unfinished(),
+            stuck_changes: self.stuck_changes(),
             cancelled: self.cancelled_count(),
             unavailable_us: self.unavailable_time().0,
             // The times that a primary resumed serving in the same view.
@@ -148,7 +159,7 @@ impl World {
             self.tasks.open_tasks(&self.setup).next().or_else(|| self.tasks.unfinished().next())?;
         // Facts about the world, collected once to classify the waits of all tasks.
         let mut survey = LivenessSurvey::new(self);
-        let bound = self.wait_explainer().progress_bound(&survey);
+        let bound = self.wait_explainer().progress_bound(survey.has_false_alarm);
 
         // Once the simulation is quiescent, the clock stops and every wait lasts forever.
         let is_over = !self.must_decide() && self.can_stop();
@@ -187,8 +198,7 @@ impl World {
             broken: late.is_some() && fault.is_none(),
             sentence: String::new(),
         };
-        // The sentence gives the time in whole milliseconds.
-        unfinished.sentence = unfinished.describe(&Time(since.0 / 1_000 * 1_000).to_string());
+        unfinished.sentence = unfinished.describe(&format_in_whole_millis(since));
         Some(unfinished)
     }
 }
@@ -318,7 +328,7 @@ impl WaitExplainer<'_> {
     /// Returns the time within which a task must make progress. It allows for several elections,
     /// failure detections and round trips, since each may be repeated and each may draw from the
     /// tail of its distribution.
-    fn progress_bound(&self, survey: &LivenessSurvey) -> Duration {
+    fn progress_bound(&self, has_false_alarm: bool) -> Duration {
         let policies = &self.active_policies.policies;
         let election = self.control_plane.replicated.as_ref().map_or(0, |plane| {
             let [_, max_election_timeout] = plane.params.patience();
@@ -329,7 +339,7 @@ impl WaitExplainer<'_> {
         let periods =
             periods.map(|value| if let Value::Duration(length) = value { length.0 } else { 0 });
         let locality = self.setup.locality_wait.0;
-        let rejoin = if survey.has_false_alarm { self.extensions.time_to_rejoin().0 } else { 0 };
+        let rejoin = if has_false_alarm { self.extensions.time_to_rejoin().0 } else { 0 };
         // Each term is the number of repetitions to allow for, and the length of one in
         // microseconds.
         let terms = [

@@ -7,6 +7,7 @@ mod client_metrics;
 mod cluster;
 mod combined;
 mod context_switches;
+mod convergence;
 mod default_demands;
 mod disciplines;
 mod expect;

@@ -6,12 +6,13 @@
 
 use super::StageCaption;
 use super::status::{describe_current_violation, describe_leadership};
-use super::unfinished_work::unfinished_sentence;
+use super::unfinished_work::{stuck_change_sentence, unfinished_sentence};
 use super::{describe_disk_faults, fill_text, incident};
 use crate::frame::{Frame, StageSide};
 use crate::numbers::{format_decimal, format_duration, format_seconds};
 use crate::text::{Lang, Text};
 use switchyard_api::clock::{Duration, Time};
+use switchyard_api::progress::Progress;
 use switchyard_api::scenario::Input;
 use switchyard_api::view::View;
 
@@ -23,10 +24,10 @@ const FINDINGS_MAX: usize = 2;
 pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     // The session's progress describes only the run being played. The frames of runs shown beside
     // it share the session but have their own views.
-    let unfinished = if frame.side == StageSide::Current {
-        frame.session().world().progress().unfinished
+    let Progress { unfinished, stuck_changes, .. } = if frame.side == StageSide::Current {
+        frame.session().world().progress()
     } else {
-        None
+        Progress::default()
     };
     let (stuck, in_progress) = if unfinished.as_ref().is_some_and(|unfinished| unfinished.stuck > 0)
     {
@@ -43,6 +44,12 @@ pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     if let Some(stuck) = stuck {
         sentences.push(unfinished_sentence(lang, &stuck));
         if stuck.broken {
+            sentences.push(lang.translate(Text::LivenessViolated).to_owned());
+        }
+    }
+    for change in &stuck_changes {
+        sentences.push(stuck_change_sentence(lang, change));
+        if change.broken {
             sentences.push(lang.translate(Text::LivenessViolated).to_owned());
         }
     }

@@ -1,9 +1,9 @@
-//! The sentence that explains unfinished work. The English version comes from the simulator's
-//! library.
+//! The sentences that explain unfinished work and stuck changes. The English versions come from the
+//! simulator's library.
 
 use crate::numbers::format_time;
 use crate::text::{Lang, fill_template};
-use switchyard_api::progress::{Cause, UnfinishedWork};
+use switchyard_api::progress::{Cause, ChangeKind, StuckChange, UnfinishedWork};
 
 /// Returns a sentence stating how many tasks are unfinished, since when, and why.
 pub fn unfinished_sentence(lang: Lang, unfinished: &UnfinishedWork) -> String {
@@ -12,12 +12,7 @@ pub fn unfinished_sentence(lang: Lang, unfinished: &UnfinishedWork) -> String {
     if lang == Lang::En {
         return unfinished.describe(&since);
     }
-    let english_template = unfinished.cause.words();
-    let worker_or_service = &unfinished.subject;
-    let reason = fill_template(
-        chinese_template(unfinished.cause).unwrap_or(english_template),
-        &[worker_or_service],
-    );
+    let reason = describe_in_chinese(unfinished.cause, &unfinished.subject);
     match stuck {
         0 if tasks == 0 => "所有任务都已完成，下一批周期作业在运行结束时刚刚释放。".to_owned(),
         0 => format!("还有 {tasks} 个任务没有完成，最早的在 {since} 到达：{reason}。"),
@@ -28,6 +23,33 @@ pub fn unfinished_sentence(lang: Lang, unfinished: &UnfinishedWork) -> String {
             format!("还有 {tasks} 个任务没有完成，其中 {stuck} 个从 {since} 起就卡住了：{reason}。")
         }
     }
+}
+
+/// Returns a sentence stating which change is stuck, since when, and why.
+pub fn stuck_change_sentence(lang: Lang, change: &StuckChange) -> String {
+    let since = format_time(change.since);
+    let template = match change.kind {
+        _ if lang == Lang::En => return change.describe(&since),
+        ChangeKind::Run => "容器 {0} 一直没能在 {1} 上运行",
+        ChangeKind::Stop => "{1} 上的容器 {0} 一直没能停止",
+        ChangeKind::Report => "容器 {0} 在 {1} 上的状态一直没有被记录",
+        ChangeKind::Evict => "容器 {0} 一直没能从 {1} 上驱逐",
+        ChangeKind::Orchestrate => "服务一直在等领导者执行下一步",
+        ChangeKind::Request => "有一个请求一直没有被记录",
+        ChangeKind::Membership => "成员变更一直没有完成",
+        _ => return change.describe(&since),
+    };
+    let wait = fill_template(template, &[&change.container, &change.node]);
+    match change.cause {
+        Some(cause) => {
+            format!("从 {since} 起，{wait}：{}。", describe_in_chinese(cause, &change.node))
+        }
+        None => format!("从 {since} 起，{wait}。"),
+    }
+}
+
+fn describe_in_chinese(cause: Cause, subject: &str) -> String {
+    fill_template(chinese_template(cause).unwrap_or(cause.words()), &[subject])
 }
 
 /// Returns the Chinese translation of [`Cause::words`], the clause that says why tasks are
@@ -61,6 +83,7 @@ fn chinese_template(cause: Cause) -> Option<&'static str> {
         Cause::Overload => "到达的工作超出了工作节点的处理能力",
         Cause::InProgress => "运行结束时它们还在处理中",
         Cause::PausedReplica => "{0} 已暂停，它上面的调用要等它恢复",
+        Cause::LearnerBehind => "新成员 {0} 还没有追上领导者的日志",
         Cause::DeafLeader => {
             "领导者发得出消息，却收不到多数派的回应；没有法定人数检查，它就永远不会被替换"
         }
@@ -82,6 +105,22 @@ mod tests {
                 "{cause:?}"
             );
         }
+    }
+
+    #[test]
+    fn a_stuck_container_is_described_in_both_languages() {
+        let text = "version: 1\nnodes: [{count: 1}]\nservices: [{name: db}]\nscript: [{at: 2s, crash: w1}]";
+        let mut world = World::new(&Scenario::parse(text).expect("the scenario parses"))
+            .expect("the scenario is valid");
+        world.run(Time::NEVER, &mut ());
+        let change = &world.progress().stuck_changes[0];
+        assert_eq!(
+            [Lang::En, Lang::Zh].map(|lang| stuck_change_sentence(lang, change)),
+            [
+                "The container db-1 has been waiting to run on w1 since 0:02.000: w1 is down or paused, and there is no failure detector.",
+                "从 0:02.000 起，容器 db-1 一直没能在 w1 上运行：w1 宕机或暂停了，而场景里没有故障检测器。"
+            ]
+        );
     }
 
     #[test]

@@ -98,7 +98,7 @@ const REGISTER: u8 = u8::MAX;
 
 #[derive(Clone, Debug)]
 pub(in crate::world) struct PendingRequest {
-    command: Command,
+    pub command: Command,
     /// The command's session and serial number, or the default outside a session.
     stamp: Stamp,
     target: ReplicaId,

@@ -2,20 +2,15 @@
 //! world updates its metrics and emits an event once per command, and the serving leader acts on it
 //! by sending orders to workers and running its orchestrator.
 
-use crate::ledger::{
-    Command, ContainerCommand, ContainerRecord, ContainerReport, Ledger, Outcome, ReportOrder,
-};
+use crate::ledger::{ContainerCommand, ContainerRecord, Ledger, Outcome};
 use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::services::{ContainerInfo, Services};
 use crate::world::context::context;
 use crate::world::control::propose::ProposalContext;
-use crate::world::network::link::Network;
-use crate::world::network::message::MessageBody;
 use crate::world::setup::Setup;
-use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
+use switchyard_base::ids::{ReplicaId, Seq, ServiceId};
 use switchyard_trace::trace::{AnySink, DisplacementReason, EventKind, Site, StopReason};
 
 impl World {
@@ -141,13 +136,8 @@ impl World {
                 node,
                 attempt,
                 reason: DisplacementReason::NodeRestarted,
-            } if hosts_or_will_host(node, container, attempt, &self.workers, &self.network) => {
-                let body = MessageBody::StopContainer {
-                    term: self.control_plane.serving_term(control),
-                    container,
-                    attempt,
-                };
-                self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
+            } if self.hosts_or_will_host(node, container, attempt) => {
+                self.recall_container(control, node, (container, attempt), cause, sink);
             }
             ContainerCommand::MoveShard { .. } => {
                 self.control_plane.dispatcher_mut(control).mark_capacity_may_have_grown()
@@ -160,148 +150,6 @@ impl World {
             }
             _ => {}
         }
-    }
-
-    /// Orders the node of `container` to run or to stop it, according to the ledger.
-    pub(in crate::world) fn send_container_order(
-        &mut self,
-        control: ReplicaId,
-        container: ContainerId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let Some(&record) =
-            self.control_plane.nodes[control.index()].ledger.containers().get(container)
-        else {
-            return;
-        };
-        let Some(node) = record.occupied_node() else { return };
-        let term = self.control_plane.serving_term(control);
-        let attempt = record.attempt;
-        let body = match record.stop {
-            Some(_) => MessageBody::StopContainer { term, container, attempt },
-            None => MessageBody::RunContainer {
-                term,
-                container,
-                attempt,
-                service: record.service,
-                replica: record.replica,
-                version: record.version,
-            },
-        };
-        self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
-    }
-
-    /// Handles a worker's report of a container's status.
-    pub(in crate::world) fn on_container_report(
-        &mut self,
-        control: ReplicaId,
-        node: NodeId,
-        (container, attempt, state): (ContainerId, u32, ContainerReport),
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let containers = self.control_plane.nodes[control.index()].ledger.containers();
-        let freshness = containers.classify_report(container, node, attempt, state.serial);
-        let ContainerReport { status, restarts, serial } = state;
-        let command = Command::Container(ContainerCommand::Report {
-            container,
-            node,
-            attempt,
-            status,
-            restarts,
-            serial,
-        });
-
-        let is_newer_than_ledger = freshness == ReportOrder::News;
-        if is_newer_than_ledger {
-            return self.propose(control, command, ProposalContext::caused_by(cause), sink);
-        }
-
-        if freshness == ReportOrder::Stale
-            && !state.status.is_terminal()
-            && state.status != ContainerStatus::Pending
-        {
-            let term = self.control_plane.serving_term(control);
-            let body = MessageBody::StopContainer { term, container, attempt };
-            self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
-        }
-        if self.control_plane.is_replicated() {
-            self.acknowledge(control, &command, cause, sink);
-        }
-    }
-
-    /// Takes every container away from `node`, except those whose service keeps them bound to it.
-    /// Those are evicted later if the node is lost, and started on it again if the node has
-    /// restarted.
-    pub(in crate::world) fn displace_containers(
-        &mut self,
-        control: ReplicaId,
-        node: NodeId,
-        reason: DisplacementReason,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let containers = self.control_plane.nodes[control.index()].ledger.containers();
-        let on_node = containers.iter().filter(|(_, record)| record.occupied_node() == Some(node));
-        let stays_bound = |record: &ContainerRecord| match reason {
-            DisplacementReason::NodeLost => containers.services()[record.service.index()].stays,
-            DisplacementReason::NodeRestarted => {
-                record.stop.is_none() && containers.services()[record.service.index()].stays
-            }
-            DisplacementReason::NodeRemoved => false,
-        };
-        let on_node: Vec<_> = on_node
-            .map(|(container, record)| (container, record.attempt, stays_bound(record)))
-            .collect();
-
-        for (container, attempt, stays_bound) in on_node {
-            if stays_bound {
-                if reason == DisplacementReason::NodeRestarted {
-                    self.send_container_order(control, container, cause, sink);
-                }
-                continue;
-            }
-            if reason == DisplacementReason::NodeLost {
-                let lost = &mut self.control_plane.dispatcher_mut(control).liveness[node.index()]
-                    .lost_containers;
-                lost.push((container, attempt));
-            }
-            let command =
-                Command::Container(ContainerCommand::Displace { container, node, attempt, reason });
-            self.propose(control, command, ProposalContext::caused_by(cause), sink);
-        }
-
-        if reason == DisplacementReason::NodeLost {
-            self.containers.schedule_evictions(
-                control,
-                node,
-                Time::ZERO,
-                &self.control_plane.nodes[control.index()].ledger,
-                &self.setup,
-                &mut self.timeline,
-            );
-        }
-        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.containers);
-    }
-
-    /// Orders a node that was declared dead, but is alive after all, to stop its stale containers.
-    pub(in crate::world) fn recall_containers(
-        &mut self,
-        control: ReplicaId,
-        node: NodeId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let lost = std::mem::take(
-            &mut self.control_plane.dispatcher_mut(control).liveness[node.index()].lost_containers,
-        );
-        let term = self.control_plane.serving_term(control);
-        for (container, attempt) in lost {
-            let body = MessageBody::StopContainer { term, container, attempt };
-            self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
-        }
-        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.containers);
     }
 }
 
@@ -382,22 +230,4 @@ pub(in crate::world) fn is_service_ready(
     let desired = usize::from(containers.services()[service.index()].replicas);
     desired > 0
         && containers.has_at_least(desired, |record| record.service == service && is_done(record))
-}
-
-/// Returns whether `node` hosts this attempt of `container`, or the order to run it is in
-/// flight. A restarted worker may have been sent the container again before its restart was
-/// recorded. In every other case a stop order would have no effect, so none is sent.
-fn hosts_or_will_host(
-    node: NodeId,
-    container: ContainerId,
-    attempt: u32,
-    workers: &Workers,
-    network: &Network,
-) -> bool {
-    let worker = &workers[node];
-    let mut incoming = network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
-    worker.agent.hosted.iter().any(|hosted| (hosted.id, hosted.attempt) == (container, attempt))
-            || incoming.any(|envelope| {
-                matches!(envelope.body, MessageBody::RunContainer { container: id, attempt: n, .. } if (id, n) == (container, attempt))
-            })
 }

@@ -4,9 +4,8 @@
 //! Every leader knows when a node was declared dead, as with the timestamp on the taint of an
 //! unreachable node in Kubernetes. So a new leader does not restart the delay.
 
-use crate::ledger::{Command, ContainerCommand, Ledger};
+use crate::ledger::Ledger;
 use crate::world::containers::services::Services;
-use crate::world::control::propose::ProposalContext;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
@@ -39,27 +38,12 @@ impl World {
         }
         let Some(&since) = self.containers.declared_dead_at.get(&node) else { return };
 
-        let on_node = self.control_plane.nodes[control.index()].ledger.containers().iter();
-        let on_node = on_node.filter(|(_, record)| record.occupied_node() == Some(node));
-        let expired = on_node.filter(|(_, record)| {
-            self.setup
-                .eviction_time(record.service, since)
-                .is_some_and(|due| due <= self.timeline.now)
-        });
-        let expired: Vec<_> =
-            expired.map(|(container, record)| (container, record.attempt)).collect();
-
-        for (container, attempt) in expired {
-            self.control_plane.dispatcher_mut(control).liveness[node.index()]
-                .lost_containers
-                .push((container, attempt));
-            let change = ContainerCommand::Displace {
-                container,
-                node,
-                attempt,
-                reason: DisplacementReason::NodeLost,
-            };
-            self.propose(control, Command::Container(change), ProposalContext::default(), sink);
+        for (container, _, record) in self.placed_containers(control, Some(node)) {
+            let due = self.setup.eviction_time(record.service, since);
+            if due.is_some_and(|due| due <= self.timeline.now) {
+                let reason = DisplacementReason::NodeLost;
+                self.displace(control, node, (container, record.attempt), reason, None, sink);
+            }
         }
 
         self.containers.schedule_evictions(
@@ -103,16 +87,27 @@ impl Services {
         }
     }
 
-    /// Cancels the pending evictions from a node that is up again.
-    pub fn cancel_evictions(&mut self, node: NodeId) {
+    /// Forgets the previous outage of a node that is declared dead or up. It is called once for
+    /// each such commit, whether or not a leader serves.
+    pub fn on_node_liveness_recorded(&mut self, node: NodeId, now: Time) {
         self.declared_dead_at.remove(&node);
+        self.disturbed_at = self.disturbed_at.max(now);
+    }
+
+    /// Starts the eviction delay again if a node has restarted but still counts as dead. It is
+    /// called once for each committed `Join`.
+    pub fn on_join_recorded(&mut self, node: NodeId, now: Time) {
+        if let Some(since) = self.declared_dead_at.get_mut(&node) {
+            *since = now;
+        }
+        self.disturbed_at = self.disturbed_at.max(now);
     }
 }
 
 impl Setup {
     /// Returns the time at which containers of `service` are evicted from a node that was declared
     /// dead at `since`, or `None` for never.
-    fn eviction_time(&self, service: ServiceId, since: Time) -> Option<Time> {
+    pub fn eviction_time(&self, service: ServiceId, since: Time) -> Option<Time> {
         match eviction_delay(&self.services[service.index()].spec) {
             EvictionDelay::After(delay) => Some(since + delay),
             EvictionDelay::Never => None,

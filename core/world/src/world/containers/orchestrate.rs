@@ -128,6 +128,11 @@ impl World {
             }
         }
     }
+
+    /// Returns whether the orchestrator of `control` would propose a change if it ran now.
+    pub(in crate::world) fn needs_orchestration(&self, control: ReplicaId) -> bool {
+        !self.containers.reconcile_plan(control, false, &read_context!(self)).steps.is_empty()
+    }
 }
 
 impl Dispatcher {

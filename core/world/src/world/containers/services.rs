@@ -4,7 +4,7 @@
 //! plane's replicated state) refers to it by index.
 
 use super::apply::is_service_ready;
-use crate::ledger::{Command, ContainerCommand, Ledger, ServiceRecord};
+use crate::ledger::ServiceRecord;
 use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::eviction;
@@ -22,14 +22,10 @@ use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId}
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{
-    Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout,
-    SCENARIO_CONTAINERS_MAX, SCENARIO_STEPS_MAX, Scenario, ServiceKind, ServiceSpec,
+    Condition, EvictionDelay, Fails, Failure, Image, RestartPolicy, SCENARIO_STEPS_MAX, Scenario,
+    ServiceKind, ServiceSpec,
 };
 use switchyard_text::localise;
-use switchyard_trace::trace::AnySink;
-
-/// The maximum total number of versions across all services.
-const MAX_VERSIONS: usize = 10_000;
 
 /// The immutable configuration of a service.
 pub(in crate::world) struct ServiceSetup {
@@ -158,12 +154,17 @@ pub(in crate::world) struct Services {
     pub evicted: u64,
     /// The time at which each dead node was declared dead.
     pub declared_dead_at: BTreeMap<NodeId, Time>,
+    /// The time of the last input or recorded change of a node's health, or the end of a delay that
+    /// an input has imposed. The liveness check gives containers time to converge from then on.
+    pub disturbed_at: Time,
+    /// The time of the latest request to a replicated control plane.
+    pub last_request_at: Time,
     /// The nodes that are eligible for each daemon by name, labels and taints, among the first
     /// `matched_count` workers.
     pub daemon_nodes: BTreeMap<ServiceId, Vec<NodeId>>,
     matched_count: usize,
     /// The sequence number of the latest request from an operator or an autoscaler.
-    last_request_number: u16,
+    pub(super) last_request_number: u16,
     /// The amount of data that a node fetches per second; `None` if fetching takes no time.
     bandwidth: Option<f64>,
     seed: u64,
@@ -207,7 +208,11 @@ impl Services {
         index as u16
     }
 
-    fn build_version(&mut self, image: &Image, fails: Option<&Fails>) -> Result<Version, String> {
+    pub(super) fn build_version(
+        &mut self,
+        image: &Image,
+        fails: Option<&Fails>,
+    ) -> Result<Version, String> {
         let seconds = self.bandwidth.map_or(0.0, |rate| image.size / rate);
         let to_model = |fails: &Fails| {
             let times = fails.times.unwrap_or(u32::MAX);
@@ -245,76 +250,6 @@ impl Services {
         )
     }
 
-    /// Checks whether a container-related `input` would be accepted. Returns `None` for any other
-    /// input.
-    pub fn check_input(
-        &self,
-        input: &Input,
-        ledger: &Ledger,
-        workers: &Workers,
-        setup: &Setup,
-    ) -> Option<Result<(), String>> {
-        let verdict = match input {
-            Input::Update(rollout) => setup
-                .service_by_name(&rollout.service)
-                .and_then(|service| self.check_update(service, setup)),
-            Input::Scale { service, replicas } => {
-                setup.service_by_name(service).and_then(|service| {
-                    let others = ledger.containers().services().iter().enumerate();
-                    let others = others.filter(|(index, _)| *index != service.index());
-                    let others: usize = others.map(|(_, other)| usize::from(other.replicas)).sum();
-                    if setup.services[service.index()].is_daemon() {
-                        Err(localise!(
-                            "it has one container on each node that takes it",
-                            "它在每个可用节点上各有一个容器"
-                        ))
-                    } else if ledger.containers().services()[service.index()].replicas == *replicas
-                    {
-                        Err(localise!(
-                            "it has {replicas} containers already",
-                            "它已经有 {replicas} 个容器"
-                        ))
-                    } else if others + usize::from(*replicas) > SCENARIO_CONTAINERS_MAX {
-                        Err(localise!(
-                            "more than {SCENARIO_CONTAINERS_MAX} containers in all",
-                            "容器总数超过 {SCENARIO_CONTAINERS_MAX}"
-                        ))
-                    } else {
-                        Ok(())
-                    }
-                })
-            }
-            Input::Drain(name) | Input::Uncordon(name) => {
-                workers.node_by_name(name).and_then(|node| {
-                    let drain = matches!(input, Input::Drain(_));
-                    if workers[node].removed {
-                        Err(localise!("{name} was taken out of service", "{name} 已被移除"))
-                    } else if ledger.node(node).cordoned != drain {
-                        Ok(())
-                    } else if drain {
-                        Err(localise!("{name} is being drained already", "{name} 已经在排空"))
-                    } else {
-                        Err(localise!("{name} is not drained", "{name} 没有在排空"))
-                    }
-                })
-            }
-            Input::Down(_) | Input::Up(_) => {
-                let up = matches!(input, Input::Up(_));
-                if self.is_empty() {
-                    Err(localise!("there are no services", "没有服务"))
-                } else if ledger.containers().is_down() == up {
-                    Ok(())
-                } else if up {
-                    Err(localise!("services run already", "服务已经在运行"))
-                } else {
-                    Err(localise!("services are stopped already", "服务已经停止"))
-                }
-            }
-            _ => return None,
-        };
-        Some(verdict)
-    }
-
     /// Extends `daemon_nodes` with the workers that were added since the last call.
     pub fn match_daemons(&mut self, workers: &Workers, setup: &Setup) {
         let daemons =
@@ -335,21 +270,6 @@ impl Services {
             }
         }
         self.matched_count = workers.len();
-    }
-
-    fn check_update(&self, service: ServiceId, setup: &Setup) -> Result<(), String> {
-        let service_setup = &setup.services[service.index()];
-        if service_setup.is_job() {
-            Err(localise!(
-                "{} is a job: its containers run once",
-                "{} 是作业：它的容器只运行一次",
-                service_setup.spec.name
-            ))
-        } else if self.versions.iter().map(Vec::len).sum::<usize>() >= MAX_VERSIONS {
-            Err(localise!("more than {MAX_VERSIONS} versions", "版本超过 {MAX_VERSIONS} 个"))
-        } else {
-            Ok(())
-        }
     }
 
     /// Adds the services to the ledger of a new world, along with the containers that exist from
@@ -440,81 +360,13 @@ impl Services {
         }
     }
 
-    /// Returns the command that carries out `input`, if that is a valid input about containers.
-    fn command_for_input(
-        &mut self,
-        input: &Input,
-        workers: &Workers,
-        setup: &Setup,
-    ) -> Option<ContainerCommand> {
-        let request_number = self.last_request_number + 1;
-        let change = match input {
-            Input::Update(Rollout { service, image, fails }) => {
-                let service = setup.service_by_name(service).ok()?;
-                let version = self.build_version(image, fails.as_ref()).ok()?;
-                let versions = &mut self.versions[service.index()];
-                versions.push(version);
-                ContainerCommand::Update {
-                    service,
-                    version: (versions.len() - 1) as u16,
-                    order: request_number,
-                }
-            }
-            Input::Scale { service, replicas } => {
-                let service = setup.service_by_name(service).ok()?;
-                ContainerCommand::Scale { service, replicas: *replicas, order: request_number }
-            }
-            Input::Drain(name) | Input::Uncordon(name) => {
-                let node = workers.node_by_name(name).ok()?;
-                ContainerCommand::Cordon {
-                    node,
-                    drain: matches!(input, Input::Drain(_)),
-                    order: request_number,
-                }
-            }
-            Input::Down(_) | Input::Up(_) => {
-                // Stop all containers, or start the services again.
-                ContainerCommand::Power { up: matches!(input, Input::Up(_)), order: request_number }
-            }
-            _ => return None,
-        };
-
-        self.last_request_number = request_number;
-        Some(change)
-    }
-
     pub fn container_name(&self, container: ContainerId, setup: &Setup) -> Option<String> {
         let info = self.container_info.get(container.index())?;
         Some(setup.replica_name(info.service, info.replica))
     }
 }
 
-/// Returns whether `input` changes a service or drains a node.
-pub(in crate::world) fn is_service_input(input: &Input) -> bool {
-    matches!(
-        input,
-        Input::Update(_)
-            | Input::Scale { .. }
-            | Input::Drain(_)
-            | Input::Uncordon(_)
-            | Input::Down(_)
-            | Input::Up(_)
-    )
-}
-
 impl World {
-    /// Handles a container-related `input`. Returns `false` for any other input.
-    pub(in crate::world) fn on_service_input(
-        &mut self,
-        input: &Input,
-        sink: &mut AnySink<'_>,
-    ) -> bool {
-        if let Some(change) = self.containers.command_for_input(input, &self.workers, &self.setup) {
-            self.propose_for_input(Command::Container(change), None, sink);
-        }
-        is_service_input(input)
-    }
-
     /// Returns the name of `container`, or `None` if it was never recorded.
     pub fn container_name(&self, container: ContainerId) -> Option<String> {
         self.containers.container_name(container, &self.setup)

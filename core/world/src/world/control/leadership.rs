@@ -28,9 +28,7 @@ use switchyard_base::ids::{ReplicaId, Seq, TaskId};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{Admission, Protocol as _, Role, SessionId, Stamp, Status, Term};
-use switchyard_trace::trace::{
-    AnySink, DisplacementReason, EventKind, PolicyFamily, RequeueReason, Site,
-};
+use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, RequeueReason, Site};
 
 impl World {
     /// Makes a leader start serving, now that it has applied everything that its predecessors may
@@ -179,28 +177,8 @@ impl World {
             );
         }
 
-        let containers = self.control_plane.nodes[control.index()].ledger.containers().iter();
-        let placed: Vec<_> = containers
-            .filter_map(|(container, record)| Some((container, record.occupied_node()?)))
-            .collect();
-        let mut vacated_nodes = Vec::new();
-        for (container, node) in placed {
-            let record = self.control_plane.nodes[control.index()].ledger.node(node);
-            if record.is_in_service() {
-                (self.parts.expect_containers().send_container_order)(
-                    self, control, container, cause, sink,
-                );
-            } else if !vacated_nodes.contains(&node) {
-                vacated_nodes.push(node);
-                let reason = if record.removed {
-                    DisplacementReason::NodeRemoved
-                } else {
-                    DisplacementReason::NodeLost
-                };
-                if let Some(part) = self.parts.containers {
-                    (part.displace_containers)(self, control, node, reason, cause, sink);
-                }
-            }
+        if let Some(part) = self.parts.containers {
+            (part.reconcile_all_workers)(self, control, cause, sink);
         }
     }
 
@@ -238,8 +216,8 @@ impl World {
                 (Site::Worker(node), MessageBody::Ack { task, attempt })
             }
             Command::Join { node, boot } => (Site::Worker(node), MessageBody::Welcome { boot }),
-            Command::Container(ContainerCommand::Report { container, node, serial, .. }) => {
-                (Site::Worker(node), MessageBody::ContainerAck { container, serial })
+            Command::Container(ContainerCommand::Report { container, node, attempt, serial, .. }) => {
+                (Site::Worker(node), MessageBody::ContainerAck { container, attempt, serial })
             }
             Command::Container(
                 ContainerCommand::Scale { .. }

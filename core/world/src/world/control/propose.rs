@@ -6,6 +6,9 @@
 //! replicated log can come between proposing and applying it. `report_command` updates the metrics
 //! and emits the event, once however many replicas there are. `act_on_command` performs the serving
 //! leader's side effects: updating its dispatcher, and sending orders and replies.
+//!
+//! A command may be committed while no leader serves. So `act_on_command` may do only what a new
+//! leader can make up for from the ledger (see `leadership`).
 
 use crate::ledger::{Command, Outcome};
 use crate::world::World;
@@ -171,6 +174,7 @@ impl World {
                 self.timeline.emit(sink, site, cause, kind)
             }
             Command::NodeDown { node, silence } => {
+                self.containers.on_node_liveness_recorded(node, self.timeline.now);
                 let timeout = self
                     .active_policies
                     .heartbeat_policy()
@@ -179,6 +183,7 @@ impl World {
                 self.timeline.emit(sink, site, cause, kind)
             }
             Command::NodeUp { node } => {
+                self.containers.on_node_liveness_recorded(node, self.timeline.now);
                 self.stats.counts.last_change_at = self.timeline.now;
                 self.timeline.emit(sink, site, cause, EventKind::NodeUp { node })
             }
@@ -194,7 +199,11 @@ impl World {
                 let kind = EventKind::SessionOpened { session: session.0 };
                 self.timeline.emit(sink, site, cause, kind)
             }
-            Command::Join { .. } | Command::RemoveNode { .. } | Command::Write { .. } => cause,
+            Command::Join { node, .. } => {
+                self.containers.on_join_recorded(node, self.timeline.now);
+                cause
+            }
+            Command::RemoveNode { .. } | Command::Write { .. } => cause,
         };
 
         if self.extensions.is_active() {
@@ -318,6 +327,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if self.control_plane.is_replicated() {
+            self.containers.last_request_at = self.timeline.now;
             self.send_request(command, cause, sink)
         } else {
             self.propose(ReplicaId(0), command, ProposalContext::caused_by(cause), sink)

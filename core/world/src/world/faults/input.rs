@@ -15,7 +15,7 @@ use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, Speed};
 use switchyard_consensus::ProtocolParams as _;
 use switchyard_scenario::{Input, Intervention, NodeSpec, Slow, Submit};
 use switchyard_text::{Phrase, localise, phrase};
-use switchyard_trace::trace::{AnySink, EventKind, Site};
+use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Site};
 
 /// The maximum number of workers in a world.
 pub const NODES_MAX: usize = 10_000;
@@ -58,6 +58,7 @@ impl World {
 
     fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.stats.counts.last_change_at = self.timeline.now;
+        self.containers.disturbed_at = self.containers.disturbed_at.max(self.timeline.now);
         self.record(move |recorder, world| recorder.on_input(input, world.now()));
 
         if let Some(intervention) = input.intervention() {
@@ -196,6 +197,10 @@ impl World {
             }
         };
 
+        // A request for the active policy takes back a change that is under way.
+        let policies = &self.active_policies.policies;
+        let is_settled = |family| !self.control_plane.is_changing_policy(family);
+
         match input {
             Input::Crash(name) => {
                 require(name, |worker| worker.up, phrase!("is down already", "已经宕机"))
@@ -242,21 +247,29 @@ impl World {
                 }
             }
             Input::Submit(submit) => self.workers.check_submit(submit, &self.setup),
-            Input::SetQueue(policy) if *policy == self.active_policies.policies.queue => {
+            Input::SetQueue(policy)
+                if *policy == policies.queue && is_settled(PolicyFamily::Queue) =>
+            {
                 Err(localise!("this queue discipline is already in use", "这个排队规则已在使用"))
             }
-            Input::SetBalance(policy) if *policy == self.active_policies.policies.balance => {
+            Input::SetBalance(policy)
+                if *policy == policies.balance
+                    && is_settled(PolicyFamily::Balance)
+                    && !self.extensions.has_canary() =>
+            {
                 Err(localise!("this balancer is already in use", "这个负载均衡算法已在使用"))
             }
-            Input::SetPlace(policy) if *policy == self.active_policies.policies.place => {
+            Input::SetPlace(policy)
+                if *policy == policies.place && is_settled(PolicyFamily::Place) =>
+            {
                 Err(localise!("this placement rule is already in use", "这个放置规则已在使用"))
             }
-            Input::SetPlace(policy) => self
-                .active_policies
-                .policies
-                .check_place_policy(policy)
-                .map_err(|problem| problem.message),
-            Input::SetPredict(policy) if *policy == self.active_policies.policies.predict => {
+            Input::SetPlace(policy) => {
+                policies.check_place_policy(policy).map_err(|problem| problem.message)
+            }
+            Input::SetPredict(policy)
+                if *policy == policies.predict && is_settled(PolicyFamily::Predict) =>
+            {
                 Err(localise!("this predictor is already in use", "这个预测算法已在使用"))
             }
             _ => Ok(()),
@@ -317,6 +330,10 @@ impl World {
                 &self.active_policies,
                 &mut self.timeline,
             );
+            // A daemon needs a container on the new node.
+            self.control_plane
+                .dispatcher_mut(ReplicaId(0))
+                .request_orchestration(None, &self.containers);
         }
 
         self.routes.add_to_tiers(
@@ -350,6 +367,7 @@ impl World {
         worker.boot_count += 1;
         worker.speed = worker.nominal_speed;
         let boot = worker.boot_count;
+        self.network.reconnect(Site::Worker(node), &mut self.timeline);
         self.workers.resume_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
         let cause =
             self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });

@@ -36,6 +36,8 @@ impl World {
     pub(super) fn on_intervention(&mut self, intervention: Intervention, sink: &mut AnySink<'_>) {
         match intervention {
             Intervention::DelayMessage { message, by } => {
+                self.containers.disturbed_at =
+                    self.containers.disturbed_at.max(self.timeline.now + by);
                 self.network.delay_message(Seq(message), by, &mut self.timeline);
                 self.control_plane.delay_packet(
                     Seq(message),

@@ -5,7 +5,9 @@
 
 use crate::world::network::link_table::{LinkKey, LinkTable};
 use crate::world::network::message::MessageBody;
+use crate::world::network::reassembly::Reassembly;
 use crate::world::network::slots::{Slots, VacantSlot};
+use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::Sampler;
 use switchyard_base::ids::Seq;
@@ -49,8 +51,10 @@ pub(in crate::world) struct InFlight {
     pub drops_before_delivery: u8,
     /// The reason why the current transmission will be dropped, if already known.
     pub drop_reason: Option<DropReason>,
-    /// Whether the message was lost and has not been retransmitted yet.
+    /// Whether the message is off the wire until a retransmission: its own because it was lost, or
+    /// that of an earlier message behind which it is buffered.
     pub awaits_resend: bool,
+    pub reassembly: Reassembly,
     /// Whether the message's timer counts as housekeeping, meaning that it causes no progress by
     /// itself.
     pub is_housekeeping: bool,
@@ -70,6 +74,9 @@ pub(in crate::world) struct Link {
     /// Cached result of [`Network::impairment`]. It is boxed, since few links have one and there
     /// are 2 or more links for each worker.
     pub impairment: Option<Box<LinkImpairment>>,
+    /// The slots of the messages whose delivery is overdue, in the order of their connection.
+    /// Invariant: the first is [`Reassembly::Missing`].
+    pub reassembly_queue: VecDeque<u32>,
 }
 
 /// Loss, duplication and delay on one link, in addition to those of the whole network.
@@ -151,6 +158,12 @@ impl Network {
             .find(|(_, flight)| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend)
     }
 
+    /// Returns the slots of the messages in flight from `sender`.
+    pub(super) fn slots_from(&mut self, sender: Site) -> Vec<u32> {
+        let sent = self.in_flight.iter_mut().filter(|(_, flight)| flight.envelope.from == sender);
+        sent.map(|(slot, _)| slot).collect()
+    }
+
     /// Returns the message in `slot` and its link.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn message_and_link(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
@@ -194,11 +207,15 @@ impl Network {
 
     /// Returns whether the link has no fault and no message in flight.
     fn is_idle_and_healthy(&self, from: Site, to: Site) -> bool {
-        let idle = self
-            .indices
-            .get(LinkKey::new(from, to))
-            .is_none_or(|link_index| self.links[link_index as usize].in_flight_count == 0);
-        idle && !self.is_cut(from, to) && self.impairment(from, to).is_none()
+        self.in_flight_count(from, to) == 0
+            && !self.is_cut(from, to)
+            && self.impairment(from, to).is_none()
+    }
+
+    /// Returns the number of messages in flight from `from` to `to`.
+    pub fn in_flight_count(&self, from: Site, to: Site) -> u32 {
+        let link_index = self.indices.get(LinkKey::new(from, to));
+        link_index.map_or(0, |link_index| self.links[link_index as usize].in_flight_count)
     }
 
     /// Returns the index of the link for `key`, creating the link on first use.
@@ -218,6 +235,7 @@ impl Network {
             is_cut: false,
             is_dead: false,
             impairment: None,
+            reassembly_queue: VecDeque::new(),
         });
         self.refresh(from, to);
         link_index

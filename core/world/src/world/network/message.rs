@@ -95,6 +95,9 @@ pub(in crate::world) enum MessageBody {
         term: u32,
         container: ContainerId,
         attempt: u32,
+        /// The boot count of the worker from which the leader awaits a report of the container's
+        /// end, or `None` if the ledger does not need one.
+        awaited_boot: Option<u32>,
     },
     /// A worker's report of a container's state.
     ContainerState {
@@ -105,7 +108,8 @@ pub(in crate::world) enum MessageBody {
     /// Confirmation that a [`Self::ContainerState`] report was recorded or is obsolete.
     ContainerAck {
         container: ContainerId,
-        /// The sequence number of the confirmed report.
+        attempt: u32,
+        /// The sequence number of the confirmed report within its attempt.
         serial: u32,
     },
     /// An announcement that the sender is the leader.

@@ -2,9 +2,9 @@
 //! or a worker) to another.
 //!
 //! A lost message is retransmitted after [`RETRANSMIT_DELAY`], and later messages wait for it, as
-//! on a connection. Lost heartbeats are not retransmitted. Without latency and loss, a message is
-//! delivered as soon as it is sent, before its sender does anything else, and emits no event.
-//! Sending must therefore be the sender's last step.
+//! on a connection (see `reassembly`). Heartbeats are not retransmitted, and do not wait for what a
+//! cut has lost. Without latency and loss, a message is delivered as soon as it is sent, before its
+//! sender does anything else, and emits no event. Sending must therefore be the sender's last step.
 //!
 //! An impaired link loses, delays and duplicates messages. The connection drops duplicates, so only
 //! a heartbeat can arrive twice. The user may drop, hold or deliver any message. A dropped message
@@ -14,6 +14,7 @@ use crate::world::clients::gateway::REQUEST_WINDOW;
 use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link, Network};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::message::MessageBody;
+use crate::world::network::reassembly::Reassembly;
 use crate::world::network::site::Sites;
 use crate::world::network::transport::Transport;
 use crate::world::timeline::Timeline;
@@ -74,6 +75,7 @@ impl World {
         let kind = body.kind();
         let message = cause.unwrap_or_default();
         let is_reliable = !body.is_heartbeat();
+        let has_gap = !link.reassembly_queue.is_empty();
         self.timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
 
         let reason = if flight.drop_reason.is_some() {
@@ -96,6 +98,7 @@ impl World {
             if is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
                 self.network.schedule_resend(slot, &mut self.timeline)
             } else {
+                self.network.leave_reassembly(slot, &mut self.timeline);
                 self.network.remove_message(slot)
             }
             envelope.cause = self.timeline.emit(
@@ -112,6 +115,9 @@ impl World {
             return;
         }
 
+        if has_gap && !self.network.reassemble(slot, &mut self.timeline) {
+            return;
+        }
         self.network.remove_message(slot);
         envelope.cause = self.timeline.emit_frequent(
             sink,
@@ -156,6 +162,7 @@ impl World {
         // A control node that is down does not retransmit. The next leader sends whatever is still
         // needed.
         if matches!(from, Site::Control(_)) && !self.sites().is_reachable(from) {
+            self.network.leave_reassembly(slot, &mut self.timeline);
             self.network.remove_message(slot);
             return;
         }
@@ -308,6 +315,7 @@ impl Transport<'_> {
             drops_before_delivery,
             drop_reason: None,
             awaits_resend: false,
+            reassembly: Reassembly::NotQueued,
             is_housekeeping,
         });
         self.timeline.schedule_message(slot, due, is_housekeeping);
@@ -393,6 +401,13 @@ impl Network {
 
     /// Schedules the retransmission of the lost message in `slot`.
     fn schedule_resend(&mut self, slot: u32, timeline: &mut Timeline) {
+        if let Some((InFlight { drops_before_delivery: 0, drop_reason: None, .. }, _)) =
+            self.message_and_link(slot)
+        {
+            // The loss was neither drawn in advance nor caused by the user.
+            self.join_reassembly(slot);
+        }
+
         let is_final = timeline.now > self.last_link_change;
         let Some((flight, link)) = self.message_and_link(slot) else { return };
         flight.drops_before_delivery = flight.drops_before_delivery.saturating_sub(1);
@@ -448,6 +463,7 @@ impl Network {
             flight.due = timeline.now;
             timeline.event_queue.push(timeline.now, EventRank::Arrival, Timer::Deliver(slot));
         }
+        self.leave_reassembly(slot, timeline);
         true
     }
 

@@ -136,10 +136,9 @@ impl World {
         member.suspected = false;
         dispatcher.set_up(node, accepts);
         dispatcher.mark_capacity_may_have_grown();
-        self.containers.cancel_evictions(node);
         self.recall_orphaned_attempts(control, node, cause, sink);
         if let Some(part) = self.parts.containers {
-            (part.recall_containers)(self, control, node, cause, sink);
+            (part.reconcile_returned_worker)(self, control, node, cause, sink);
         }
         self.control_plane.arm_liveness_timer(
             control,
@@ -277,7 +276,6 @@ impl World {
         // A worker that has never joined may have a placeholder in the table, which is marked as
         // removed.
         if boot_count > 1 && members.get(node.index()).is_some_and(|member| !member.removed) {
-            self.containers.cancel_evictions(node);
             self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
             if let Some(part) = self.parts.containers {
                 (part.displace_containers)(

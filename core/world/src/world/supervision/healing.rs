@@ -218,6 +218,11 @@ impl Supervision {
 }
 
 impl Extensions {
+    /// Returns whether a new balancer is on trial.
+    pub fn has_canary(&self) -> bool {
+        self.supervision().is_some_and(|state| state.healing.canary.is_some())
+    }
+
     #[inline]
     pub fn is_ejected_or_spare(&self, node: NodeId) -> bool {
         self.supervision().is_some_and(|state| {

@@ -5,6 +5,7 @@
 //! backoff even if the control plane is unavailable. The control plane knows only the container
 //! states that the worker reports. Each container has at most one timer, set to its next event.
 
+mod ended;
 mod freeze;
 mod health;
 mod hosted;
@@ -13,6 +14,7 @@ mod run;
 use crate::ledger::ContainerReport;
 use crate::view::ContainerStatus;
 use crate::world::containers::services::{ServiceSetup, Services};
+use crate::world::network::link::LINK_MESSAGES_MAX;
 use crate::world::network::message::MessageBody;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
@@ -21,6 +23,7 @@ use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
+use ended::EndedAttempt;
 use hosted::HostedContainers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, TimerId};
@@ -35,6 +38,10 @@ pub(in crate::world) struct Agent {
     pub images: Vec<(u16, Time)>,
     /// The time at which the containers were suspended, if they are.
     frozen_since: Option<Time>,
+    /// The last time that the containers were lost or suspended.
+    pub halted_at: Time,
+    /// The latest attempts whose end the worker has reported, oldest first.
+    ended: Vec<EndedAttempt>,
 }
 
 /// A container on a worker.
@@ -52,7 +59,9 @@ pub(in crate::world) struct HostedContainer {
     pub due: Time,
     timer: TimerId,
     /// The last state reported to the control plane.
-    reported: ContainerReport,
+    pub reported: ContainerReport,
+    /// The time at which `reported` was first sent.
+    pub reported_at: Time,
     pub restarts: u32,
     consecutive_failures: u32,
     total_failures: u32,
@@ -100,6 +109,11 @@ impl HostedContainer {
         self.phase == Phase::Running && self.run.serves_at <= now
     }
 
+    /// Returns whether the container will end, or has ended, without a further order.
+    pub fn is_ending(&self) -> bool {
+        matches!(self.phase, Phase::Terminating(ExitReason::Told) | Phase::Terminated)
+    }
+
     fn new(
         (id, attempt): (ContainerId, u32),
         (service, replica, version): (ServiceId, u16, u16),
@@ -114,6 +128,7 @@ impl HostedContainer {
             due: Time::NEVER,
             timer: TimerId::NONE,
             reported: ContainerReport { status: ContainerStatus::Placed, restarts: 0, serial: 0 },
+            reported_at: Time::ZERO,
             restarts: 0,
             consecutive_failures: 0,
             total_failures: 0,
@@ -208,8 +223,8 @@ impl World {
     pub(in crate::world) fn on_stop_container(
         &mut self,
         node: NodeId,
-        container: ContainerId,
-        attempt: u32,
+        (container, attempt): (ContainerId, u32),
+        awaited_boot: Option<u32>,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -218,6 +233,10 @@ impl World {
             .hosted_container(node, container)
             .filter(|hosted| hosted.attempt == attempt)
         else {
+            // After a restart, the worker's `Hello` reports that all earlier attempts have ended.
+            if awaited_boot == Some(self.workers[node].boot_count) {
+                self.cancel_unknown_attempt(node, container, attempt, cause, sink);
+            }
             return;
         };
 
@@ -288,11 +307,17 @@ impl World {
         let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         let serial = hosted.reported.serial + 1;
         hosted.reported = ContainerReport { status, restarts: hosted.restarts, serial };
+        hosted.reported_at = self.timeline.now;
         let attempt = hosted.attempt;
         let state = hosted.reported;
-        let is_terminated = hosted.phase == Phase::Terminated;
-        if is_terminated && !self.control_plane.is_replicated() {
-            self.workers[node].agent.hosted.retain(|hosted| hosted.id != container);
+
+        if hosted.phase == Phase::Terminated {
+            let agent = &mut self.workers[node].agent;
+            let at = self.timeline.now;
+            agent.remember_end(EndedAttempt { container, attempt, at, is_cancelled: false });
+            if !self.control_plane.is_replicated() {
+                agent.hosted.retain(|hosted| hosted.id != container);
+            }
         }
         self.send_report(
             node,
@@ -316,13 +341,14 @@ impl World {
             attempt: hosted.attempt,
             state: hosted.reported,
         };
-        self.send(
-            Site::Worker(node),
-            self.control_plane.presumed_leader_site(node),
-            body,
-            cause,
-            sink,
-        );
+
+        let leader = self.control_plane.presumed_leader_site(node);
+        if self.network.in_flight_count(Site::Worker(node), leader) < LINK_MESSAGES_MAX {
+            self.send(Site::Worker(node), leader, body, cause, sink);
+        } else {
+            // A full link drops the report, so it must be repeated until it is acknowledged.
+            self.send_report(node, body, cause, sink);
+        }
     }
 
     /// Sends the last report of every container to a new leader, which recalls those that should
@@ -359,6 +385,9 @@ impl Workers {
         setup: &Setup,
         timeline: &mut Timeline,
     ) {
+        if self[node].agent.ended_attempt(id, attempt).is_some_and(|ended| ended.is_cancelled) {
+            return;
+        }
         if let Some(hosted) = self.hosted_container(node, id) {
             if hosted.attempt >= attempt {
                 return; // A new leader repeated the order.
@@ -427,9 +456,14 @@ impl Workers {
 
     /// Handles the acknowledgement of a container's report, and forgets the container if that
     /// report was its final one.
-    pub fn on_container_state_acked(&mut self, node: NodeId, container: ContainerId, serial: u32) {
+    pub fn on_container_state_acked(
+        &mut self,
+        node: NodeId,
+        (container, attempt): (ContainerId, u32),
+        serial: u32,
+    ) {
         let done = |hosted: &HostedContainer| {
-            hosted.id == container
+            (hosted.id, hosted.attempt) == (container, attempt)
                 && hosted.phase == Phase::Terminated
                 && hosted.reported.serial <= serial
         };

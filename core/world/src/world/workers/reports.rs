@@ -345,7 +345,7 @@ impl World {
                 sink,
             ),
             MessageBody::RunContainer { term, container, attempt, .. }
-            | MessageBody::StopContainer { term, container, attempt } => {
+            | MessageBody::StopContainer { term, container, attempt, .. } => {
                 let refusal = |current| EventKind::ContainerOrderRefused {
                     container,
                     node,
@@ -355,16 +355,16 @@ impl World {
                 };
                 self.is_current_term(node, from, term, refusal, cause, sink)
             }
-            MessageBody::ContainerAck { container, serial } => {
+            MessageBody::ContainerAck { container, attempt, serial } => {
                 let is_acked = |report: &MessageBody| match *report {
-                    MessageBody::ContainerState { container: other, state, .. } => {
-                        other == container && state.serial <= serial
+                    MessageBody::ContainerState { container: other, attempt: reported, state } => {
+                        (other, reported) == (container, attempt) && state.serial <= serial
                     }
                     _ => false,
                 };
                 outbox.remove_settled(is_acked);
                 outbox.on_acknowledged(from);
-                self.workers.on_container_state_acked(node, container, serial);
+                self.workers.on_container_state_acked(node, (container, attempt), serial);
                 false
             }
             MessageBody::Ack { task, attempt } => {
@@ -447,6 +447,12 @@ impl World {
         outbox.unanswered_heartbeats = 0;
         if outbox.leader != from {
             self.adopt_leader(node, from, cause, sink);
+        }
+        // The worker has missed this leader's announcement.
+        if term > current
+            && let Some(part) = self.parts.containers
+        {
+            (part.resend_container_states)(self, node, cause, sink);
         }
         true
     }

@@ -306,12 +306,12 @@ impl World {
                     &mut self.timeline,
                 );
             }
-            &MessageBody::StopContainer { container, attempt, .. } => {
+            &MessageBody::StopContainer { container, attempt, awaited_boot, .. } => {
                 (self.parts.expect_containers().on_stop_container)(
                     self,
                     node,
-                    container,
-                    attempt,
+                    (container, attempt),
+                    awaited_boot,
                     envelope.cause,
                     sink,
                 )

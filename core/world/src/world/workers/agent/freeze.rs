@@ -15,6 +15,8 @@ impl Workers {
         let now = timeline.now;
         let agent = &mut self[node].agent;
         agent.frozen_since = None;
+        agent.halted_at = now;
+        agent.ended.clear();
         agent.images.retain(|(_, pulled_at)| *pulled_at <= now);
         let lost = std::mem::take(&mut agent.hosted);
         for hosted in lost.iter() {
@@ -32,6 +34,7 @@ impl Workers {
         }
         let now = timeline.now;
         worker.agent.frozen_since = Some(now);
+        worker.agent.halted_at = now;
         let mut hosted = std::mem::take(&mut worker.agent.hosted);
         for hosted in hosted.iter_mut() {
             timeline.event_queue.cancel(hosted.timer);

@@ -30,6 +30,10 @@ impl HostedContainers {
         self.index_of(container).map(|index| &self.list[index])
     }
 
+    pub fn by_attempt(&self, container: ContainerId, attempt: u32) -> Option<&HostedContainer> {
+        self.by_id(container).filter(|hosted| hosted.attempt == attempt)
+    }
+
     pub fn by_id_mut(&mut self, container: ContainerId) -> Option<&mut HostedContainer> {
         self.index_of(container).map(|index| &mut self[index])
     }
