@@ -1,6 +1,6 @@
 version: 1
 title: Rolling update, and its leader crashes
-summary: "Ten containers get a new image: at most 13 exist at a time, and at least eight are ready. During the update the leader of the control plane crashes, and the next one goes on where it stopped. Later a broken image is rolled out: its containers never become ready, so the old ones stay, until the update is rolled back."
+summary: "Ten containers get a new image: at most 13 are starting or running at a time, and at least eight are ready. During the update the leader of the control plane crashes, and the next one goes on where it stopped. Later a broken image is rolled out: its containers never become ready, so the old ones stay, until the update is rolled back."
 seed: 4
 until: 100s
 control: {raft: {nodes: 3}}

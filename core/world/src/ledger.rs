@@ -24,6 +24,7 @@ mod command;
 mod container;
 mod container_command;
 mod records;
+mod resize;
 mod shards;
 
 pub use command::{Command, NodeRecord, Outcome, TaskRecord};

@@ -19,8 +19,13 @@ const DENY_WARNINGS: [&str; 5] = ["--", "-D", "warnings", "--cfg", "refuse_old_n
 const WORKSPACE: [&str; 3] = ["--workspace", "--features", "switchyard-tests/soak"];
 /// The folders with Python: the example Maelstrom nodes, the code that `switchyard test` preloads
 /// into a node, and the nodes of its tests.
-const PYTHON_FOLDERS: [&str; 4] =
-    ["core/benches", "static/manual/nodes/python", "core/cli/test/preload", "core/tests/nodes"];
+const PYTHON_FOLDERS: [&str; 5] = [
+    "core/benches",
+    "static/manual/nodes/python",
+    "core/cli/test/preload",
+    "core/tests/nodes",
+    "tests/oracles",
+];
 /// The TypeScript projects, each with the description of its check.
 const TYPESCRIPT_PROJECTS: [(&str, &str); 3] = [
     ("static/header", "the types of the site's scripts"),

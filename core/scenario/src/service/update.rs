@@ -7,7 +7,7 @@ use std::fmt;
 use switchyard_text::{localise, message, phrase};
 
 /// Number of containers, or a percentage of a service's replicas.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Portion {
     /// Absolute number.
     Count(u16),

@@ -235,8 +235,8 @@ services: [{{name: web, start: 20s, health: {{interval: 5s, retries: 3, start_pe
     assert_eq!(with_grace.view().services[0].time_to_ready, Some(20.0));
 }
 
-/// Runs a scenario and returns the first service's maximum number of containers and minimum number
-/// of ready ones from `from` seconds on, and the final view.
+/// Runs a scenario and returns the first service's maximum number of containers that are not
+/// stopping and minimum number of ready ones from `from` seconds on, and the final view.
 fn max_containers_and_min_ready(text: &str, from: f64) -> (u16, u16, View) {
     let mut world = World::new(&scenario(text)).unwrap();
     let mut max_containers = 0;
@@ -244,8 +244,11 @@ fn max_containers_and_min_ready(text: &str, from: f64) -> (u16, u16, View) {
     while world.step(&mut ()) {
         // Sample only after the last step of each instant.
         if world.now().as_secs_f64() >= from && world.next_time() != Some(world.now()) {
-            let service = &world.view().services[0];
-            max_containers = max_containers.max(service.containers);
+            let view = world.view();
+            let service = &view.services[0];
+            let active =
+                view.containers.iter().filter(|it| it.service == service.id && it.stop.is_none());
+            max_containers = max_containers.max(active.count() as u16);
             min_ready = min_ready.min(service.ready);
         }
     }
@@ -305,7 +308,7 @@ fn failing_update_stalls_and_can_be_rolled_back() {
     let (_, min_ready, view) = max_containers_and_min_ready(&rolled_back, 10.0);
     assert_eq!(min_ready, 8);
     assert_eq!(view.services[0].ready, 10);
-    assert_eq!(view.services[0].version, 2);
+    assert_eq!(view.services[0].version, 0, "a rollback keeps the old containers");
 }
 
 #[test]

@@ -6,10 +6,12 @@
 //! never overwrites a later one. The command that creates a container includes its ID, so if two
 //! leaders create the same container, one of them is refused.
 
+use super::resize::Resizes;
 use super::{ContainerCommand, ContainerReport, Ledger, Outcome};
 use crate::view::ContainerStatus;
 use std::collections::BTreeMap;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
+use switchyard_scenario::Portion;
 use switchyard_trace::trace::StopReason;
 
 /// The ledger's record of a container.
@@ -83,6 +85,8 @@ pub struct ServiceRecord {
     pub(crate) scale_order: u16,
     /// The sequence number of the latest request to change the version.
     pub(crate) update_order: u16,
+    /// The surge of the service's rolling updates, or `None` if it is updated in another way.
+    pub(crate) surge: Option<Portion>,
 }
 
 /// All containers and services.
@@ -96,6 +100,8 @@ pub struct Containers {
     down: bool,
     /// The sequence number of the latest request to stop or start all services.
     power_order: u16,
+    /// The containers still to be created or stopped for services that were scaled in a rollout.
+    pub(crate) resizes: Resizes,
 }
 
 /// The age of a node's container report relative to the recorded state.
@@ -243,6 +249,7 @@ impl Containers {
             ended_by_restart: false,
             next_serial: 0,
         };
+        self.resizes.advance(&new, 1);
         self.records.insert(container, new);
         Outcome::Applied { attempt: 0 }
     }
@@ -337,6 +344,9 @@ impl Containers {
         }
         let attempt = record.attempt;
         record.stop = Some(reason);
+        if !record.is_wanted() {
+            self.resizes.advance(record, -1);
+        }
         match record.occupied_node() {
             Some(_) => record.status = ContainerStatus::Stopping,
             None => self.finish_stop(container),
@@ -368,6 +378,7 @@ impl Containers {
 
         self.down = !up;
         if self.down {
+            self.resizes = Resizes::default();
             for service in &mut self.services {
                 service.opened = false;
                 service.failed = false;
@@ -447,6 +458,17 @@ impl Ledger {
             }
             ContainerCommand::Stop { container, reason } => containers.stop(container, reason),
             ContainerCommand::Scale { service, replicas, order } => {
+                if let Some(record) = containers.services.get(service.index())
+                    && order > record.scale_order
+                    && !containers.down
+                {
+                    containers.resizes.begin(
+                        service,
+                        record,
+                        replicas,
+                        containers.records.values(),
+                    );
+                }
                 containers.update_service(service, |record| {
                     let is_newer = order > record.scale_order;
                     if is_newer {
@@ -462,6 +484,8 @@ impl Ledger {
                     if is_newer {
                         record.update_order = order;
                         record.version = version;
+                        // A rollback to the settled version has to settle again.
+                        record.settled.take_if(|settled| *settled == version);
                     }
                     is_newer
                 })

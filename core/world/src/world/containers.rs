@@ -12,6 +12,7 @@
 pub(super) mod services;
 pub(super) mod inputs;
 pub(super) mod orchestrate;
+mod rollback;
 pub(super) mod apply;
 mod reconcile;
 pub(super) mod eviction;

@@ -8,6 +8,7 @@ mod cluster;
 mod combined;
 mod context_switches;
 mod convergence;
+mod controllers;
 mod default_demands;
 mod disciplines;
 mod expect;

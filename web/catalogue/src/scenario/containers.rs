@@ -20,7 +20,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         key: "rolling-update",
         title_zh: "滚动更新途中领导者宕机",
-        summary_zh: "十个容器更新到新镜像：最多同时多出三个，就绪的始终不少于八个。更新途中控制平面的领导者宕机，新的领导者从中断处继续。之后发布了一个有缺陷的镜像：它的容器始终不能就绪，旧容器因此保留，直到更新被撤回。",
+        summary_zh: "十个容器更新到新镜像：不计正在停止的，最多同时多出三个，就绪的始终不少于八个。更新途中控制平面的领导者宕机，新的领导者从中断处继续。之后发布了一个有缺陷的镜像：它的容器始终不能就绪，旧容器因此保留，直到更新被撤回。",
         headline_en: "Rolling update: containers are replaced a few at a time, through a crash of the leader and a broken image.",
         headline_zh: "滚动更新：容器分批替换，途中领导者宕机、镜像损坏，服务都不中断。",
     },

@@ -34,10 +34,16 @@ impl World {
         input: &Input,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        if let Some(change) = self.containers.command_for_input(input, &self.workers, &self.setup) {
+        if !is_service_input(input) {
+            return false;
+        }
+        let requested = self.control_plane.requested_ledger();
+        if let Some(change) =
+            self.containers.command_for_input(input, &requested, &self.workers, &self.setup)
+        {
             self.propose_for_input(Command::Container(change), None, sink);
         }
-        is_service_input(input)
+        true
     }
 
     /// Checks whether a container-related `input` would be accepted. Returns `None` for any other
@@ -148,6 +154,7 @@ impl Services {
     fn command_for_input(
         &mut self,
         input: &Input,
+        requested: &Ledger,
         workers: &Workers,
         setup: &Setup,
     ) -> Option<ContainerCommand> {
@@ -156,11 +163,9 @@ impl Services {
             Input::Update(Rollout { service, image, fails }) => {
                 let service = setup.service_by_name(service).ok()?;
                 let version = self.build_version(image, fails.as_ref()).ok()?;
-                let versions = &mut self.versions[service.index()];
-                versions.push(version);
                 ContainerCommand::Update {
                     service,
-                    version: (versions.len() - 1) as u16,
+                    version: self.number_version(service, version, requested.containers()),
                     order: request_number,
                 }
             }

@@ -7,7 +7,8 @@
 //! new leader continues where its predecessor stopped, and nothing is decided twice.
 //!
 //! The orchestrator's own state can be rebuilt: the resources that placed containers reserve, and
-//! the reasons why placements and drains are blocked.
+//! the reasons why placements and drains are blocked. Only the [`Nominations`] pass from one
+//! leader to the next outside the ledger.
 
 mod census;
 mod plan;
@@ -27,8 +28,10 @@ use crate::world::scheduler::explain::PlacementDecision;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 pub(in crate::world) use census::ContainerCensus;
+use placement::preemption::Nomination;
 pub(in crate::world) use placement::{PlacementRound, Trial};
 use plan::{ReconcilePlan, Step};
+pub(in crate::world) use rollout::rolling_surge;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
@@ -64,6 +67,30 @@ impl Orchestrator {
     }
 }
 
+/// The nodes for which preempting containers wait.
+///
+/// Every leader knows them, as it knows a pod's `nominatedNodeName` in Kubernetes, but writing them
+/// takes no log entry. They are hints, which each round of placements checks against the ledger.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Nominations {
+    list: Vec<Nomination>,
+    /// The term of the leader that wrote `list`.
+    term: u32,
+}
+
+impl Nominations {
+    /// Stores `list`, unless the leader of `term` has a successor. Returns whether there are fewer
+    /// nominations than before.
+    fn replace(&mut self, list: Vec<Nomination>, term: u32) -> bool {
+        if term < self.term {
+            return false;
+        }
+        let has_shrunk = list.len() < self.list.len();
+        *self = Self { list, term };
+        has_shrunk
+    }
+}
+
 impl World {
     /// Runs reconciliation rounds until nothing is left to decide or proposals await their commit.
     #[inline(never)]
@@ -89,6 +116,15 @@ impl World {
             );
 
             let steps = plan.steps;
+            if let Some(list) = plan.nominations {
+                let term = self.control_plane.serving_term(control);
+                let has_shrunk = self.containers.nominations.replace(list, term);
+                if has_shrunk && steps.is_empty() {
+                    // A container that had its turn earlier may fit where a nominee has given up.
+                    self.control_plane.dispatcher_mut(control).orchestrator.is_due = true;
+                    continue;
+                }
+            }
             if steps.is_empty() {
                 self.control_plane.dispatcher_mut(control).orchestrator.cause = None;
                 return;

@@ -8,7 +8,7 @@ use crate::ledger::ServiceRecord;
 use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::eviction;
-use crate::world::containers::orchestrate::pod;
+use crate::world::containers::orchestrate::{Nominations, pod, rolling_surge};
 use crate::world::control::plane::ControlPlane;
 use crate::world::setup::{Setup, to_thousandths};
 use crate::world::timeline::Timeline;
@@ -105,6 +105,8 @@ pub(in crate::world) struct Version {
     /// The time that a node needs to pull the image.
     pub pull_time: Duration,
     pub failure_model: Option<FailureModel>,
+    /// The settings of `failure_model`, by which a rollback recognises the version.
+    pub fails: Option<Fails>,
 }
 
 /// The model of a container's spontaneous failures.
@@ -163,6 +165,7 @@ pub(in crate::world) struct Services {
     /// `matched_count` workers.
     pub daemon_nodes: BTreeMap<ServiceId, Vec<NodeId>>,
     matched_count: usize,
+    pub nominations: Nominations,
     /// The sequence number of the latest request from an operator or an autoscaler.
     pub(super) last_request_number: u16,
     /// The amount of data that a node fetches per second; `None` if fetching takes no time.
@@ -229,6 +232,7 @@ impl Services {
             image: image_index,
             pull_time: Duration::from_secs_f64(seconds).unwrap_or(Duration::LONGEST),
             failure_model: fails.map(to_model).transpose()?,
+            fails: fails.cloned(),
         })
     }
 
@@ -291,6 +295,7 @@ impl Services {
             stays: eviction::eviction_delay(&setup.spec) != EvictionDelay::default(),
             // Daemons may also be placed on draining nodes.
             everywhere: setup.is_daemon(),
+            surge: rolling_surge(&setup.spec),
             ..ServiceRecord::default()
         };
         let records = (0..).zip(&setup.services).map(record).collect();

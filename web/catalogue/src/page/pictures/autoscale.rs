@@ -44,7 +44,7 @@ texts! {
     AutoscaleOfTotal: "of {0}", "/ {0}";
     AutoscaleOfReady: "of {0} ready", "/ {0} 就绪";
     AutoscaleAtLeast: "an update keeps at least {0}", "更新时至少保留 {0} 个";
-    AutoscaleAtMost: "an update has at most {0}", "更新时最多 {0} 个";
+    AutoscaleAtMost: "at most {0}, plus stopping", "最多 {0} 个，停止中的除外";
     AutoscaleRestarts: "restarts: {0}", "重启 {0} 次";
     AutoscalePending: "pending", "待调度";
     AutoscaleStarting: "starting", "启动中";
@@ -81,7 +81,7 @@ texts! {
     AutoscaleBackOffWhy: "Restarts so far: {0}. The back-off doubles with each failure in a row, up to {1}.", "已重启 {0} 次。每连续失败一次，退避时间翻倍，最长 {1}。";
     AutoscaleHealthChecksFailed: "{0} does not answer. Health checks failed in a row: {1}.", "{0} 没有响应，健康检查已连续失败 {1} 次。";
     AutoscaleRolling: "Rolling out {0}: {1} of {2} new containers are ready, and {3} old ones are left.", "正在滚动更新到 {0}：{2} 个新容器中有 {1} 个就绪，还剩 {3} 个旧容器。";
-    AutoscaleRollingWhy: "An update has at most {0} containers, and keeps at least {1} ready.", "更新期间最多有 {0} 个容器，至少保持 {1} 个就绪。";
+    AutoscaleRollingWhy: "An update has at most {0} containers that are not stopping, and keeps at least {1} ready.", "更新期间最多有 {0} 个容器（不计正在停止的），至少保持 {1} 个就绪。";
     AutoscaleNoLeader: "The control plane has no leader, so no container is created or replaced.", "控制平面没有领导者，因此不会创建或替换容器。";
     AutoscaleSteady: "{0} of {1} containers are ready. Nodes in service: {2}.", "{1} 个容器中有 {0} 个就绪，在役节点 {2} 个。";
     AutoscaleCosts: "The cluster costs {0}, and the bill is {1}.", "集群单价 {0}，累计账单 {1}。";

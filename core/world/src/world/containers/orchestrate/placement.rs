@@ -5,20 +5,21 @@
 //! labels, taints and images, the placed containers, and the resources that tasks hold. A cordoned
 //! node is unschedulable, and a node that is believed to be down has the taint that Kubernetes
 //! gives unreachable nodes. No container tolerates either, except that daemons may go to cordoned
-//! nodes. The first of several nodes with the highest score is chosen. No state carries over
-//! between rounds, so a new leader places containers as its predecessor would have.
+//! nodes. The first of several nodes with the highest score is chosen. Only nominations carry over
+//! between rounds, and a new leader places containers as its predecessor would have.
+
+pub(super) mod preemption;
 
 mod trial;
 
 use super::census::ContainerCensus;
 use super::pod;
-use crate::world::containers::services::{ServiceSetup, Services};
+use crate::world::containers::services::Services;
 use crate::world::context::ReadContext;
 use crate::world::scheduler::dispatcher::{Dispatcher, NodeLiveness};
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
-    self, DisruptionBudget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler,
-    TemplateId,
+    self, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler, TemplateId,
 };
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use switchyard_base::order::{CollectOrdered as _, Sort as _};
@@ -32,8 +33,8 @@ const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 /// `Scheduler` retains.
 pub(super) const MAX_PLACEMENTS_PER_ROUND: usize = 1_000;
 
-/// The key of a pod template: the service, its version, and the node ID plus 1 for a daemon's
-/// container, or otherwise 0.
+/// The key of a pod template: the service, its version, and the node ID plus 1 for a container
+/// that must go to one node, such as a daemon's, or otherwise 0.
 pub(super) type TemplateKey = (ServiceId, u16, u16);
 
 /// Nodes, each with its score and verdict.
@@ -182,7 +183,7 @@ impl<'a> RoundBuilder<'a> {
             return *template;
         }
 
-        let (service, version, daemon_node) = key;
+        let (service, version, required_node) = key;
         let setup = &census.setup[service.index()];
         let mut template = setup.pod.clone();
         let image = self.services.get(service, version).image;
@@ -194,8 +195,9 @@ impl<'a> RoundBuilder<'a> {
         }
         if setup.is_daemon() {
             template.tolerations.push(pod::unschedulable_toleration());
-            let node =
-                daemon_node.checked_sub(1).and_then(|node| self.cx.workers.get(NodeId(node)));
+        }
+        if let Some(index) = required_node.checked_sub(1) {
+            let node = self.cx.workers.get(NodeId(index));
             template.node_name = node.map(|worker| worker.name.to_string());
         }
 
@@ -236,26 +238,6 @@ impl<'a> RoundBuilder<'a> {
             .iter()
             .map(|verdict| self.round.candidate(verdict))
             .collect()
-    }
-
-    /// Returns the lower-priority containers that must be preempted so that a container with the
-    /// template `key` fits.
-    pub fn victims(&mut self, census: &ContainerCensus, key: TemplateKey) -> Vec<ContainerId> {
-        let template = self.template(census, key);
-        let budget = |(index, setup): (usize, &ServiceSetup)| {
-            let ready = i64::from(census.count(index, |record| record.is_ready()));
-            let must_stay = setup.spec.budget?.min_ready(census.desired(index));
-            Some(DisruptionBudget {
-                namespace: pod::NAMESPACE.to_owned(),
-                selector: Some(pod::same_service_selector(&setup.pod)),
-                allowed: (ready - i64::from(must_stay)).max(0),
-            })
-        };
-        let budgets: Vec<DisruptionBudget> =
-            census.setup.iter().enumerate().filter_map(budget).collect();
-        let preemption = self.round.scheduler.preempt(template, &budgets);
-        let victims = preemption.map(|preemption| preemption.victims).unwrap_or_default();
-        victims.iter().filter_map(|pod| self.containers.get(pod).copied()).collect()
     }
 
     /// Finishes the round, which is kept to explain its decisions.

@@ -1,8 +1,9 @@
-//! The reconciliation plan, computed only from the ledger (the control plane's replicated state).
-//! It contains the first kind of change that is needed: replica counts, drains, placements, or
-//! completed rollouts and drains.
+//! The reconciliation plan, computed from the ledger (the control plane's replicated state) and the
+//! nominated nodes. It contains the first kind of change that is needed: replica counts, drains,
+//! placements, or completed rollouts and drains.
 
 use super::census::ContainerCensus;
+use super::placement::preemption::{Nomination, Placement, PreemptingRound};
 use super::placement::{ComparedNodes, MAX_PLACEMENTS_PER_ROUND, PlacementRound, RoundBuilder};
 use super::rollout;
 use crate::ledger::{ContainerCommand, ContainerRecord, Ledger};
@@ -41,6 +42,8 @@ pub(super) struct ReconcilePlan {
     pub ruled_out: BTreeMap<PlacementGroup, (u32, ComparedNodes)>,
     /// The round of placements.
     pub round: Option<Arc<PlacementRound>>,
+    /// The nominations that hold after the round.
+    pub nominations: Option<Vec<Nomination>>,
 }
 
 impl ReconcilePlan {
@@ -91,7 +94,7 @@ impl Services {
     }
 
     /// Plans the placement of pending containers, highest priority first, and preempts others for
-    /// one that fits nowhere.
+    /// each one that fits nowhere.
     fn plan_placements(
         &self,
         control_node: ReplicaId,
@@ -105,6 +108,7 @@ impl Services {
         });
         let mut plan = ReconcilePlan { unplaced: Some(Vec::new()), ..ReconcilePlan::default() };
         if waiting.is_empty() {
+            plan.nominations = Some(Vec::new());
             return plan;
         }
 
@@ -112,53 +116,60 @@ impl Services {
         sort_by_key(&mut waiting, |(container, record)| {
             (unsigned_key(-i64::from(priority(record.service))), container.0)
         });
-        let mut builder = RoundBuilder::new(self, cx, control_node, census, &[]);
+        let builder = RoundBuilder::new(self, cx, control_node, census, &[]);
+        let mut round = PreemptingRound::new(builder, census, self.nominations.list.clone());
 
-        // While victims terminate, no container of lower priority may take the capacity that they
-        // free.
-        let is_preempting =
-            census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
-        let mut victims = Vec::new();
-        let mut min_priority = i32::MIN;
+        let mut max_nominee_priority = i32::MIN;
         for (container, record) in waiting {
             let service = record.service;
             let daemon_replica =
                 if census.setup[service.index()].is_daemon() { record.replica } else { 0 };
             let group = (service, daemon_replica);
             let template_key = (service, record.version, daemon_replica);
-            if priority(service) < min_priority {
-                continue;
+            let is_outranked = priority(service) < max_nominee_priority;
+            if is_outranked && round.has_only_instant_victims() {
+                break;
             }
             if plan.steps.len() == MAX_PLACEMENTS_PER_ROUND {
                 plan.unplaced = None;
                 break;
             }
 
-            if !plan.ruled_out.contains_key(&group) {
-                let (chosen, attempt) = builder.choose_node(census, template_key, emits_events);
-                if let Some(node) = chosen {
-                    plan.steps.push(Step {
-                        change: ContainerCommand::Place { container, node },
-                        attempt: Some(attempt),
-                    });
-                    continue;
+            let nomination = round.begin_turn(container, template_key);
+            let vacated = nomination.as_ref().and_then(|it| round.vacated_node(it));
+            if vacated.is_some() || !plan.ruled_out.contains_key(&group) {
+                match round.place(template_key, vacated, emits_events) {
+                    Placement::Placed { node, attempt } => {
+                        let change = ContainerCommand::Place { container, node };
+                        plan.steps.push(Step { change, attempt: Some(attempt) });
+                        continue;
+                    }
+                    Placement::Deferred => {
+                        round.nominations.extend(nomination);
+                        continue;
+                    }
+                    Placement::Infeasible { attempt } => {
+                        let verdicts = round.builder.node_verdicts(census, template_key);
+                        plan.ruled_out.insert(group, (attempt, verdicts));
+                    }
                 }
-                plan.ruled_out
-                    .insert(group, (attempt, builder.node_verdicts(census, template_key)));
-                if !is_preempting && victims.is_empty() {
-                    victims = builder.victims(census, template_key);
-                }
-                if is_preempting || !victims.is_empty() {
-                    min_priority = min_priority.max(priority(service));
-                }
+            }
+
+            if round.nominate(container, template_key, nomination) {
+                max_nominee_priority = max_nominee_priority.max(priority(service));
+            } else if is_outranked {
+                // The container may yet fit into what the nominees leave over.
+                continue;
             }
             plan.unplaced.get_or_insert_default().push((container, group));
         }
 
-        let stop = |container| ContainerCommand::Stop { container, reason: StopReason::Preempted };
-        plan.steps
-            .extend(ReconcilePlan::from_changes(victims.into_iter().map(stop).collect()).steps);
-        plan.round = Some(Arc::new(builder.into_round()));
+        for container in round.victims {
+            let change = ContainerCommand::Stop { container, reason: StopReason::Preempted };
+            plan.steps.push(Step { change, attempt: None });
+        }
+        plan.nominations = Some(round.nominations);
+        plan.round = Some(Arc::new(round.builder.into_round()));
         plan
     }
 }

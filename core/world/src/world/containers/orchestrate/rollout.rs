@@ -2,8 +2,9 @@
 //!
 //! A rolling update follows the Deployment controller of Kubernetes: new containers are created up
 //! to `surge` above the desired count, and old ones are stopped as long as no more than
-//! `unavailable` are not ready. A stopping container counts until it is gone, so the surge limit is
-//! never exceeded.
+//! `unavailable` are not ready. The oldest version goes first. A container that is stopping for
+//! good does not count against the surge. Only the recreate strategy waits until all old containers
+//! are gone. If the service is scaled meanwhile, the ledger divides the change among its versions.
 
 use super::census::ContainerCensus;
 use crate::ledger::{ContainerCommand, ContainerRecord};
@@ -12,7 +13,7 @@ use std::collections::BTreeSet;
 use switchyard_base::ids::{ContainerId, ServiceId};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::order::sort_by_key;
-use switchyard_scenario::ServiceKind;
+use switchyard_scenario::{Portion, ServiceKind, ServiceSpec};
 use switchyard_trace::trace::StopReason;
 
 type ContainerEntry<'a> = (ContainerId, &'a ContainerRecord);
@@ -24,7 +25,8 @@ pub(super) fn changes(
     service: usize,
     next_id: &mut u32,
 ) -> Vec<ContainerCommand> {
-    let mut planner = RolloutPlanner { census, service, next_id, changes: Vec::new() };
+    let mut planner =
+        RolloutPlanner { census, service, next_id, last_replica: 0, changes: Vec::new() };
     match census.setup[service].spec.kind {
         ServiceKind::Job => planner.plan_job(),
         ServiceKind::Daemon => planner.plan_daemon(),
@@ -34,10 +36,21 @@ pub(super) fn changes(
     planner.changes
 }
 
+/// Returns the surge of a service's rolling updates. Returns `None` for a job, a daemon, an ordered
+/// service and the recreate strategy.
+pub(in crate::world) fn rolling_surge(spec: &ServiceSpec) -> Option<Portion> {
+    let is_recreate =
+        spec.update.surge.is_zero() && spec.update.unavailable == Portion::Percent(100);
+    let is_rolling = spec.kind == ServiceKind::Service && !spec.ordered && !is_recreate;
+    is_rolling.then_some(spec.update.surge)
+}
+
 struct RolloutPlanner<'c, 'a> {
     census: &'c ContainerCensus<'a>,
     service: usize,
     next_id: &'c mut u32,
+    /// The highest replica number that `create_some` has given out in this plan.
+    last_replica: u16,
     changes: Vec<ContainerCommand>,
 }
 
@@ -51,8 +64,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
         self.containers().iter().copied().filter(|(_, record)| record.is_wanted()).collect()
     }
 
-    fn create(&mut self, replica: u16) {
-        let version = self.census.containers.services()[self.service].version;
+    fn create(&mut self, replica: u16, version: u16) {
         let container = ContainerId(*self.next_id);
         let service = ServiceId(self.service as u16);
         *self.next_id += 1;
@@ -60,16 +72,17 @@ impl<'a> RolloutPlanner<'_, 'a> {
     }
 
     /// Creates `count` containers with the lowest unused replica numbers.
-    fn create_some(&mut self, count: u16) {
+    fn create_some(&mut self, count: u16, version: u16) {
         let taken: Vec<u16> = self.containers().iter().map(|(_, record)| record.replica).collect();
-        let mut replica = 0;
+        let mut replica = self.last_replica;
         for _ in 0..count {
             replica += 1;
             while taken.contains(&replica) {
                 replica += 1;
             }
-            self.create(replica);
+            self.create(replica, version);
         }
+        self.last_replica = replica;
     }
 
     fn stop(&mut self, container: ContainerId, reason: StopReason) {
@@ -103,24 +116,55 @@ impl<'a> RolloutPlanner<'_, 'a> {
         }
     }
 
+    /// Stops up to `count` of the outdated `candidates`, beginning with the oldest version.
+    fn stop_outdated(&mut self, mut candidates: Vec<ContainerEntry<'a>>, mut count: usize) {
+        while let Some(version) = candidates.iter().map(|(_, record)| record.version).min() {
+            let (oldest, others) = split_by_version(candidates, version);
+            let stopped = count.min(oldest.len());
+            self.stop_some(oldest, stopped, StopReason::Updated);
+            count -= stopped;
+            candidates = others;
+        }
+    }
+
+    /// Plans each version's share of a scaling that was requested during a rollout.
+    fn plan_resizes(&mut self) {
+        for resize in self.census.containers.resizes.for_service(ServiceId(self.service as u16)) {
+            let count = resize.change.unsigned_abs() as u16;
+            if resize.change > 0 {
+                self.create_some(count, resize.version);
+            } else {
+                let (candidates, _) = split_by_version(self.wanted_containers(), resize.version);
+                self.stop_some(candidates, usize::from(count), StopReason::Scaled);
+            }
+        }
+    }
+
     fn plan_rolling(&mut self) {
+        self.plan_resizes();
+        if !self.changes.is_empty() {
+            return;
+        }
+
         let desired = self.census.desired(self.service);
         let version = self.census.containers.services()[self.service].version;
-        let (new, old): (Vec<_>, Vec<_>) =
-            self.wanted_containers().into_iter().partition(|(_, record)| record.version == version);
+        let (new, old) = split_by_version(self.wanted_containers(), version);
         let surplus = new.len().saturating_sub(usize::from(desired));
         let missing = desired.saturating_sub(new.len() as u16);
         let outdated = self.census.count(self.service, |record| record.version != version);
         if outdated == 0 {
-            self.create_some(missing);
+            self.create_some(missing, version);
             self.stop_some(new, surplus, StopReason::Scaled);
             return;
         }
 
-        let (surge, unavailable) = self.census.setup[self.service].spec.update.bounds(desired);
-        let present = self.containers().len();
-        let surge_left = usize::from(desired.saturating_add(surge)).saturating_sub(present);
-        self.create_some(missing.min(surge_left as u16));
+        let spec = &self.census.setup[self.service].spec;
+        let (surge, unavailable) = spec.update.bounds(desired);
+        if rolling_surge(spec).is_some() {
+            let surge_left =
+                desired.saturating_add(surge).saturating_sub((new.len() + old.len()) as u16);
+            self.create_some(missing.min(surge_left), version);
+        }
 
         let is_ready = |(_, record): &ContainerEntry| record.is_ready();
         let min_available = usize::from(desired.saturating_sub(unavailable));
@@ -129,9 +173,9 @@ impl<'a> RolloutPlanner<'_, 'a> {
         let max_scale_down = (new.len() + old.len()).saturating_sub(min_available + unready_new);
         let (ready_old, unready_old): (Vec<_>, Vec<_>) = old.into_iter().partition(is_ready);
         self.stop_some(new, surplus, StopReason::Scaled);
-        self.stop_some(unready_old, max_scale_down, StopReason::Updated);
+        self.stop_outdated(unready_old, max_scale_down);
         if max_scale_down > 0 {
-            self.stop_some(ready_old, ready.saturating_sub(min_available), StopReason::Updated);
+            self.stop_outdated(ready_old, ready.saturating_sub(min_available));
         }
     }
 
@@ -148,7 +192,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
 
         for replica in 1..=desired {
             match find_replica(replica) {
-                None => return self.create(replica),
+                None => return self.create(replica, version),
                 Some((container, record)) if !record.is_ready() => {
                     // An outdated container that never becomes ready must not block the update.
                     if record.version != version {
@@ -186,7 +230,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
         let existing: BTreeSet<u16> =
             self.containers().iter().map(|(_, record)| record.replica).collect_ordered();
         for replica in wanted.difference(&existing) {
-            self.create(*replica);
+            self.create(*replica, version);
         }
         let (retained, surplus): (Vec<_>, Vec<_>) = self
             .wanted_containers()
@@ -245,11 +289,20 @@ impl<'a> RolloutPlanner<'_, 'a> {
             all.iter().filter(|(_, record)| record.replica > desired && record.is_wanted());
         let surplus: Vec<_> = surplus.map(|(container, _)| *container).collect();
 
+        let version = self.census.containers.services()[self.service].version;
         for replica in missing {
-            self.create(replica);
+            self.create(replica, version);
         }
         for container in surplus {
             self.stop(container, StopReason::Scaled);
         }
     }
+}
+
+/// Splits `containers` into those of `version` and the others.
+fn split_by_version(
+    containers: Vec<ContainerEntry>,
+    version: u16,
+) -> (Vec<ContainerEntry>, Vec<ContainerEntry>) {
+    containers.into_iter().partition(|(_, record)| record.version == version)
 }
