@@ -74,7 +74,9 @@ fn next_placement(
     nodes: &[NodeState],
     running: &[PlacedTask],
 ) -> Option<Placement> {
-    let machines: Vec<&NodeState> = nodes.iter().filter(|node| node.up).collect();
+    // A node that can run none of the tasks must not count as their second-best choice.
+    let is_usable = |node: &NodeState| waiting.iter().any(|task| run_time(task, node) < NEVER);
+    let machines: Vec<_> = nodes.iter().filter(|node| node.up && is_usable(node)).collect();
     if machines.is_empty() || waiting.is_empty() {
         return None;
     }

@@ -140,7 +140,12 @@ fn describe_alarm(world: &World) -> Option<String> {
     if world.steps() >= STEPS_MAX {
         return Some(format!("the run takes {STEPS_MAX} steps until {}", world.now()));
     }
-    let unfinished = world.progress().unfinished?;
+
+    let progress = world.progress();
+    if let Some(change) = progress.stuck_changes.iter().find(|change| change.broken) {
+        return Some(format!("at {}: {}", world.now(), change.sentence));
+    }
+    let unfinished = progress.unfinished?;
     unfinished.broken.then(|| format!("at {}: {}", world.now(), unfinished.sentence))
 }
 

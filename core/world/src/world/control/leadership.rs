@@ -444,9 +444,7 @@ impl ReplicaHost<'_> {
             self.timeline.now,
         );
         self.control_plane.dispatcher_mut(control).cancel_liveness_timers(self.timeline);
-        self.timeline
-            .event_queue
-            .cancel(self.control_plane.dispatcher(control).priority_boost_timer);
+        self.timeline.event_queue.cancel(self.control_plane.dispatcher(control).reorder_timer);
 
         let idle = Dispatcher::placeholder(self.setup);
         let has_leases = self.control_plane.protocol_has_leases();

@@ -255,6 +255,17 @@ impl Queueing<'_> {
         self.active_policies.pass_burst_to_discipline(&mut item, self.tasks, self.setup);
 
         let dispatcher = self.control_plane.dispatcher_mut(control);
+        if item.attempt == 0
+            && let Some(task) = self.tasks.get_mut(task)
+        {
+            // A new leader queues the task again. Aging and a placer's window need the first time.
+            task.first_queued = task.first_queued.min(item.queued);
+            if task.first_queued < item.queued
+                && (dispatcher.central_queue.ages() || dispatcher.placer.window() > 1)
+            {
+                item.queued = task.first_queued;
+            }
+        }
         dispatcher.central_queue.enqueue(self.timeline.now, item, reason);
         dispatcher.needs_decision = true;
         self.control_plane.dispatcher_mut(control).schedule_central_boost(control, self.timeline);

@@ -82,7 +82,7 @@ pub(in crate::world) struct Dispatcher {
     /// of its I/O.
     pub blocked: Vec<(TaskId, Time)>,
     /// Timer for the central queue's next priority boost, or for its next overtaking if tasks age.
-    pub priority_boost_timer: TimerId,
+    pub reorder_timer: TimerId,
     /// A demand that fitted on no node in the last search. It is cleared when any node may have
     /// gained capacity.
     pub no_capacity_for: Option<Resources>,
@@ -141,7 +141,7 @@ impl Dispatcher {
             recall_awaits_assignment: false,
             needs_decision: false,
             blocked: Vec::new(),
-            priority_boost_timer: TimerId::NONE,
+            reorder_timer: TimerId::NONE,
             no_capacity_for: None,
             orchestrator: Orchestrator::default(),
         };

@@ -259,10 +259,9 @@ impl World {
                 move_queue(&mut self.workers[id].queue, queue, &self.tasks, self.timeline.now);
                 self.workers[id].clear_discipline_state();
                 // Restart the timer of a feedback queue's periodic priority boost.
-                self.timeline.event_queue.cancel(std::mem::replace(
-                    &mut self.workers[id].priority_boost_timer,
-                    TimerId::NONE,
-                ));
+                self.timeline
+                    .event_queue
+                    .cancel(std::mem::replace(&mut self.workers[id].reorder_timer, TimerId::NONE));
                 self.workers.schedule_boost(id, &mut self.timeline);
             }
 
@@ -298,7 +297,7 @@ impl Queueing<'_> {
                 let rng = Rng::stream(self.setup.seed, &name);
                 self.timeline
                     .event_queue
-                    .cancel(std::mem::replace(&mut dispatcher.priority_boost_timer, TimerId::NONE));
+                    .cancel(std::mem::replace(&mut dispatcher.reorder_timer, TimerId::NONE));
                 dispatcher.set_queue(policy, rng, self.tasks, self.timeline.now);
                 self.control_plane
                     .dispatcher_mut(control)

@@ -34,7 +34,7 @@ impl World {
                 self.timeline.now,
             );
             let next = at.map(|at| (at, Timer::OvertakingCentral(replica_id)));
-            self.timeline.reset_overtaking_timer(&mut dispatcher.priority_boost_timer, next);
+            self.timeline.reset_overtaking_timer(&mut dispatcher.reorder_timer, next);
         }
         if !dispatcher.central_queue.preemptive()
             || dispatcher.dispatched.is_empty()

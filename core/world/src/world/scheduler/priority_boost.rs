@@ -22,11 +22,11 @@ impl Workers {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn schedule_boost(&mut self, id: ServerId, timeline: &mut Timeline) {
         let server = &mut self[id];
-        if server.priority_boost_timer == TimerId::NONE
+        if server.reorder_timer == TimerId::NONE
             && server.has_tasks()
             && let Some(at) = server.queue.next_boost(timeline.now)
         {
-            server.priority_boost_timer =
+            server.reorder_timer =
                 timeline.event_queue.set_timer(at, EventRank::Boost, Timer::Boost(id));
         }
     }
@@ -35,10 +35,10 @@ impl Workers {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn cancel_boost_if_idle(&mut self, id: ServerId, timeline: &mut Timeline) {
         let server = &mut self[id];
-        if server.priority_boost_timer != TimerId::NONE && !server.has_tasks() {
+        if server.reorder_timer != TimerId::NONE && !server.has_tasks() {
             timeline
                 .event_queue
-                .cancel(std::mem::replace(&mut server.priority_boost_timer, TimerId::NONE));
+                .cancel(std::mem::replace(&mut server.reorder_timer, TimerId::NONE));
         }
     }
 
@@ -50,7 +50,7 @@ impl Workers {
         timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) {
-        self[id].priority_boost_timer = TimerId::NONE;
+        self[id].reorder_timer = TimerId::NONE;
         if !self[id].has_tasks() {
             return;
         }
@@ -83,13 +83,12 @@ impl ControlNode {
     /// Cancels the central queue's boost timer if the last task has ended.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn cancel_central_boost_if_idle(&mut self, timeline: &mut Timeline) {
-        if self.dispatcher.priority_boost_timer != TimerId::NONE
+        if self.dispatcher.reorder_timer != TimerId::NONE
             && self.ledger.open_tasks().next().is_none()
         {
-            timeline.event_queue.cancel(std::mem::replace(
-                &mut self.dispatcher.priority_boost_timer,
-                TimerId::NONE,
-            ));
+            timeline
+                .event_queue
+                .cancel(std::mem::replace(&mut self.dispatcher.reorder_timer, TimerId::NONE));
         }
     }
 }
@@ -100,18 +99,18 @@ impl Dispatcher {
     #[inline]
     pub fn prepare_queue(&mut self, top_speed: Speed, timeline: &mut Timeline) {
         self.central_queue.set_speed(top_speed);
-        if self.priority_boost_timer != TimerId::NONE && self.central_queue.ages() {
-            timeline.reset_overtaking_timer(&mut self.priority_boost_timer, None);
+        if self.reorder_timer != TimerId::NONE && self.central_queue.ages() {
+            timeline.reset_overtaking_timer(&mut self.reorder_timer, None);
         }
     }
 
     /// Sets the timer for the next boost of the central queue, after a task has arrived there.
     #[inline]
     pub fn schedule_central_boost(&mut self, control: ReplicaId, timeline: &mut Timeline) {
-        if self.priority_boost_timer == TimerId::NONE
+        if self.reorder_timer == TimerId::NONE
             && let Some(at) = self.central_queue.next_boost(timeline.now)
         {
-            self.priority_boost_timer =
+            self.reorder_timer =
                 timeline.event_queue.set_timer(at, EventRank::Boost, Timer::BoostCentral(control));
         }
     }
@@ -123,7 +122,7 @@ impl Queueing<'_> {
     #[inline(never)]
     pub fn on_boost_central(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let node = &mut self.control_plane.nodes[control.index()];
-        node.dispatcher.priority_boost_timer = TimerId::NONE;
+        node.dispatcher.reorder_timer = TimerId::NONE;
         // The ledger is the node's copy of the replicated state.
         let unfinished_tasks: Vec<TaskId> =
             node.ledger.open_tasks().map(|(task, _)| task).collect();

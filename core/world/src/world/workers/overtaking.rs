@@ -70,14 +70,14 @@ impl Server {
         let at =
             next_overtaking(&*self.queue, head, &|demand| self.has_capacity(demand), &victims, now);
         let next = at.map(|at| (at, Timer::Overtaking(id)));
-        timeline.reset_overtaking_timer(&mut self.priority_boost_timer, next);
+        timeline.reset_overtaking_timer(&mut self.reorder_timer, next);
     }
 
     /// Cancels the timer for the next overtaking, which would keep the run from ending.
     #[inline]
     pub(super) fn cancel_overtaking(&mut self, timeline: &mut Timeline) {
-        if self.priority_boost_timer != TimerId::NONE && self.queue.ages() {
-            timeline.reset_overtaking_timer(&mut self.priority_boost_timer, None);
+        if self.reorder_timer != TimerId::NONE && self.queue.ages() {
+            timeline.reset_overtaking_timer(&mut self.reorder_timer, None);
         }
     }
 }
@@ -85,7 +85,7 @@ impl Server {
 impl Workers {
     #[inline(never)]
     pub fn on_overtaking(&mut self, id: ServerId) {
-        self[id].priority_boost_timer = TimerId::NONE;
+        self[id].reorder_timer = TimerId::NONE;
         self.request_scheduling(id.node);
     }
 }

@@ -36,6 +36,11 @@ pub(in crate::world) fn choose_victims(
     mut free: Resources,
     need: &Resources,
 ) -> Vec<Victim> {
+    // A placement rule may let a task wait although it fits.
+    if free.fits(need) {
+        return Vec::new();
+    }
+
     let last = candidates.iter().position(|(_, index)| {
         free.release(&demand_of(*index));
         free.fits(need)

@@ -121,7 +121,7 @@ impl Worker {
         let (Ok(position) | Err(position)) = self.replica_index.search(replica.container);
         self.replica_index.accepting.insert(position, (replica.container, slot));
         if let Some(ended) = self.replicas.get_mut(usize::from(slot) - 1) {
-            timeline.event_queue.cancel(ended.server.priority_boost_timer);
+            timeline.event_queue.cancel(ended.server.reorder_timer);
             // The worker's total includes the old account until the CPU is next divided.
             replica.account = ended.account;
             *ended = replica;

@@ -77,7 +77,7 @@ pub(in crate::world) struct Server {
     /// The tasks' progress under processor sharing, or `None` without it.
     pub processor_share: Option<SharingState>,
     /// Timer for the queue's next priority boost, or for its next overtaking if its tasks age.
-    pub priority_boost_timer: TimerId,
+    pub reorder_timer: TimerId,
     pub(super) core_history: CoreHistory,
     /// Thousandths of processors that count as busy although they are free: replicas use them
     /// beyond their requests, or the servers of tiers do.
@@ -164,7 +164,7 @@ impl Server {
             cpu_clock: CpuClock::default(),
             held_cpu: 0,
             processor_share: None,
-            priority_boost_timer: TimerId::NONE,
+            reorder_timer: TimerId::NONE,
             core_history: CoreHistory::default(),
             cpu_beyond_requests: 0,
             switching_cpu: 0,
