@@ -290,6 +290,8 @@ impl Containers {
         record.restarts = report.restarts;
 
         let ended = report.status == ContainerStatus::Pending || report.status.is_terminal();
+        // The return of the node no longer concerns a container that has left it.
+        record.lost &= !ended;
         match record.stop {
             Some(_) if ended => self.finish_stop(container),
             Some(_) => {}
