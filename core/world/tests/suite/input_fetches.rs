@@ -1,5 +1,6 @@
 //! A node fetches the input of a task once, in a time that its processors do not affect.
 
+use crate::measurements::assert_metric;
 use crate::task_ends::{BINDINGS, ends};
 use switchyard_base::policy::Family;
 use switchyard_policies::queue::Queue;
@@ -55,4 +56,34 @@ fn a_fetch_outlasts_a_pause_and_a_change_of_discipline() {
 fn a_crash_loses_the_input() {
     let script = "{at: 7s, crash: b}, {at: 8s, restart: b}";
     assert_eq!(ends_after_producer("queue: fcfs", script, CONSUMER), [17.0]);
+}
+
+/// The dependent returns from its I/O at 106 s with 3 s left, and the gap lasts until 130 s.
+#[test]
+fn backfilling_knows_that_a_node_has_kept_the_input() {
+    let tasks = "{name: A, work: 2s, output: 100}, \
+                 {work: 4s, cpu: 2, after: [A], io_bursts: [{after: 1s, length: 3s}]}, \
+                 {work: 30s, cpu: 2, arrival: 100s}, {work: 10s, cpu: 4, arrival: 104s}";
+    for binding in BINDINGS {
+        for queue in ["easy", "conservative"] {
+            let keys = format!(
+                "nodes: [{{cpu: 1}}, {{cpu: 4}}], network: {{bandwidth: 1}}, \
+                 policies: {{binding: {binding}, queue: {queue}}}"
+            );
+            assert_eq!(ends(&keys, tasks), [2.0, 109.0, 130.0, 140.0], "{binding} {queue}");
+        }
+    }
+}
+
+/// The dependent works again from 106 s, so it has 1 s left when the task of 5 s arrives.
+#[test]
+fn srtf_knows_that_a_node_has_kept_the_input() {
+    let scenario = "
+nodes: [{cpu: 1}, {cpu: 2}]
+network: {bandwidth: 1}
+policies: {binding: late, queue: srtf}
+workload: [{tasks: [{name: A, work: 2s, output: 100},
+        {work: 11s, cpu: 2, after: [A], io_bursts: [{after: 1s, length: 3s}]},
+        {work: 5s, cpu: 2, arrival: 115s}]}]";
+    assert_metric(scenario, "tally.preempted", 0.0);
 }

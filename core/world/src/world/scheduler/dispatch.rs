@@ -218,7 +218,15 @@ impl World {
         if !self.dependencies.is_empty() {
             let nodes: Vec<_> = self.workers.ids().collect();
             queue.learn_fetch_times(&nodes, &|task, node| {
-                self.dependencies.time_to_fetch(task, node, &self.tasks, &self.setup)
+                let boot_count = self.workers[node].boot_count;
+                self.dependencies.fetch_time_left(
+                    task,
+                    node,
+                    boot_count,
+                    &self.tasks,
+                    &self.setup,
+                    self.timeline.now,
+                )
             });
         }
         pass_cluster(queue, &dispatcher.nodes, &dispatcher.dispatched, self.timeline.now);

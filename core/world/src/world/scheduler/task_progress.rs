@@ -101,13 +101,21 @@ impl Tasks {
 }
 
 impl World {
-    /// Returns the time that `task` would need to fetch its input on `node`.
+    /// Returns the time that `task` would wait for its input if it started on `node` now.
     #[inline(never)]
     pub(super) fn predict_fetch(&self, task: TaskId, node: NodeId) -> Duration {
         let of_job =
             self.batch_jobs.get().and_then(|batch| batch.time_to_fetch(task, node, &self.setup));
         of_job.unwrap_or_else(|| {
-            self.dependencies.time_to_fetch(task, node, &self.tasks, &self.setup)
+            let boot_count = self.workers[node].boot_count;
+            self.dependencies.fetch_time_left(
+                task,
+                node,
+                boot_count,
+                &self.tasks,
+                &self.setup,
+                self.timeline.now,
+            )
         })
     }
 }

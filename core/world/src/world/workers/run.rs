@@ -97,17 +97,16 @@ impl World {
     fn start_queued(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
         let needs_cluster_state = self.workers[id].queue.watches();
         loop {
+            if needs_cluster_state && !self.dependencies.is_empty() {
+                self.pass_fetch_times_to_server(id);
+            }
+
             let now = self.timeline.now;
             let server = &mut self.workers[id];
             if server.is_suspended {
                 return;
             }
             if needs_cluster_state {
-                if !self.dependencies.is_empty() {
-                    server.queue.learn_fetch_times(&[id.node], &|task, node| {
-                        self.dependencies.time_to_fetch(task, node, &self.tasks, &self.setup)
-                    });
-                }
                 server.pass_state_to_queue(id.node, now);
             }
 
@@ -145,6 +144,16 @@ impl World {
                 return;
             }
         }
+    }
+
+    /// Tells a server's queue how long its tasks would wait for their input.
+    #[inline(never)]
+    fn pass_fetch_times_to_server(&mut self, id: ServerId) {
+        let now = self.timeline.now;
+        let boot_count = self.workers[id.node].boot_count;
+        self.workers[id].queue.learn_fetch_times(&[id.node], &|task, node| {
+            self.dependencies.fetch_time_left(task, node, boot_count, &self.tasks, &self.setup, now)
+        });
     }
 
     /// Calls [`Self::start_task`] for a host server, out of line because many passes start nothing.
