@@ -74,6 +74,23 @@ impl PartialMapping<'_> {
         machines.min().expect("there is a machine")
     }
 
+    /// Returns the earliest finish time that `task` would have if it needed only `demand`.
+    fn earliest_finish_with(&self, task: usize, demand: &Resources) -> u64 {
+        let machines = self.plans.iter().zip(&self.time[task]);
+        machines.map(|(plan, time)| plan.ready_time(demand) + time).min().unwrap_or(0)
+    }
+
+    /// Returns the smallest demand for each resource among the tasks.
+    fn min_demand(&self) -> Resources {
+        let mut min = self.demand.first().copied().unwrap_or_default();
+        for demand in self.demand {
+            min.cpu = min.cpu.min(demand.cpu);
+            min.memory = min.memory.min(demand.memory);
+            min.disk = min.disk.min(demand.disk);
+        }
+        min
+    }
+
     /// Returns how much later `task` would finish on its second-best machine.
     fn sufferage(&self, task: usize, (first, chosen): (u64, usize)) -> u64 {
         let others = (0..self.plans.len()).filter(|&machine| machine != chosen);
@@ -147,11 +164,15 @@ pub fn map_with_demands(
 }
 
 fn assign_min_min_or_max_min(rule: Rule, mapping: &mut PartialMapping) {
+    let min_demand = mapping.min_demand();
     let mut remaining: Vec<usize> = (0..mapping.time.len()).collect();
     while !remaining.is_empty() {
         let finish = |index: &usize| {
-            let (finish, _) = mapping.earliest_finish(remaining[*index]);
-            finish
+            let task = remaining[*index];
+            // Max-min must not take a wide task for a long one because it waits for room. That task
+            // would keep the others waiting, and lose its rank as soon as it could start.
+            let demand = if rule == Rule::MaxMin { &min_demand } else { &mapping.demand[task] };
+            mapping.earliest_finish_with(task, demand)
         };
         let next = match rule {
             Rule::MaxMin => (0..remaining.len()).rev().max_by_key(finish),

@@ -102,3 +102,13 @@ workload: [{class: tasks, arrivals: {poisson: {rate: 6}}, service: {exponential:
     let turnaround = measure(scenario, "all.turnaround.mean");
     assert!(turnaround < 1.05, "{turnaround}");
 }
+
+/// The four long tasks run together, and the short one after them.
+#[test]
+fn max_min_does_not_take_a_wide_task_for_a_long_one() {
+    let scenario = "
+nodes: [{cpu: 4}]
+policies: {binding: late, place: max_min}
+workload: [{tasks: [{work: 10s}, {work: 10s}, {work: 10s}, {work: 10s}, {work: 2s, cpu: 4}]}]";
+    assert_metric(scenario, "makespan", 12.0);
+}
