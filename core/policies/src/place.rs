@@ -137,7 +137,8 @@ pub trait Placer: Send {
     #[doc(hidden)]
     fn set_running(&mut self, _running: Vec<PlacedTask>) {}
 
-    /// Records that the task of `vertex` was dispatched or rejected before this rule took over.
+    /// Exempts the task of `vertex` from the rule's order, because it was dispatched or rejected
+    /// before the rule took over, or because the queue offers no other task.
     #[doc(hidden)]
     fn mark_dispatched(&mut self, _vertex: usize) {}
 

@@ -112,3 +112,14 @@ policies: {binding: late, place: max_min}
 workload: [{tasks: [{work: 10s}, {work: 10s}, {work: 10s}, {work: 10s}, {work: 2s, cpu: 4}]}]";
     assert_metric(scenario, "makespan", 12.0);
 }
+
+/// The first three tasks start at once, in whichever order the queue offers them.
+#[test]
+fn a_graph_schedule_follows_the_order_of_a_fair_queue() {
+    let scenario = "
+nodes: [{cpu: 4}]
+policies: {binding: late, VARIANT}
+workload: [{tasks: [{name: A, work: 10s}, {work: 9s}, {work: 8s}, {work: 1s, after: [A]}]}]";
+    let variants = ["queue: drf, place: heft", "queue: max_min, place: cpop"];
+    assert_variants(scenario, &variants, "makespan", 11.0);
+}

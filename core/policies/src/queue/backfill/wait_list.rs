@@ -20,7 +20,8 @@ pub(super) struct WaitingTask {
 }
 
 /// The time for which a task holds a node before it works. Its inputs are fetched in parallel, so
-/// the time is the same on all nodes but the one that has the largest input.
+/// the time is the same on all nodes but the one that has the largest input. If a further node has
+/// kept the input from an earlier run, the time is an upper bound.
 #[derive(Clone, Copy, Default)]
 pub(super) struct FetchTime {
     nearest: Option<(Duration, NodeId)>,

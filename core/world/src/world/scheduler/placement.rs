@@ -82,6 +82,14 @@ impl World {
             if dispatcher.placer.watches() {
                 dispatcher.pass_running_to_placer(&self.tasks, &self.workers, self.timeline.now);
             }
+            // A queue that offers one task at a time sets the order. A graph's schedule then only
+            // chooses the node, because it would wait in vain for another task.
+            if let Some(vertex) = requests[0].vertex
+                && dispatcher.central_queue.watches()
+            {
+                dispatcher.placer.mark_dispatched(vertex as usize);
+            }
+
             let mut cx = Context {
                 now: self.timeline.now,
                 rng: &mut dispatcher.rng.common,
