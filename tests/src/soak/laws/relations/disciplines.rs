@@ -53,7 +53,7 @@ fn greedy_is_fcfs(experiment: &mut Experiment) -> Verdict {
 
 /// Checks that the binding does not matter with one node. The exceptions are documented: each queue
 /// has its own random stream, only the central queue reclaims, and it boosts no running task. It
-/// also ignores context switches when it predicts how far a victim has come.
+/// also ignores context switches when it predicts how far a running task has come.
 fn either_binding(experiment: &mut Experiment) -> Verdict {
     let rng = &mut experiment.rng;
     let mut early = Case::draw_on_one_node(rng);
@@ -61,7 +61,8 @@ fn either_binding(experiment: &mut Experiment) -> Verdict {
         queue.key() != "lottery" && !reclaims(queue) && boost_interval(queue).is_none()
     });
     early.set_binding(Binding::Early);
-    if early.policies.queue.build().preemptive() {
+    let discipline = early.policies.queue.build();
+    if discipline.preemptive() || discipline.watches() {
         early.context_switch = Duration::ZERO;
     }
 
