@@ -12,7 +12,7 @@ use crate::world::timeline::Timeline;
 use crate::world::workers::meters::TierUsage;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::{NodeId, ReplicaId, Seq};
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TenantId};
 use switchyard_consensus::Term;
 use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site, Violation};
 
@@ -41,9 +41,11 @@ pub(super) struct Statistics {
     pub by_class: Vec<ClassStats>,
     /// Indexed by tenant, or empty if there is only one.
     tenant_slowdowns: Vec<TenantSlowdowns>,
-    /// The completed and rejected tasks of each class, followed by those of each tenant. It leaves
+    /// The outcomes since the warm-up of each class, followed by those of each tenant. It leaves
     /// out calls between tiers, and is empty if there is only one class and one tenant.
     service: Vec<ServiceCounts>,
+    /// The longest turnaround of a task completed since the warm-up, unless `service` is empty.
+    longest_turnaround: Duration,
     /// The mean absolute difference between predicted and actual work.
     pub prediction_error: Mean,
     first_arrival: Option<Time>,
@@ -150,9 +152,11 @@ impl Statistics {
         } else if now <= setup.warm_up_end {
             self.warm_up_completions += 1;
         }
-        if let Some([class, tenant]) = self.service_indices(task) {
-            self.service[class].served += 1;
-            self.service[tenant].served += 1;
+        if !self.service.is_empty() && now >= setup.warm_up_end {
+            self.longest_turnaround = self.longest_turnaround.max(turnaround);
+            if task.source.is_none() {
+                self.record_service(task.class, task.attributes.tenant, true, setup, now);
+            }
         }
 
         self.counts.deadlines_missed += u64::from(late);
@@ -175,19 +179,37 @@ impl Statistics {
         if let Some(tenant) = self.tenant_slowdowns.get_mut(task.attributes.tenant.index()) {
             tenant.has_rejections |= task.arrival >= setup.warm_up_end;
         }
-        if let Some([class, tenant]) = self.service_indices(task) {
-            self.service[class].unserved += 1;
-            self.service[tenant].unserved += 1;
+        if task.source.is_none()
+            && let Some(end) = task.ended_at
+        {
+            self.record_service(task.class, task.attributes.tenant, false, setup, end);
         }
     }
 
-    /// Returns the indices in `service` of the class and the tenant of `task`, if it counts there.
+    /// Counts the outcome of a client's request, or of a task without a client. The outcome of an
+    /// attempt says little, because it may be retried, or be completed too late.
     #[inline]
-    fn service_indices(&self, task: &Task) -> Option<[usize; 2]> {
-        if self.service.is_empty() || task.is_call {
-            return None;
+    pub fn record_service(
+        &mut self,
+        class: ClassId,
+        tenant: TenantId,
+        is_served: bool,
+        setup: &Setup,
+        now: Time,
+    ) {
+        if self.service.is_empty() || now < setup.warm_up_end {
+            return;
         }
-        Some([task.class.index(), self.by_class.len() + task.attributes.tenant.index()])
+        for index in self.service_indices(class, tenant) {
+            self.service[index].served += u64::from(is_served);
+            self.service[index].unserved += u64::from(!is_served);
+        }
+    }
+
+    /// Returns the indices in `service` of `class` and `tenant`.
+    #[inline]
+    fn service_indices(&self, class: ClassId, tenant: TenantId) -> [usize; 2] {
+        [class.index(), self.by_class.len() + tenant.index()]
     }
 
     /// Returns the number of unserved tasks of starved classes or tenants, whichever is larger. An
@@ -199,16 +221,14 @@ impl Statistics {
         if self.service.is_empty() {
             return 0;
         }
-        let longest = self.all_classes().statistic("turnaround", "max").unwrap_or(0.0);
+        let longest = self.longest_turnaround.as_secs_f64();
         let mut service = self.service.clone();
         for (_, task) in tasks.unfinished() {
             let age = now.since(task.arrival).as_secs_f64();
             let is_waiting = task.running_count == 0 && !task.in_io;
             let is_neglected = age > longest && task.busy_time.as_secs_f64() < MAX_BUSY_SHARE * age;
-            if is_waiting
-                && is_neglected
-                && let Some([class, tenant]) = self.service_indices(task)
-            {
+            if is_waiting && is_neglected && !task.is_call {
+                let [class, tenant] = self.service_indices(task.class, task.attributes.tenant);
                 service[class].unserved += 1;
                 service[tenant].unserved += 1;
             }

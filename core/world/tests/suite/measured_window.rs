@@ -2,14 +2,19 @@
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::RunConfig;
+use switchyard_trace::predicate::Facts;
 use switchyard_world::expect::measured_value;
 use switchyard_world::world::World;
 
-fn assert_metrics(keys: &str, expected: &[(&str, Option<f64>)]) {
+fn run(keys: &str) -> World {
     let config = RunConfig::parse(&format!("{{version: 1, {keys}}}")).unwrap();
     let mut world = World::from_config(&config).unwrap();
     world.run(Time::NEVER, &mut ());
+    world
+}
 
+fn assert_metrics(keys: &str, expected: &[(&str, Option<f64>)]) {
+    let world = run(keys);
     let round = |value: f64| (value * 1e4).round() / 1e4;
     for (name, value) in expected {
         let measured = measured_value(&world.view(), &world, name);
@@ -66,4 +71,41 @@ fn fairness_counts_a_tenant_that_completes_nothing() {
     // The slowdowns are 1 and at least 9.
     assert_metrics(keys, &[("fairness", Some(100.0 / 164.0))]);
     assert_metrics(&format!("{keys}, policies: {{queue_limit: 0}}"), &[("fairness", Some(0.5))]);
+}
+
+fn starved_tasks(keys: &str) -> Option<f64> {
+    Facts::metric(&run(keys), "work_starved")
+}
+
+#[test]
+fn rejections_during_the_warm_up_starve_nobody() {
+    let keys = "nodes: [{}], policies: {queue_limit: 0}, workload: [
+        {class: a, tasks: [{work: 3s}, {work: 1s, arrival: 6s}]},
+        {class: b, tasks: [{work: 1s, arrival: 1s}, {work: 1s, arrival: 2s}, {work: 1s, arrival: 8s}]}]";
+    assert_eq!(starved_tasks(keys), Some(2.0));
+    assert_eq!(starved_tasks(&format!("{keys}, warm_up: 5s")), Some(0.0));
+}
+
+#[test]
+fn a_task_behind_the_backlog_of_the_warm_up_is_not_starved() {
+    // The task of b has waited for 1 s, and the completed one took 7 s.
+    let keys = "nodes: [{}], until: 10s, warm_up: 5s, workload: [
+        {class: a, tasks: [{work: 7s}, {work: 7s}]}, {class: b, tasks: [{work: 1s, arrival: 9s}]}]";
+    assert_eq!(starved_tasks(keys), Some(0.0));
+}
+
+#[test]
+fn starvation_counts_requests_and_not_their_attempts() {
+    // The request of b is either answered at its third attempt, or completed after its timeout.
+    for (policies, client, starved) in [
+        ("queue_limit: 0", "retry: {fixed: {attempts: 5, base: 1s}}", 0.0),
+        ("queue: fcfs", "timeout: 2s", 1.0),
+    ] {
+        let keys = format!(
+            "nodes: [{{}}], until: 10s, policies: {{{policies}}}, workload: [
+             {{class: a, clients: 1, tasks: [{{work: 2500ms}}]}},
+             {{class: b, clients: 1, {client}, tasks: [{{work: 1s, arrival: 1s}}]}}]"
+        );
+        assert_eq!(starved_tasks(&keys), Some(starved), "{client}");
+    }
 }

@@ -343,6 +343,7 @@ impl World {
         let requests = self.extensions.expect_requests_mut();
         let Some(request) = requests.open.get_mut(id) else { return };
         let RequestSpec { client, class, parent, origin, is_closed_loop, .. } = request.spec;
+        let tenant = request.spec.attributes.tenant;
         let Request { began, attempts, retrying, is_stalled, .. } = *request;
         let may_have_others = attempts > 1 || outcome.is_err();
         let unanswered = may_have_others.then(|| request.live_attempts.to_vec());
@@ -392,6 +393,7 @@ impl World {
             }
             return;
         }
+        self.stats.record_service(class, tenant, outcome.is_ok(), &self.setup, now);
         requests.stats.record_end(now, latency, outcome.ok().map(|answer| answer.work));
         requests.stats.outcomes.record(began, now, degradation, cause, &self.setup);
         if is_closed_loop {
