@@ -369,6 +369,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// cannot commit, so with `check_quorum` it steps down and its clients can look elsewhere
     /// (dissertation section 6.2).
     pub(super) fn on_check_quorum(&mut self, out: &mut RaftOutbox<C, S>) {
+        self.end_catch_up_round();
+
         let mut heard = ReplicaSet::EMPTY.with(self.id);
         // A member that was added since the last check may have had no time to answer.
         let mut excused = ReplicaSet::EMPTY;

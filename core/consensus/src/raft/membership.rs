@@ -15,6 +15,10 @@ use crate::{
 use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::Sort as _;
 
+/// The number of election timeouts for which a learner must keep pace with the log, if it never
+/// comes near its end. This adapts the rounds of the dissertation's section 4.2.1.
+const CATCH_UP_ROUNDS: u8 = 10;
+
 impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn on_change(&mut self, id: RequestId, change: Change, out: &mut RaftOutbox<C, S>) {
         if self.role != Role::Leader {
@@ -100,15 +104,30 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Returns whether the learner `id` accepts entries, still answers, and has a `position` near
-    /// the end of the log. Any other learner could stall the cluster as a voter.
+    /// the end of the log or keeps pace with it. Any other could stall the cluster as a voter.
     fn has_caught_up(&self, id: ReplicaId, position: fn(&Peer) -> Index) -> bool {
         let last = self.storage.log.last_index();
         let peer = self.leadership.peers.iter().find(|peer| peer.id == id);
         peer.is_some_and(|peer| {
             peer.progress == Progress::Replicate
                 && peer.is_responsive()
-                && last.since(position(peer)) <= self.params.catch_up_entries
+                && (last.since(position(peer)) <= self.params.catch_up_entries
+                    || peer.catch_up_rounds == CATCH_UP_ROUNDS)
         })
+    }
+
+    /// Records which learners have all the entries that the leader had an election timeout ago.
+    /// Under a steady load, even a healthy learner always lacks those of the last round trip.
+    pub(super) fn end_catch_up_round(&mut self) {
+        for peer in &mut self.leadership.peers {
+            if !self.membership.learners.contains(peer.id) {
+                continue;
+            }
+            let keeps_pace = peer.match_index >= peer.catch_up_target;
+            peer.catch_up_rounds =
+                if keeps_pace { CATCH_UP_ROUNDS.min(peer.catch_up_rounds + 1) } else { 0 };
+            peer.catch_up_target = self.storage.log.last_index();
+        }
     }
 
     /// Reloads the membership after the log has changed.

@@ -54,7 +54,8 @@ pub struct Params {
     /// leader's. Default 120 ms, which is safe for clock rates that differ by less than a quarter.
     pub lease: Duration,
     /// The maximum number of entries that a learner may lack when it is promoted to a voter. A
-    /// joint change does not count the entries that are on their way to it. Default 64.
+    /// joint change does not count the entries that are on their way to it. A learner that has kept
+    /// pace with the log for ten election timeouts may lack more. Default 64.
     pub catch_up_entries: u64,
     /// The time after which the leader aborts a leadership transfer; about an election timeout.
     /// Default 300 ms.

@@ -27,6 +27,10 @@ pub(super) struct Peer {
     pub(super) was_active: bool,
     /// Whether the peer has become a member since the last quorum check.
     pub(super) is_new: bool,
+    /// The leader's last index at the last quorum check, if the peer was a learner then.
+    pub(super) catch_up_target: Index,
+    /// The number of consecutive quorum checks at which the learner had reached its target.
+    pub(super) catch_up_rounds: u8,
     /// The number of entries by which the peer may lag while the leader still keeps them from
     /// compaction. It starts at 0, and is raised after a slow snapshot transfer, so that the peer
     /// does not need another snapshot.
@@ -64,6 +68,8 @@ impl Peer {
             active: false,
             was_active: false,
             is_new: false,
+            catch_up_target: Index::ZERO,
+            catch_up_rounds: 0,
             retained_entries: 0,
             answered_round: 0,
             backtrack_round: 0,
