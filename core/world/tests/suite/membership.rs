@@ -138,3 +138,10 @@ fn a_learner_that_keeps_pace_with_a_steady_load_gets_its_vote() {
         assert_members(&world, &[1, 2, 3, 4], &[]);
     }
 }
+
+#[test]
+fn a_dead_learner_does_not_hold_up_the_promotion_of_another() {
+    let steps = "{at: 1s, add_learner: n4}, {at: 1s, crash: n4}, {at: 2s, promote: n4},
+        {at: 3s, add_learner: n5}, {at: 3s, promote: n5}";
+    assert_members(&run(3, steps), &[1, 2, 3, 5], &[4]);
+}

@@ -77,7 +77,10 @@ impl Goal {
             let change = Change::Joint { voters: self.voters, learners: ReplicaSet::EMPTY };
             return (*members != Membership::from_voters(self.voters)).then_some(change);
         }
-        if let Some(new) = self.voters.difference(members.voters).iter().next() {
+        let new_voters = self.voters.difference(members.voters);
+        // Manual promotions are independent, so a dead learner must not hold up a live one.
+        let live = new_voters.difference(unresponsive).iter().next();
+        if let Some(new) = live.filter(|_| self.method.is_none()).or(new_voters.iter().next()) {
             return Some(Change::AddVoter(new));
         }
 
