@@ -199,6 +199,9 @@ fn write_task_metrics(out: &mut String, model: &Model, view: &View) -> std::fmt:
         // The lateness of an unfinished task is a lower bound.
         let (undone, qualifier) = match metrics.missed - late {
             0 => (String::new(), ""),
+            others if view.tally.completed > metrics.all.tasks => {
+                (format!(" ({others} unfinished, rejected or from the warm-up)"), "at least ")
+            }
             undone => (format!(" ({undone} unfinished or rejected)"), "at least "),
         };
         let lateness = format!("maximum lateness {qualifier}{sign}{lateness}");

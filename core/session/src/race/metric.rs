@@ -261,8 +261,8 @@ pub const RACE_METRICS: &[RaceMetric] = &[
     metric("completed", "completed", Unit::Count, BetterDirection::More, |_, tally| {
         Some(tally.completed as f64)
     }),
-    metric("makespan", "makespan", Unit::Seconds, BetterDirection::Less, |m, _| {
-        if_completed(m, m.makespan)
+    metric("makespan", "makespan", Unit::Seconds, BetterDirection::Less, |m, tally| {
+        (tally.completed > 0).then_some(m.makespan)
     }),
     metric("turnaround_mean", "turnaround mean", Unit::Seconds, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.turnaround.mean)

@@ -110,10 +110,11 @@ impl ClientMetrics {
     /// Returns the latency, or `None` if no request that began after the warm-up has been answered.
     pub fn measured_latency(&self) -> Option<Stat> {
         // All zeros mean that there is no sample, unless the answers take no time. In that case,
-        // the series of the requests equals that of the answers.
+        // the series of the requests equals that of the answers, or only some requests succeed.
         let lines = &self.trend.lines;
         let is_instant = self.goodput > 0.0 && lines.first() == lines.last();
-        (self.latency.max > 0.0 || is_instant).then_some(self.latency)
+        let some_succeed = self.success > 0.0 && self.success < 1.0;
+        (self.latency.max > 0.0 || is_instant || some_succeed).then_some(self.latency)
     }
 
     /// Returns whether there was no outage in the last five seconds.

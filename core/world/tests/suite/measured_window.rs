@@ -109,3 +109,21 @@ fn starvation_counts_requests_and_not_their_attempts() {
         assert_eq!(starved_tasks(&keys), Some(starved), "{client}");
     }
 }
+
+#[test]
+fn an_overdue_task_of_the_warm_up_is_missed_but_has_no_lateness() {
+    assert_metrics(
+        "nodes: [{cpu: 2}], until: 10s, warm_up: 5s, workload: [
+         {tasks: [{work: 20s, deadline: 1s}, {work: 2s, deadline: 1s, arrival: 6s}]}]",
+        &[("missed", Some(2.0)), ("all.max_lateness", Some(1.0))],
+    );
+}
+
+#[test]
+fn instant_answers_have_a_latency_although_other_requests_fail() {
+    assert_metrics(
+        "nodes: [{}], until: 5s, workload: [
+         {clients: 1, timeout: 1s, tasks: [{work: 0s}, {work: 2s, arrival: 1s}]}]",
+        &[("clients.latency.p99", Some(0.0))],
+    );
+}

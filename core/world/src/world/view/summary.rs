@@ -59,7 +59,9 @@ impl World {
             balance_policy: PolicyView::from_policy(&self.active_policies.policies.balance),
             place_policy: PolicyView::from_policy(&self.active_policies.policies.place),
             predict_policy: PolicyView::from_policy(&self.active_policies.policies.predict),
-            classes: self.stats.class_views(&self.overdue_tasks(), &self.setup),
+            classes: self
+                .stats
+                .class_views(&self.overdue_tasks(self.setup.warm_up_end), &self.setup),
             control: self.control_plane.node_views(&self.setup),
             // The safety violation, if any.
             broken: self.stats.violation,
@@ -140,7 +142,7 @@ impl World {
     /// Returns the metrics of the run so far.
     pub fn metrics(&self) -> Metrics {
         let all = self.stats.all_classes();
-        let overdue = self.overdue_tasks();
+        let overdue = self.overdue_tasks(self.setup.warm_up_end);
         let [mean_waiting, mean_running, mean_blocked] =
             self.stats.mean_counts(&self.setup, self.timeline.now);
         let all = all.summary_with_overdue(overdue.iter().map(|(_, lateness)| *lateness));
@@ -171,7 +173,8 @@ impl World {
                 .stats
                 .tenant_fairness(&self.tasks, &self.setup, now)
                 .unwrap_or(all.fairness),
-            missed: self.stats.counts.deadlines_missed + overdue.len() as u64,
+            missed: self.stats.counts.deadlines_missed
+                + self.overdue_tasks(Time::ZERO).len() as u64,
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
             // The probe is a client that writes regularly to measure the control plane.
@@ -222,8 +225,8 @@ impl World {
     }
 
     /// Returns the class and the lateness so far of each open task that has already missed its
-    /// deadline.
-    fn overdue_tasks(&self) -> Vec<(ClassId, Duration)> {
+    /// deadline, and did not arrive before `from`.
+    fn overdue_tasks(&self, from: Time) -> Vec<(ClassId, Duration)> {
         let late = |(id, task): (TaskId, &Task)| {
             let due = task.arrival + task.attributes.deadline?;
             let has_work =
@@ -231,7 +234,7 @@ impl World {
             (due < self.timeline.now || due == self.timeline.now && has_work())
                 .then(|| (task.class, self.timeline.now.since(due).max(Duration(1))))
         };
-        self.tasks.unfinished().filter_map(late).collect()
+        self.tasks.unfinished().filter(|(_, task)| task.arrival >= from).filter_map(late).collect()
     }
 
     /// Returns the details of a task, or `None` if it does not exist or ended long ago.
