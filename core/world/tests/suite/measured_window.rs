@@ -127,3 +127,20 @@ fn instant_answers_have_a_latency_although_other_requests_fail() {
         &[("clients.latency.p99", Some(0.0))],
     );
 }
+
+#[test]
+fn the_times_of_batch_jobs_leave_out_the_warm_up() {
+    // The second job waits from 1 s to 8 s, and the third does not wait.
+    assert_metrics(
+        "nodes: [{cpu: 2}], warm_up: 5s, policies: {binding: late},
+         batch: {queues: [{name: a}, {name: b}], jobs: [
+         {name: x, queue: a, stages: [{tasks: 2, service: {fixed: 8s}}]},
+         {name: y, queue: b, arrival: 1s, stages: [{tasks: 1, service: {fixed: 1s}}]},
+         {name: z, queue: b, arrival: 10s, stages: [{tasks: 1, service: {fixed: 2s}}]}]}",
+        &[
+            ("batch.done", Some(3.0)),
+            ("batch.turnaround", Some(2.0)),
+            ("queues.b.starved", Some(3.0)),
+        ],
+    );
+}

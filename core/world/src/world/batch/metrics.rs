@@ -56,19 +56,14 @@ impl Batch {
             }
         }
         for ((since, longest), is_starved) in self.counts.starved.iter_mut().zip(is_starved) {
-            *longest = (*longest).max(now.since(since.unwrap_or(now)));
+            *longest = (*longest).max(measured_wait(*since, cx));
             *since = is_starved.then_some(since.unwrap_or(now));
         }
     }
 
     #[inline(never)]
-    pub fn view(
-        &self,
-        control_plane: &ControlPlane,
-        workers: &Workers,
-        tasks: &Tasks,
-        now: Time,
-    ) -> Shared<BatchView> {
+    pub fn view(&self, cx: &ReadContext<'_>) -> Shared<BatchView> {
+        let ReadContext { setup, control_plane, workers, tasks, now, .. } = *cx;
         let plan = &self.plan;
         let counts = &self.counts;
         let mut jobs: Vec<_> =
@@ -81,12 +76,15 @@ impl Batch {
                 depth: plan.queues.path_to_root(index).count() as u32 - 1,
                 guaranteed: plan.queues.guaranteed_share(index),
                 share: usage.share(index),
-                starved: (*longest).max(now.since(since.unwrap_or(now))).as_secs_f64(),
+                starved: (*longest).max(measured_wait(*since, cx)).as_secs_f64(),
             };
         let turnarounds = || {
             jobs.iter()
-                .filter(|job| job.status == BatchStatus::Done)
-                .filter_map(|job| job.turnaround)
+                .zip(plan.spec.jobs.iter())
+                .filter(|(job, spec)| {
+                    job.status == BatchStatus::Done && spec.arrival >= setup.warm_up_end
+                })
+                .filter_map(|(job, _)| job.turnaround)
         };
         let ratio = |part: f64, total: f64| (total > 0.0).then(|| part / total);
         let remote_starts = counts.remote_starts as f64;
@@ -94,7 +92,7 @@ impl Batch {
 
         Shared::from(BatchView {
             queues: counts.starved.iter().enumerate().map(queue).collect(),
-            done: turnarounds().count() as u32,
+            done: jobs.iter().filter(|job| job.status == BatchStatus::Done).count() as u32,
             turnaround: ratio(turnarounds().sum(), turnarounds().count() as f64),
             preempted: counts.preempted,
             wasted: counts.wasted,
@@ -187,4 +185,9 @@ impl Batch {
         }
         usage
     }
+}
+
+/// Returns the part of the current wait, if there is one, that lies after the warm-up.
+fn measured_wait(since: Option<Time>, cx: &ReadContext<'_>) -> Duration {
+    cx.now.since(since.unwrap_or(cx.now).max(cx.setup.warm_up_end))
 }
