@@ -145,3 +145,11 @@ fn a_dead_learner_does_not_hold_up_the_promotion_of_another() {
         {at: 3s, add_learner: n5}, {at: 3s, promote: n5}";
     assert_members(&run(3, steps), &[1, 2, 3, 5], &[4]);
 }
+
+#[test]
+fn a_refused_transfer_gets_a_note() {
+    let world =
+        run(3, "{at: 1s, remove_member: n3}, {at: 2s, transfer: n3}, {at: 3s, transfer: n2}");
+    assert_eq!(world.skipped_steps().len(), 1);
+    assert!(world.skipped_steps()[0].to_string().contains("n3 is not a voter"));
+}

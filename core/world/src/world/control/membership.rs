@@ -255,6 +255,19 @@ impl Sites<'_> {
         Some(verdict)
     }
 
+    /// Returns the leader's reason if `input` is a transfer that it refuses. Such an input is still
+    /// applied, so that the trace shows the refusal.
+    pub fn check_transfer_target(&self, input: &Input) -> Result<(), String> {
+        if let Input::Transfer(name) = input
+            && let Some(target) = self.control_by_name(name)
+            && let Some(members) = self.control_plane.leader_membership()
+            && !members.voters.contains(target)
+        {
+            return Err(localise!("{name} is not a voter", "{name} 没有投票权"));
+        }
+        Ok(())
+    }
+
     /// Checks a `step` for the node `name` against the leader's membership and against the requests
     /// that are on their way.
     fn check_manual_step(&self, name: &str, step: Change) -> Result<(), String> {
