@@ -125,17 +125,18 @@ fn a_new_voter_is_excused_from_one_quorum_check() {
 
 #[test]
 fn a_learner_that_keeps_pace_with_a_steady_load_gets_its_vote() {
-    // Ten entries are written in each round trip, so the learner never has them all.
+    // About 18 entries are written in each round trip, so some learner always lacks a few.
     for (method, pipelining) in [("single", true), ("joint", false)] {
         let text = format!(
-            "{{version: 1, until: 6s, nodes: [], compare: {{probe: 10ms}},
+            "{{version: 1, until: 8s, nodes: [], compare: {{probe: 5ms}},
               control: {{raft: {{nodes: 3, catch_up_entries: 0, pipelining: {pipelining}}}}},
-              network: {{latency: {{fixed: 50ms}}}}, script: [{{at: 0s, timeout: n1}},
-              {{at: 1s, set_replicas: {{voters: [n1, n2, n3, n4], way: {method}}}}}]}}"
+              network: {{latency: {{uniform: {{low: 40ms, high: 50ms}}}}}},
+              script: [{{at: 0s, timeout: n1}},
+              {{at: 1s, set_replicas: {{voters: [n1, n2, n3, n4, n5, n6, n7], way: {method}}}}}]}}"
         );
         let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
-        assert_members(&world, &[1, 2, 3, 4], &[]);
+        assert_members(&world, &[1, 2, 3, 4, 5, 6, 7], &[]);
     }
 }
 
