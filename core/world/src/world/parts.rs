@@ -14,7 +14,7 @@ use crate::progress::StuckChange;
 use crate::view::{BatchView, ContainerView, ElasticView, QueueView, ResilienceView, ServiceView};
 use crate::world::batch::Batch;
 use crate::world::containers::inputs::is_service_input;
-use crate::world::context::context;
+use crate::world::context::{context, read_context};
 use crate::world::control::propose::ProposalContext;
 use crate::world::elastic::Elastic;
 use crate::world::network::link::Envelope;
@@ -327,7 +327,5 @@ static BATCH: BatchTable = BatchTable {
     schedule_jobs: World::schedule_jobs,
     queue_batch_task: World::queue_batch_task,
     add_batch_tasks_to_view: World::add_batch_tasks_to_view,
-    view: |world, batch| {
-        batch.view(&world.control_plane, &world.workers, &world.tasks, world.timeline.now)
-    },
+    view: |world, batch| batch.view(&read_context!(world)),
 };

@@ -55,7 +55,12 @@ impl World {
             index < self.inputs.scenario_steps && self.inputs.notes.len() < NOTES_MAX;
         if !can_have_note {
             self.on_input(&input, None, sink);
-        } else if let Err(cause) = with_bilingual_error(|| self.try_input(&input, None, sink)) {
+            return;
+        }
+
+        let outcome = with_bilingual_error(|| self.try_input(&input, None, sink))
+            .and_then(|()| with_bilingual_error(|| self.sites().check_transfer_target(&input)));
+        if let Err(cause) = outcome {
             let reason = message!(
                 "was skipped at {}, because {cause}",
                 "在 {} 被跳过，因为{cause}",

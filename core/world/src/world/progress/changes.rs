@@ -85,7 +85,7 @@ impl World {
             Some(MembershipObstacle::NoQuorum) => change.cause = Some(Cause::NoQuorum),
             Some(MembershipObstacle::LearnerBehind(learner)) => {
                 change.cause = Some(Cause::LearnerBehind);
-                change.node = learner.to_string();
+                change.node = format!("n{}", learner.0 + 1);
             }
             None => {}
         }
