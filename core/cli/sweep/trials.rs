@@ -311,7 +311,7 @@ impl Trials {
                 ])?;
             }
             if let Some(work) = trial.work
-                && work.starves()
+                && work.starved > 0.0
             {
                 add_starvation.execute(params![
                     self.sweep_number,

@@ -72,11 +72,11 @@ impl WorkCounts {
         Self { starved: world.metric("work_starved").unwrap_or(0.0), ..self }
     }
 
-    /// Returns whether a class or a tenant is starved. A mean over several seeds must be at least
-    /// half a task.
+    /// Returns whether a class or a tenant is starved. A few unlucky tasks in a large run do not
+    /// count, and a mean over several seeds must be at least half a task.
     #[doc(hidden)]
     pub fn starves(self) -> bool {
-        self.starved >= 0.5
+        self.starved >= (TOLERANCE * self.offered).clamp(0.5, 5.0)
     }
 
     /// Creates the counts from an array in the order of [`WorkCounts::to_array`].

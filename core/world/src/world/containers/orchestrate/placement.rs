@@ -210,25 +210,6 @@ impl<'a> RoundBuilder<'a> {
         template
     }
 
-    /// Chooses a node for a container and reserves its resources. Returns the node, if any, and the
-    /// index of this attempt within the round.
-    pub fn choose_node(
-        &mut self,
-        census: &ContainerCensus,
-        key: TemplateKey,
-        emits_events: bool,
-    ) -> (Option<NodeId>, u32) {
-        let attempt = self.round.attempts as u32;
-        let template = self.template(census, key);
-        let Some(node) = self.round.schedule(template, emits_events) else {
-            return (None, attempt);
-        };
-        let pod = self.round.scheduler.bind(template, node, self.cx.now.0 as i64);
-        // The pod is not added to `containers`, so it can be preempted only from the next round on.
-        drop(pod);
-        (Some(self.round.nodes[node.0 as usize]), attempt)
-    }
-
     /// Returns each node's verdict for a container with the template `key`.
     pub fn node_verdicts(&mut self, census: &ContainerCensus, key: TemplateKey) -> ComparedNodes {
         let template = self.template(census, key);

@@ -80,7 +80,8 @@ impl Goal {
         let new_voters = self.voters.difference(members.voters);
         // Manual promotions are independent, so a dead learner must not hold up a live one.
         let live = new_voters.difference(unresponsive).iter().next();
-        if let Some(new) = live.filter(|_| self.method.is_none()).or(new_voters.iter().next()) {
+        let preferred = if self.method.is_none() { live } else { None };
+        if let Some(new) = preferred.or(new_voters.iter().next()) {
             return Some(Change::AddVoter(new));
         }
 
