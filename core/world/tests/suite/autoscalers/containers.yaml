@@ -109,3 +109,30 @@ examples:
         - {name: web, replicas: 0, requests: {cpu: 2}, priority: 1}
       script: [{at: 1s, scale: {service: web, replicas: 1}}]
     expect: {pools.added: 1, services.low.ready: 1, services.web.ready: 1}
+  # `small` is nominated for a and `large` for b. Once both are empty, b scores higher for `small`.
+  each nominee counts on its own node:
+    set:
+      nodes: [{name: a, cpu: 2, labels: &fixed {kind: fixed}}, {name: b, cpu: 4, labels: *fixed}]
+      services:
+        - {name: low, requests: {cpu: 2}, stop: 25s, node_selector: *fixed, placed_on: [a]}
+        - {name: mid, requests: {cpu: 4}, stop: 25s, node_selector: *fixed, placed_on: [b], priority: 1}
+        - {name: small, replicas: 0, requests: {cpu: 2}, priority: 2}
+        - {name: large, replicas: 0, requests: {cpu: 4}, priority: 2}
+      autoscale.pools.0.node.cpu: 4
+      script: [{at: 1s, scale: {service: small, replicas: 1}}, {at: 2s, scale: {service: large, replicas: 1}}]
+    expect: {pools.added: 0, services.small.ready: 1, services.large.ready: 1}
+  # `web` gets node a at 201 s. The two nodes for `api` are ordered at 10 s.
+  a nominee that waits for a stopping container does not hold up the pools:
+    set:
+      nodes.1.cpu: 1
+      services:
+        - {name: low, requests: {cpu: 2}, stop: 200s}
+        - {name: web, replicas: 0, requests: {cpu: 2}, priority: 1, node_selector: {zone: a}}
+        - {name: api, replicas: 0, requests: {cpu: 2}}
+      autoscale.pools.0.max: 0
+      until: 75s
+      script:
+        - {at: 1s, scale: {service: low, replicas: 0}}
+        - {at: 2s, scale: {service: web, replicas: 1}}
+        - {at: 2s, scale: {service: api, replicas: 2}}
+    expect: {pools.added: 2, services.api.ready: 2}

@@ -19,9 +19,9 @@ use switchyard_base::ids::{ContainerId, NodeId};
 /// The claim of a pending container to the node on which it has preempted others.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Nomination {
-    container: ContainerId,
-    key: TemplateKey,
-    node: NodeId,
+    pub(super) container: ContainerId,
+    pub(super) key: TemplateKey,
+    pub(super) node: NodeId,
     victims: Vec<ContainerId>,
     /// The pod that stands for the container in the current round, while it is bound.
     pod: Option<PodId>,

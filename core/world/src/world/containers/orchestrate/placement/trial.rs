@@ -21,7 +21,7 @@ pub(in crate::world) struct Trial<'a> {
     scheduler: Scheduler,
     daemons: Vec<TemplateId>,
     pending: Vec<PendingContainers<'a>>,
-    /// The node of each container that the trial has placed, except for daemons.
+    /// The node of each nominee, and of each pending container that the trial has placed.
     placements: Vec<kube::NodeId>,
 }
 
@@ -45,7 +45,13 @@ impl<'a> Trial<'a> {
         let node = &cx.control_plane.nodes[control.index()];
         let containers = node.ledger.containers();
         let orchestrator = &node.dispatcher.orchestrator;
-        let is_victim = |record: &ContainerRecord| record.stop == Some(StopReason::Preempted);
+        let nominations = &services.nominations.list;
+        // A nominee may also wait for containers that were stopping anyway.
+        let is_victim = |record: &ContainerRecord| match record.stop {
+            Some(StopReason::Preempted) => true,
+            Some(_) => nominations.iter().any(|it| record.node == Some(it.node)),
+            None => false,
+        };
         let is_preempting = containers.iter().any(|(_, record)| is_victim(record));
 
         let mut pending = Vec::new();
@@ -55,13 +61,15 @@ impl<'a> Trial<'a> {
                 && record.status == ContainerStatus::Pending
                 && record.stop.is_none()
                 && !orchestrator.reservations.contains_key(&container);
-            if is_deferred || orchestrator.unplaced.contains_key(&container) {
+            if (is_deferred || orchestrator.unplaced.contains_key(&container))
+                && nominations.iter().all(|it| it.container != container)
+            {
                 pending.push(record);
             }
         }
         // A victim needs another node as soon as it has stopped.
-        pending
-            .extend(containers.iter().map(|(_, record)| record).filter(|record| is_victim(record)));
+        let records = containers.iter().map(|(_, record)| record);
+        pending.extend(records.filter(|record| record.is_wanted() && is_victim(record)));
 
         let mut trial =
             Self::new(control, &mut pending.into_iter(), &is_victim, pools, services, cx);
@@ -213,8 +221,8 @@ impl<'a> Trial<'a> {
         })
     }
 
-    /// Models the cluster without the containers that satisfy `leaves`. The trial may add nodes of
-    /// `pools`.
+    /// Models the cluster without the containers that satisfy `leaves`, and with each nominee on
+    /// its node. The trial may add nodes of `pools`.
     fn new(
         control: ReplicaId,
         records: &mut dyn Iterator<Item = &ContainerRecord>,
@@ -235,6 +243,17 @@ impl<'a> Trial<'a> {
         for (pod, container) in &builder.containers {
             if census.containers.get(*container).is_some_and(leaves) {
                 builder.round.scheduler.unbind(*pod);
+            }
+        }
+
+        let mut placements = Vec::new();
+        for nomination in &services.nominations.list {
+            let record = census.containers.get(nomination.container);
+            if record.is_some_and(|record| record.node.is_none()) {
+                let template = builder.template(&census, nomination.key);
+                builder.bind(template, nomination.node, 0);
+                let name = &cx.workers[nomination.node].name;
+                placements.extend(builder.round.scheduler.cluster().node_named(name));
             }
         }
 
@@ -265,7 +284,7 @@ impl<'a> Trial<'a> {
                 _ => pending.push(PendingContainers { service, template, count: 1 }),
             }
         }
-        Self { scheduler: builder.round.scheduler, daemons, pending, placements: Vec::new() }
+        Self { scheduler: builder.round.scheduler, daemons, pending, placements }
     }
 
     fn node(&self, node: kube::NodeId) -> &kube::Node {
