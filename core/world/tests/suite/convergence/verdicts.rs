@@ -29,6 +29,16 @@ fn a_container_that_rightly_waits_is_not_stuck() {
 }
 
 #[test]
+fn a_task_may_wait_for_a_stopping_container() {
+    let scenario = "
+services: [{name: web, replicas: 0, requests: {cpu: 3}, stop: 100s}]
+workload: [{tasks: [{arrival: 0s, work: 5s, cpu: 1}, {arrival: 0s, work: 1s, cpu: 4}]}]
+script: [{at: 1s, scale: {service: web, replicas: 1}}, {at: 2s, down: all}]";
+    let (world, _) = run(&[WORKER, "policies: {binding: late}", scenario]);
+    assert_eq!(world.progress().unfinished.unwrap().cause, Cause::InProgress);
+}
+
+#[test]
 fn a_lasting_fault_explains_a_stuck_change() {
     let no_quorum = "{at: 2s, crash: n1}, {at: 2s, crash: n2}";
     let grow = "{at: 2s, set_replicas: {voters: [n1, n2, n3, n4], way: single}}";
