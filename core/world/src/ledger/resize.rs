@@ -9,6 +9,7 @@
 use super::{ContainerRecord, ServiceRecord};
 use switchyard_base::ids::ServiceId;
 use switchyard_base::order::{sort_by_key, unsigned_key};
+use switchyard_scenario::SCENARIO_CONTAINERS_MAX;
 
 /// The outstanding change to the number of containers of one version of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -59,7 +60,11 @@ impl Resizes {
             return;
         }
 
-        let limit = |replicas: u16| i64::from(replicas) + i64::from(surge.resolve_ceil(replicas));
+        // The rule fills the whole surge, which a scenario may set to any number.
+        let limit = |replicas: u16| {
+            let surge = surge.resolve_ceil(replicas).min(SCENARIO_CONTAINERS_MAX as u16);
+            i64::from(replicas) + i64::from(surge)
+        };
         let active = sets.iter().filter(|set| set.size > 0).count();
         if active > 1 && replicas > 0 {
             scale_proportionally(&mut sets, limit(record.replicas).max(1), limit(replicas));

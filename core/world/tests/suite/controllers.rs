@@ -160,3 +160,15 @@ script: [{at: 10s, scale: {service: high, replicas: 1}}]
     assert_eq!(pods_at(&mut world, 39)["near pending"], 1);
     assert_eq!(pods_at(&mut world, 41)["near ready"], 1);
 }
+
+#[test]
+fn a_rollout_with_the_largest_surge_can_be_scaled() {
+    let mut world = new_world("
+version: 1
+until: 1m
+nodes: [{cpu: 4}]
+services: [{name: web, replicas: 4, start: 10s, update: {surge: 65535, unavailable: 0}}]
+script: [{at: 20s, update: {service: web, image: v2}}, {at: 21s, scale: {service: web, replicas: 5}}]
+");
+    assert_eq!(pods_at(&mut world, 32), BTreeMap::from([("v2 ready".to_owned(), 5)]));
+}
