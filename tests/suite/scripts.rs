@@ -4,7 +4,7 @@
 use serde_json::Value;
 use switchyard::builtin::SCENARIOS;
 use switchyard::clock::Time;
-use switchyard::scenario::{Binding, Scenario};
+use switchyard::scenario::{Binding, RunConfig, Scenario};
 use switchyard::script::{Role, Script};
 use switchyard::trace::{DecisionCandidate, Event, Sink};
 use switchyard::world::World;
@@ -126,4 +126,33 @@ fn scripted_best_fit_places_on_the_same_nodes() {
             == Binding::Late)
             > 5
     );
+}
+
+/// Eight replicas are exactly at their target, and the run ends before the crashes are detected.
+#[test]
+fn a_scripted_autoscaler_does_not_take_lost_replicas_for_idle_ones() {
+    switchyard::script::install();
+    for (replicas, crashed) in [("metrics.busy * 1.9", 1), ("metrics.value * 0.155", 4)] {
+        let crashes: Vec<_> =
+            (1..=crashed).map(|node| format!("{{at: 61s, crash: w{node}}}")).collect();
+        let text = format!(
+            "version: 1
+until: 95s
+nodes: [{{count: 4, cpu: 4}}]
+workload: [{{class: r, arrivals: {{deterministic: {{every: 125ms}}}}, service: 500ms}}]
+services: [{{name: web, replicas: 8, requests: {{cpu: 1}}, placed_on: [w1, w1, w2, w2, w3, w3, w4, w4]}}]
+autoscale: {{services: [{{service: web, class: r, max: 14, target: 50, down: {{window: 0}}}}]}}
+policies:
+  detect: {{heartbeat: 10s, timeout: 50s}}
+  autoscaler: {{script: {{source: 'fn replicas(metrics) {{ {replicas} }}'}}}}
+script: [{}]",
+            crashes.join(", ")
+        );
+        let config = RunConfig::parse(&text).expect("the scenario parses");
+        let mut world = World::from_config(&config).expect("the scenario is valid");
+        world.run(Time::NEVER, &mut ());
+
+        assert_eq!(world.script_fault(), None);
+        assert_eq!(world.view().services[0].desired, 8, "{replicas}");
+    }
 }

@@ -112,7 +112,8 @@ fn means_leave_out_the_warm_up() {
             ("layers.web.threads.utilisation", 0.5),
             ("layers.db.connections.utilisation", 5.0 / 8.0),
             ("layers.db.latency.max", 3.0),
-            ("layers.db.goodput", 1.0 / 8.0),
+            // The answers come at 3 s, 5 s and 7 s.
+            ("layers.db.goodput", 3.0 / 8.0),
         ],
     );
     assert_metrics(

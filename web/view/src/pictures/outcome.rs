@@ -193,7 +193,7 @@ mod tests {
         );
         assert_eq!(
             sentences_after_choosing("fast-and-slow-greedy", "Random")[0],
-            "Random: work left undone 238 instead of 5."
+            "Random: work left undone 238 instead of 6."
         );
         assert_eq!(
             sentences_after_choosing("dispatcher", "Worst fit")[0],

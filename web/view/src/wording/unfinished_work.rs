@@ -109,7 +109,7 @@ mod tests {
 
     #[test]
     fn a_stuck_container_is_described_in_both_languages() {
-        let text = "version: 1\nnodes: [{count: 1}]\nservices: [{name: db}]\nscript: [{at: 2s, crash: w1}]";
+        let text = "version: 1\nuntil: 60s\nnodes: [{count: 1}]\nservices: [{name: db}]\nscript: [{at: 2s, crash: w1}]";
         let mut world = World::new(&Scenario::parse(text).expect("the scenario parses"))
             .expect("the scenario is valid");
         world.run(Time::NEVER, &mut ());

@@ -230,7 +230,8 @@ impl Sink for DownNodeCounter {
 
 /// The expected fingerprints (hashes of all events) come from a release that scanned all nodes for
 /// each task. That release kept one balancer state for all candidate sets, so multi-CPU tasks are
-/// tested only with balancers whose state does not depend on the candidate set.
+/// tested only with balancers whose state does not depend on the candidate set. The fingerprint of
+/// `greedy` is not that release's, which counted finished work as backlog.
 #[test]
 fn large_cluster_placement_matches_a_full_scan() {
     let mut down_node_counter = DownNodeCounter::default();
@@ -256,7 +257,7 @@ script: [{{at: 2s, crash: w7}}, {{at: 3s, remove_node: w70}}, {{at: 4s, restart:
     }
     assert_eq!(
         fingerprints,
-        ["01946f39fefc102e", "276ea67ff2a01f01", "369544c1d1d79cb8", "22b40cef734bf3e6"]
+        ["01946f39fefc102e", "276ea67ff2a01f01", "369544c1d1d79cb8", "32710bd3e45785c9"]
     );
     assert!(down_node_counter.0 > 0);
 }

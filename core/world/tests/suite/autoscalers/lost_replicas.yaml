@@ -26,11 +26,5 @@ examples:
     set: {autoscale.services.0.metric: concurrency, autoscale.services.0.target: 0.5}
     expect: *unchanged
   all nodes crash:
-    set: {script: &all [{at: 61s, crash: w1}, {at: 61s, crash: w2}, {at: 61s, crash: w3}, {at: 61s, crash: w4}]}
-    expect: *unchanged
-  a script scales on the busy replicas:
-    set: {policies.autoscaler: {script: {source: "fn replicas(metrics) { metrics.busy * 1.9 }"}}}
-    expect: *unchanged
-  a script has no metrics at all:
-    set: {script: *all, policies.autoscaler: {script: {source: "fn replicas(metrics) { metrics.value * 0.155 }"}}}
+    set: {script: [{at: 61s, crash: w1}, {at: 61s, crash: w2}, {at: 61s, crash: w3}, {at: 61s, crash: w4}]}
     expect: *unchanged

@@ -4,7 +4,7 @@ use super::Check;
 use crate::player::Player;
 use crate::text::Lang;
 use crate::wording::message_name;
-use switchyard_api::clock::Time;
+use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::{Index, Role};
 use switchyard_api::trace::{EventKind, MessageKind, Site};
 use switchyard_api::view::{ControlView, Health, MessageView, View};
@@ -24,10 +24,30 @@ pub(super) fn decision(verdict: &str) -> &str {
     words.trim_end_matches(" n").trim_end()
 }
 
+/// Returns the time at which `message` is delivered or dropped. That is after it is due if it waits
+/// for an earlier message of its connection.
+fn handling_time(player: &mut Player, message: &MessageView) -> Time {
+    for until in [message.due, message.due + Duration::SECOND] {
+        player.seek(until);
+        let session = player.session().borrow();
+        for event in session.trace().since(message.id) {
+            if let EventKind::MessageDelivered { message: id, .. }
+            | EventKind::MessageDropped { message: id, .. } = event.kind
+                && id == message.id
+                && event.at >= message.due
+            {
+                return event.at;
+            }
+        }
+    }
+    message.due
+}
+
 impl Outcome {
     /// Continues the run until `message` is due. Returns `None` if another message reaches the same
     /// receiver in the same microsecond, so that their effects cannot be told apart.
     pub fn observe(player: &mut Player, message: &MessageView) -> Option<Self> {
+        let message = &MessageView { due: handling_time(player, message), ..message.clone() };
         let views = [Time(message.due.0 - 1), message.due].map(|at| {
             player.seek(at);
             player.view()
