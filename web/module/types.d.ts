@@ -1027,9 +1027,10 @@ export interface Candidate {
 }
 
 /**
- * The reason why tasks are unfinished. If several apply, the first in declaration order is reported.
+ * The reason why tasks are unfinished or a change is stuck. If several apply, the first in declaration
+ * order is reported.
  */
-export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "held_workers" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress" | "deaf_leader" | "paused_replica";
+export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "held_workers" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress" | "deaf_leader" | "paused_replica" | "learner_behind";
 
 /** The chain of causes that explains an event. */
 export interface Chain {
@@ -1051,6 +1052,25 @@ export interface ChainLink {
   /** The sequence number of the event. */
   seq: Seq;
 }
+
+/** The step that a stuck change waits for. */
+export type ChangeKind =
+  /** A worker does not run a container that is placed on it. */
+  | "run"
+  /** A container that is no longer wanted on its worker has not been stopped. */
+  | "stop"
+  /** A container's state on its worker has not been recorded. */
+  | "report"
+  /** A container has not been taken away from a dead or removed worker. */
+  | "evict"
+  /**
+   * The leader has not taken a step that the services need, such as placing a container that fits.
+   */
+  | "orchestrate"
+  /** A request of an operator or an autoscaler has not been recorded. */
+  | "request"
+  /** A change of the control plane's members has not been committed. */
+  | "membership";
 
 /** Method of a membership change in the control plane. */
 export type ChangeWay =
@@ -3900,7 +3920,8 @@ export interface Metrics {
   elastic?: ElasticView | null;
   /**
    * Jain's fairness index of the tenants' mean slowdowns: 1 when all tenants were slowed down alike.
-   * With fewer than two tenants, that of the tasks' slowdowns.
+   * Tenants that complete nothing count too. With fewer than two tenants, it is the index of the
+   * tasks' slowdowns.
    */
   fairness: number;
   /** The time from the first arrival to the last completion, in seconds. */
@@ -3928,9 +3949,12 @@ export interface Metrics {
   resilience?: ResilienceView | null;
   /** The time series of the run. */
   series: Series;
-  /** The number of tasks in `all` per second since the end of the warm-up. */
+  /** The number of tasks completed per second since the end of the warm-up. */
   throughput: number;
-  /** Busy processor time divided by the processor time of all nodes, including removed ones. */
+  /**
+   * Busy processor time divided by the processor time of all nodes, including removed ones, since the
+   * end of the warm-up.
+   */
   utilisation: number;
 }
 
@@ -4469,8 +4493,8 @@ export type PlacePolicy =
   /** Plans the whole graph and keeps its critical path on the one node that runs that fastest. */
   | { cpop: Record<string, never> | null }
   /**
-   * Assigns one task per node with room, minimising total running time: exact, by the Hungarian
-   * method.
+   * Assigns one task to each free slot of a node, minimising total running time: exact, by the
+   * Hungarian method.
    */
   | {
     assignment: {
@@ -4899,6 +4923,8 @@ export interface Progress {
    * it had restarted.
    */
   renewals: number;
+  /** The overdue changes: at most one each for containers, requests and the membership. */
+  stuck_changes?: StuckChange[];
   /**
    * Microseconds in which nothing could be committed: there was no leader, or it could not reach a
    * quorum that writes.
@@ -5989,9 +6015,9 @@ export interface Scenario {
   version: number;
   /**
    * Warm-up time: tasks and requests that begin earlier are left out of the statistics of times and
-   * the success rate. This period is left out of the throughput, the goodput, the outage and the mean
-   * numbers of tasks. Counts, amplification, wasted work, utilisation and cost cover the whole run.
-   * Default 0.
+   * the success rate. This period is left out of the throughput, the goodput, the outage, the
+   * utilisation and the mean numbers of tasks. Counts, amplification, wasted work and cost cover the
+   * whole run. Default 0.
    */
   warm_up?: Duration;
   /** Workload: the sources of tasks. */
@@ -7126,6 +7152,28 @@ export type Stretch =
   | "run"
   /** The task does I/O. */
   | "io";
+
+/** A change that is overdue, with the reason and the liveness verdict. */
+export interface StuckChange {
+  /** The longest wait that the scenario's timeouts and delays alone can explain. */
+  bound: Seconds;
+  /** Whether liveness is violated, because no fault explains the wait. */
+  broken: boolean;
+  /** The lasting fault that explains the wait, if there is one. */
+  cause: Cause | null;
+  /** The name of the container concerned, or empty. */
+  container: string;
+  /** The step that is overdue. */
+  kind: ChangeKind;
+  /**
+   * The name of that container's worker or of the control node that the cause is about, or empty.
+   */
+  node: string;
+  /** An English sentence that summarises the other fields. */
+  sentence: string;
+  /** The time since which the step has been due. */
+  since: Seconds;
+}
 
 /** Tasks that a script step submits. */
 export interface Submit {
