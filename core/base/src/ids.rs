@@ -1,6 +1,7 @@
 //! Identifiers, which are small integers. The scenario and the world (the simulation's state) store
 //! the matching names; the trace and the policies see only the identifiers.
 
+use crate::clock::Duration;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -114,6 +115,17 @@ impl Resources {
         Self { cpu: 0, ..self }
     }
 
+    /// Returns the smaller amount of each resource.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn min_of_each(self, other: Self) -> Self {
+        Self {
+            cpu: self.cpu.min(other.cpu),
+            memory: self.memory.min(other.memory),
+            disk: self.disk.min(other.disk),
+        }
+    }
+
     /// Subtracts `need`. The caller must have checked [`Resources::fits`].
     pub fn reserve(&mut self, need: &Self) {
         self.cpu -= need.cpu;
@@ -133,8 +145,25 @@ impl Resources {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Speed(pub u32);
 
+#[doc(hidden)]
+impl Speed {
+    const NORMAL: u32 = 1_000;
+
+    /// Returns the work that is done in `time`, rounded down.
+    pub fn work_in(self, time: Duration) -> Duration {
+        let work = u128::from(time.0) * u128::from(self.0) / u128::from(Self::NORMAL);
+        Duration(u64::try_from(work).unwrap_or(u64::MAX))
+    }
+
+    /// Returns the time that `work` takes, rounded up.
+    pub fn time_for(self, work: Duration) -> Duration {
+        let time = (u128::from(work.0) * u128::from(Self::NORMAL)).div_ceil(self.0.max(1).into());
+        Duration(u64::try_from(time).unwrap_or(u64::MAX))
+    }
+}
+
 impl Default for Speed {
     fn default() -> Self {
-        Self(1_000)
+        Self(Self::NORMAL)
     }
 }

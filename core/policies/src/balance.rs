@@ -47,7 +47,7 @@ use switchyard_base::candidate::{CandidateId, CandidateVerdict, DecisionCandidat
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::policy::script::ScriptSupport;
-use switchyard_base::policy::{Entry, Extensible, Family, Policy};
+use switchyard_base::policy::{CUSTOM_INDEX, Entry, Extensible, Family, Policy};
 use switchyard_base::rng::Rng;
 
 /// The dispatcher's view of a node, derived from its record of assignments.
@@ -253,6 +253,15 @@ pub struct Balance;
 
 /// A balancer with its parameters.
 pub type BalancePolicy = Policy<Balance>;
+
+/// Returns whether the balancer with this index in the table may read backlogs. Custom and scripted
+/// balancers, which have the highest indices, answer for themselves in [`Balancer::reads_backlog`].
+#[inline]
+pub fn may_read_backlog(index: usize) -> bool {
+    const GREEDY: usize = BalancePolicy::index_of("greedy");
+    const BANDIT: usize = BalancePolicy::index_of("bandit");
+    matches!(index, GREEDY | BANDIT | CUSTOM_INDEX..)
+}
 
 impl Extensible for Balance {}
 

@@ -336,7 +336,7 @@ pub trait QueueDiscipline: Send {
     }
 
     /// Returns the next time at which the head may become able to start through waiting alone.
-    /// It is called after `peek(now)` has returned a task that cannot start.
+    /// The caller asks after `peek(now)` has returned a task that cannot start.
     ///
     /// `key_to_beat` returns the key below which a task with the given demand can start. That is
     /// `i64::MAX` if it fits without a preemption, and `None` if no key is enough.

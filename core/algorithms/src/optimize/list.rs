@@ -82,13 +82,7 @@ impl PartialMapping<'_> {
 
     /// Returns the smallest demand for each resource among the tasks.
     fn min_demand(&self) -> Resources {
-        let mut min = self.demand.first().copied().unwrap_or_default();
-        for demand in self.demand {
-            min.cpu = min.cpu.min(demand.cpu);
-            min.memory = min.memory.min(demand.memory);
-            min.disk = min.disk.min(demand.disk);
-        }
-        min
+        self.demand.iter().copied().reduce(Resources::min_of_each).unwrap_or_default()
     }
 
     /// Returns how much later `task` would finish on its second-best machine.

@@ -40,11 +40,11 @@ impl Balancer for Greedy {
             cx.record_candidate(node.id, i64::try_from(micros).unwrap_or(i64::MAX));
 
             let is_better = best.is_none_or(|best @ (other, _)| {
-                let by_backlog = compare_times(
-                    (node, plus_task(node.backlog)),
-                    (other, plus_task(other.backlog)),
-                );
-                compare_times((node, work), best).then(by_backlog).is_lt()
+                let by_backlog = || {
+                    let backlog = plus_task(node.backlog);
+                    compare_times((node, backlog), (other, plus_task(other.backlog)))
+                };
+                compare_times((node, work), best).then_with(by_backlog).is_lt()
             });
             if is_better {
                 best = Some((node, work));

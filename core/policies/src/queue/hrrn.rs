@@ -98,12 +98,8 @@ fn compare(now: Time, a: &Item, b: &Item) -> Ordering {
 
 impl QueueDiscipline for Hrrn {
     fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
-        let bound = if self.is_empty() { item.demand } else { self.min_demand };
-        self.min_demand = Resources {
-            cpu: bound.cpu.min(item.demand.cpu),
-            memory: bound.memory.min(item.demand.memory),
-            disk: bound.disk.min(item.demand.disk),
-        };
+        self.min_demand =
+            if self.is_empty() { item.demand } else { self.min_demand.min_of_each(item.demand) };
         self.waiting.push(item);
     }
 

@@ -84,8 +84,7 @@ impl Laxity {
         if item.deadline == Time::NEVER {
             return i64::MAX;
         }
-        // A speed is in thousandths.
-        let run_time = item.remaining.0.saturating_mul(1_000).div_ceil(self.speed.0.max(1).into());
+        let run_time = self.speed.time_for(item.remaining).0;
         let laxity =
             time_key(item.deadline).saturating_sub(time_key(now)).saturating_sub_unsigned(run_time);
         if item.mark == RUNNING || item.mark == ran_until_mark(now) {

@@ -12,7 +12,7 @@
 //!   for a share that it could not use.
 
 use super::{EnqueueReason, Item};
-use switchyard_base::clock::Time;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::Speed;
 
 /// Upper limit on virtual times.
@@ -84,8 +84,9 @@ impl VirtualClock {
             && current - self.highest_start > 2 * self.at_speed(max_step + 1).max(1)
     }
 
+    /// Scales a step of virtual time, which grows with the work done, to the worker's speed.
     fn at_speed(&self, step: i64) -> i64 {
-        // A speed is in thousandths.
-        step.saturating_mul(self.speed.unwrap_or_default().0.into()) / 1_000
+        let scaled = self.speed.unwrap_or_default().work_in(Duration(step.unsigned_abs()));
+        i64::try_from(scaled.0).unwrap_or(i64::MAX)
     }
 }

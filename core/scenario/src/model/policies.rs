@@ -67,7 +67,7 @@ pub(crate) type Origins = [Option<u16>; PolicyKey::ALL.len()];
 
 /// Defines everything that depends on the list of the policies that a source can override. A row
 /// has the key, its scope and its type, the source's value if it sets one, and the run's value.
-/// Its second line has the fields to which these two values are written.
+/// The second line of a row has the fields to which these two values are written.
 macro_rules! source_policies {
     (|$source:ident, $added:ident, $policies:ident|
      $($variant:ident $name:ident, $scope:ident, $kind:ty, $overriding:expr, $default:expr,

@@ -83,8 +83,12 @@ workload: [{{arrivals: {{deterministic: {{every: 100ms}}}}, service: {{fixed: 1m
 /// Draws a `set_replicas` and permanent crashes. The old voters that crash are a minority both
 /// before and after the change. Any new node may crash as soon as it exists.
 fn draw_whole_change(nodes: u64, leader: u64, start: u64, random: &mut Random) -> Steps {
-    let candidates = 1..=(nodes + random.between(0, 2)).min(NODES_MAX);
-    let mut goal: Vec<_> = candidates.filter(|_| random.one_in(2)).collect();
+    let mut goal = Vec::new();
+    for node in 1..=(nodes + random.between(0, 2)).min(NODES_MAX) {
+        if random.one_in(2) {
+            goal.push(node);
+        }
+    }
     if goal.is_empty() {
         goal.push(leader);
     }

@@ -22,7 +22,7 @@ pub(super) struct AgingQueue {
     /// The amount by which a priority number falls per interval.
     step: i64,
     /// The tasks by phase, ranked by their priority number as of the run's first interval, then
-    /// tie-breaker, then ID. The last field is the task's demand.
+    /// tie-breaker, then ID. The last field of a key is the task's demand.
     tree: SearchTree<(i128, i64, TaskId, [u32; 3])>,
     heap: TaskHeap,
 }

@@ -13,6 +13,7 @@ use crate::world::World;
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
 use crate::world::setup::Setup;
+use crate::world::workers::table::Boot;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
@@ -33,8 +34,7 @@ struct Vertex {
 /// The transfer of a task's input to a node.
 #[derive(Clone, Copy, Debug)]
 struct Fetch {
-    node: NodeId,
-    boot_count: u32,
+    boot: Boot,
     start: Time,
     end: Time,
 }
@@ -135,46 +135,39 @@ impl Dependencies {
         remote.map(|other| setup.vertex_fetch_time[*other as usize]).max().unwrap_or_default()
     }
 
-    /// Returns the time for which `task` would wait for its input if it started on `node` now.
+    /// Returns the time for which `task` would wait for its input if it started on the node now.
     pub fn fetch_time_left(
         &self,
         task: TaskId,
-        node: NodeId,
-        boot_count: u32,
+        boot: Boot,
         tasks: &Tasks,
         setup: &Setup,
         now: Time,
     ) -> Duration {
         let vertex = tasks.vertex(task, setup).and_then(|vertex| self.vertices.get(vertex));
-        match vertex.and_then(|vertex| vertex.fetch_on(node, boot_count)) {
+        match vertex.and_then(|vertex| vertex.fetch_on(boot)) {
             Some(fetch) => fetch.end.since(now),
-            None => self.time_to_fetch(task, node, tasks, setup),
+            None => self.time_to_fetch(task, boot.node, tasks, setup),
         }
     }
 
-    /// Begins to fetch the input of `task`, unless `node` has done so since it last booted. Returns
-    /// the time until the input is there.
+    /// Begins to fetch the input of `task`, unless the node has done so since `boot`. Returns the
+    /// time until the input is there.
     #[inline(never)]
     pub fn fetch(
         &mut self,
         task: TaskId,
-        node: NodeId,
-        boot_count: u32,
+        boot: Boot,
         tasks: &Tasks,
         setup: &Setup,
         now: Time,
     ) -> Duration {
-        let time = self.fetch_time_left(task, node, boot_count, tasks, setup, now);
+        let time = self.fetch_time_left(task, boot, tasks, setup, now);
         if !time.is_zero()
             && let Some(vertex) = tasks.vertex(task, setup)
-            && self.vertices[vertex].fetch_on(node, boot_count).is_none()
+            && self.vertices[vertex].fetch_on(boot).is_none()
         {
-            self.vertices[vertex].fetches.push(Fetch {
-                node,
-                boot_count,
-                start: now,
-                end: now + time,
-            });
+            self.vertices[vertex].fetches.push(Fetch { boot, start: now, end: now + time });
         }
         time
     }
@@ -371,14 +364,14 @@ impl ControlPlane {
 }
 
 impl Vertex {
-    /// Returns the fetch that `node` has begun since its last boot, which is number `boot_count`.
-    fn fetch_on(&self, node: NodeId, boot_count: u32) -> Option<&Fetch> {
-        self.last_fetch(node, Time::NEVER).filter(|fetch| fetch.boot_count == boot_count)
+    /// Returns the fetch that a node has begun since `boot`.
+    fn fetch_on(&self, boot: Boot) -> Option<&Fetch> {
+        self.last_fetch(boot.node, Time::NEVER).filter(|fetch| fetch.boot == boot)
     }
 
     /// Returns the last fetch that `node` had begun by the time `at`.
     fn last_fetch(&self, node: NodeId, at: Time) -> Option<&Fetch> {
-        self.fetches.iter().rfind(|fetch| fetch.node == node && fetch.start <= at)
+        self.fetches.iter().rfind(|fetch| fetch.boot.node == node && fetch.start <= at)
     }
 
     fn is_done(&self, ledger: &Ledger) -> bool {

@@ -116,8 +116,8 @@ impl World {
     }
 
     /// Takes every container away from `node`, except those whose service keeps them bound to it.
-    /// Those are evicted later if the node is lost, and started on it again if the node has
-    /// restarted.
+    /// A bound container is evicted later if the node is lost, and started on it again if the node
+    /// has restarted.
     pub(in crate::world) fn displace_containers(
         &mut self,
         control: ReplicaId,

@@ -10,13 +10,12 @@ use crate::world::clients::source::Tasks;
 use crate::world::scheduler::candidates::Candidate;
 use crate::world::scheduler::loads::Assignments;
 use crate::world::scheduler::nodes::NodeTable;
-use crate::world::scheduler::task_progress::work_in;
 use crate::world::workers::server::Server;
 use crate::world::workers::table::Workers;
 use crate::world::workers::tier::CORE;
 use switchyard_algorithms::optimize::machine::MachinePlan;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::{NodeId, Resources, TaskId};
+use switchyard_base::ids::{NodeId, Resources, Speed, TaskId};
 use switchyard_policies::balance::NodeState;
 use switchyard_policies::queue::Item;
 
@@ -229,7 +228,7 @@ impl Survey<'_> {
     fn add(&mut self, demand: &Resources, delay: Duration, work: Duration) {
         self.work_left += work;
         // A task that has run longer than predicted is expected to end imminently.
-        self.plan.add(demand, (work_in(delay, self.state.speed) + work).0.max(1));
+        self.plan.add(demand, (Speed(self.state.speed).work_in(delay) + work).0.max(1));
     }
 
     fn unexamined_count(&self) -> u32 {

@@ -213,23 +213,17 @@ impl World {
 
     #[inline(never)]
     fn pass_cluster_and_fetch_times(&mut self, control: ReplicaId) {
+        let now = self.timeline.now;
         let dispatcher = self.control_plane.dispatcher_mut(control);
         let queue = &mut *dispatcher.central_queue;
         if !self.dependencies.is_empty() {
             let nodes: Vec<_> = self.workers.ids().collect();
             queue.learn_fetch_times(&nodes, &|task, node| {
-                let boot_count = self.workers[node].boot_count;
-                self.dependencies.fetch_time_left(
-                    task,
-                    node,
-                    boot_count,
-                    &self.tasks,
-                    &self.setup,
-                    self.timeline.now,
-                )
+                let boot = self.workers.boot(node);
+                self.dependencies.fetch_time_left(task, boot, &self.tasks, &self.setup, now)
             });
         }
-        pass_cluster(queue, &dispatcher.nodes, &dispatcher.dispatched, self.timeline.now);
+        pass_cluster(queue, &dispatcher.nodes, &dispatcher.dispatched, now);
     }
 }
 

@@ -14,7 +14,9 @@ use crate::world::scheduler::tiers::{Routes, TierGroup};
 use crate::world::setup::Setup;
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_base::policy::CUSTOM_INDEX;
-use switchyard_policies::balance::{BalancePolicy, Balancer, Context, NodeState, Request};
+use switchyard_policies::balance::{
+    BalancePolicy, Balancer, Context, NodeState, Request, may_read_backlog,
+};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, CandidateId, Rule};
 
@@ -25,10 +27,6 @@ const ROUND_ROBIN: usize = BalancePolicy::index_of("round_robin");
 /// load, draw no number and remember nothing.
 const LEAST_LOADED: [usize; 2] =
     [BalancePolicy::index_of("least_connections"), BalancePolicy::index_of("power_of_d_choices")];
-
-/// The indices of the built-in balancers that read backlogs.
-const GREEDY: usize = BalancePolicy::index_of("greedy");
-const BANDIT: usize = BalancePolicy::index_of("bandit");
 
 pub(super) struct Pick {
     /// The chosen candidate.
@@ -120,8 +118,7 @@ impl Routing<'_> {
 
         let rule = Rule::Balance(index as u8);
         let list = route.and_then(|route| router.lists.get_mut(route.group));
-        // Custom and scripted balancers have the highest indices.
-        if matches!(index, GREEDY | BANDIT | CUSTOM_INDEX..) {
+        if may_read_backlog(index) {
             let query = BacklogQuery {
                 tasks: self.tasks,
                 workers: self.workers,

@@ -13,7 +13,7 @@ use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::workers::server::time_at_speed;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
+use switchyard_base::ids::{NodeId, ReplicaId, Speed, TaskId};
 use switchyard_base::order::sort_by_key;
 use switchyard_policies::queue::{Item, PlacedTask};
 
@@ -57,7 +57,7 @@ impl Progress {
                 return self.work.saturating_sub(server.current_item(running, now).remaining);
             }
         }
-        work_in(now.since(self.work_start()), self.speed)
+        Speed(self.speed).work_in(now.since(self.work_start()))
     }
 
     fn work_start(&self) -> Time {
@@ -70,14 +70,9 @@ impl Progress {
     }
 }
 
-/// Returns the work that is done in `time` at `speed`, which is in thousandths.
-pub(super) fn work_in(time: Duration, speed: u32) -> Duration {
-    Duration(u64::try_from(u128::from(time.0) * u128::from(speed) / 1_000).unwrap_or(u64::MAX))
-}
-
 /// Returns the item of a task that runs at `speed`, with its predicted progress until `now`.
 pub(super) fn item_at(placed: &PlacedTask, speed: u32, now: Time) -> Item {
-    let done = work_in(now.since(placed.since), speed);
+    let done = Speed(speed).work_in(now.since(placed.since));
     Item {
         remaining: placed.item.remaining.saturating_sub(done),
         done: placed.item.done + done,
@@ -107,15 +102,8 @@ impl World {
         let of_job =
             self.batch_jobs.get().and_then(|batch| batch.time_to_fetch(task, node, &self.setup));
         of_job.unwrap_or_else(|| {
-            let boot_count = self.workers[node].boot_count;
-            self.dependencies.fetch_time_left(
-                task,
-                node,
-                boot_count,
-                &self.tasks,
-                &self.setup,
-                self.timeline.now,
-            )
+            let boot = self.workers.boot(node);
+            self.dependencies.fetch_time_left(task, boot, &self.tasks, &self.setup, self.now())
         })
     }
 }

@@ -9,7 +9,7 @@ use crate::view::{
 use crate::world::World;
 use crate::world::batch::OptionalBatch;
 use crate::world::clients::keys::TaskKey;
-use crate::world::clients::source::{Task, Tasks};
+use crate::world::clients::source::Tasks;
 use crate::world::context::read_context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::faults::input::to_scenario_units;
@@ -36,6 +36,14 @@ pub(in crate::world) struct QueueViewer<'a> {
     pub timeline: &'a Timeline,
 }
 
+/// The open tasks that have already missed their deadlines.
+#[derive(Default)]
+struct OverdueTasks {
+    count: u64,
+    /// The class and the lateness so far of each one that arrived after the warm-up.
+    measured: Vec<(ClassId, Duration)>,
+}
+
 impl World {
     pub(in crate::world) fn queue_viewer(&self) -> QueueViewer<'_> {
         QueueViewer {
@@ -49,6 +57,7 @@ impl World {
 
     /// Returns a snapshot of the world's current state.
     pub fn view(&self) -> View {
+        let overdue = self.overdue_tasks();
         View {
             now: self.timeline.now,
             next: self.timeline.next_seq,
@@ -59,9 +68,7 @@ impl World {
             balance_policy: PolicyView::from_policy(&self.active_policies.policies.balance),
             place_policy: PolicyView::from_policy(&self.active_policies.policies.place),
             predict_policy: PolicyView::from_policy(&self.active_policies.policies.predict),
-            classes: self
-                .stats
-                .class_views(&self.overdue_tasks(self.setup.warm_up_end), &self.setup),
+            classes: self.stats.class_views(&overdue.measured, &self.setup),
             control: self.control_plane.node_views(&self.setup),
             // The safety violation, if any.
             broken: self.stats.violation,
@@ -103,7 +110,7 @@ impl World {
             protected: self.control_plane.drain_blocker_views(),
             messages: oldest_messages(self.messages()),
             tally: self.tally(),
-            metrics: self.metrics(),
+            metrics: self.metrics_with(&overdue),
         }
     }
 
@@ -141,11 +148,14 @@ impl World {
 
     /// Returns the metrics of the run so far.
     pub fn metrics(&self) -> Metrics {
+        self.metrics_with(&self.overdue_tasks())
+    }
+
+    fn metrics_with(&self, overdue: &OverdueTasks) -> Metrics {
         let all = self.stats.all_classes();
-        let overdue = self.overdue_tasks(self.setup.warm_up_end);
         let [mean_waiting, mean_running, mean_blocked] =
             self.stats.mean_counts(&self.setup, self.timeline.now);
-        let all = all.summary_with_overdue(overdue.iter().map(|(_, lateness)| *lateness));
+        let all = all.summary_with_overdue(overdue.measured.iter().map(|(_, lateness)| *lateness));
         let now = self.timeline.now;
         let costs =
             || self.workers.iter().map(|worker| (worker.cost(now), worker.utilisation(now)));
@@ -173,8 +183,7 @@ impl World {
                 .stats
                 .tenant_fairness(&self.tasks, &self.setup, now)
                 .unwrap_or(all.fairness),
-            missed: self.stats.counts.deadlines_missed
-                + self.overdue_tasks(Time::ZERO).len() as u64,
+            missed: self.stats.counts.deadlines_missed + overdue.count,
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
             // The probe is a client that writes regularly to measure the control plane.
@@ -224,17 +233,24 @@ impl World {
         self.close_windows(now);
     }
 
-    /// Returns the class and the lateness so far of each open task that has already missed its
-    /// deadline, and did not arrive before `from`.
-    fn overdue_tasks(&self, from: Time) -> Vec<(ClassId, Duration)> {
-        let late = |(id, task): (TaskId, &Task)| {
-            let due = task.arrival + task.attributes.deadline?;
+    fn overdue_tasks(&self) -> OverdueTasks {
+        let now = self.timeline.now;
+        let mut overdue = OverdueTasks::default();
+        for (id, task) in self.tasks.unfinished() {
+            let Some(deadline) = task.attributes.deadline else { continue };
+            let due = task.arrival + deadline;
             let has_work =
                 || self.task_detail(id).is_some_and(|detail| !detail.task.remaining.is_zero());
-            (due < self.timeline.now || due == self.timeline.now && has_work())
-                .then(|| (task.class, self.timeline.now.since(due).max(Duration(1))))
-        };
-        self.tasks.unfinished().filter(|(_, task)| task.arrival >= from).filter_map(late).collect()
+            if due > now || (due == now && !has_work()) {
+                continue;
+            }
+
+            overdue.count += 1;
+            if task.arrival >= self.setup.warm_up_end {
+                overdue.measured.push((task.class, now.since(due).max(Duration(1))));
+            }
+        }
+        overdue
     }
 
     /// Returns the details of a task, or `None` if it does not exist or ended long ago.

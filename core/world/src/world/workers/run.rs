@@ -150,9 +150,9 @@ impl World {
     #[inline(never)]
     fn pass_fetch_times_to_server(&mut self, id: ServerId) {
         let now = self.timeline.now;
-        let boot_count = self.workers[id.node].boot_count;
-        self.workers[id].queue.learn_fetch_times(&[id.node], &|task, node| {
-            self.dependencies.fetch_time_left(task, node, boot_count, &self.tasks, &self.setup, now)
+        let boot = self.workers.boot(id.node);
+        self.workers[id].queue.learn_fetch_times(&[id.node], &|task, _| {
+            self.dependencies.fetch_time_left(task, boot, &self.tasks, &self.setup, now)
         });
     }
 
@@ -409,8 +409,7 @@ impl TaskRunner<'_> {
         let mut input_fetch_time = if self.dependencies.is_empty() {
             Duration::ZERO
         } else {
-            let boot_count = self.workers[node].boot_count;
-            self.dependencies.fetch(item.task, node, boot_count, self.tasks, self.setup, now)
+            self.dependencies.fetch(item.task, self.workers.boot(node), self.tasks, self.setup, now)
         };
 
         let mut work_left_at_io = Duration::ZERO;

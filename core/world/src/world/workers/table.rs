@@ -38,6 +38,13 @@ pub(in crate::world) struct Workers {
     pub(super) has_tier_servers: bool,
 }
 
+/// One boot of a worker. The inputs that the worker has fetched last until its next boot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::world) struct Boot {
+    pub node: NodeId,
+    count: u32,
+}
+
 impl Workers {
     pub fn new(setup: &Setup) -> Self {
         Self {
@@ -54,6 +61,11 @@ impl Workers {
 
     pub fn get(&self, node: NodeId) -> Option<&Worker> {
         self.by_id.get(node.index())
+    }
+
+    /// Returns the latest boot of `node`.
+    pub fn boot(&self, node: NodeId) -> Boot {
+        Boot { node, count: self[node].boot_count }
     }
 
     /// Returns the IDs of the workers that exist now, in ascending order.

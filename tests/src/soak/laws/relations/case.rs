@@ -80,7 +80,12 @@ impl Case {
     /// Makes each task depend on some earlier ones, whose outputs take up to 2 s to fetch.
     pub fn draw_dependencies(&mut self, rng: &mut Rng) {
         for (index, task) in self.tasks.iter_mut().enumerate() {
-            task.after = (0..index).filter(|_| one_in(rng, 3)).map(task_name).collect();
+            task.after.clear();
+            for earlier in 0..index {
+                if one_in(rng, 3) {
+                    task.after.push(task_name(earlier));
+                }
+            }
             task.output = draw_duration(rng, 100, 2_000).as_secs_f64();
         }
     }

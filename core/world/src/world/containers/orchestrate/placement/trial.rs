@@ -35,7 +35,7 @@ struct PendingContainers<'a> {
 
 impl<'a> Trial<'a> {
     /// Starts a trial for the containers for which the control node `control` has found no node.
-    /// Those that wait for the victims of a preemption take the victims' places.
+    /// A container that waits for the victims of a preemption takes their place.
     pub fn for_unplaced(
         control: ReplicaId,
         pools: &'a [Pool],
