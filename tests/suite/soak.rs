@@ -69,6 +69,11 @@ fn a_cluster_converges_after_a_leader_fault_at_each_kind_of_entry() {
 #[test]
 fn random_membership_changes_happen_without_an_outage() {
     assert_clean(&membership::run_all(0..200, || {}));
+
+    // In these runs, an isolated leader has to remove both dead voters and live ones.
+    for seed in [1476, 2701, 5646, 8095] {
+        assert_clean(&membership::run_all(seed..seed + 1, || {}));
+    }
 }
 
 #[test]

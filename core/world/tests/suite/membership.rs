@@ -66,6 +66,35 @@ fn single_changes_remove_unresponsive_voters_first() {
 }
 
 #[test]
+fn a_passing_fault_does_not_get_a_live_voter_removed_before_a_dead_one() {
+    // Without n2, the voters n1, n3, n4 and n5 would never have a majority.
+    for lasting in ["crash", "isolate"] {
+        for (fault, repair) in [
+            ("cut: {from: n1, to: n2}", "heal: all"),
+            ("isolate: n1", "heal: all"),
+            ("crash: n2", "restart: n2"),
+            ("pause: n2", "resume: n2"),
+            ("fill_disk: n2", "free_disk: n2"),
+            ("slow: {node: n2, delay: 200ms}", "slow: {node: n2, delay: 0s}"),
+        ] {
+            let steps = format!(
+                "{{at: 1s, {lasting}: n3}}, {{at: 1s, {lasting}: n5}}, {{at: 2s, {fault}}},
+                 {{at: 2010ms, set_replicas: {{voters: [n1, n4, n5], way: single}}}},
+                 {{at: 3s, {repair}}}, {{at: 3s, isolate: n3}}, {{at: 3s, isolate: n5}}"
+            );
+            assert_members(&run(5, &steps), &[1, 4, 5], &[]);
+        }
+    }
+}
+
+#[test]
+fn a_removal_that_restores_the_majority_does_not_wait() {
+    let steps = "{at: 2s, crash: n3}, {at: 2s, crash: n4},
+        {at: 2s, set_replicas: {voters: [n1, n2], way: single}}";
+    assert_members(&run(4, steps), &[1, 2], &[]);
+}
+
+#[test]
 fn a_change_that_is_lost_with_its_leader_is_requested_again() {
     for request in ["remove_member: n3", "set_replicas: {voters: [n1, n2], way: single}"] {
         let steps =

@@ -10,7 +10,7 @@ mod goal;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::site::Sites;
 use crate::world::{Timer, World};
-use goal::Goal;
+use goal::{Goal, PeerFaults};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::ReplicaId;
@@ -119,7 +119,7 @@ impl World {
                     && quorum::is_quorum(&view.membership, up) =>
             {
                 let learners = goal.voters.intersection(view.membership.learners);
-                let unresponsive = self.unresponsive_peers(view.id);
+                let unresponsive = self.peer_faults(view.id).unresponsive();
                 let behind = view.peers.iter().find(|peer| {
                     learners.contains(peer.id)
                         && (unresponsive.contains(peer.id) || peer.match_index < view.last_index)
@@ -197,10 +197,11 @@ impl World {
                 }
                 return;
             }
-            let change =
-                operator.goal.next_change(&view.membership, self.unresponsive_peers(leader));
+            let change = operator.goal.next_change(&view.membership, self.peer_faults(leader));
             operator.awaits_commit = change.is_none();
-            if let Some(change) = change {
+            if let Some(change) = change
+                && !self.must_postpone(change, operator.goal, &view)
+            {
                 self.step_on_request(leader, Request::Change(RequestId(0), change), None, sink);
             }
         }
@@ -209,25 +210,53 @@ impl World {
         self.schedule_operator(operator);
     }
 
+    /// Returns whether `change` is a removal that must wait until a leader reaches a majority.
+    ///
+    /// Until then, nothing shows which of the silent voters will come back. If the leader
+    /// removed one that does, it might never get a majority of the rest. Nor could the others elect
+    /// a leader, because they need its vote and lack its last entry.
+    fn must_postpone(&self, change: Change, goal: Goal, leader: &ReplicaView) -> bool {
+        let Change::Remove(member) = change else { return false };
+        let members = &leader.membership;
+        let remaining = members.voters.without(member);
+        // The order matters neither for a learner nor for the last voter that has to leave.
+        if remaining == members.voters || remaining == goal.final_voters(members) {
+            return false;
+        }
+        if quorum::is_quorum(members, self.reachable_nodes(leader.id)) {
+            return false;
+        }
+
+        // The removal is harmless if some working node has a majority of the rest on its side.
+        let remaining = Membership::from_voters(remaining);
+        !members.voters.iter().any(|voter| {
+            let side = self.reachable_nodes(voter);
+            side.contains(voter) && quorum::is_quorum(&remaining, side.with(leader.id))
+        })
+    }
+
+    /// Returns the control nodes that can write entries, and exchange messages with `from`.
+    fn reachable_nodes(&self, from: ReplicaId) -> ReplicaSet {
+        let is_cut = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
+        self.control_plane.replicas_matching(&|id, replica| {
+            let is_connected = id == from || !(is_cut(from, id) || is_cut(id, from));
+            is_connected && replica.is_healthy() && !replica.disk.full
+        })
+    }
+
     /// Returns the control nodes that cannot acknowledge an entry of `leader` within an election
     /// timeout.
-    fn unresponsive_peers(&self, leader: ReplicaId) -> ReplicaSet {
-        let mut unresponsive = ReplicaSet::EMPTY;
-        let Some(plane) = &self.control_plane.replicated else { return unresponsive };
+    fn peer_faults(&self, leader: ReplicaId) -> PeerFaults {
+        let Some(plane) = &self.control_plane.replicated else { return PeerFaults::default() };
         let [min_election_timeout, _] = plane.params.patience();
-        let is_cut = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
-
-        for (node, id) in self.control_plane.nodes.iter().zip((0..).map(ReplicaId)) {
-            let can_write = node.replica.as_ref().is_some_and(|replica| {
-                replica.is_healthy()
-                    && !replica.disk.full
-                    && replica.delay.max(replica.disk.sync_time) < min_election_timeout
-            });
-            if !can_write || is_cut(leader, id) || is_cut(id, leader) {
-                unresponsive = unresponsive.with(id);
-            }
+        let peers = ReplicaSet::first_n(self.control_plane.nodes.len()).without(leader);
+        let slow = self.control_plane.replicas_matching(&|_, replica| {
+            replica.delay.max(replica.disk.sync_time) >= min_election_timeout
+        });
+        PeerFaults {
+            unreachable: peers.difference(self.reachable_nodes(leader)),
+            slow: peers.intersection(slow),
         }
-        unresponsive.without(leader)
     }
 }
 
@@ -339,7 +368,7 @@ impl ControlPlane {
         });
         is_current
             && !view.membership.is_joint()
-            && goal.next_change(&view.membership, ReplicaSet::EMPTY).is_none()
+            && goal.next_change(&view.membership, PeerFaults::default()).is_none()
     }
 }
 

@@ -18,7 +18,8 @@ const DISRUPTIVE_LOSS_RATE: f64 = 0.1;
 const NOMINAL_CLOCK_RATE: u32 = 1_000;
 
 impl ControlPlane {
-    fn replicas_matching(&self, predicate: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
+    /// Returns the control nodes whose replica satisfies `predicate`.
+    pub fn replicas_matching(&self, predicate: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
         let nodes = self.nodes.iter().zip((0..).map(ReplicaId));
         nodes
             .filter_map(|(node, id)| predicate(id, node.replica.as_deref()?).then_some(id))

@@ -15,6 +15,21 @@ pub(super) struct Goal {
     pub method: Option<MembershipMethod>,
 }
 
+/// The control nodes that cannot acknowledge a leader's entry within an election timeout.
+#[derive(Clone, Copy, Default)]
+pub(super) struct PeerFaults {
+    /// The nodes that are down, paused, cut off from the leader or out of disk space.
+    pub unreachable: ReplicaSet,
+    /// The nodes whose messages or disk writes take an election timeout or longer.
+    pub slow: ReplicaSet,
+}
+
+impl PeerFaults {
+    pub fn unresponsive(self) -> ReplicaSet {
+        self.unreachable.union(self.slow)
+    }
+}
+
 impl Goal {
     /// Returns the goal of a cluster that consists of `voters` alone.
     pub fn from_voters(voters: ReplicaSet, method: MembershipMethod) -> Self {
@@ -69,7 +84,7 @@ impl Goal {
     /// Returns the next change of `members`, or `None` if none is left to request. New voters join
     /// as learners first and are then promoted, all at once or one at a time. The other members
     /// are removed last.
-    pub fn next_change(self, members: &Membership, unresponsive: ReplicaSet) -> Option<Change> {
+    pub fn next_change(self, members: &Membership, faults: PeerFaults) -> Option<Change> {
         if let Some(new) = self.missing_learners(members).iter().next() {
             return Some(Change::AddLearner(new));
         }
@@ -79,7 +94,7 @@ impl Goal {
         }
         let new_voters = self.voters.difference(members.voters);
         // Manual promotions are independent, so a dead learner must not hold up a live one.
-        let live = new_voters.difference(unresponsive).iter().next();
+        let live = new_voters.difference(faults.unresponsive()).iter().next();
         let preferred = if self.method.is_none() { live } else { None };
         if let Some(new) = preferred.or(new_voters.iter().next()) {
             return Some(Change::AddVoter(new));
@@ -91,8 +106,12 @@ impl Goal {
             surplus = surplus.union(members.voters.intersection(self.non_voters()));
         }
         // Removing a live voter before a dead one could leave the live ones without a majority.
-        let dead = surplus.intersection(members.voters).intersection(unresponsive);
-        dead.iter().next().or(surplus.iter().next()).map(Change::Remove)
+        // A slow voter still counts towards one.
+        let voters = surplus.intersection(members.voters);
+        [voters.intersection(faults.unreachable), voters.intersection(faults.slow), surplus]
+            .iter()
+            .find_map(|candidates| candidates.iter().next())
+            .map(Change::Remove)
     }
 
     fn non_voters(self) -> ReplicaSet {
