@@ -26,6 +26,7 @@ use switchyard::export::shiviz::VectorClockLog;
 use switchyard::export::tasks::Table;
 use switchyard::export::{Report, alert_rules, metrics};
 use switchyard::predicate::{Predicate, canonical_metric_key};
+use switchyard::progress::Progress;
 use switchyard::scenario::RunConfig;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
@@ -335,7 +336,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
 
     // Expectations apply to the end of a run, so they are not checked after an early stop.
     let checked = if run.stopped { &[] } else { report.claims.as_slice() };
-    let code = exit_code(options, &report, checked, run_progress.violates_liveness());
+    let code = exit_code(options, &report, checked, &run_progress);
     if let Some(world) = initial_world {
         causes::print_causes(world, checked);
     }
@@ -387,7 +388,7 @@ fn exit_code(
     options: &Options,
     report: &Report,
     checked: &[ExpectationResult],
-    is_stalled: bool,
+    run_progress: &Progress,
 ) -> ExitCode {
     // `claims` has the results of the scenario's expectations, and `broken` its safety violation,
     // if any.
@@ -396,7 +397,7 @@ fn exit_code(
         .iter()
         .filter(|expectation| canonical_metric_key(&expectation.name) == "control.broken");
     let is_expected = violation_expectations.any(|expectation| expectation.bounds.min > Some(0.0));
-    let is_violated = (report.broken.is_some() || is_stalled) && !is_expected;
+    let is_violated = (report.broken.is_some() || run_progress.violates_liveness()) && !is_expected;
 
     if options.format != Format::Text || options.output.is_some() {
         for expectation in checked.iter().filter(|expectation| !expectation.is_met()) {
@@ -416,5 +417,43 @@ fn exit_code(
         (false, _) => ExitCode::FAILURE,
         (true, true) => ExitCode::from(super::EXIT_NEGATIVE_VERDICT),
         (true, false) => ExitCode::SUCCESS,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use clap::FromArgMatches as _;
+    use switchyard::progress::ChangeKind;
+    use switchyard::scenario::Scenario;
+
+    #[test]
+    fn a_stuck_change_exits_with_3_unless_a_fault_explains_it() {
+        let command = Options::augment_args(clap::Command::new("run"));
+        let options = Options::from_arg_matches(&command.get_matches_from(["run", "-"])).unwrap();
+
+        for (request, kind) in [
+            ("drain: w1", ChangeKind::Request),
+            ("set_replicas: {voters: [n1, n2]}", ChangeKind::Membership),
+        ] {
+            let text = format!(
+                "{{version: 1, until: 30s, control: {{raft: {{nodes: 3}}}}, nodes: [{{name: w1}}],
+                  services: [{{name: web}}],
+                  script: [{{at: 2s, crash: n1}}, {{at: 2s, crash: n2}}, {{at: 3s, {request}}}]}}"
+            );
+            let scenario = Scenario::parse(&text).unwrap();
+            let mut world = World::new(&scenario).unwrap();
+            world.run(Time::NEVER, &mut ());
+            let view = world.view();
+            let report = Report::new(&scenario, &view, &world, Fingerprint::default());
+
+            let mut run_progress = world.progress();
+            assert_eq!(run_progress.stuck_changes[0].kind, kind);
+            assert_eq!(exit_code(&options, &report, &[], &run_progress), ExitCode::SUCCESS);
+
+            // No scenario leaves a change stuck without a fault, so the verdict is set here.
+            run_progress.stuck_changes[0].broken = true;
+            assert_eq!(exit_code(&options, &report, &[], &run_progress), ExitCode::from(3));
+        }
     }
 }

@@ -111,3 +111,6 @@ impl World {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;
