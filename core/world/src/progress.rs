@@ -2,8 +2,9 @@
 //!
 //! The liveness property: once the last fault has ended, with a majority up and enough capacity for
 //! the work, no task waits longer than [`UnfinishedWork::bound`] for anything but other running
-//! tasks. So a finite workload ends within its total work plus that bound for each task. If being
-//! stuck is the correct behaviour, the [`Cause`] gives the reason and the property holds.
+//! tasks and stopping containers. So a finite workload ends within its total work and their `stop`
+//! times, plus that bound for each task. If being stuck is the correct behaviour, the [`Cause`]
+//! gives the reason and the property holds.
 //!
 //! ```
 //! # mod switchyard { pub use {switchyard_base::clock, switchyard_world::progress, switchyard_scenario as scenario, switchyard_world::world}; }

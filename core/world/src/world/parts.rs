@@ -233,6 +233,7 @@ pub(super) struct ContainersTable {
     pub on_input: fn(&mut World, &Input, &mut AnySink<'_>) -> bool,
     pub check_input: fn(&World, &Input) -> Option<Result<(), String>>,
     pub stuck_containers: fn(&World, &Deadline) -> Option<StuckChange>,
+    pub tasks_behind_stopping: fn(&World) -> Vec<TaskId>,
     pub service_views: fn(&World) -> Vec<ServiceView>,
     pub container_views: fn(&World) -> Vec<ContainerView>,
 }
@@ -261,6 +262,7 @@ static CONTAINERS: ContainersTable = ContainersTable {
     on_input: World::on_service_input,
     check_input: World::check_service_input,
     stuck_containers: World::stuck_containers,
+    tasks_behind_stopping: World::tasks_behind_stopping_containers,
     service_views: |world| world.containers.views(world.control_plane.ledger(), &world.setup),
     container_views: |world| {
         world.containers.container_views(&world.control_plane, &world.workers, &world.setup)

@@ -2,18 +2,21 @@
 //! liveness property in [`crate::progress`].
 //!
 //! The check is read-only and emits no events, so it does not affect the run. Its cost grows with
-//! the number of unfinished tasks, containers and workers.
+//! the number of unfinished tasks, containers and workers. Only if a task is overdue while a
+//! container is stopping does it copy the world.
 //!
 //! | module | holds |
 //! | --- | --- |
 //! | `changes` | the verdict on containers, requests and membership changes |
 //! | `containers` | the differences between the workers and the recorded containers |
 //! | `control` | whether the control plane can commit, and why not |
+//! | `stopping` | which tasks wait for the resources of stopping containers |
 //! | `waits` | what one task waits for |
 
 mod changes;
 mod containers;
 mod control;
+mod stopping;
 mod waits;
 
 pub(super) use changes::Deadline;
@@ -232,6 +235,8 @@ impl WaitExplainer<'_> {
             tasks += 1;
             match survey.wait_of(id, task) {
                 Wait::Blocked(cause, since) => add_to_group(&mut blocked, cause, since, id),
+                Wait::Dispatch(since) | Wait::Due(Cause::Idle, since)
+                    if is_overdue(since) && survey.awaits_stopping_container(id) => {}
                 Wait::Dispatch(since) if is_overdue(since) => {
                     add_to_group(&mut undispatched, survey.dispatch_cause(since), since, id)
                 }

@@ -12,17 +12,14 @@ use crate::world::control::plane::ControlPlane;
 use crate::world::progress::WaitExplainer;
 use crate::world::requests::stalls::StallAnalysis;
 use crate::world::scheduler::policies::ActivePolicies;
-use crate::world::workers::agent::Phase;
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
-use crate::world::workers::worker::Worker;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId};
-use switchyard_trace::trace::ExitReason;
 
 /// The condition that an unfinished task is waiting for.
 pub(super) enum Wait {
-    /// The task is running, is in transit, or waits for running tasks or stopping containers.
+    /// The task is running, is in transit, or waits for running tasks.
     Progressing,
     /// The task waits for another task: one of its graph, a call, or the holder of a connection.
     Dependency,
@@ -69,8 +66,8 @@ pub(super) struct LivenessSurvey<'a> {
     pub is_busy: bool,
     /// Whether any task occupies its worker while it waits for its downstream calls.
     has_held_workers: bool,
-    /// Whether a container on any worker is about to release its resources.
-    has_stopping_container: bool,
+    /// The tasks that wait for stopping containers, in ascending order, once they are needed.
+    behind_stopping_containers: Option<Vec<TaskId>>,
     /// The last time that a task made progress.
     last_active: Time,
     /// Whether the dispatcher suspects a healthy worker of being down.
@@ -125,7 +122,7 @@ impl<'a> LivenessSurvey<'a> {
                 .iter()
                 .flat_map(|worker| worker.servers())
                 .any(Server::is_only_held),
-            has_stopping_container: world.workers.iter().any(has_stopping_container),
+            behind_stopping_containers: None,
             last_active,
             has_false_alarm,
             lost_quorum: world.control_plane.lost_quorum(&world.stats.counts),
@@ -161,6 +158,16 @@ impl<'a> LivenessSurvey<'a> {
                 None => Wait::Due(Cause::Partition, task.arrival),
             },
         }
+    }
+
+    /// Returns whether `task` waits for the resources of a stopping container. The first call may
+    /// copy the world, so it is meant for tasks that are overdue.
+    pub fn awaits_stopping_container(&mut self, task: TaskId) -> bool {
+        let tasks = self.behind_stopping_containers.get_or_insert_with(|| {
+            let containers = self.world.parts.containers;
+            containers.map_or_else(Vec::new, |part| (part.tasks_behind_stopping)(self.world))
+        });
+        tasks.binary_search(&task).is_ok()
     }
 
     /// Returns the reason why the dispatcher has dispatched nothing after `since`.
@@ -239,8 +246,6 @@ impl<'a> LivenessSurvey<'a> {
             Wait::Progressing
         } else if self.has_held_workers {
             self.wait_behind_calls(since.max(self.last_active), false)
-        } else if self.has_stopping_container {
-            Wait::Progressing
         } else {
             Wait::Dispatch(since.max(self.last_active))
         }
@@ -289,7 +294,6 @@ impl<'a> LivenessSurvey<'a> {
             }
             TaskLocation::AwaitingCalls(_) => Wait::Dependency,
             TaskLocation::Network if world.network.is_fault_free() => Wait::Progressing,
-            TaskLocation::Server { .. } if has_stopping_container(worker) => Wait::Progressing,
             TaskLocation::Server { .. } | TaskLocation::Network => Wait::Due(Cause::Idle, since),
             TaskLocation::Reported => self.wait_for_commit(
                 task,
@@ -327,12 +331,6 @@ impl<'a> LivenessSurvey<'a> {
         let (_, obstacle) = *self.cached_obstacle.insert(entry);
         obstacle
     }
-}
-
-/// Returns whether a container on `worker` will release its resources at the end of its `stop` time.
-fn has_stopping_container(worker: &Worker) -> bool {
-    let stopping = Phase::Terminating(ExitReason::Told);
-    worker.is_healthy() && worker.agent.hosted.iter().any(|hosted| hosted.phase == stopping)
 }
 
 impl WaitExplainer<'_> {
