@@ -3,7 +3,8 @@
 //! A key lives on the first `n` nodes of its preference list, its home replicas. A write goes to
 //! all of them and waits for `w`; a read waits for `r` and returns the newest. With `write_back`
 //! both have two phases, query and store (Attiya, Bar-Noy and Dolev 1995), and `r + w > n` then
-//! makes the register linearizable. Anti-entropy and deletes are left out.
+//! makes the register linearizable. A sloppy quorum goes on along the ring until enough nodes have
+//! answered. Anti-entropy and deletes are left out.
 
 use super::network::Packet;
 use super::script::Op;
@@ -17,6 +18,8 @@ use switchyard_diagram::{Severity, Text, text};
 use switchyard_history::store::version_vector::Clock;
 use switchyard_history::{Outcome, Value};
 
+/// A sloppy quorum waits at most this fraction of the client's timeout for a silent node.
+const WAITS_PER_TIMEOUT: u64 = 4;
 /// The interval at which a node retries hinted handoff.
 const HANDOFF_INTERVAL: Duration = Duration::from_millis(100);
 
@@ -40,6 +43,14 @@ impl Version {
         let (_, index) = self.stamp;
         index
     }
+
+    /// Returns whether a replica that has this version drops `other`.
+    pub fn supersedes(&self, other: &Self, rule: ConflictResolution) -> bool {
+        match rule {
+            ConflictResolution::LastWriterWins => self.stamp >= other.stamp,
+            ConflictResolution::Vectors => self.vector_clock.covers(&other.vector_clock),
+        }
+    }
 }
 
 #[derive(Clone, Default)]
@@ -54,6 +65,8 @@ pub(super) struct QuorumState {
     rounds: Vec<Round>,
     /// Every write with its key.
     pub all_writes: Vec<(String, Version)>,
+    /// The history indices of the writes that have reached a node.
+    pub delivered_writes: BTreeSet<usize>,
 }
 
 /// The coordinating client's state for one operation.
@@ -70,6 +83,20 @@ struct Round {
     replies: Vec<(usize, Siblings)>,
     /// The newest versions among the replies, or the version being written.
     newest: Siblings,
+    /// The spare nodes that have been asked in this phase, in ring order, each with the home
+    /// replica that it substitutes for.
+    substitutes: Vec<(usize, usize)>,
+}
+
+impl Round {
+    /// Returns whether the replica `home`, or one of its substitutes, has answered in this phase.
+    fn has_answer_for(&self, home: usize) -> bool {
+        self.answered.contains(&home)
+            || self
+                .substitutes
+                .iter()
+                .any(|(spare, replaced)| *replaced == home && self.answered.contains(spare))
+    }
 }
 
 impl QuorumState {
@@ -202,6 +229,7 @@ impl<'a> Sim<'a> {
             None => self.quorum_state.data[node].entry(key.to_owned()).or_default(),
         };
         self.work_spent += (stored.len() + versions.len()) as u64;
+        self.quorum_state.delivered_writes.extend(versions.iter().map(Version::operation_index));
         if merge_versions(stored, versions, rule) {
             let value = read_value(stored);
             let home = home.map(|home| self.participant_names[home].clone());
@@ -215,18 +243,27 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// Sends the request to the next nodes of the preference list, in place of the replicas that
-    /// have not replied (sloppy quorum).
-    pub fn on_quorum_timeout(&mut self, client: usize, op: usize) {
+    /// Sends the request to the next nodes of the preference list, in place of the replicas for
+    /// which no node has replied (sloppy quorum). `is_storing` names the phase that timed out.
+    pub fn on_quorum_timeout(&mut self, client: usize, op: usize, is_storing: bool) {
         let round = &self.quorum_state.rounds[op];
+        if !self.is_pending(client, op) || round.is_storing != is_storing {
+            return;
+        }
+
         let preferred: Vec<_> = self.preference_list(&round.key).collect();
         let (homes, spares) = preferred.split_at(self.quorum().n as usize);
+        let untried = &spares[round.substitutes.len()..];
         let silent: Vec<_> =
-            homes.iter().copied().filter(|home| !round.answered.contains(home)).collect();
-        if self.is_pending(client, op) {
-            for (home, spare) in silent.into_iter().zip(spares) {
-                self.send_replica_request(client, op, *spare, Some(home));
-            }
+            homes.iter().copied().filter(|home| !round.has_answer_for(*home)).collect();
+        for (&home, &spare) in silent.iter().zip(untried) {
+            self.quorum_state.rounds[op].substitutes.push((spare, home));
+            self.send_replica_request(client, op, spare, Some(home));
+        }
+
+        if untried.len() > silent.len() {
+            let wait = self.substitute_wait(op, untried.len() - silent.len());
+            self.schedule_after(wait, client, Event::QuorumTimeout { op, is_storing });
         }
     }
 
@@ -264,9 +301,31 @@ impl<'a> Sim<'a> {
         self.clients[client].open_operation.is_some_and(|(open, _)| open == op)
     }
 
+    /// Returns the longest time that a sloppy quorum waits for a silent node.
+    fn max_wait(&self) -> Duration {
+        Duration(self.store.clients.timeout.0 / WAITS_PER_TIMEOUT)
+    }
+
+    /// Returns how long to wait for the substitutes that have just been asked. The wait is short
+    /// enough to leave each of the `untried` spare nodes as much time before the deadline.
+    fn substitute_wait(&self, op: usize, untried: usize) -> Duration {
+        let mut allowed = self.store.clients.timeout.0;
+        if self.quorum().write_back && !self.quorum_state.rounds[op].is_storing {
+            // The store phase has to pass the same silent nodes, and gets the other half.
+            allowed /= 2;
+        }
+        let end = self.journal.operations[op].called as u64 + allowed;
+        let share = end.saturating_sub(self.now.0) / (untried as u64 + 1);
+        Duration(share).min(self.max_wait())
+    }
+
     fn write(&mut self, client: usize, op: usize, value: u32, stamp: u64) {
         let round = &mut self.quorum_state.rounds[op];
         let context = self.quorum_state.contexts.entry((client, round.key.clone())).or_default();
+        // With write-back, the client also knows the version that its query has returned.
+        for queried in &round.newest {
+            context.merge(&queried.vector_clock);
+        }
         *context.0.entry(self.participant_names[client].clone()).or_default() += 1;
         let version =
             Version { value, stamp: (stamp, op), vector_clock: Arc::new(context.clone()) };
@@ -279,19 +338,18 @@ impl<'a> Sim<'a> {
     }
 
     fn begin_phase(&mut self, client: usize, op: usize) {
-        self.quorum_state.rounds[op].answered.clear();
+        let round = &mut self.quorum_state.rounds[op];
+        round.answered.clear();
+        round.substitutes.clear();
+        let is_storing = round.is_storing;
+
         for participant in
             self.preference_list(&self.quorum_state.rounds[op].key).take(self.quorum().n as usize)
         {
             self.send_replica_request(client, op, participant, None);
         }
         if self.quorum().sloppy {
-            // Spare nodes are tried after a quarter of the client's timeout.
-            self.schedule_after(
-                Duration(self.store.clients.timeout.0 / 4),
-                client,
-                Event::QuorumTimeout(op),
-            );
+            self.schedule_after(self.max_wait(), client, Event::QuorumTimeout { op, is_storing });
         }
     }
 
@@ -358,15 +416,11 @@ pub(super) fn merge_versions(
     versions: &[Version],
     rule: ConflictResolution,
 ) -> bool {
-    let replaces = |new: &Version, old: &Version| match rule {
-        ConflictResolution::LastWriterWins => new.stamp >= old.stamp,
-        ConflictResolution::Vectors => new.vector_clock.covers(&old.vector_clock),
-    };
     let mut has_changed = false;
     for version in versions {
         let is_stored = stored.iter().any(|old| old.stamp == version.stamp);
-        if !is_stored && !stored.iter().any(|old| replaces(old, version)) {
-            stored.retain(|old| !replaces(version, old));
+        if !is_stored && !stored.iter().any(|old| old.supersedes(version, rule)) {
+            stored.retain(|old| !version.supersedes(old, rule));
             stored.insert(stored.partition_point(|old| old.stamp < version.stamp), version.clone());
             has_changed = true;
         }

@@ -11,7 +11,7 @@ use super::quorum::{Siblings, Version, merge_versions, read_value};
 use super::sim::{EndReason, Sim};
 use super::state_machine::int_value;
 use super::wait_queue::FENCING_PROPERTY;
-use super::{ConflictResolution, ConsistencyLevel, RecipeKind};
+use super::{ConsistencyLevel, RecipeKind};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_base::order::{CollectOrdered as _, Sort as _};
@@ -102,26 +102,44 @@ impl Sim<'_> {
     /// Returns the acknowledged writes that were superseded by a write which completed before they
     /// began, or that were dropped from the log.
     pub fn lost_writes(&self) -> Vec<&Operation> {
-        let entries = &self.journal.operations;
-        let Some(quorum) = &self.store.quorum else { return self.lost_from_log() };
-        let is_lost = |(key, write): &&(String, Version)| {
-            // `quorum.versions` is the conflict resolution rule, and `stamp` is a write's
-            // timestamp.
-            let supersedes_write = |older: &Version| match quorum.versions {
-                ConflictResolution::LastWriterWins => older.stamp > write.stamp,
-                ConflictResolution::Vectors => older.vector_clock.covers(&write.vector_clock),
-            };
-            let is_older = |other: &Version| {
-                entries[other.operation_index()].precedes(&entries[write.operation_index()])
-            };
-            self.quorum_state.all_writes.iter().any(|(other_key, other)| {
-                is_older(other) && other_key == key && supersedes_write(other)
-            })
-        };
+        if self.store.quorum.is_none() {
+            return self.lost_from_log();
+        }
         self.acknowledged_writes()
-            .filter(is_lost)
-            .map(|(_, write)| &entries[write.operation_index()])
+            .filter(|(key, write)| self.is_superseded_by_older(key, write))
+            .map(|(_, write)| &self.journal.operations[write.operation_index()])
             .collect()
+    }
+
+    /// Returns all writes of `key` in a quorum store.
+    fn writes_of(&self, key: &str) -> impl Iterator<Item = &Version> {
+        let writes = self.quorum_state.all_writes.iter();
+        writes.filter(move |(other_key, _)| other_key == key).map(|(_, write)| write)
+    }
+
+    /// Returns whether a write that completed before `write` began supersedes it.
+    fn is_superseded_by_older(&self, key: &str, write: &Version) -> bool {
+        let operations = &self.journal.operations;
+        self.writes_of(key).any(|other| {
+            operations[other.operation_index()].precedes(&operations[write.operation_index()])
+                && other.supersedes(write, self.quorum().versions)
+        })
+    }
+
+    /// Returns whether `write` was replaced, but only by writes whose clients did not know of it.
+    /// Such writes are concurrent with it. A write that counts as lost is left out.
+    fn is_replaced_by_concurrent(&self, key: &str, write: &Version) -> bool {
+        let mut replacements = self
+            .writes_of(key)
+            .filter(|other| {
+                other.stamp != write.stamp
+                    && other.supersedes(write, self.quorum().versions)
+                    && self.quorum_state.delivered_writes.contains(&other.operation_index())
+            })
+            .peekable();
+        replacements.peek().is_some()
+            && replacements.all(|other| !other.vector_clock.covers(&write.vector_clock))
+            && !self.is_superseded_by_older(key, write)
     }
 
     /// Returns the acknowledged writes whose log entry was replaced, or lies beyond the end of the
@@ -255,22 +273,17 @@ impl Sim<'_> {
         }
 
         if self.store.quorum.is_some() {
-            let newest = self.merged_versions();
-            let is_known = |key, write: &Version| {
-                newest
-                    .get(key)
-                    .into_iter()
-                    .flatten()
-                    .any(|version| version.vector_clock.covers(&write.vector_clock))
-            };
-            let unseen =
-                self.acknowledged_writes().filter(|(key, write)| !is_known(key, write)).count();
+            let replaced = self
+                .acknowledged_writes()
+                .filter(|(key, write)| self.is_replaced_by_concurrent(key, write))
+                .count();
             facts.push(text!(
-                "Acknowledged writes that a concurrent write replaced: {unseen}.",
-                "已确认却被并发写入覆盖的写入：{unseen} 次。",
+                "Acknowledged writes that a concurrent write replaced: {replaced}.",
+                "已确认却被并发写入覆盖的写入：{replaced} 次。",
             ));
 
             // List at most 3 keys, to keep the summary short.
+            let newest = self.merged_versions();
             for (key, siblings) in newest.iter().filter(|(_, versions)| versions.len() > 1).take(3)
             {
                 let values = read_value(siblings);

@@ -47,8 +47,12 @@ pub(super) enum Event {
     Start,
     /// A client starts its next random operation.
     DrawOperation,
-    /// A sloppy-quorum operation stops waiting for its replicas and tries spare nodes.
-    QuorumTimeout(usize),
+    /// A sloppy-quorum operation stops waiting for silent nodes and tries the next spare ones.
+    QuorumTimeout {
+        op: usize,
+        /// Whether the wait belongs to the store phase rather than the query phase.
+        is_storing: bool,
+    },
     /// A quorum operation times out.
     Deadline(usize),
     /// A node sends the writes that it holds for other replicas (hinted handoff).
@@ -280,7 +284,9 @@ impl<'a> Sim<'a> {
             }
             Event::Start => self.end_round_and_think(participant),
             Event::DrawOperation => self.on_draw_operation(participant),
-            Event::QuorumTimeout(op) => self.on_quorum_timeout(participant, op),
+            Event::QuorumTimeout { op, is_storing } => {
+                self.on_quorum_timeout(participant, op, is_storing)
+            }
             Event::Deadline(op) => self.on_deadline(participant, op),
             Event::Handoff => self.on_handoff(participant),
             Event::Retry(request_id) => self.send_call(request_id),
