@@ -134,7 +134,9 @@ impl Sim<'_> {
                 }))
             }
             Condition::LostWrite => !self.lost_writes().is_empty(),
-            Condition::TimedOut => self.journal.timeout_count > 0,
+            Condition::TimedOut => {
+                self.journal.timeout_count > 0 || self.journal.has_resent_operation
+            }
             Condition::RefusedWrite => self.journal.refused_writes > 0,
             Condition::Violation(property) => {
                 // `promise` is the key of the violated property.

@@ -42,7 +42,10 @@ pub(super) struct Journal {
     pub spans: Vec<Span>,
     /// The first violation of each safety property.
     pub violations: Vec<ViolatedProperty>,
+    /// The number of operations whose outcome is unknown, because they timed out.
     pub timeout_count: usize,
+    /// Whether an operation has timed out, and was sent again.
+    pub has_resent_operation: bool,
     /// The position of each write in the store's write order, by key and value. A position is
     /// `(log index, 0)`, or `(timestamp, index in the history)` in a quorum store.
     pub write_ranks: BTreeMap<(String, u32), (u64, usize)>,
@@ -121,11 +124,15 @@ impl Sim<'_> {
         if outcome == Outcome::Unknown {
             let client = entry.client;
             self.journal.timeout_count += 1;
-            self.record_mark(client, Severity::Fault, || text!("times out", "等待超时"));
+            self.record_timeout_mark(client);
         } else {
             entry.outcome = outcome;
             entry.answered = Some(self.now.0 as i64);
         }
+    }
+
+    pub fn record_timeout_mark(&mut self, client: usize) {
+        self.record_mark(client, Severity::Fault, || text!("times out", "等待超时"));
     }
 
     pub fn record_mark(

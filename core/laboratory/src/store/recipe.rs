@@ -3,8 +3,8 @@
 //! [`super::wait_queue`].
 //!
 //! A waiting client has set a watch. A notification can be lost when a link or a leader fails, so
-//! the client also polls after `ttl`, as a real one does when it reconnects. Idempotent calls are
-//! retried after a timeout.
+//! the client also polls after `ttl`, as a real one does when it reconnects. A call that times out
+//! is sent again, and those that are not idempotent are wrapped in [`Command::Once`].
 
 use super::call::Call;
 use super::sim::{Event, Sim};
@@ -54,7 +54,9 @@ pub(super) enum Phase {
 #[derive(Clone, Default)]
 pub(super) struct RecipeClient {
     pub phase: Phase,
-    /// The current session, whose number is the one-based round number.
+    /// The number of the current round, counted from 1.
+    round: u32,
+    /// The current session. Each attempt at a round has a new one, except at a barrier.
     pub session: Session,
     /// The index of the pending operation in the history.
     pub op: Option<usize>,
@@ -78,7 +80,7 @@ impl RecipeClient {
         self.phase == Phase::Done
     }
 
-    /// Returns the name of the item that the client creates in this round.
+    /// Returns the name of the item that the client creates in this session.
     pub fn item_name(&self) -> String {
         format!("{}.{}", self.session.client, self.session.number)
     }
@@ -95,7 +97,7 @@ impl<'a> Sim<'a> {
         let recipe = self.recipe();
         let state = &self.recipe_clients[client];
         let is_watcher = recipe.kind == RecipeKind::Configuration && client > 0;
-        let is_done = if is_watcher { state.value } else { state.session.number } >= recipe.rounds;
+        let is_done = if is_watcher { state.value } else { state.round } >= recipe.rounds;
         let session = state.session;
         self.recipe_clients[client].phase = if is_done { Phase::Done } else { Phase::Thinking };
         if !is_done {
@@ -108,6 +110,13 @@ impl<'a> Sim<'a> {
         }
     }
 
+    /// Ends an attempt that has achieved nothing, and begins the same round with a new session
+    /// after a think time.
+    pub fn repeat_round(&mut self, client: usize) {
+        self.recipe_clients[client].round -= 1;
+        self.end_round_and_think(client);
+    }
+
     pub fn crash_recipe_client(&mut self, client: usize) {
         self.record_holding_span(client);
         self.calls.retain(|_, call| call.client != client);
@@ -115,6 +124,7 @@ impl<'a> Sim<'a> {
         let state = &mut self.recipe_clients[client];
         // The other clients wait for this client's item, so it must repeat the same round.
         if is_at_barrier && !matches!(state.phase, Phase::Thinking | Phase::Done) {
+            state.round -= 1;
             state.session.number -= 1;
         }
         state.phase = Phase::Thinking;
@@ -143,7 +153,7 @@ impl<'a> Sim<'a> {
 
     pub fn on_recipe_reply(&mut self, call: Call, reply: Option<Reply>) {
         let client = call.client;
-        match (self.recipe().kind, &call.command, reply) {
+        match (self.recipe().kind, call.command.inner(), reply) {
             (RecipeKind::Lock | RecipeKind::Election | RecipeKind::Semaphore, _, reply) => {
                 self.on_lock_reply(call, reply)
             }
@@ -160,21 +170,23 @@ impl<'a> Sim<'a> {
             (_, Command::List(_), Some(reply)) => match reply.items.first() {
                 Some(head) => {
                     self.recipe_clients[client].value = head.value;
-                    self.call_leader(client, Command::Delete(head.path.clone()));
+                    self.call_once(client, Command::Delete(head.path.clone()));
                 }
                 None => self.wait_for_watch(client),
             },
             (_, Command::FetchConfig(_), reply) => self.on_fetched(client, reply),
-            (_, command, reply) => {
+            (_, _, None) => {
+                self.journal.has_resent_operation = true;
+                self.record_timeout_mark(client);
+                self.call_leader(client, call.command);
+            }
+            (_, command, Some(_)) => {
                 let answer = if matches!(command, Command::Delete(_)) {
                     int_value(self.recipe_clients[client].value)
                 } else {
                     Value::Nil
                 };
-                self.record_recipe_outcome(
-                    client,
-                    reply.map_or(Outcome::Unknown, |_| Outcome::Ok(answer)),
-                );
+                self.record_recipe_outcome(client, Outcome::Ok(answer));
                 self.end_round_and_think(client);
             }
         }
@@ -229,14 +241,21 @@ impl<'a> Sim<'a> {
         }
     }
 
+    /// Sends a command that must not take effect twice.
+    fn call_once(&mut self, client: usize, command: Command) {
+        let session = self.recipe_clients[client].session;
+        self.call_leader(client, Command::Once(session, Box::new(command)));
+    }
+
     fn begin_recipe(&mut self, client: usize) {
         let state = &mut self.recipe_clients[client];
+        state.round += 1;
         state.session.number += 1;
         state.phase = Phase::Calling;
         state.since = self.now;
 
         let name = state.item_name();
-        let round = state.session.number;
+        let round = state.round;
         match self.recipe().kind {
             RecipeKind::Lock | RecipeKind::Election | RecipeKind::Semaphore => {
                 self.join_wait_queue(client)
@@ -256,7 +275,7 @@ impl<'a> Sim<'a> {
                     "queue",
                     Action::Add(int_value(self.last_generated_value)),
                 );
-                self.call_leader(
+                self.call_once(
                     client,
                     Command::Create { name, value: self.last_generated_value, owner: None },
                 );
@@ -267,7 +286,7 @@ impl<'a> Sim<'a> {
             }
             RecipeKind::Configuration if client == 0 => {
                 self.record_recipe_call(client, "write", "config", Action::Write(int_value(round)));
-                self.call_leader(client, Command::PublishConfig(round));
+                self.call_once(client, Command::PublishConfig(round));
             }
             RecipeKind::Configuration => self.poll_awaited_state(client),
         }
@@ -276,7 +295,7 @@ impl<'a> Sim<'a> {
     /// Lets the client pass the barrier if all clients have arrived. Items are never deleted, and a
     /// client adds its next one only after passing, so the item count shows this.
     fn try_pass_barrier(&mut self, client: usize, items: &[Item]) {
-        let round = self.recipe_clients[client].session.number;
+        let round = self.recipe_clients[client].round;
         let since = self.recipe_clients[client].since;
         if items.len() < round as usize * self.clients.len() {
             return self.wait_for_watch(client);

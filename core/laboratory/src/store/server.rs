@@ -135,7 +135,7 @@ impl Sim<'_> {
         let reply = machine.apply(command, &mut woken);
         // Charge the run's work budget: 2 units for each item returned, or a flat 16 for a create,
         // which scans the directory.
-        self.work_spent += if matches!(command, Command::Create { .. }) {
+        self.work_spent += if matches!(command.inner(), Command::Create { .. }) {
             16
         } else {
             2 * reply.items.len() as u64

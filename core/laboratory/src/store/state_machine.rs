@@ -58,6 +58,10 @@ pub(super) enum Command {
     PublishConfig(u32),
     /// Reads the configuration, and makes the session watch it.
     FetchConfig(Session),
+    /// Carries out the command, unless one with this session or a later one of the same client has
+    /// succeeded. Retrying is then safe, and a delayed copy has no effect. A real client would test
+    /// and raise a counter of its own in the same transaction.
+    Once(Session, Box<Command>),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -86,6 +90,8 @@ pub(super) struct StateMachine {
     pub sessions: BTreeMap<Session, u64>,
     /// The number of times that any session has been opened or renewed.
     renewals: u64,
+    /// The session number of each client's last successful [`Command::Once`].
+    last_completed: BTreeMap<u8, u32>,
     /// The time at which the last entry was proposed. Every write that was answered before then has
     /// been applied.
     pub closed_timestamp: Time,
@@ -118,7 +124,13 @@ impl Command {
             Self::List(_) => "List",
             Self::Exists(..) => "Watch",
             Self::Delete(_) | Self::Unlock(_) => "Delete",
+            Self::Once(_, command) => command.label(),
         }
+    }
+
+    /// Returns the command inside a [`Self::Once`], or else the command itself.
+    pub fn inner(&self) -> &Self {
+        if let Self::Once(_, command) = self { command } else { self }
     }
 
     /// Returns whether the command is periodic background traffic, which recordings omit.
@@ -141,6 +153,7 @@ impl StateMachine {
             tree,
             sessions: BTreeMap::new(),
             renewals: 0,
+            last_completed: BTreeMap::new(),
             closed_timestamp: Time::ZERO,
         }
     }
@@ -155,6 +168,7 @@ impl StateMachine {
     pub fn apply(&mut self, command: &Command, woken: &mut Vec<usize>) -> Reply {
         match *command {
             Command::Tick => return Reply::default(),
+            Command::Once(session, ref command) => return self.apply_once(session, command, woken),
             Command::Unlock(session) => {
                 if let Some(holder) =
                     self.apply(&Command::List(None), woken).items.into_iter().next()
@@ -191,6 +205,17 @@ impl StateMachine {
         };
         Reply { succeeded, revision: self.etcd.revision(), items }
     }
+
+    fn apply_once(&mut self, session: Session, command: &Command, woken: &mut Vec<usize>) -> Reply {
+        if self.last_completed.get(&session.client).is_some_and(|last| *last >= session.number) {
+            return Reply { succeeded: true, revision: self.etcd.revision(), items: Vec::new() };
+        }
+        let reply = self.apply(command, woken);
+        if reply.succeeded {
+            self.last_completed.insert(session.client, session.number);
+        }
+        reply
+    }
 }
 
 fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) -> (bool, Vec<Item>) {
@@ -219,7 +244,7 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
             });
             return (answer.succeeded, items.collect());
         }
-        Command::Tick | Command::RenewSession(_) | Command::Unlock(_) => {}
+        Command::Tick | Command::RenewSession(_) | Command::Unlock(_) | Command::Once(..) => {}
         Command::OpenSession(session) => drop(run(store, etcd::Command::Grant(lease(session)))),
         Command::CloseSession(session) | Command::ExpireSession(session, _) => {
             drop(run(store, etcd::Command::Revoke(lease(session))))

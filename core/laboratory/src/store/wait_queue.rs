@@ -9,6 +9,8 @@
 //! 4. Otherwise watch the item before, or for a semaphore all of them, and go back to 3.
 //! 5. Work for `hold`; under a lock, write to the resource; close the session.
 //!
+//! A client that cannot open its session, or loses it before step 5, begins again with a new one.
+//!
 //! The holder of a lock does not check its lease before it writes: a pause between the check and
 //! the write would defeat that anyway (Kleppmann, *How to do distributed locking*, 2016). With the
 //! injected bug `release_any`, step 5 deletes the first item, like a `DEL` of a Redis lock that
@@ -62,7 +64,7 @@ impl Sim<'_> {
             // Opening the same session twice could revive it after its end, without its item.
             (Command::OpenSession(_), None) => {
                 self.record_recipe_outcome(client, Outcome::Failed);
-                self.end_round_and_think(client);
+                self.repeat_round(client);
             }
             (_, None) => self.call_leader(client, call.command),
             (Command::Exists(..), Some(reply)) if reply.succeeded => self.wait_for_watch(client),
@@ -326,6 +328,10 @@ impl Sim<'_> {
             text!("considers its lease lost", "认定租约已失效")
         });
         self.record_recipe_outcome(client, Outcome::Failed);
-        self.end_round_and_think(client);
+        if self.recipe_clients[client].phase == Phase::Holding {
+            self.end_round_and_think(client);
+        } else {
+            self.repeat_round(client);
+        }
     }
 }
