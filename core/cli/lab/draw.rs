@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::lab::LabInput;
 use switchyard::scenario::TEXT_LIMIT;
-use switchyard_diagram::{JudgedRecording, Language, Options, Recording, Theme, View};
+use switchyard_diagram::{JudgedRecording, Language, Options, RecordedRun, Theme, View};
 use switchyard_history::{Consistency, ConsistencyCheck, Criterion, Verdict, judge};
 
 const INPUT_HELP: &str = "A history, a trace or an experiment: a file, `-` for standard input, a link, or a name from \
@@ -64,23 +64,22 @@ fn parse_variant<T: DeserializeOwned>(text: &str) -> Result<T, String> {
     serde_json::from_value(text.into()).map_err(|error| error.to_string())
 }
 
-/// Returns the recording of the input: its operations and messages.
-fn recording_of(input: &LabInput) -> Result<Recording> {
-    let recording = input.recording().map_err(Error::msg)?;
-    recording
-        .context("this is a scenario of the scheduler: to see it, open it with switchyard serve")
+/// Returns the recorded run of the input: its operations and messages.
+fn run_of(input: &LabInput) -> Result<RecordedRun> {
+    let run = input.recorded_run().map_err(Error::msg)?;
+    run.context("this is a scenario of the scheduler: to see it, open it with switchyard serve")
 }
 
-fn open_recording(source: &str, overrides: &[(&str, &str)]) -> Result<Recording> {
+fn open_run(source: &str, overrides: &[(&str, &str)]) -> Result<RecordedRun> {
     if !is_file(source) {
-        return recording_of(&open_lab_input(source, overrides)?);
+        return run_of(&open_lab_input(source, overrides)?);
     }
     parse_file(source, |text| {
         // JSON of this length is no experiment, and scanning it for an experiment's keys is slow.
         if text.len() > TEXT_LIMIT && text.starts_with('{') && overrides.is_empty() {
-            return Ok(switchyard_diagram::read(text)?);
+            return Ok(switchyard_diagram::read(text)?.into());
         }
-        recording_of(&open_text(text, overrides)?)
+        run_of(&open_text(text, overrides)?)
     })
 }
 
@@ -92,8 +91,8 @@ impl Draw {
                 overrides.push((key, value));
             }
         }
-        let recording = open_recording(&self.source.subject, &overrides)?;
-        let judged = JudgedRecording::with_criterion(recording, self.consistency)?;
+        let run = open_run(&self.source.subject, &overrides)?;
+        let judged = JudgedRecording::from_run(run, self.consistency)?;
         if !self.source.overrides.scripts.is_empty() {
             output::print_note(
                 "--script has no effect, because a recorded history or trace has no policies",
@@ -140,7 +139,7 @@ pub fn report_experiment(
     as_json: bool,
     file: Option<&Path>,
 ) -> Result<ExitCode> {
-    let judged = JudgedRecording::with_criterion(recording_of(input)?, None)?;
+    let judged = JudgedRecording::from_run(run_of(input)?, None)?;
     let caption = judged.caption(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();
     let data = serde_json::json!({"story": caption, "verdict": verdict, "recording": judged.recording, "made_by": provenance});

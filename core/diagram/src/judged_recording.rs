@@ -6,10 +6,28 @@ use crate::labels::{self, OperationLabels};
 use crate::operations::{self, HistoryIndex, JudgedHistory};
 use crate::time_format::TimeFormat;
 use crate::{Caption, Drawing, Language, Options, Recording, View, caption, messages, window};
+use switchyard_history::session::WriteOrder;
 use switchyard_history::{
     Consistency, ConsistencyCheck, Criterion, Error, Holds, Verdict, WorkBudget,
 };
 use switchyard_text::translate;
+
+/// A recording, with what its producer knows beyond it.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct RecordedRun {
+    /// The recorded events.
+    pub recording: Recording,
+    /// The store's order of writes, which decides the session guarantees. If it is `None`, they are
+    /// checked in the order of the calls.
+    pub write_order: Option<WriteOrder>,
+}
+
+impl From<Recording> for RecordedRun {
+    fn from(recording: Recording) -> Self {
+        Self { recording, write_order: None }
+    }
+}
 
 /// A recording with the verdict of a consistency check. The check runs once, and the result can be
 /// drawn any number of times.
@@ -49,6 +67,16 @@ impl JudgedRecording {
         recording: Recording,
         criterion: Option<Criterion>,
     ) -> Result<Self, Error> {
+        Self::from_run(recording.into(), criterion)
+    }
+
+    /// Checks a run's history like [`Self::with_criterion`], and uses the store's order of writes
+    /// if the run has one.
+    ///
+    /// # Errors
+    /// Returns an error if the model is not defined for some operation, like [`Self::new`].
+    pub fn from_run(run: RecordedRun, criterion: Option<Criterion>) -> Result<Self, Error> {
+        let RecordedRun { recording, write_order } = run;
         let Some(history) = &recording.history else {
             let index = HistoryIndex::default();
             return Ok(Self {
@@ -73,7 +101,12 @@ impl JudgedRecording {
                 [true, false] => WorkBudget::DEFAULT,
                 _ => question.work,
             };
-        let verdict = criterion.judge(history, &ConsistencyCheck { work, ..question })?;
+        let verdict = match (consistency, write_order) {
+            (Consistency::Session(guarantees @ [_, ..]), Some(order)) => {
+                order.check(history, guarantees, work)?
+            }
+            _ => criterion.judge(history, &ConsistencyCheck { work, ..question })?,
+        };
 
         let index = HistoryIndex::new(history, consistency, &verdict);
         let displayed_verdict = Some(if consistency == Consistency::Linearizable {

@@ -21,6 +21,7 @@
 //! | `time_format`, `labels`, [`consistency_definition()`], [`Caption`] | times, operations, consistency models and verdicts in words |
 //! | `svg`, `canvas`, `frame`, `axis`, `window` | the SVG writer; label placement; title and legend; the time axis; the time window and pages |
 //! | `operations`, `messages`, [`draw_failure_probability()`] | the three pictures |
+//! | [`RecordedRun`] | a recording with the store's order of writes, if that is known |
 //! | [`JudgedRecording`] | a recording with its verdict, which produces captions and pictures |
 //! | `execution` | events with logical timestamps, as a space-time diagram |
 
@@ -54,7 +55,7 @@ pub use drawing::{Drawing, Options, Stop, Theme, View};
 pub use execution::ExecutionDiagram;
 pub use exploration::{Exploration, PropertyOutcome};
 pub use failure_probability::{draw_failure_probability, point_of_no_return};
-pub use judged_recording::JudgedRecording;
+pub use judged_recording::{JudgedRecording, RecordedRun};
 pub use read::{LogSelection, read, read_with};
 pub use recording::{
     FailureEstimate, Mark, Message, Recording, Severity, Span, TimeScale, ViolatedProperty,

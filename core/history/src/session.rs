@@ -10,6 +10,7 @@ use crate::reads_from::TracedHistory;
 use crate::verdict::Finding;
 use crate::work_budget::BudgetExhausted;
 use crate::{Error, History, Verdict, WorkBudget};
+use std::collections::VecDeque;
 
 /// A session guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,6 +35,40 @@ impl Guarantee {
     pub const ALL: [Self; 4] = [ReadYourWrites, MonotonicReads, MonotonicWrites, WritesFollowReads];
 }
 
+/// The order in which a store applies writes, which a history does not show. Each variant lists the
+/// history indices of the writes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum WriteOrder {
+    /// One order of all writes, as a log or timestamps give.
+    Total(Vec<usize>),
+    /// An order of each key's writes, as version counters give. The relative positions of writes to
+    /// different keys mean nothing.
+    PerKey(Vec<usize>),
+}
+
+impl WriteOrder {
+    /// Checks `guarantees` in this order, like [`check`]. Orders per key satisfy the guarantees if
+    /// some interleaving of them does.
+    ///
+    /// # Errors
+    /// Returns the errors of [`check`].
+    pub fn check(
+        &self,
+        history: &History,
+        guarantees: &[Guarantee],
+        work: WorkBudget,
+    ) -> Result<Verdict, Error> {
+        let traced = TracedHistory::new(history)?;
+        let (Self::Total(order) | Self::PerKey(order)) = self;
+        let mut checker = Checker::new(history, &traced, order, guarantees)?;
+        if matches!(self, Self::PerKey(_)) {
+            checker.interleave_keys(order);
+        }
+        Ok(checker.verdict(work))
+    }
+}
+
 /// Checks whether each read has one set of writes that satisfies all `guarantees`. `order` lists
 /// the history indices of the writes in the store's final order.
 ///
@@ -44,38 +79,10 @@ pub fn check(
     history: &History,
     order: &[usize],
     guarantees: &[Guarantee],
-    mut work: WorkBudget,
+    work: WorkBudget,
 ) -> Result<Verdict, Error> {
     let traced = TracedHistory::new(history)?;
-
-    let mut rank = vec![None; history.operations.len()];
-    for (position, &write) in order.iter().enumerate() {
-        if let Some(rank) = rank.get_mut(write) {
-            *rank = Some(position);
-        }
-    }
-    if let Some(write) =
-        (0..rank.len()).find(|&write| traced.written_keys[write].is_some() && rank[write].is_none())
-    {
-        let source_position = history.operations[write].place;
-        return Err(source_position.error("the store's order lacks a write: expected all of them"));
-    }
-
-    let mut positions = vec![(0, 0); rank.len()];
-    for (session_index, session) in traced.sessions.iter().enumerate() {
-        for (position, &operation) in session.iter().enumerate() {
-            positions[operation] = (session_index, position);
-        }
-    }
-
-    let checker = Checker { traced: &traced, guarantees, rank, positions };
-    Ok(Verdict::from_findings(
-        // A thin-air read returns a value that was never written.
-        match traced.thin_air_read.clone().or_else(|| checker.find_reordered()) {
-            Some(finding) => Ok(Some(finding)),
-            None => checker.find_missed(&mut work),
-        },
-    ))
+    Ok(Checker::new(history, &traced, order, guarantees)?.verdict(work))
 }
 
 struct Checker<'a> {
@@ -96,7 +103,86 @@ struct WriteSet {
     followed: Vec<usize>,
 }
 
-impl Checker<'_> {
+impl<'a> Checker<'a> {
+    fn new(
+        history: &History,
+        traced: &'a TracedHistory,
+        order: &[usize],
+        guarantees: &'a [Guarantee],
+    ) -> Result<Self, Error> {
+        let mut rank = vec![None; history.operations.len()];
+        for (position, &write) in order.iter().enumerate() {
+            if let Some(rank) = rank.get_mut(write) {
+                *rank = Some(position);
+            }
+        }
+        if let Some(write) = (0..rank.len())
+            .find(|&write| traced.written_keys[write].is_some() && rank[write].is_none())
+        {
+            let source_position = history.operations[write].place;
+            return Err(
+                source_position.error("the store's order lacks a write: expected all of them")
+            );
+        }
+
+        let mut positions = vec![(0, 0); rank.len()];
+        for (session_index, session) in traced.sessions.iter().enumerate() {
+            for (position, &operation) in session.iter().enumerate() {
+                positions[operation] = (session_index, position);
+            }
+        }
+        Ok(Self { traced, guarantees, rank, positions })
+    }
+
+    fn verdict(&self, mut work: WorkBudget) -> Verdict {
+        Verdict::from_findings(
+            // A thin-air read returns a value that was never written.
+            match self.traced.thin_air_read.clone().or_else(|| self.find_reordered()) {
+                Some(finding) => Ok(Some(finding)),
+                None => self.find_missed(&mut work),
+            },
+        )
+    }
+
+    /// Ranks the writes anew by a topological sort. Each key keeps the sequence that it has in
+    /// `order`, and a write follows those that the guarantees put before it.
+    fn interleave_keys(&mut self, order: &[usize]) {
+        let mut queues = vec![VecDeque::new(); self.traced.key_count];
+        for &write in order {
+            if let Some(&Some(key)) = self.traced.written_keys.get(write) {
+                queues[key].push_back(write);
+            }
+        }
+
+        self.rank.fill(None);
+        // The number of leading operations in each session whose implied writes have a rank.
+        let mut ranked_prefixes = vec![0; self.traced.sessions.len()];
+        for next_rank in 0.. {
+            for (session, prefix) in self.traced.sessions.iter().zip(&mut ranked_prefixes) {
+                while let Some(&operation) = session.get(*prefix)
+                    && self
+                        .implied_writes(operation, MonotonicWrites, WritesFollowReads)
+                        .all(|write| self.rank[write].is_some())
+                {
+                    *prefix += 1;
+                }
+            }
+
+            // If every key's next write has to wait, the dependencies form a cycle. Any choice then
+            // leaves a pair of writes for `find_reordered`.
+            let has_to_wait = |write: usize| {
+                let (session, position) = self.positions[write];
+                ranked_prefixes[session] < position
+            };
+            let next = queues
+                .iter_mut()
+                .filter(|queue| !queue.is_empty())
+                .min_by_key(|queue| has_to_wait(queue[0]));
+            let Some(write) = next.and_then(VecDeque::pop_front) else { break };
+            self.rank[write] = Some(next_rank);
+        }
+    }
+
     /// Returns the writes that `operation` implies: itself if `write_guarantee` is being checked,
     /// and the writes that it read if `read_guarantee` is.
     fn implied_writes(

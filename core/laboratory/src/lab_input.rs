@@ -10,7 +10,9 @@ use super::{protocol_params, scenario_search};
 use std::ops::Range;
 use switchyard_base::clock::Time;
 use switchyard_base::yaml::top_level_keys;
-use switchyard_diagram::{FailureEstimate, LogSelection, Recording, Text, TimeScale, text};
+use switchyard_diagram::{
+    FailureEstimate, LogSelection, RecordedRun, Recording, Text, TimeScale, text,
+};
 use switchyard_explore::{Progress, SearchLimits};
 use switchyard_history::staleness::StalenessBound;
 use switchyard_history::{Consistency, ConsistencyCheck, WorkBudget};
@@ -171,23 +173,34 @@ impl LabInput {
     }
 
     /// Returns the recording of the input's run, or `None` for a scheduler scenario, which the
-    /// playground shows instead.
+    /// playground shows instead. A verdict on a store needs [`Self::recorded_run`].
     ///
     /// # Errors
     /// Returns an error if the experiment is invalid.
     pub fn recording(&self) -> Result<Option<Recording>, String> {
-        Ok(match &self.kind {
-            Kind::Experiment(experiment) => {
-                Some(as_checked(match experiment.system().map_err(|problem| problem.message)? {
-                    System::Store(store) => store.run(experiment.seed),
-                    System::Schedule(schedule) => schedule.recording(),
-                    System::Model(model) => model.recording(),
-                    System::Threat(threat) => threat.run(experiment.seed),
-                }))
-            }
-            Kind::Scenario(_) => None,
-            Kind::Recorded(recording) => Some((**recording).clone()),
-        })
+        Ok(self.recorded_run()?.map(|run| run.recording))
+    }
+
+    /// Returns [`Self::recording`] together with a store's order of writes, for
+    /// [`JudgedRecording::from_run`](switchyard_diagram::JudgedRecording::from_run).
+    ///
+    /// # Errors
+    /// Returns an error if the experiment is invalid.
+    pub fn recorded_run(&self) -> Result<Option<RecordedRun>, String> {
+        let experiment = match &self.kind {
+            Kind::Experiment(experiment) => experiment,
+            Kind::Scenario(_) => return Ok(None),
+            Kind::Recorded(recording) => return Ok(Some((**recording).clone().into())),
+        };
+
+        let mut run = match experiment.system().map_err(|problem| problem.message)? {
+            System::Store(store) => store.recorded_run(experiment.seed),
+            System::Schedule(schedule) => schedule.recording().into(),
+            System::Model(model) => model.recording().into(),
+            System::Threat(threat) => threat.run(experiment.seed).into(),
+        };
+        run.recording = as_checked(run.recording);
+        Ok(Some(run))
     }
 
     /// Tries `seeds` in order until `condition` holds in a run, and shrinks that run. `progress`

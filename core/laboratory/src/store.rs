@@ -46,7 +46,7 @@ use serde::{Deserialize, Serialize};
 use settings::equals_millis;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_consensus::{ControlPlaneConfig, ControlPolicy};
-use switchyard_diagram::{Recording, Text};
+use switchyard_diagram::{RecordedRun, Recording, Text};
 use switchyard_scenario::is_default;
 
 /// The configuration of a store experiment, which together with a seed determines a run.
@@ -107,12 +107,23 @@ impl Store {
     /// Runs to the end. A store that fails [`Self::check`] gives an empty recording with the error
     /// as the only entry of `facts`, the general statements about the run.
     pub fn run(&self, seed: u64) -> Recording {
+        self.recorded_run(seed).recording
+    }
+
+    /// Runs like [`Self::run`], and also returns the store's order of writes, which a verdict on
+    /// the session guarantees needs.
+    pub fn recorded_run(&self, seed: u64) -> RecordedRun {
         if let Err(error) = self.check() {
-            return Recording { facts: vec![Text::untranslated(error)], ..Recording::default() };
+            let facts = vec![Text::untranslated(error)];
+            return Recording { facts, ..Recording::default() }.into();
         }
         let mut sim = sim::Sim::with_recording(self, seed);
         sim.run_to(Time::NEVER);
-        sim.recording()
+
+        let write_order = sim.write_order();
+        let mut run = RecordedRun::from(sim.recording());
+        run.write_order = write_order;
+        run
     }
 
     /// Returns the consistency model that the history is checked against.

@@ -3,7 +3,7 @@
 
 use crate::random::{Rng, VerdictCounts, history, ok_operation, permutations, transitive_closure};
 use switchyard_history::causal::{self, CausalVariant};
-use switchyard_history::session::{self, Guarantee};
+use switchyard_history::session::{self, Guarantee, WriteOrder};
 use switchyard_history::{
     Access, Action, History, Holds, Model, Operation, Value, WorkBudget, fencing, staleness,
 };
@@ -215,6 +215,44 @@ fn session_checker_agrees_with_trying_every_write_set() {
     }
 
     assert!(counts.iter().all(|counts| counts.has_at_least_of_each(100)), "{counts:?}");
+}
+
+#[test]
+fn orders_per_key_hold_exactly_if_some_interleaving_does() {
+    let mut rng = Rng(5);
+    let mut counts = VerdictCounts::default();
+    let mut helped_by_interleaving = 0;
+    for _ in 0..300 {
+        let history = random_history(&mut rng, 6, 2);
+        let mut order: Vec<_> =
+            (0..6).filter(|&write| is_write(&history.operations[write])).collect();
+        rng.shuffle(&mut order);
+        let by_key = |order: &[usize]| {
+            let mut sorted = order.to_vec();
+            sorted.sort_by_key(|&write| &history.operations[write].key);
+            sorted
+        };
+        let mut interleavings = permutations(&order);
+        interleavings.retain(|other| by_key(other) == by_key(&order));
+
+        for guarantees in Guarantee::ALL.chunks(1).chain([&Guarantee::ALL[..]]) {
+            let holds_in = |order: WriteOrder| {
+                order.check(&history, guarantees, WorkBudget::DEFAULT).unwrap().holds == Holds::Yes
+            };
+            let holds = holds_in(WriteOrder::PerKey(order.clone()));
+            let expected =
+                interleavings.iter().any(|other| holds_in(WriteOrder::Total(other.clone())));
+            assert_eq!(holds, expected, "{guarantees:?} {order:?} {history:?}");
+
+            counts.record(holds);
+            if holds && !holds_in(WriteOrder::Total(order.clone())) {
+                helped_by_interleaving += 1;
+            }
+        }
+    }
+
+    assert!(counts.has_at_least_of_each(100), "{counts:?}");
+    assert!(helped_by_interleaving > 20, "{helped_by_interleaving}");
 }
 
 /// Assigns non-decreasing call times, and response times that make different clients' operations

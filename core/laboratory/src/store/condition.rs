@@ -12,9 +12,10 @@ use crate::condition::any_violation_text;
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_diagram::{Text, text};
+use switchyard_history::session::WriteOrder;
 use switchyard_history::staleness::StalenessBound;
 use switchyard_history::{
-    Action, Consistency, ConsistencyCheck, History, Holds, Value, WorkBudget, judge, session,
+    Action, Consistency, ConsistencyCheck, History, Holds, Value, WorkBudget, judge,
 };
 
 /// The work budget of one consistency check during a search, equal to a few milliseconds.
@@ -170,24 +171,16 @@ impl Sim<'_> {
     }
 
     /// Returns whether the run violates the consistency model in `check`. Session guarantees are
-    /// defined by the store's write order, which the general checker [`judge`] does not have. With
-    /// write-back, the version counters order only the writes of one key.
+    /// defined by the store's write order, which the general checker [`judge`] does not have.
     pub fn violates_model(&self, check: Option<ConsistencyCheck>) -> bool {
-        match check.zip(self.history()) {
-            Some((
-                ConsistencyCheck { consistency: Consistency::Session(guarantees), work, .. },
-                history,
-            )) => {
-                let is_write_order_total =
-                    self.store.quorum.as_ref().is_none_or(|quorum| !quorum.write_back);
-                let verdict =
-                    session::check(&history, &self.write_order(&history), guarantees, work);
-                verdict.is_ok_and(|verdict| verdict.holds == Holds::No)
-                    && (is_write_order_total || self.history_violates_model(check))
-            }
-            Some((check, history)) => is_refuted(&history, &check),
-            None => false,
+        let Some((check, history)) = check.zip(self.history()) else { return false };
+        if let Consistency::Session(guarantees) = check.consistency
+            && let Some(order) = self.write_order()
+        {
+            let verdict = order.check(&history, guarantees, check.work);
+            return verdict.is_ok_and(|verdict| verdict.holds == Holds::No);
         }
+        is_refuted(&history, &check)
     }
 
     /// Returns whether the history alone, without the store's write order, violates the model in
@@ -196,19 +189,29 @@ impl Sim<'_> {
         check.zip(self.history()).is_some_and(|(check, history)| is_refuted(&history, &check))
     }
 
-    fn write_order(&self, history: &History) -> Vec<usize> {
-        let rank = |index: &usize| match (
-            &history.operations[*index].key,
-            &history.operations[*index].action,
-        ) {
+    /// Returns the store's order of writes, or `None` if the session guarantees are not defined for
+    /// its operations.
+    pub fn write_order(&self) -> Option<WriteOrder> {
+        if self.store.recipe.is_some() || !self.store.reads_identify_writes() {
+            return None;
+        }
+
+        let operations = &self.journal.operations;
+        let rank = |index: &usize| match (&operations[*index].key, &operations[*index].action) {
             (Value::Text(key), Action::Write(Value::Int(value))) => {
                 self.journal.write_ranks.get(&(key.clone(), *value as u32))
             }
             _ => None,
         };
-        let mut order: Vec<_> = (0..history.operations.len()).collect();
+        let mut order: Vec<_> = (0..operations.len()).collect();
         order.sort_by_cached_key(rank);
-        order
+
+        // With write-back, each key has its own version counter.
+        if self.store.quorum.as_ref().is_some_and(|quorum| quorum.write_back) {
+            Some(WriteOrder::PerKey(order))
+        } else {
+            Some(WriteOrder::Total(order))
+        }
     }
 }
 

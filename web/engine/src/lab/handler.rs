@@ -190,9 +190,9 @@ impl Handler {
     }
 
     fn check_history(&self, requested: Option<Criterion>) -> Result<CheckResult, String> {
-        let Some(recording) = self.input.recording()? else { return Ok(CheckResult::Nothing) };
-        let effective = effective_criterion(&recording, requested);
-        match (JudgedRecording::with_criterion(recording, requested), effective) {
+        let Some(run) = self.input.recorded_run()? else { return Ok(CheckResult::Nothing) };
+        let effective = effective_criterion(&run.recording, requested);
+        match (JudgedRecording::from_run(run, requested), effective) {
             (Ok(judged), _) => Ok(CheckResult::Judged(Box::new(judged))),
             (Err(error), Some(effective)) => {
                 Ok(CheckResult::Undefined(effective, error.to_string()))

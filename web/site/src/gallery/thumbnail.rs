@@ -116,12 +116,12 @@ fn draw_scenario(config: RunConfig) -> Result<[String; 2]> {
 
 fn draw_experiment(name: &str) -> Result<[String; 2]> {
     let experiment = LabInput::open(name).map_err(Error::msg)?;
-    let Some(recording) = experiment.recording().map_err(Error::msg)? else {
+    let Some(run) = experiment.recorded_run().map_err(Error::msg)? else {
         return draw_scenario(RunConfig::parse(&experiment.about().text)?);
     };
-    let view = if recording.history.is_some() { View::Operations } else { View::Messages };
+    let view = if run.recording.history.is_some() { View::Operations } else { View::Messages };
     let judged =
-        JudgedRecording::new(recording, None).map_err(|error| Error::msg(error.to_string()))?;
+        JudgedRecording::from_run(run, None).map_err(|error| Error::msg(error.to_string()))?;
     Ok(LANGUAGES.map(|(language, _)| {
         judged.draw(&Options { view, width: DIAGRAM_WIDTH, language, ..Options::default() }).svg
     }))

@@ -16,8 +16,10 @@ use anyhow::{Context as _, Error, Result, ensure};
 use std::collections::BTreeMap;
 use std::fs;
 use switchyard::lab::LabInput;
-use switchyard_diagram::{Drawing, JudgedRecording, Options, Recording, Severity, Text, View};
-use switchyard_history::{Consistency, Outcome};
+use switchyard_diagram::{
+    Drawing, JudgedRecording, Options, RecordedRun, Recording, Severity, Text, View,
+};
+use switchyard_history::{Consistency, Criterion, Outcome};
 use switchyard_view::text::Lang;
 
 /// A map from each claim about a case to whether it is true.
@@ -36,6 +38,8 @@ pub(super) struct CaseSpec<'a> {
 }
 
 pub(super) struct CheckedCase {
+    /// The run, kept for claims about other consistency models.
+    run: RecordedRun,
     /// The recorded run with the checker's verdict.
     judged: JudgedRecording,
     view: View,
@@ -64,9 +68,11 @@ impl CheckedCase {
             Some("participants") => commit::run(&text)?,
             _ => return Self::from_lab_input(&text, source),
         };
-        let judged = check_recording(recording, "")?;
+        let run = RecordedRun::from(recording);
+        let judged = check_run(&run, "")?;
         let headline = Some(headline);
         Ok(Self {
+            run,
             judged,
             view: View::Messages,
             facts,
@@ -78,9 +84,11 @@ impl CheckedCase {
 
     fn from_lab_input(text: &str, source: CaseSpec<'_>) -> Result<Self> {
         let input = LabInput::open(text).map_err(Error::msg)?;
-        let recording =
-            input.recording().map_err(Error::msg)?.context("it is a scenario of the scheduler")?;
-        let judged = check_recording(recording, source.consistency)?;
+        let run = input
+            .recorded_run()
+            .map_err(Error::msg)?
+            .context("it is a scenario of the scheduler")?;
+        let judged = check_run(&run, source.consistency)?;
         let Recording { history, broken: violation, question: requested_check, .. } =
             &judged.recording;
 
@@ -111,6 +119,7 @@ impl CheckedCase {
             _ => View::Messages,
         };
         Ok(Self {
+            run,
             judged,
             view,
             facts,
@@ -151,7 +160,7 @@ impl CheckedCase {
         }
         match self.facts.get(claim) {
             Some(is_true) => Ok(*is_true),
-            None => check_recording(recording.clone(), claim)?
+            None => check_run(&self.run, claim)?
                 .caption(Lang::En)
                 .holds
                 .context("the checker cannot tell"),
@@ -237,13 +246,14 @@ impl CheckedCase {
     }
 }
 
-fn check_recording(recording: Recording, model: &str) -> Result<JudgedRecording> {
+fn check_run(run: &RecordedRun, model: &str) -> Result<JudgedRecording> {
     let parse_model = |model| {
         Consistency::from_name(model)
             .with_context(|| format!("there is no fact or model {model:?}"))
     };
     let consistency = Some(model).filter(|model| !model.is_empty()).map(parse_model).transpose()?;
-    JudgedRecording::new(recording, consistency).map_err(|error| Error::msg(error.to_string()))
+    JudgedRecording::from_run(run.clone(), consistency.map(Criterion::Plain))
+        .map_err(|error| Error::msg(error.to_string()))
 }
 
 #[cfg(test)]
