@@ -126,7 +126,8 @@ impl Store {
         self.script.len() + (self.clients.operations + rounds) as usize
     }
 
-    fn with_faults(&self, seed: u64, end: Time) -> Self {
+    /// Returns this store with up to three random faults that begin by `end`, and their recoveries.
+    pub(super) fn with_faults(&self, seed: u64, end: Time) -> Self {
         let mut rng = Rng::stream(seed, "faults");
         // The clients come first.
         let participants = self.participant_names();

@@ -3,14 +3,20 @@
 mod builtins;
 mod files;
 mod guarantees;
+mod quorums;
+mod recipes;
 mod search;
+mod verdicts;
 
 use super::{BUILTINS, Counterexample, Store};
 use serde::Deserialize;
 use std::ops::Range;
-use switchyard_diagram::Recording;
+use switchyard_diagram::{Caption, JudgedRecording, Language, Recording};
 use switchyard_history::{Consistency, ConsistencyCheck, Holds, Value, judge};
 use switchyard_scenario::from_text;
+
+const PROTOCOLS: [&str; 7] =
+    ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
 
 #[derive(Deserialize)]
 struct File {
@@ -38,6 +44,11 @@ fn parse_store(text: &str) -> Store {
 /// Searches `seeds` for a run in which `condition` occurs.
 fn hunt(store: &Store, condition: &str, seeds: Range<u64>) -> Option<Counterexample> {
     store.hunt(condition, seeds, &mut |_| true).unwrap()
+}
+
+/// Returns the verdict and its explanation, as the command line and the page show them.
+fn caption(store: &Store, seed: u64) -> Caption {
+    JudgedRecording::from_run(store.recorded_run(seed), None).unwrap().caption(Language::En)
 }
 
 /// Checks the history against the consistency model that the recording claims, its `question`.

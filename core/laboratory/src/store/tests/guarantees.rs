@@ -4,15 +4,13 @@
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::{
-    Store, hunt, marks_containing, operation_results, parse_store, summary_contains, verdict,
+    PROTOCOLS, Store, hunt, marks_containing, operation_results, parse_store, summary_contains,
+    verdict,
 };
 use crate::store::ConsistencyLevel;
 use crate::store::condition::Condition;
 use std::ops::Range;
 use switchyard_history::Holds;
-
-const PROTOCOLS: [&str; 7] =
-    ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
 
 fn store_with_protocol(control: &str, rest: &str) -> Store {
     parse_store(&format!("{{control: {control}, {rest}}}"))
