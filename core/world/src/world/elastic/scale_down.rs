@@ -266,8 +266,10 @@ impl Elastic {
         };
         let is_removable = |member: &PoolNode| {
             let removed_from_pool = set.iter().filter(|other| other.pool == member.pool).count();
-            self.pool_size(member.pool, workers)
-                >= removed_from_pool + usize::from(self.spec.pools[member.pool].min)
+            let keeps_minimum = self.pool_size(member.pool, workers)
+                >= removed_from_pool + usize::from(self.spec.pools[member.pool].min);
+            // A dead node serves no minimum. The pool replaces it once it is gone.
+            (keeps_minimum || ledger.node(member.node).down)
                 && !movable_on(member.node, ledger, setup).any(is_protected)
         };
         set.iter().all(is_removable)

@@ -136,3 +136,11 @@ examples:
         - {at: 2s, scale: {service: web, replicas: 1}}
         - {at: 2s, scale: {service: api, replicas: 2}}
     expect: {pools.added: 2, services.api.ready: 2}
+  a pool at its minimum replaces a dead node:
+    set:
+      services.0.replicas: 8
+      autoscale.pools: [{name: pa, node: {cpu: 2}, min: 2, max: 2, startup: 1m}]
+      policies: {detect: {heartbeat: 10s, timeout: 40s}}
+      until: 30m
+      script: [{at: 5m, crash: pa-1}]
+    expect: {pools.removed: 1, services.web.ready: 8}
