@@ -12,7 +12,7 @@ use crate::world::timeline::Timeline;
 use crate::world::workers::meters::TierUsage;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TenantId};
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId, TenantId};
 use switchyard_consensus::Term;
 use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site, Violation};
 
@@ -44,8 +44,10 @@ pub(super) struct Statistics {
     /// The outcomes since the warm-up of each class, followed by those of each tenant. It leaves
     /// out calls between tiers, and is empty if there is only one class and one tenant.
     service: Vec<ServiceCounts>,
-    /// The longest turnaround of a task completed since the warm-up, unless `service` is empty.
-    longest_turnaround: Duration,
+    /// The longest wait of a task completed since the warm-up, unless `service` is empty.
+    longest_wait: Duration,
+    /// The mean time that those tasks ran or did I/O.
+    busy_time: Mean,
     /// The mean absolute difference between predicted and actual work.
     pub prediction_error: Mean,
     first_arrival: Option<Time>,
@@ -153,7 +155,8 @@ impl Statistics {
             self.warm_up_completions += 1;
         }
         if !self.service.is_empty() && now >= setup.warm_up_end {
-            self.longest_turnaround = self.longest_turnaround.max(turnaround);
+            self.longest_wait = self.longest_wait.max(turnaround.saturating_sub(task.busy_time));
+            self.busy_time.record(task.busy_time);
             if task.source.is_none() {
                 self.record_service(task.class, task.attributes.tenant, true, setup, now);
             }
@@ -213,21 +216,26 @@ impl Statistics {
     }
 
     /// Returns the number of unserved tasks of starved classes or tenants, whichever is larger. An
-    /// open task is unserved if it has waited for longer than any completed task took, and has
-    /// hardly run.
-    pub fn starved_tasks(&self, tasks: &Tasks, now: Time) -> u64 {
+    /// open task is unserved if it `is_ready`, has hardly run, and has waited for longer than any
+    /// completed task, by more than such a task ran on average.
+    pub fn starved_tasks(
+        &self,
+        tasks: &Tasks,
+        is_ready: &dyn Fn(TaskId) -> bool,
+        now: Time,
+    ) -> u64 {
         const MAX_BUSY_SHARE: f64 = 0.1;
 
         if self.service.is_empty() {
             return 0;
         }
-        let longest = self.longest_turnaround.as_secs_f64();
+        let longest = self.longest_wait.as_secs_f64() + self.busy_time.mean();
         let mut service = self.service.clone();
-        for (_, task) in tasks.unfinished() {
+        for (id, task) in tasks.unfinished() {
             let age = now.since(task.arrival).as_secs_f64();
             let is_waiting = task.running_count == 0 && !task.in_io;
             let is_neglected = age > longest && task.busy_time.as_secs_f64() < MAX_BUSY_SHARE * age;
-            if is_waiting && is_neglected && !task.is_call {
+            if is_waiting && is_neglected && !task.is_call && is_ready(id) {
                 let [class, tenant] = self.service_indices(task.class, task.attributes.tenant);
                 service[class].unserved += 1;
                 service[tenant].unserved += 1;

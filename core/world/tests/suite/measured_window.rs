@@ -95,6 +95,24 @@ fn a_task_behind_the_backlog_of_the_warm_up_is_not_starved() {
 }
 
 #[test]
+fn a_task_that_waits_for_a_dependency_is_not_starved() {
+    let keys = "nodes: [{cpu: 2}], until: 100s, workload: [
+        {class: a, arrivals: {deterministic: {every: 1s}}, service: 500ms},
+        {class: b, tasks: [{name: A, work: 500s}, {work: 1s, after: [A]}]}]";
+    assert_eq!(starved_tasks(keys), Some(0.0));
+}
+
+#[test]
+fn a_long_task_on_another_node_hides_no_starvation() {
+    let keys = "nodes: [{name: w}, {name: side}], until: 100s, policies: {queue: priority},
+        workload: [
+        {class: a, nodes: [w], priority: 1, arrivals: {deterministic: {every: 1s}}, service: 1s},
+        {class: b, nodes: [w], priority: 2, tasks: [{work: 1s, arrival: 5s}]},
+        {class: c, nodes: [side], tasks: [{work: 98s}]}]";
+    assert_eq!(starved_tasks(keys), Some(1.0));
+}
+
+#[test]
 fn starvation_counts_requests_and_not_their_attempts() {
     // The request of b is either answered at its third attempt, or completed after its timeout.
     for (policies, client, starved) in [
