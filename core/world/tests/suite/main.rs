@@ -14,6 +14,7 @@ mod disciplines;
 mod expect;
 mod fair_shares;
 mod growth;
+mod hedges;
 mod input_fetches;
 mod label_selectors;
 mod lying_disk;

@@ -380,7 +380,7 @@ impl Vertex {
 }
 
 impl Tasks {
-    fn vertex(&self, task: TaskId, setup: &Setup) -> Option<usize> {
+    pub(in crate::world) fn vertex(&self, task: TaskId, setup: &Setup) -> Option<usize> {
         let (source_index, index_in_source) = self.get(task)?.listed_position?;
         Some(setup.vertex((source_index, index_in_source)))
     }

@@ -74,6 +74,9 @@ pub(in crate::world) struct Dispatcher {
     /// Whether tasks were recalled for the head of the central queue and the placement policy has
     /// placed no task since.
     pub has_preempted: bool,
+    /// The latest head to which a custom placement policy refused the room that was freed for it,
+    /// and the time of that refusal.
+    pub refused_head: Option<(TaskId, Time)>,
     /// Whether a recall is waiting for its task's assignment to be recorded.
     pub recall_awaits_assignment: bool,
     /// Whether there may be a scheduling decision to make.
@@ -138,6 +141,7 @@ impl Dispatcher {
             dispatched: Vec::new(),
             recalled: Vec::new(),
             has_preempted: false,
+            refused_head: None,
             recall_awaits_assignment: false,
             needs_decision: false,
             blocked: Vec::new(),

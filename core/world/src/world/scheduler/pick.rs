@@ -269,19 +269,7 @@ impl ControlPlane {
         tasks: &mut Tasks,
         extensions: &Extensions,
     ) {
-        let Some(requests) = extensions.requests() else { return };
-        let related = requests.related_attempts(task);
-        if related.is_none() && tasks.flags.is_empty() {
-            return;
-        }
-
-        let (copies, failed_host) = related.unwrap_or_default();
-        let ledger = &self.nodes[control.index()].ledger;
-        let mut hosts = Vec::new();
-        for copy in copies.iter().filter(|copy| **copy != task) {
-            hosts.extend(requests.last_host(*copy, ledger, tasks));
-        }
-        hosts.extend(failed_host);
+        let mut hosts = self.hosts_of_related_attempts(control, task, tasks, extensions);
         if let Some(node) =
             tasks.flags.get_mut(&task).and_then(|flags| flags.migration_source.take())
         {
@@ -291,6 +279,31 @@ impl ControlPlane {
         for host in hosts {
             self.choosing_mut(control, group.is_some()).avoid(group.unwrap_or(0), host);
         }
+    }
+
+    /// Returns the hosts that have a copy of `task`, or that its request has just failed on.
+    pub(super) fn hosts_of_related_attempts(
+        &self,
+        control: ReplicaId,
+        task: TaskId,
+        tasks: &Tasks,
+        extensions: &Extensions,
+    ) -> Vec<Host> {
+        let mut hosts = Vec::new();
+        let Some(requests) = extensions.requests() else { return hosts };
+        let Some((copies, failed_host)) = requests.related_attempts(task) else { return hosts };
+
+        let ledger = &self.nodes[control.index()].ledger;
+        for &copy in copies.iter().filter(|copy| **copy != task) {
+            // The ledger has an assignment only once it is committed.
+            let proposed = || {
+                let copy = tasks.get(copy)?;
+                Some((copy.progress.node()?, copy.container))
+            };
+            hosts.extend(requests.last_host(copy, ledger, tasks).or_else(proposed));
+        }
+        hosts.extend(failed_host);
+        hosts
     }
 }
 

@@ -6,13 +6,15 @@ use crate::world::World;
 use crate::world::clients::keys::KeyTable;
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
+use crate::world::extensions::Extensions;
 use crate::world::scheduler::backlog::BacklogQuery;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::explain::{NodeSnapshot, PlacementDecision, PlacementSnapshot};
 use crate::world::setup::Setup;
+use std::cmp::Reverse;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{ReplicaId, TaskId};
+use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_policies::balance::{Context, Key, NodeState, Request};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, Rule};
@@ -52,7 +54,7 @@ impl World {
 
         loop {
             self.pass_cluster_to_queue(control);
-            let waiting =
+            let mut waiting =
                 self.control_plane.dispatcher_mut(control).first_waiting(self.timeline.now);
             if waiting.is_empty() {
                 return self.reclaim_for_tenants(control, sink);
@@ -72,6 +74,12 @@ impl World {
                 continue;
             }
 
+            let hidden_nodes = self.control_plane.hide_related_hosts(
+                control,
+                &mut waiting,
+                &self.tasks,
+                &self.extensions,
+            );
             let is_custom = self.active_policies.policies.place.index()
                 >= switchyard_base::policy::CUSTOM_INDEX;
             let setup = &self.setup;
@@ -127,8 +135,14 @@ impl World {
                     placement.map(|placement| (waiting[placement.task].task, placement.node));
                 dispatcher.backlogs.restore(&mut dispatcher.nodes, chosen, &self.tasks);
             }
+            for node in hidden_nodes {
+                dispatcher.nodes[node.index()].up = true;
+            }
             let Some(placement) = placement else {
                 self.timeline.decisions.candidates.clear();
+                if self.place_preemptor(control, &waiting[0], is_custom, sink) {
+                    continue;
+                }
                 return self.preempt_for_head(control, sink);
             };
 
@@ -156,6 +170,40 @@ impl World {
         }
     }
 
+    /// Starts the `head` of the central queue in the room that a preemption has freed for it,
+    /// although the placement policy would wait for another node or task. Returns whether it did.
+    /// A custom policy keeps the last word, because it may have rules about nodes.
+    fn place_preemptor(
+        &mut self,
+        control: ReplicaId,
+        head: &Item,
+        is_custom: bool,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let now = self.timeline.now;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
+        if !dispatcher.has_preempted || !dispatcher.mark_eligible(&head.demand) {
+            return false;
+        }
+        if is_custom {
+            dispatcher.refused_head = Some((head.task, now));
+            return false;
+        }
+
+        let eligible = dispatcher.nodes.iter().filter(|node| node.eligible);
+        let fastest = eligible.min_by_key(|node| Reverse(node.speed)).map(|node| node.id);
+        let Some(node) = fastest else { return false };
+        let Some(item) = dispatcher.central_queue.dequeue(now) else { return false };
+        if let Some(vertex) = self.tasks.vertex(item.task, &self.setup) {
+            dispatcher.placer.mark_dispatched(vertex);
+        }
+
+        dispatcher.has_preempted = false;
+        let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
+        self.propose_assignment(control, &item, node, rule, None, sink);
+        true
+    }
+
     /// Tells a new placement policy which tasks of the dependency graph it must not wait for.
     #[cold]
     fn pass_dispatched_vertices(&mut self, control: ReplicaId) {
@@ -170,6 +218,41 @@ impl World {
 }
 
 impl ControlPlane {
+    /// Keeps a hedged copy or a retry away from the hosts of its request's other attempts, as long
+    /// as another node can take it. Marks those hosts as down, and returns them to be restored.
+    ///
+    /// A placement policy sees the same nodes for all tasks of its window. Such an attempt is
+    /// therefore offered alone, once it is the first of the `waiting` tasks.
+    fn hide_related_hosts(
+        &mut self,
+        control: ReplicaId,
+        waiting: &mut Vec<Item>,
+        tasks: &Tasks,
+        extensions: &Extensions,
+    ) -> Vec<NodeId> {
+        let mut hidden = Vec::new();
+        if !extensions.requests().is_some_and(|requests| requests.has_repeated_attempts) {
+            return hidden;
+        }
+
+        let head = waiting[0];
+        let hosts_of = |task| self.hosts_of_related_attempts(control, task, tasks, extensions);
+        waiting.retain(|item| item.task == head.task || hosts_of(item.task).is_empty());
+
+        for (node, _) in hosts_of(head.task) {
+            let nodes = &mut self.dispatcher_mut(control).nodes;
+            let can_take = |state: &NodeState| state.up && state.free.fits(&head.demand);
+            if nodes.get(node.index()).is_some_and(can_take)
+                && nodes.iter().any(|other| other.id != node && can_take(other))
+            {
+                nodes[node.index()].up = false;
+                hidden.push(node);
+                waiting.truncate(1);
+            }
+        }
+        hidden
+    }
+
     /// Returns the inputs for placing `task` now, if it is in the central queue and the placement
     /// policy can explain its decisions.
     pub fn placement_snapshot(&self, task: TaskId) -> Option<PlacementSnapshot> {

@@ -43,6 +43,11 @@ impl World {
             return;
         }
         let Some(head) = dispatcher.central_queue.peek(self.timeline.now).copied() else { return };
+        // The same victims would otherwise start and stop again and again at this instant.
+        if dispatcher.refused_head == Some((head.task, self.timeline.now)) {
+            return;
+        }
+
         let victims = victims(
             &*dispatcher.central_queue,
             &dispatcher.dispatched,
