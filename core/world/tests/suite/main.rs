@@ -13,6 +13,7 @@ mod default_demands;
 mod disciplines;
 mod expect;
 mod fair_shares;
+mod gossip;
 mod growth;
 mod hedges;
 mod input_fetches;
