@@ -12,7 +12,9 @@
 //! | `plan` | the tasks and queues, precomputed before the first step |
 //! | `stages` | the life of a job: its stages, their tasks, its end |
 //! | `batch_ledger` | a leader's waiting and assigned tasks, and their recalls from workers |
-//! | `scheduler` | the choice of the next tasks and their nodes |
+//! | `scheduler` | the choice of the next tasks |
+//! | `node_choice` | the choice of their nodes |
+//! | `precedence` | the limits that waiting work puts on later jobs |
 //! | `reservation` | the time at which a waiting job will fit |
 //! | `reclaim` | preemption for a queue's guaranteed share |
 //! | `execution` | a task on its worker: its input and its checkpoints |
@@ -25,6 +27,8 @@ mod plan;
 mod stages;
 mod batch_ledger;
 mod scheduler;
+mod node_choice;
+mod precedence;
 mod reservation;
 mod reclaim;
 mod execution;

@@ -101,3 +101,169 @@ batch:
     assert_variants(scenario, &["true"], "jobs.jb.turnaround", 500.0);
     assert_variants(scenario, &["false"], "queues.y.starved", 498.0);
 }
+
+#[test]
+fn reclaiming_frees_the_processors_of_a_wide_task_on_one_node() {
+    let scenario = "
+nodes: [{count: 4, cpu: 4}]
+policies: {binding: late}
+batch:
+  reclaim: true
+  queues: [{name: a}, {name: b}]
+  jobs:
+    - {name: jb, queue: b, stages: [{tasks: 16, service: {fixed: 500s}}]}
+    - {name: ja, queue: a, arrival: 10s, stages: [{VARIANT, service: {fixed: 10s}}]}";
+    let variants =
+        [("tasks: 1, cpu: 3", 3.0), ("tasks: 1, cpu: 4", 4.0), ("tasks: 2, gang: 2, cpu: 4", 8.0)];
+    for (stage, victims) in variants {
+        assert_variants(scenario, &[stage], "jobs.ja.wait", 0.0);
+        assert_variants(scenario, &[stage], "batch.preempted", victims);
+    }
+}
+
+/// The two small tasks would lose 8 s each, and the wide one 2 × 5 s.
+#[test]
+fn reclaiming_takes_the_node_that_loses_the_least_in_total() {
+    let scenario = "
+nodes: [{count: 2, cpu: 2}]
+policies: {binding: late}
+workload: [{tasks: [{work: 5s, cpu: 2}]}]
+batch:
+  reclaim: true
+  queues: [{name: a}, {name: b}]
+  jobs:
+    - {name: small, queue: b, arrival: 2s, stages: [{tasks: 2, service: {fixed: 500s}}]}
+    - {name: wide, queue: b, arrival: 5s, stages: [{tasks: 1, cpu: 2, service: {fixed: 500s}}]}
+    - {name: ja, queue: a, arrival: 10s, stages: [{tasks: 1, cpu: 2, service: {fixed: 10s}}]}";
+    assert_metric(scenario, "batch.wasted", 10.0);
+}
+
+/// A task of `workload` needs the whole node, which is free at 5 s.
+const WAITING_TASK: &str = "
+nodes: [{cpu: 4}]
+policies: {binding: late, queue: fcfs}
+workload: [{class: wide, tasks: [{work: 5s, cpu: 4, arrival: 2s}]}]
+batch:
+  gangs: backfill
+  jobs:
+    - {name: first, stages: [{tasks: 1, service: {fixed: 5s}}]}
+    - {name: long, arrival: 3s, stages: [{tasks: 2, gang: 2, service: {fixed: 500s}}]}
+    - {name: short, arrival: 3s, stages: [{tasks: 1, service: {fixed: 2s}}]}";
+
+#[test]
+fn jobs_do_not_delay_a_waiting_task() {
+    let metric = "classes.wide.response.max";
+    let queues = ["fcfs", "easy", "conservative", "drf", "lottery"];
+    assert_variants(&WAITING_TASK.replace("fcfs", "VARIANT"), &queues, metric, 3.0);
+    let scenario = WAITING_TASK.replace("backfill", "VARIANT");
+    let admissions = ["backfill", "strict", "skip", "one_by_one"];
+    assert_variants(&scenario, &admissions, metric, 3.0);
+    assert_variants(&scenario, &admissions, "jobs.long.wait", 7.0);
+}
+
+#[test]
+fn a_short_job_fills_the_gap_before_a_waiting_task_unless_the_order_is_strict() {
+    assert_metric(WAITING_TASK, "jobs.short.wait", 0.0);
+    assert_metric(&WAITING_TASK.replace("backfill", "strict"), "jobs.short.wait", 7.0);
+}
+
+/// The task waits for the large node, which has an idle processor. The job reclaims the small one.
+#[test]
+fn reclaiming_avoids_the_node_that_a_task_waits_for() {
+    let scenario = "
+nodes: [{cpu: 3}, {cpu: 2}]
+policies: {binding: late}
+workload: [{class: wide, tasks: [{work: 5s, cpu: 3, arrival: 2s}]}]
+batch:
+  reclaim: true
+  queues: [{name: a}, {name: b}]
+  jobs:
+    - {name: first, queue: b, stages: [{tasks: 1, cpu: 2, service: {fixed: 5s}}]}
+    - {name: jb, queue: b, stages: [{tasks: 1, cpu: 2, service: {fixed: 500s}}]}
+    - {name: ja, queue: a, arrival: 3s, stages: [{tasks: 1, service: {fixed: 100s}}]}";
+    assert_metric(scenario, "classes.wide.response.max", 3.0);
+    assert_metric(scenario, "jobs.ja.wait", 0.0);
+}
+
+const GANG_BEHIND_CONTAINER: &str = "
+nodes: [{cpu: 4}]
+until: 600s
+policies: {binding: late}
+services: [{name: c, kind: job, work: 5s, requests: {cpu: 1}}]
+batch:
+  gangs: VARIANT
+  jobs:
+    - {name: gang, arrival: 1s, stages: [{tasks: 4, gang: 4, service: {fixed: 10s}}]}
+    - {name: later, arrival: 2s, stages: [{tasks: 1, service: {fixed: 500s}}]}";
+
+#[test]
+fn a_gang_keeps_its_turn_behind_the_container_of_a_job() {
+    assert_variants(GANG_BEHIND_CONTAINER, &["strict", "backfill"], "jobs.gang.wait", 4.0);
+}
+
+#[test]
+fn no_job_waits_for_a_container_that_may_never_end() {
+    let variants = ["strict", "backfill"];
+    let service = GANG_BEHIND_CONTAINER.replace("kind: job, work: 5s, ", "");
+    assert_variants(&service, &variants, "jobs.later.wait", 0.0);
+    let failing =
+        GANG_BEHIND_CONTAINER.replace("work: 5s", "work: 5s, fails: {after: {fixed: 3s}}");
+    assert_variants(&failing, &variants, "jobs.later.wait", 1.0);
+}
+
+/// The gang needs all that `p` may hold, which is free at 5 s.
+#[test]
+fn a_gang_keeps_its_turn_under_the_max_of_its_parent() {
+    let scenario = "
+nodes: [{cpu: 8}]
+policies: {binding: late}
+batch:
+  gangs: VARIANT
+  queues: [{name: p, max: 0.5}, {name: x, parent: p}, {name: y, parent: p}, {name: b}]
+  jobs:
+    - {name: first, queue: y, stages: [{tasks: 1, service: {fixed: 5s}}]}
+    - {name: gang, queue: x, arrival: 1s, stages: [{tasks: 4, gang: 4, service: {fixed: 10s}}]}
+    - {name: long, queue: y, arrival: 2s, stages: [{tasks: 1, service: {fixed: 500s}}]}
+    - {name: short, queue: y, arrival: 2s, stages: [{tasks: 1, service: {fixed: 3s}}]}
+    - {name: sibling, queue: x, arrival: 2s, stages: [{tasks: 1, service: {fixed: 3s}}]}
+    - {name: other, queue: b, arrival: 2s, stages: [{tasks: 4, service: {fixed: 500s}}]}";
+    assert_variants(scenario, &["strict", "backfill"], "jobs.gang.wait", 4.0);
+    assert_variants(scenario, &["strict", "backfill"], "jobs.other.turnaround", 500.0);
+    for metric in ["jobs.short.wait", "jobs.sibling.wait"] {
+        assert_variants(scenario, &["backfill"], metric, 0.0);
+        assert_variants(scenario, &["strict"], metric, 13.0);
+    }
+}
+
+/// The later job fits on the small node, but the `max` does not admit both.
+#[test]
+fn a_job_that_waits_for_a_node_keeps_its_share_of_a_max() {
+    let scenario = "
+nodes: [{cpu: 6}, {cpu: 2}]
+policies: {binding: late}
+batch:
+  queues: [{name: p, max: 0.5}, {name: b}]
+  jobs:
+    - {name: first, queue: b, stages: [{tasks: 1, cpu: 6, service: {fixed: 5s}}]}
+    - {name: wide, queue: p, arrival: 1s, stages: [{tasks: 1, cpu: 4, service: {fixed: 10s}}]}
+    - {name: later, queue: p, arrival: 2s, stages: [{tasks: 1, service: {fixed: 500s}}]}";
+    assert_metric(scenario, "jobs.wide.wait", 4.0);
+}
+
+#[test]
+fn a_guarantee_goes_before_the_reservation_of_a_borrower() {
+    let scenario = "
+nodes: [{cpu: 12}]
+policies: {binding: late}
+batch:
+  reclaim: VARIANT
+  queues: [{name: a}, {name: b}, {name: c}]
+  jobs:
+    - {name: jb, queue: b, stages: [{tasks: 11, service: {fixed: 500s}}]}
+    - {name: gang, queue: a, arrival: 1s, stages: [{tasks: 12, gang: 12, service: {fixed: 10s}}]}
+    - {name: jc, queue: c, arrival: 2s, stages: [{tasks: 1, service: {fixed: 600s}}]}";
+    assert_variants(scenario, &["true"], "jobs.jc.wait", 0.0);
+    assert_variants(scenario, &["false"], "jobs.gang.wait", 499.0);
+    let same_queue = scenario.replace("queue: c", "queue: a");
+    assert_variants(&same_queue, &["true"], "jobs.gang.wait", 499.0);
+}

@@ -31,7 +31,7 @@ impl World {
             let is_blocked = may_reserve
                 && scheduler.free_capacity.total_fit_count(&request.need) < request.count as u64;
             let reservation = if is_blocked {
-                scheduler.reserve(&[request]).map(|reserved| reserved.at)
+                scheduler.reserve(&[request]).map(|(_, reserved)| reserved.at)
             } else {
                 None
             };

@@ -49,7 +49,7 @@ impl Batch {
         for request in scheduler.requests_with_limited() {
             // A queue at its `max` is not starved, and neither are its ancestors on its behalf.
             let limit = scheduler.limiting_queue(&request);
-            let path = plan.queues.path_to_root(plan.queue_of[request.job]);
+            let path = plan.queues.path_to_root(request.queue);
             for queue in path.take_while(|queue| Some(*queue) != limit) {
                 is_starved[queue] |=
                     scheduler.usage.is_within_guarantee(queue, request.total_demand());

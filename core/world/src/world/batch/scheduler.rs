@@ -2,9 +2,8 @@
 //! stages, each with its own tasks.
 //!
 //! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A
-//! job requests one task, or its gang's minimum number of tasks at once. A task goes to a node that
-//! holds its input block, and its job skips other nodes for up to `locality_wait` (delay
-//! scheduling: Zaharia et al. 2010). Speculative copies get the capacity that no job can use.
+//! job requests one task, or its gang's minimum number of tasks at once. Speculative copies get the
+//! capacity that no job can use.
 //!
 //! On a network without latency, a message is handled during the call that sends it. So
 //! [`BatchScheduler`] decides only one step from the current state, and the world executes that
@@ -13,6 +12,8 @@
 use super::Batch;
 use super::batch_ledger::{BatchLedger, PreemptionClaim};
 use super::plan::StagePlan;
+use super::precedence::{Constraints, HeadReservation, PassedRequests};
+use crate::ledger::Ledger;
 use crate::progress::Cause;
 use crate::world::clients::source::Tasks;
 use crate::world::context::{Context, ReadContext, context, read_context};
@@ -20,25 +21,24 @@ use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::setup::Setup;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
+use std::cell::OnceCell;
 use switchyard_base::clock::Time;
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, TaskId};
 use switchyard_base::order::Sort as _;
 use switchyard_policies::batch::hierarchy::{Amounts, Usage};
-use switchyard_policies::batch::room::{FreeCapacity, Reservation};
+use switchyard_policies::batch::room::FreeCapacity;
 use switchyard_policies::queue::Item;
 use switchyard_scenario::GangAdmission;
 use switchyard_trace::trace::{AnySink, JobEvent, RejectReason, Rule, Site};
-
-/// The number of a job's first waiting tasks that are searched for one whose input block is on a
-/// node with free capacity.
-const LOCALITY_WINDOW: usize = 4_096;
 
 /// A short-lived view of the leader's state, from which one scheduling step is decided.
 pub(super) struct BatchScheduler<'a> {
     pub batch: &'a Batch,
     /// The leader's record of each job's waiting and assigned tasks, and of the speculative copies.
     pub ledger: &'a BatchLedger,
+    /// The control plane's replicated state.
+    pub cluster_ledger: &'a Ledger,
     pub dispatcher: &'a Dispatcher,
     pub tasks: &'a Tasks,
     pub workers: &'a Workers,
@@ -47,8 +47,12 @@ pub(super) struct BatchScheduler<'a> {
     /// The capacity that is free and not held for a gang.
     pub free_capacity: FreeCapacity,
     pub usage: Usage<'a>,
+    /// The demand of the task that the central queue offers, if it offers one.
+    pub head_demand: Option<Resources>,
+    /// The cached result of [`Self::head_reservation`].
+    pub head: OnceCell<Option<HeadReservation>>,
     /// The jobs that are skipping nodes that lack their input.
-    skipping: Vec<usize>,
+    pub skipping: Vec<usize>,
     /// The earliest time at which the decision may change even if no event occurs.
     pub wake_at: Time,
 }
@@ -57,6 +61,8 @@ pub(super) struct BatchScheduler<'a> {
 #[derive(Clone, Copy)]
 pub(super) struct TaskRequest {
     pub job: usize,
+    /// The queue of the job.
+    pub queue: usize,
     pub count: usize,
     /// The resources that each task needs.
     pub need: Resources,
@@ -65,6 +71,11 @@ pub(super) struct TaskRequest {
 impl TaskRequest {
     pub fn total_demand(&self) -> Amounts {
         self.need.amounts::<i64>().map(|amount| amount * self.count as i64)
+    }
+
+    /// Returns whether both requests ask for the same tasks in the same queue.
+    pub fn is_like(&self, other: &Self) -> bool {
+        (self.queue, self.count, self.need) == (other.queue, other.count, other.need)
     }
 }
 
@@ -171,7 +182,7 @@ impl Batch {
 
 impl Dispatcher {
     /// Returns the free capacity of the nodes that accept tasks.
-    fn free_capacity(&self) -> FreeCapacity {
+    pub(super) fn free_capacity(&self) -> FreeCapacity {
         let rule = self.eligibility(&Resources::default());
         FreeCapacity(self.nodes.iter().map(|node| rule.admits(node).then_some(node.free)).collect())
     }
@@ -197,6 +208,7 @@ impl<'a> BatchScheduler<'a> {
         let mut scheduler = Self {
             batch,
             ledger,
+            cluster_ledger: cx.control_plane.ledger(),
             dispatcher,
             tasks: cx.tasks,
             workers: cx.workers,
@@ -204,6 +216,8 @@ impl<'a> BatchScheduler<'a> {
             now: cx.now,
             free_capacity,
             usage,
+            head_demand: None,
+            head: OnceCell::new(),
             skipping: Vec::new(),
             wake_at: Time::NEVER,
         };
@@ -245,6 +259,7 @@ impl<'a> BatchScheduler<'a> {
         };
         (job_ledger.waiting.len() >= count).then(|| TaskRequest {
             job,
+            queue: self.batch.plan.queue_of[job],
             count,
             need: self.task_demand(job),
         })
@@ -259,12 +274,11 @@ impl<'a> BatchScheduler<'a> {
 
     /// Returns the queue whose `max` keeps `request` waiting, if any.
     pub fn limiting_queue(&self, request: &TaskRequest) -> Option<usize> {
-        self.usage.limiting_queue(self.batch.plan.queue_of[request.job], request.total_demand())
+        self.usage.limiting_queue(request.queue, request.total_demand())
     }
 
     /// Returns the requests in scheduling order, including those that wait for a queue to fall
-    /// below its `max`. Such a job blocks the later jobs of its queue, except with
-    /// `GangAdmission::Skip`.
+    /// below its `max`. Such a job hides the later jobs of its queue, unless they may overtake it.
     pub fn requests_with_limited(&self) -> Vec<TaskRequest> {
         let plan = &self.batch.plan;
         let mut requests = Vec::new();
@@ -274,7 +288,7 @@ impl<'a> BatchScheduler<'a> {
                     requests.push(request);
                 } else if self.usage.could_admit(queue, request.total_demand()) {
                     requests.push(request);
-                    if plan.spec.gangs != GangAdmission::Skip {
+                    if matches!(plan.spec.gangs, GangAdmission::Strict | GangAdmission::OneByOne) {
                         break;
                     }
                 }
@@ -293,9 +307,13 @@ impl<'a> BatchScheduler<'a> {
             let claimant = requests.iter().find(|request| request.job == claim.job);
             if let Some(request) = claimant
                 && self.limiting_queue(request).is_none()
-                && let Some(placements) = self.choose_nodes(*request, None, false)
             {
-                return Some(Step::Place(claim.job, placements));
+                // The claim was checked against the central queue when it was planned.
+                let head = self.head_reservation().filter(|head| !claim.nodes.contains(&head.node));
+                let constraints = Constraints { head, ..Constraints::default() };
+                if let Some(placements) = self.choose_nodes(*request, constraints, false) {
+                    return Some(Step::Place(claim.job, placements));
+                }
             }
             if !claim.victims.is_empty() {
                 for node in &claim.nodes {
@@ -305,15 +323,14 @@ impl<'a> BatchScheduler<'a> {
                 if claim.is_limited
                     && let Some(request) = claimant
                 {
-                    self.usage.add(self.batch.plan.queue_of[claim.job], request.total_demand(), 1);
+                    self.usage.add(request.queue, request.total_demand(), 1);
                 }
             }
         }
 
         let may_claim =
             spec.reclaim && self.ledger.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
-        let mut blocked = Vec::new();
-        let mut reservation = None;
+        let mut passed = PassedRequests::default();
         let mut claimed = Vec::new();
         // Cache the last count, because many jobs have the same demand and each count visits all
         // nodes.
@@ -322,6 +339,9 @@ impl<'a> BatchScheduler<'a> {
             if self.limiting_queue(&request).is_some() {
                 if may_claim && let Some(claim) = self.claim_once(request, &mut claimed) {
                     return Some(Step::Reclaim(claim));
+                }
+                if matches!(spec.gangs, GangAdmission::Strict | GangAdmission::Backfill) {
+                    passed.push_limited(request);
                 }
                 continue;
             }
@@ -337,157 +357,30 @@ impl<'a> BatchScheduler<'a> {
                 |(_, count)| count,
             );
             cached_count = Some((request.need, fitting_tasks));
-            if fitting_tasks >= request.count as u64 {
-                reservation = reservation.or_else(|| self.reserve(&std::mem::take(&mut blocked)));
-                match self.choose_nodes(request, reservation.clone(), true) {
-                    Some(placements) => return Some(Step::Place(request.job, placements)),
-                    None => continue,
+            let fits = fitting_tasks >= request.count as u64;
+            let deadline = self.deadline(request, spec.reclaim, &passed);
+            if fits {
+                let constraints = self.constraints(request, spec.reclaim, deadline, &mut passed);
+                if let Some(placements) = self.choose_nodes(request, constraints, true) {
+                    return Some(Step::Place(request.job, placements));
                 }
+            }
+            // A job that waits for locality or for its turn under a `max` does not lack capacity.
+            if deadline.is_some() || self.skipping.last() == Some(&request.job) {
+                continue;
             }
 
             if may_claim && let Some(claim) = self.claim_once(request, &mut claimed) {
                 return Some(Step::Reclaim(claim));
             }
             match spec.gangs {
-                GangAdmission::Strict if self.could_fit(request) => return None,
-                GangAdmission::Backfill => blocked.push(request),
+                GangAdmission::Strict if fits || self.could_fit(request) => return None,
+                GangAdmission::Backfill => passed.push_blocked(request),
                 _ => {}
             }
         }
 
-        self.ledger.copies.first()?;
-        self.place_copy(reservation.or_else(|| self.reserve(&blocked)).as_ref())
-    }
-
-    /// Returns the best of the `candidates` for a task, respecting `reservation`.
-    fn node_for(
-        &self,
-        (task, need): (TaskId, &Resources),
-        candidates: &mut dyn Iterator<Item = NodeId>,
-        capacity: &FreeCapacity,
-        reservation: Option<&Reservation>,
-    ) -> Option<NodeId> {
-        let is_allowed = |node: &NodeId| {
-            reservation.is_none_or(|reserved| {
-                capacity.fit_count_on(*node, need) > 0
-                    && reserved.allows(*node, need, self.expected_end_on(task, *node))
-            })
-        };
-        capacity.node_with_most_free_cpu(&mut candidates.filter(is_allowed), need)
-    }
-
-    /// Chooses a node for every task of `request`. Returns `None` unless all of them can be placed.
-    fn choose_nodes(
-        &mut self,
-        request: TaskRequest,
-        mut reservation: Option<Reservation>,
-        may_wait_for_locality: bool,
-    ) -> Option<Vec<(TaskId, NodeId)>> {
-        let stage = self.stage(request.job);
-        let job_ledger = &self.ledger.jobs[request.job];
-        let need = &request.need;
-        let local_node = |(task, index): (TaskId, usize),
-                          capacity: &FreeCapacity,
-                          reservation: Option<&Reservation>| {
-            self.node_for(
-                (task, need),
-                &mut stage.block_holders(index).iter().copied(),
-                capacity,
-                reservation,
-            )
-        };
-
-        if request.count == 1 && !stage.block_holders(0).is_empty() {
-            let local_placement = |waiting: &(TaskId, usize)| {
-                Some((waiting.0, local_node(*waiting, &self.free_capacity, reservation.as_ref())?))
-            };
-            if let Some(placement) =
-                job_ledger.waiting.iter().take(LOCALITY_WINDOW).find_map(local_placement)
-            {
-                return Some(vec![placement]);
-            }
-            let until =
-                job_ledger.skipping_since.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
-            if may_wait_for_locality && self.now < until {
-                self.skipping.push(request.job);
-                self.wake_at = self.wake_at.min(until);
-                return None;
-            }
-        }
-
-        let mut capacity = self.free_capacity.clone();
-        let mut placements = Vec::new();
-        for &(task, index) in job_ledger.waiting.iter().take(request.count) {
-            let anywhere = || {
-                self.node_for((task, need), &mut capacity.nodes(), &capacity, reservation.as_ref())
-            };
-            let node =
-                local_node((task, index), &capacity, reservation.as_ref()).or_else(anywhere)?;
-            capacity.try_allocate(node, need);
-            if let Some(reservation) = &mut reservation {
-                reservation.record_backfill(node, need, self.expected_end_on(task, node));
-            }
-            placements.push((task, node));
-        }
-        Some(placements)
-    }
-
-    /// Returns the next step of a gang that acquires capacity one member at a time: hold one more
-    /// slot, or start on the held ones.
-    fn hold(&self, request: TaskRequest) -> Option<Step> {
-        let job_ledger = &self.ledger.jobs[request.job];
-        if job_ledger.held_nodes.len() < request.count {
-            return Some(Step::Hold(
-                request,
-                self.free_capacity
-                    .node_with_most_free_cpu(&mut self.free_capacity.nodes(), &request.need)?,
-            ));
-        }
-        Some(Step::Place(
-            request.job,
-            job_ledger
-                .waiting
-                .iter()
-                .map(|(task, _)| *task)
-                .zip(job_ledger.held_nodes.clone())
-                .collect(),
-        ))
-    }
-
-    /// Places a speculative copy on a node that is not slow and is not running the original.
-    fn place_copy(&self, reservation: Option<&Reservation>) -> Option<Step> {
-        self.ledger.copies.iter().filter_map(|copy| self.batch.batch_task(*copy)).find_map(|copy| {
-            let need = self.task_demand(copy.job);
-            let is_original = |task| {
-                self.batch
-                    .batch_task(task)
-                    .is_some_and(|other| (other.stage, other.index) == (copy.stage, copy.index))
-            };
-            let original_node = self.ledger.jobs[copy.job]
-                .assignments
-                .iter()
-                .find(|assignment| is_original(assignment.task))
-                .map(|assignment| assignment.node);
-
-            let is_eligible = |node: &NodeId| {
-                Some(*node) != original_node
-                    && self.batch.slow_nodes.get(node.index()) != Some(&true)
-            };
-            let holders = self.stage(copy.job).block_holders(copy.index);
-            let best_node = |candidates: &mut dyn Iterator<Item = NodeId>| {
-                self.node_for(
-                    (copy.task, &need),
-                    &mut candidates.filter(is_eligible),
-                    &self.free_capacity,
-                    reservation,
-                )
-            };
-            let node = best_node(&mut holders.iter().copied())
-                .or_else(|| best_node(&mut self.free_capacity.nodes()))?;
-
-            let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], need.amounts());
-            is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
-        })
+        self.place_copy(&mut passed)
     }
 }
 
@@ -514,11 +407,15 @@ impl World {
         batch.drop_stale_holds(control, &read_context!(self));
         let mut next_wake = self.send_recalls(control, sink);
 
+        let central_queue = &mut self.control_plane.dispatcher_mut(control).central_queue;
+        let head_demand = central_queue.peek(self.timeline.now).map(|head| head.demand);
+
         // Wait while the central queue is preempting tasks, because the freed capacity is meant for
         // that queue.
         while self.control_plane.dispatcher(control).recalled.is_empty() {
             let batch = self.batch_jobs.expect_jobs_mut();
             let mut scheduler = batch.scheduler(control, &read_context!(self));
+            scheduler.head_demand = head_demand;
             let step = scheduler.next_step();
             let BatchScheduler { skipping, wake_at: retry_at, .. } = scheduler;
 

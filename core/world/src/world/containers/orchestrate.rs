@@ -52,7 +52,7 @@ pub(in crate::world) struct Orchestrator {
     /// The event that triggered the next decisions.
     cause: Option<Seq>,
     /// The node and the reserved resources of each placed container.
-    reservations: BTreeMap<ContainerId, (NodeId, Resources)>,
+    pub reservations: BTreeMap<ContainerId, (NodeId, Resources)>,
     /// Containers that no node can be chosen for, with how many nodes were ruled out for each
     /// reason.
     pub unplaced: BTreeMap<ContainerId, Vec<(CandidateVerdict, u32)>>,

@@ -15,7 +15,7 @@ use switchyard_trace::trace::{AnySink, EventKind, ExitReason, Site};
 
 impl Worker {
     /// Returns the time at which a job completes its work.
-    fn job_end(&self, run: &ContainerRun) -> Time {
+    pub(in crate::world) fn job_end(&self, run: &ContainerRun) -> Time {
         run.since + time_at_speed(run.remaining, throttled_speed(self.speed, FULL_SPEED))
     }
 
