@@ -98,10 +98,10 @@ fn import(format: Format, file: &str) -> Result<ImportedConfig> {
         let map = ColumnMap::default();
         return TableFile::open(file, TableContent::Tasks(&map))?.import_rows(format, &map);
     }
-    let imported = import::open_with_loader(Some(format), file, &read_bytes(file)?, &|path| {
+    let imported = import::open_config(Some(format), file, &read_bytes(file)?, &|path| {
         read_relative(file, path)
     });
-    imported.map(ImportedConfig::from).with_context(|| display_name(file))
+    imported.with_context(|| display_name(file))
 }
 
 /// Reads `path` relative to the directory of `file`. Returns `None` if `file` is standard input or
@@ -225,11 +225,8 @@ impl LoadedScenario {
         Self::new(config)
     }
 
-    fn from_imported(
-        imported: impl Into<ImportedConfig>,
-        overrides: &[(&str, &str)],
-    ) -> Result<Self> {
-        let ImportedConfig { config, ignored } = imported.into();
+    fn from_imported(imported: ImportedConfig, overrides: &[(&str, &str)]) -> Result<Self> {
+        let ImportedConfig { config, ignored } = imported;
         Ok(Self { notes: ignored, ..Self::new(with_overrides(config, overrides)?) })
     }
 }
@@ -301,9 +298,8 @@ fn load_file(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
         ));
     }
 
-    let imported =
-        import::open_with_loader(None, source, &bytes, &|path| read_relative(source, path))
-            .with_context(|| display_name(source))?;
+    let imported = import::open_config(None, source, &bytes, &|path| read_relative(source, path))
+        .with_context(|| display_name(source))?;
     LoadedScenario::from_imported(imported, overrides)
 }
 

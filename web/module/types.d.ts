@@ -5996,6 +5996,11 @@ export interface Scenario {
    * crews. Default: none.
    */
   redundancy?: Redundancy | null;
+  /**
+   * Whether a stopping container counts against the `surge` of a rolling update until it has ended, as
+   * under Docker's `stop-first`. Default false, as in Kubernetes.
+   */
+  replace_after_stop?: boolean;
   /** Script: faults and other inputs, each at a given time. Default: none. */
   script?: Step[];
   /** Random seed, from which all randomness of the run is derived. */

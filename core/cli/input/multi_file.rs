@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fs, io};
 use switchyard::cluster::is_manifest_name;
-use switchyard::import::{self, Format, Imported};
+use switchyard::import::{self, Format, ImportedConfig};
 use switchyard::scenario::{RunConfig, TEXT_LIMIT};
 
 /// The maximum depth of the folder search, because symbolic links may form cycles.
@@ -70,7 +70,7 @@ struct File {
 }
 
 /// Combines the files and folders in `sources` into one imported scenario.
-pub(super) fn import(sources: &[String]) -> Result<Imported> {
+pub(super) fn import(sources: &[String]) -> Result<ImportedConfig> {
     let files = read(sources)?;
     let Some((first, format)) = files.iter().find_map(|file| Some((file, file.format?))) else {
         bail!("there are no Kubernetes manifests or Compose files in {}", sources.join(", "));
@@ -116,7 +116,7 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
         read_relative(&first.path, path)
     })?;
     imported.ignored.extend(skipped_file_warnings);
-    Ok(imported)
+    Ok(ImportedConfig::new(format, imported))
 }
 
 /// Reads each file in `sources` once, in order of first occurrence. Skips files with only blank

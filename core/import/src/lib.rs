@@ -47,7 +47,8 @@ pub use unsupported::UnsupportedFormat;
 /// The result of importing a file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Imported {
-    /// The scenario, ready to run.
+    /// The scenario, ready to run. That of a Compose file waits for stopping containers, as Docker
+    /// does, only in a [`RunConfig`] that sets `replace_after_stop`.
     pub scenario: Scenario,
     /// Notes on the parts of the file that the scenario omits, one sentence each. They are also in
     /// the scenario's notes.
@@ -85,6 +86,13 @@ impl From<Imported> for ImportedConfig {
 }
 
 impl ImportedConfig {
+    /// Adds the keys that every file of `format` implies.
+    pub fn new(format: Format, imported: Imported) -> Self {
+        let mut complete = Self::from(imported);
+        complete.config.additions.replace_after_stop = format == Format::Compose;
+        complete
+    }
+
     /// Converts to the stable public [`Imported`] type, with a note if that drops the tasks' I/O
     /// bursts.
     fn into_imported(self) -> Imported {
@@ -158,12 +166,34 @@ pub fn open_with_loader(
     bytes: &[u8],
     loader: FileLoader,
 ) -> Result<Imported, ScenarioError> {
+    let (_, imported) = detect_and_open(format, name, bytes, loader)?;
+    Ok(imported)
+}
+
+/// Imports a file like [`open_with_loader`], with the keys that its format implies.
+#[doc(hidden)]
+pub fn open_config(
+    format: Option<Format>,
+    name: &str,
+    bytes: &[u8],
+    loader: FileLoader,
+) -> Result<ImportedConfig, ScenarioError> {
+    let (format, imported) = detect_and_open(format, name, bytes, loader)?;
+    Ok(ImportedConfig::new(format, imported))
+}
+
+fn detect_and_open(
+    format: Option<Format>,
+    name: &str,
+    bytes: &[u8],
+    loader: FileLoader,
+) -> Result<(Format, Imported), ScenarioError> {
     UnsupportedFormat::reject_if_detected(bytes)
         .map_err(|kind| ScenarioError::without_position(kind.to_string()))?;
     let incoming = InputStream::new(bytes).map_err(input_stream::scenario_error)?;
     if let Some(format) = incoming.log_format(format, name) {
         input_stream::check_decompressed_size(bytes)?;
-        return open_log(format, name, incoming);
+        return Ok((format, open_log(format, name, incoming)?));
     }
     let bytes =
         incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(input_stream::scenario_error)?;
@@ -176,7 +206,7 @@ pub fn open_with_loader(
              清单、WfCommons 工作流或 DOT 图"
         ))
     })?;
-    import_text(format, name, &text, loader)
+    Ok((format, import_text(format, name, &text, loader)?))
 }
 
 /// Imports a workload log of any length from a stream. `format` is the result of

@@ -72,6 +72,10 @@ pub struct AddedScenarioKeys {
     /// that wait for answers. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub multiprogramming: Option<Multiprogramming>,
+    /// Whether a stopping container counts against the `surge` of a rolling update until it has
+    /// ended, as under Docker's `stop-first`. Default false, as in Kubernetes.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub replace_after_stop: bool,
     /// The additions of each source, indexed like `Scenario::workload`. Trailing sources without
     /// additions are omitted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -213,6 +213,7 @@ impl<'a> Model<'a> {
             context_switch: Duration,
             warm_up: Duration,
             multiprogramming: Option<Multiprogramming>,
+            replace_after_stop: bool,
         }
         borrowed {}
         resolved { workload, autoscale }

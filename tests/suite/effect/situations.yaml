@@ -498,6 +498,7 @@ situations:
   - {for: [services.0.limits.cpu], with: [containers], set: {services.0.requests: {}}}
   - {for: [services.0.priority, services.0.preempts], with: [containers], set: {services.0.requests.cpu: 2, services.0.priority: 1}}
   - {for: [services.0.stop, services.0.update], with: [containers], set: {script: [{at: 9s, update: {service: web, image: new}}]}}
+  - {for: [replace_after_stop], with: [containers], set: {services.0.stop: 1s, services.0.update: {surge: 0, unavailable: 1}, script: [{at: 9s, update: {service: web, image: new}}]}}
   - {for: [services.0.tolerations], with: [containers], set: {nodes.0.taints: [{key: gpu, value: a}], services.0.tolerations: [{key: gpu, value: a}]}}
   - {for: [services.0.tolerations.0.operator], with: [containers], set: {nodes.0.taints: [{key: gpu, value: a}], services.0.tolerations: [{key: gpu}]}}
   - {for: [services.0.affinity.anti.required], with: [containers], set: {services.0.affinity.anti.required: [{labels: [{key: service, operator: exists}]}]}}

@@ -57,6 +57,7 @@ pub fn load_run(source: &str) -> Result<RunSource> {
         .take(TEXT_LIMIT as u64)
         .read_to_end(&mut bytes)
         .with_context(|| format!("{source} cannot be read"))?;
-    let imported = import::open(source, &bytes).with_context(|| source.to_owned())?;
-    Ok(RunSource { notes: imported.ignored, ..from_config(imported.scenario.into()) })
+    let imported =
+        import::open_config(None, source, &bytes, &|_| None).with_context(|| source.to_owned())?;
+    Ok(RunSource { notes: imported.ignored, ..from_config(imported.config) })
 }

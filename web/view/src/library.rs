@@ -138,7 +138,7 @@ pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult
     Ok(if columns.is_some() || is_table() {
         import::open_table_with_columns(name, bytes, columns.unwrap_or(&ColumnMap::default()))?
     } else {
-        import::open(name, bytes)?.into()
+        import::open_config(None, name, bytes, &|_| None)?
     })
 }
 

@@ -96,7 +96,7 @@ fn unknown_names_are_reported_with_the_valid_ones() {
         "nodez: 3",
         "line 3, column 1: there is no field \"nodez\": expected one of version, title, summary, seed, until, control, compare, logs, disks, nodes, \
          workload, services, policies, network, script, faults, errors, redundancy, alarms, autoscale, data, batch, lanes, expect, notes, \
-         context_switch, warm_up, multiprogramming \
+         context_switch, warm_up, multiprogramming, replace_after_stop \
          (did you mean \"nodes\"?)",
     );
     assert_error_after_node(

@@ -179,7 +179,7 @@ impl Setup {
             has_clients: model.has_clients(),
             has_calls: model.has_calls(),
             bursts: Vec::new(),
-            services: ServiceSetup::from_scenario(model.written_scenario())?,
+            services: ServiceSetup::from_model(model)?,
             graph: model.written_scenario().dependency_graph().map_err(|(.., message)| message)?,
             vertices: Vec::new(),
             vertex_work: Vec::new(),

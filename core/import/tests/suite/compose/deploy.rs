@@ -2,7 +2,9 @@
 //! and updates.
 
 use super::{ImportedProject, import_compose};
+use switchyard_base::clock::Time;
 use switchyard_scenario::{Amounts, Portion, ServiceKind};
+use switchyard_world::world::World;
 
 #[test]
 fn limits_reserve_nothing() {
@@ -131,4 +133,23 @@ fn containers_spread_over_the_label_that_they_prefer() {
     );
     assert_eq!(project.service("web").spread[0].topology, "datacenter");
     project.expect_final_containers(&[("web", 6)]);
+}
+
+#[test]
+fn a_replacement_waits_until_the_old_container_has_stopped() {
+    let text =
+        "services: {web: {image: x, deploy: {replicas: 2, update_config: {order: stop-first}}}}";
+    let imported = switchyard_import::open_config(None, "compose.yaml", text.as_bytes(), &|_| None);
+    let overrides =
+        [("services.0.stop", "30s"), ("script", "[{at: 10s, update: {service: web, image: y}}]")];
+    let config = imported.unwrap().config.into_overridden(&overrides).unwrap();
+    let mut world = World::from_config(&config).unwrap();
+
+    for (seconds, updated) in [(39, 0), (45, 1), (69, 1), (80, 2)] {
+        world.run(Time(seconds * 1_000_000), &mut ());
+        let containers = world.view().containers;
+        assert_eq!(containers.len(), 2, "at {seconds} s");
+        let new = containers.iter().filter(|container| container.image == "y");
+        assert_eq!(new.count(), updated, "at {seconds} s");
+    }
 }

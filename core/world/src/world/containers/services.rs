@@ -22,7 +22,7 @@ use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId}
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{
-    Condition, EvictionDelay, Fails, Failure, Image, RestartPolicy, SCENARIO_STEPS_MAX, Scenario,
+    Condition, EvictionDelay, Fails, Failure, Image, RestartPolicy, SCENARIO_STEPS_MAX,
     ServiceKind, ServiceSpec,
 };
 use switchyard_text::localise;
@@ -42,6 +42,8 @@ pub(in crate::world) struct ServiceSetup {
     pub restart: RestartPolicy,
     /// Whether placement distinguishes the service's containers by version.
     pub by_version: bool,
+    /// Whether a stopping container counts against the surge until it has ended.
+    pub replaces_after_stop: bool,
 }
 
 impl ServiceSetup {
@@ -54,7 +56,8 @@ impl ServiceSetup {
     }
 
     /// Builds the setup of every service of a validated scenario.
-    pub fn from_scenario(scenario: &Scenario) -> Result<Vec<Self>, String> {
+    pub fn from_model(model: &Model) -> Result<Vec<Self>, String> {
+        let scenario = model.written_scenario();
         let waves = scenario.start_waves().map_err(|(_, message)| message)?;
         let index_of =
             |name: &String| scenario.services.iter().position(|service| service.name == *name);
@@ -74,6 +77,7 @@ impl ServiceSetup {
 
             Ok(Self {
                 by_version: pod::compares_own_labels(spec),
+                replaces_after_stop: model.replace_after_stop(),
                 spec: spec.clone(),
                 wave,
                 demand,
@@ -295,7 +299,7 @@ impl Services {
             stays: eviction::eviction_delay(&setup.spec) != EvictionDelay::default(),
             // Daemons may also be placed on draining nodes.
             everywhere: setup.is_daemon(),
-            surge: rolling_surge(&setup.spec),
+            surge: rolling_surge(setup),
             ..ServiceRecord::default()
         };
         let records = (0..).zip(&setup.services).map(record).collect();

@@ -5,15 +5,19 @@
 //! `unavailable` are not ready. The oldest version goes first. A container that is stopping for
 //! good does not count against the surge. Only the recreate strategy waits until all old containers
 //! are gone. If the service is scaled meanwhile, the ledger divides the change among its versions.
+//!
+//! With `replace_after_stop`, an update follows Docker Swarm instead: a stopping container counts
+//! until it is gone, and scaling adds only the newest version.
 
 use super::census::ContainerCensus;
 use crate::ledger::{ContainerCommand, ContainerRecord};
 use crate::view::ContainerStatus;
+use crate::world::containers::services::ServiceSetup;
 use std::collections::BTreeSet;
 use switchyard_base::ids::{ContainerId, ServiceId};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::order::sort_by_key;
-use switchyard_scenario::{Portion, ServiceKind, ServiceSpec};
+use switchyard_scenario::{Portion, ServiceKind};
 use switchyard_trace::trace::StopReason;
 
 type ContainerEntry<'a> = (ContainerId, &'a ContainerRecord);
@@ -36,13 +40,14 @@ pub(super) fn changes(
     planner.changes
 }
 
-/// Returns the surge of a service's rolling updates. Returns `None` for a job, a daemon, an ordered
-/// service and the recreate strategy.
-pub(in crate::world) fn rolling_surge(spec: &ServiceSpec) -> Option<Portion> {
+/// Returns the surge of a service that is rolled out as a Deployment is. Returns `None` for a job, a
+/// daemon, an ordered service, the recreate strategy and `replace_after_stop`.
+pub(in crate::world) fn rolling_surge(setup: &ServiceSetup) -> Option<Portion> {
+    let spec = &setup.spec;
     let is_recreate =
         spec.update.surge.is_zero() && spec.update.unavailable == Portion::Percent(100);
     let is_rolling = spec.kind == ServiceKind::Service && !spec.ordered && !is_recreate;
-    is_rolling.then_some(spec.update.surge)
+    (is_rolling && !setup.replaces_after_stop).then_some(spec.update.surge)
 }
 
 struct RolloutPlanner<'c, 'a> {
@@ -158,13 +163,18 @@ impl<'a> RolloutPlanner<'_, 'a> {
             return;
         }
 
-        let spec = &self.census.setup[self.service].spec;
-        let (surge, unavailable) = spec.update.bounds(desired);
-        if rolling_surge(spec).is_some() {
-            let surge_left =
-                desired.saturating_add(surge).saturating_sub((new.len() + old.len()) as u16);
-            self.create_some(missing.min(surge_left), version);
-        }
+        let setup = &self.census.setup[self.service];
+        let (surge, unavailable) = setup.spec.update.bounds(desired);
+        let max_containers = desired.saturating_add(surge);
+        let surge_left = if setup.replaces_after_stop {
+            max_containers.saturating_sub(self.containers().len() as u16)
+        } else if rolling_surge(setup).is_some() {
+            max_containers.saturating_sub((new.len() + old.len()) as u16)
+        } else {
+            // The recreate strategy waits until all old containers are gone.
+            0
+        };
+        self.create_some(missing.min(surge_left), version);
 
         let is_ready = |(_, record): &ContainerEntry| record.is_ready();
         let min_available = usize::from(desired.saturating_sub(unavailable));
