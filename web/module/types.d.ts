@@ -5134,7 +5134,12 @@ export type QueuePolicy =
    * Runs the task with the highest (wait + work) / work: short tasks go first, and long ones rise as
    * they wait.
    */
-  | { hrrn: Record<string, never> | null }
+  | {
+    hrrn: {
+      /** Whether the wait is the time since arrival minus the work done, which includes I/O. */
+      io_counts_as_waiting?: boolean;
+    } | null;
+  }
   /**
    * Demotes tasks that use up their quanta: short and interactive tasks stay on top without known
    * lengths, and a periodic boost prevents starvation.

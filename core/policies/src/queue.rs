@@ -478,6 +478,7 @@ impl Family for Queue {
         "fixed_levels",
         "arrivals_ahead",
         "preempt_every",
+        "io_counts_as_waiting",
     ];
     const SCRIPTED: Option<&'static ScriptSupport<dyn QueueDiscipline>> =
         Some(&crate::script::queue::SCRIPTED);

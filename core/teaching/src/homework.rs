@@ -436,6 +436,8 @@ impl HomeworkOptions {
             rules,
             context_switch: Duration(switch),
             next_burst,
+            // Sheets have always stated this rule, and their answers may be printed much later.
+            io_counts_as_waiting: true,
             preempted_to_back,
             levels,
             cpus: self.cpus,

@@ -374,7 +374,7 @@ situations:
   - {for: [policies.queue.round_robin.arrival_first], with: [listed], set: {workload.1.arrivals: {deterministic: {every: 500ms}}, workload.1.memory: 1, policies.queue: {round_robin: {quantum: 500ms}}}}
   - {for: [policies.queue.mlfq.arrivals_ahead], with: [listed], set: {workload.1.arrivals: {deterministic: {every: 500ms}}, workload.1.memory: 1, policies.queue: {mlfq: {num_queues: 1, quantum: 500ms}}}}
   - {for: [multiprogramming], set: {multiprogramming: {limit: 2}}}
-  - {for: [policies.queue.mlfq, policies.queue.sjf.next_burst, policies.queue.srtf.next_burst], with: [io]}
+  - {for: [policies.queue.mlfq, policies.queue.sjf.next_burst, policies.queue.srtf.next_burst, policies.queue.hrrn.io_counts_as_waiting], with: [io]}
   - {for: [policies.queue.priority.preempted_to_back], set: {policies.queue: {priority: {preemptive: true}}}}
   - for: [workload.0.tasks.0.io_bursts.0.device]
     with: [listed]

@@ -6,13 +6,16 @@
 //! task's arrival less the time that it ran or did I/O. Ties go to the earlier arrival, then to the
 //! lower ID. The length comes from the active predictor, and is that on a worker of speed 1: any
 //! other speed gives the same order. There is no preemption.
+//!
+//! Some courses count I/O as waiting. With `io_counts_as_waiting`, time waited is the time since
+//! the arrival less the work done, which assumes a worker of speed 1.
 
 use super::kinetic::{KineticOrder, KineticTournament};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::cmp::Ordering;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{Resources, TaskId};
-use switchyard_base::policy::{Entry, ScoreUnit};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "hrrn",
@@ -20,8 +23,15 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     summary: "Runs the task with the highest (wait + work) / work: short tasks go first, and long ones rise as they wait.",
     source: "Brinch Hansen: An Analysis of Response Ratio Scheduling (1971)",
     measure: ScoreUnit::ResponseRatio, // The unit of the queue's sort key.
-    params: &[],
-    build: |_| Box::new(Hrrn::new()),
+    params: &[Param {
+        key: "io_counts_as_waiting",
+        help: "Whether the wait is the time since arrival minus the work done, which includes I/O.",
+        kind: ParamKind::Flag { default: false },
+    }],
+    build: |values| {
+        let io_counts_as_waiting = values.by_key(ENTRY.params).flag("io_counts_as_waiting");
+        Box::new(Hrrn { io_counts_as_waiting, ..Hrrn::new() })
+    },
 };
 
 #[derive(Clone)]
@@ -30,6 +40,7 @@ struct Hrrn {
     waiting: KineticTournament<ResponseRatioOrder>,
     /// A lower bound on the demand of every waiting task.
     min_demand: Resources,
+    io_counts_as_waiting: bool,
 }
 
 impl Hrrn {
@@ -37,6 +48,7 @@ impl Hrrn {
         Self {
             waiting: KineticTournament::new(ResponseRatioOrder),
             min_demand: Resources::default(),
+            io_counts_as_waiting: false,
         }
     }
 }
@@ -153,7 +165,8 @@ impl QueueDiscipline for Hrrn {
     }
 
     fn set_busy_time(&self, item: &mut Item, busy_time: Duration) {
-        item.mark = busy_time.0 as i64 - item.done.0 as i64;
+        let not_waiting = if self.io_counts_as_waiting { item.done } else { busy_time };
+        item.mark = not_waiting.0 as i64 - item.done.0 as i64;
     }
 
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {

@@ -87,8 +87,8 @@ pub fn conventions(lang: Lang, method: SchedulingMethod, settings: &Settings) ->
 pub fn io_rule(lang: Lang, method: SchedulingMethod) -> Option<&'static str> {
     match method {
         SchedulingMethod::Hrrn => Some(lang.pick(
-            "In the ratio, the length is the sum of all CPU bursts, and time in I/O does not count as waiting.",
-            "计算响应比时，运行时间取各段 CPU 时间之和，I/O 时间不计入等待时间。",
+            "In the ratio, the length is the sum of all CPU bursts, and time in I/O counts as waiting.",
+            "计算响应比时，运行时间取各段 CPU 时间之和，I/O 时间计入等待时间。",
         )),
         SchedulingMethod::Feedback => Some(lang.pick(
             "After I/O a job goes to the back of its level, with the rest of its quantum.",

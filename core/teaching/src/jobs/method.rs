@@ -51,6 +51,8 @@ pub struct Settings {
     pub context_switch: Duration,
     /// Whether SJF and SRTF compare the next CPU burst instead of the whole job.
     pub next_burst: bool,
+    /// Whether HRRN counts the time in I/O as waiting.
+    pub io_counts_as_waiting: bool,
     /// Whether a preempted job goes to the back of its queue, under preemptive priority and in the
     /// multilevel queues.
     pub preempted_to_back: bool,
@@ -72,6 +74,7 @@ impl From<SchedulingRules> for Settings {
             rules,
             context_switch: Duration::ZERO,
             next_burst: false,
+            io_counts_as_waiting: false,
             preempted_to_back: false,
             levels,
             cpus: 1,
@@ -320,9 +323,13 @@ impl SchedulingMethod {
     pub(crate) fn policy(self, settings: &Settings) -> QueuePolicy {
         let Settings { rules, next_burst, preempted_to_back, .. } = *settings;
         let (key, params) = match self {
-            Self::Basic(Discipline::Fcfs | Discipline::Priority | Discipline::Edf) | Self::Hrrn => {
+            Self::Basic(Discipline::Fcfs | Discipline::Priority | Discipline::Edf) => {
                 (self.key(), Vec::new())
             }
+            Self::Hrrn => (
+                self.key(),
+                vec![("io_counts_as_waiting", Value::Flag(settings.io_counts_as_waiting))],
+            ),
             Self::Basic(Discipline::Sjf | Discipline::Srtf) => {
                 (self.key(), vec![("next_burst", Value::Flag(next_burst))])
             }

@@ -150,3 +150,17 @@ fn a_refusal_has_the_notes_on_the_table() {
     assert!(error.contains("\nnote: all times are shown in the unit s,"), "{error}");
     assert!(error.contains("--keep-unit"), "{error}");
 }
+
+/// Sheets that were handed out state this rule, so never change it.
+#[test]
+fn the_response_ratio_of_a_sheet_counts_io_as_waiting() {
+    let options = options("A 0 1 (9) 2\nB 1 10\nC 3 4\nD 4 6", "hrrn", 1);
+    let page = Homework::new(&options).unwrap().sheets()[0].to_string();
+    assert!(page.contains("time in I/O counts as waiting."), "{page}");
+
+    // The sheet is A 0 1 (9) 4, B 1 7, C 3 5, D 4 6. At 13, D has (9 + 6) ÷ 6 = 2.5. A has
+    // (12 + 5) ÷ 5 = 3.4, and would have 1.6 without its I/O.
+    let sheet = &sheets(&options)[0];
+    assert_eq!(column(sheet, "burst"), [5.0, 7.0, 5.0, 6.0]);
+    assert_eq!(sheet["answers"][0]["gantt"][3], serde_json::json!([13.0, 17.0, "A"]));
+}

@@ -99,6 +99,7 @@ impl<'a> Model<'a> {
     /// Returns the negated response ratio in millionths, which tells all ratios of small jobs apart.
     fn ratio_key(&self, job: usize) -> i64 {
         let Job { arrival, work, io_time, .. } = self.jobs[job];
+        let io_time = if self.settings.io_counts_as_waiting { 0 } else { io_time };
         -((self.now - arrival - io_time) as i64 + self.remaining_cpu(job, usize::MAX)) * 1_000_000
             / work as i64
     }
@@ -346,6 +347,7 @@ fn random_settings(rng: &mut Rng) -> Settings {
     Settings {
         context_switch: Duration::from_secs(rng.below(3)),
         next_burst,
+        io_counts_as_waiting: rng.below(2) == 0,
         preempted_to_back,
         levels: FeedbackLevel::parse_all(levels).unwrap(),
         ..SchedulingRules { quantum, arrival_first, larger_first }.into()
@@ -434,13 +436,14 @@ fn a_thousand_random_tables_with_several_cpus_or_limited_memory_equal_the_model(
 
 #[test]
 fn the_comparison_notices_each_wrong_setting() {
-    let distortions: [fn(&mut Settings); 9] = [
+    let distortions: [fn(&mut Settings); 10] = [
         |settings| settings.cpus = settings.cpus.min(2),
         |settings| settings.memory_limit = settings.memory_limit.map(|limit| limit + 1),
         |settings| settings.admission = AdmissionOrder::Fcfs,
         |settings| settings.levels.reverse(),
         |settings| settings.context_switch = Duration::ZERO,
         |settings| settings.next_burst = false,
+        |settings| settings.io_counts_as_waiting = false,
         |settings| settings.preempted_to_back = false,
         |settings| settings.rules.arrival_first = true,
         |settings| settings.rules.larger_first = false,

@@ -236,6 +236,8 @@ pub fn draw_policy<F: Family>(rng: &mut Rng) -> Policy<F> {
         let value = match param.kind {
             // The case has this setting for all disciplines.
             _ if param.key == "context_switch" => continue,
+            // This rule subtracts work from time, so it is defined only at speed 1.
+            _ if param.key == "io_counts_as_waiting" => continue,
             _ if param.key.ends_with("_size") => Value::Integer(HASH_TABLE_SIZE),
             ParamKind::Flag { .. } => Value::Flag(one_in(rng, 2)),
             ParamKind::Choice { options, .. } => {
