@@ -199,3 +199,15 @@ workload: [{tasks: [{name: A, work: 100s}, {name: B, work: 99s}, {work: 10s, aft
     let variants = ["heft", "cpop"];
     assert_variants(scenario, &variants, "makespan", 110.0);
 }
+
+#[test]
+fn peak_ewma_sees_whole_response_times_after_a_failover() {
+    // The first node answers after 100 s and the second after 20 s. Counted from the failover, the
+    // first would take 10 s and the second 15 s.
+    let ends = crate::task_ends::ends(
+        "control: raft, until: 3m, nodes: [{}, {speed: 2}], script: [{at: 90s, crash: leader}],
+         policies: {balance: {peak_ewma: {choices: 0, decay: 1h}}}",
+        "{work: 100s}, {arrival: 85s, work: 40s}, {arrival: 110s, work: 10s}",
+    );
+    assert_eq!(ends[2].round(), 115.0);
+}

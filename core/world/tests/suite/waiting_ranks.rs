@@ -119,3 +119,29 @@ fn least_laxity_says_what_it_assumes_for_nodes_of_different_speeds() {
         assert_eq!(config(&keys, "{work: 4s, deadline: 9s}").notes().len(), count, "{binding}");
     }
 }
+
+#[test]
+fn a_preempted_task_keeps_its_age_across_a_failover() {
+    // The first task is preempted at 2 s, and overtakes the second after 5 intervals of 2 s.
+    let tasks = "{work: 3s, priority: 5}, {arrival: 2s, work: 100s, priority: 1}";
+    let first_end = |script: &str| {
+        let keys = format!(
+            "control: raft, until: 2m, script: [{script}],
+             policies: {{binding: late, queue: {{priority: {{preemptive: true, aging_interval: 2s}}}}}}"
+        );
+        ends(&format!("nodes: [{{}}], {keys}"), tasks)[0]
+    };
+    let undisturbed = first_end("");
+    assert!((13.0..14.0).contains(&undisturbed), "{undisturbed}");
+    assert_eq!(first_end("{at: 8s, crash: leader}"), undisturbed);
+}
+
+#[test]
+fn hrrn_can_count_io_as_waiting() {
+    // At 21 s, the first task has been away for 20 s of which 15 s were I/O, and the third has
+    // waited for 18 s.
+    let tasks = "{work: 2s, io_bursts: [{after: 1s, length: 15s}]}, {arrival: 1s, work: 20s},
+        {arrival: 3s, work: 2s}";
+    assert_ends("nodes: [{}]", "hrrn", tasks, &[24.0, 21.0, 23.0]);
+    assert_ends("nodes: [{}]", "{hrrn: {io_counts_as_waiting: true}}", tasks, &[22.0, 21.0, 24.0]);
+}

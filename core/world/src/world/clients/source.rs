@@ -76,8 +76,13 @@ pub(in crate::world) struct Task {
     /// The time at which the dispatcher assigned the task to its node, or found it already there.
     /// Before that, the time at which the task was recorded.
     pub dispatched_at: Time,
-    /// The time at which the task first entered a central queue, or [`Time::NEVER`].
+    /// The time at which the task was last assigned to a node. Unlike `dispatched_at`, it survives
+    /// a failover.
+    pub assigned_at: Time,
+    /// The time at which the task first entered a central queue after `first_queued_attempt`
+    /// attempts, or [`Time::NEVER`].
     pub first_queued: Time,
+    pub first_queued_attempt: u32,
     /// The per-task state of the central queue's discipline.
     pub queue_mark: i64,
     /// The unused part of the task's time slice when it was last stopped, for the central queue's
@@ -124,7 +129,9 @@ impl Task {
             is_in_shared_queue: false,
             progress: Progress::default(),
             dispatched_at: arrival,
+            assigned_at: arrival,
             first_queued: Time::NEVER,
+            first_queued_attempt: 0,
             queue_mark: 0,
             unspent_slice: Duration::ZERO,
             io_until: Time::ZERO,

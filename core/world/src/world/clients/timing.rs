@@ -81,10 +81,10 @@ impl Task {
 }
 
 impl Tasks {
-    /// Returns the time since `task` was dispatched, as far as the dispatcher knows.
+    /// Returns the time since `task` was assigned to its node, by this leader or an earlier one.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn response_time(&self, task: TaskId, now: Time) -> Option<Duration> {
-        self.get(task).map(|task| now.since(task.dispatched_at))
+        self.get(task).map(|task| now.since(task.assigned_at))
     }
 
     /// Returns whether `task` neither runs nor does I/O.

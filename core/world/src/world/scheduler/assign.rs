@@ -180,6 +180,7 @@ impl World {
         let Some(task) = self.tasks.get_mut(item.task) else { return };
         if self.control_plane.may_record_progress(item.task) {
             task.progress = progress;
+            task.assigned_at = self.timeline.now;
         }
         task.dispatched_at = self.timeline.now;
         task.reserved = reserved;

@@ -257,14 +257,12 @@ impl Queueing<'_> {
         self.active_policies.pass_burst_to_discipline(&mut item, self.tasks, self.setup);
 
         let dispatcher = self.control_plane.dispatcher_mut(control);
-        if item.attempt == 0
-            && let Some(task) = self.tasks.get_mut(task)
-        {
+        if let Some(task) = self.tasks.get_mut(task) {
             // A new leader queues the task again. Aging and a placer's window need the first time.
-            task.first_queued = task.first_queued.min(item.queued);
-            if task.first_queued < item.queued
-                && (dispatcher.central_queue.ages() || dispatcher.placer.window() > 1)
-            {
+            if task.first_queued == Time::NEVER || item.attempt > task.first_queued_attempt {
+                task.first_queued = item.queued;
+                task.first_queued_attempt = item.attempt;
+            } else if dispatcher.central_queue.ages() || dispatcher.placer.window() > 1 {
                 item.queued = task.first_queued;
             }
         }

@@ -146,6 +146,7 @@ impl World {
         }
 
         task.dispatched_at = self.timeline.now;
+        task.assigned_at = self.timeline.now;
         task.queue_mark = item.mark;
         if task.attributes.key != TaskKey::Unique {
             self.keys.count_key_remapping(

@@ -213,7 +213,7 @@ impl World {
             item = Item { mark: 0, unspent: Default::default(), ..item };
         } else {
             item = Item { mark: task.queue_mark, unspent: task.unspent_slice, ..item };
-            if queue.has_boost_between(task.dispatched_at, now) {
+            if queue.has_boost_between(task.assigned_at, now) {
                 queue.discipline.boosted(&mut item);
             }
         }
