@@ -6024,10 +6024,8 @@ export interface Scenario {
   /** Format version, always 1. */
   version: number;
   /**
-   * Warm-up time: tasks and requests that begin earlier are left out of the statistics of times and
-   * the success rate. This period is left out of the throughput, the goodput, the outage, the
-   * utilisation and the mean numbers of tasks. Counts, amplification, wasted work and cost cover the
-   * whole run. Default 0.
+   * Warm-up time: rates, ratios, means, percentiles and outages cover only the time after it. Counts,
+   * the makespan and costs cover the whole run. Default 0.
    */
   warm_up?: Duration;
   /** Workload: the sources of tasks. */

@@ -62,10 +62,8 @@ pub struct AddedScenarioKeys {
     /// Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub context_switch: Duration,
-    /// Warm-up time: tasks and requests that begin earlier are left out of the statistics of times
-    /// and the success rate. This period is left out of the throughput, the goodput, the outage,
-    /// the utilisation and the mean numbers of tasks. Counts, amplification, wasted work and cost
-    /// cover the whole run. Default 0.
+    /// Warm-up time: rates, ratios, means, percentiles and outages cover only the time after it.
+    /// Counts, the makespan and costs cover the whole run. Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub warm_up: Duration,
     /// Limit on the tasks in memory, for a run without `control`, `batch`, shared queues or clients

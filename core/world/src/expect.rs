@@ -122,12 +122,17 @@ fn has_no_samples(view: &View, key: &str) -> bool {
     let population = match key {
         "makespan" => Some("tally.completed".to_owned()),
         "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
-        "detector.time_to_detect" => sibling_key("detected"),
-        "detector.time_to_suspect" if has_value(0.0) => sibling_key("detected"),
-        "probe.messages" | "probe.disk_writes" | "probe.round_trips" if has_value(0.0) => {
-            sibling_key("answered")
+        "detector.time_to_detect" | "detector.time_to_suspect" if has_value(0.0) => {
+            let detector = view.metrics.detector();
+            return detector.is_some_and(|detector| detector.measured_time_to_detect().is_none());
         }
-        "clients.amplification" => sibling_key("requests"),
+        "probe.messages" | "probe.disk_writes" | "probe.round_trips" if has_value(0.0) => {
+            return view.metrics.probe.is_some_and(|probe| !probe.has_measured_commands());
+        }
+        // Without an attempt, a request can only have failed.
+        "clients.amplification" if has_value(0.0) => {
+            return view.metrics.clients().is_some_and(|clients| clients.success == 1.0);
+        }
         _ if key.starts_with("clients.latency.")
             || (key == "clients.success" && has_value(1.0)) =>
         {

@@ -26,6 +26,7 @@
 //! | `decisions` | the candidates that explain the decision in progress |
 //! | `change_log` | the changed rows of a table, for the lists that are derived from it |
 //! | `statistics` | counters, latencies and processor usage |
+//! | `warm_up` | the restart of the optional parts' measurements at the end of the warm-up |
 //! | `clients` | task sources, and the gateway, which routes clients to the leader |
 //! | `network` | links, reliable streams, datagrams |
 //! | `control` | control nodes, the host of their consensus protocol, proposing and applying commands |
@@ -57,6 +58,7 @@ mod parts;
 mod decisions;
 mod change_log;
 mod statistics;
+mod warm_up;
 mod clients;
 mod network;
 mod control;
@@ -456,6 +458,7 @@ impl World {
         }
         if until != Time::NEVER && self.script_fault().is_none() {
             self.timeline.now = self.timeline.now.max(until);
+            self.end_warm_up_if_due(self.timeline.now);
         }
         true
     }

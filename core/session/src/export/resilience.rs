@@ -26,8 +26,8 @@ pub(super) fn write_resilience(
     if let Some(detector @ DetectorMetrics { detected, false_alarms, messages, .. }) =
         &resilience.detector
     {
-        let delay_text = if *detected > 0 {
-            format!(" after {} on average", format_seconds(detector.time_to_detect))
+        let delay_text = if let Some(time) = detector.measured_time_to_detect() {
+            format!(" after {} on average", format_seconds(time))
         } else {
             String::new()
         };

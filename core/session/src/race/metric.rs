@@ -225,7 +225,7 @@ fn if_completed(metrics: &Metrics, value: f64) -> Option<f64> {
 /// Returns a `cost` per command, unless it is zero only because the control plane has acknowledged
 /// nothing.
 fn if_committed(metrics: &Metrics, cost: f64) -> Option<f64> {
-    (cost > 0.0 || metrics.probe?.answered > 0).then_some(cost)
+    (cost > 0.0 || metrics.probe?.has_measured_commands()).then_some(cost)
 }
 
 /// Returns the number of rejected tasks, excluding those cancelled by speculative execution: one
@@ -358,9 +358,7 @@ pub const RACE_METRICS: &[RaceMetric] = &[
         Some(m.clients()?.measured_latency()?.p99)
     }),
     metric("detector_time", "time to detect", Unit::Seconds, BetterDirection::Less, |m, _| {
-        m.detector()
-            .filter(|detector| detector.detected > 0)
-            .map(|detector| detector.time_to_detect)
+        m.detector()?.measured_time_to_detect()
     }),
     metric("detector_false_alarms", "false alarms", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.detector()?.false_alarms as f64)

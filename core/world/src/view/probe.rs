@@ -37,6 +37,15 @@ pub struct ProbeMetrics {
     pub failover: Option<Failover>,
 }
 
+impl ProbeMetrics {
+    /// Returns whether a cost per command of 0 was measured. It is not if nothing was acknowledged,
+    /// or if an outage has left no command after the warm-up.
+    #[doc(hidden)]
+    pub fn has_measured_commands(&self) -> bool {
+        self.answered > 0 && (!self.unavailable || self.messages + self.disk_writes > 0.0)
+    }
+}
+
 /// The timeline from a fault of the leader to the next answered write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]

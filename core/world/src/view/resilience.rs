@@ -158,18 +158,15 @@ pub struct TierMetrics {
 }
 
 impl TierMetrics {
-    /// Combines the metrics of two sources of the same class.
+    /// Adds the counts of another source of the same class. The amplification stays as it is.
     pub(crate) fn merged(self, other: Self) -> Self {
-        let requests = self.requests + other.requests;
-        let attempts = self.attempts + other.attempts;
         Self {
-            class: self.class,
-            requests,
-            attempts,
+            requests: self.requests + other.requests,
+            attempts: self.attempts + other.attempts,
             answered: self.answered + other.answered,
             failed: self.failed + other.failed,
             retrying: self.retrying + other.retrying,
-            amplification: attempts as f64 / requests.max(1) as f64,
+            ..self
         }
     }
 }
@@ -212,6 +209,14 @@ pub struct DetectorMetrics {
     /// The peak suspicion level over time for each of the first workers. A worker is declared dead
     /// at level 1.
     pub trend: Trend,
+}
+
+impl DetectorMetrics {
+    /// Returns the mean time to detect, or `None` if no failure was detected after the warm-up.
+    #[doc(hidden)]
+    pub fn measured_time_to_detect(&self) -> Option<f64> {
+        (self.time_to_detect > 0.0).then_some(self.time_to_detect)
+    }
 }
 
 /// The number of times that each self-healing remedy was applied.

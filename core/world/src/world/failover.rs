@@ -19,17 +19,24 @@ pub(super) struct Failovers {
     leader: Option<(ReplicaId, Term)>,
     /// The time at which `leader` failed, or `None` while it works.
     pub failed_at: Option<Time>,
-    /// The durations of finished failovers.
+    /// The durations of the failovers that finished after the warm-up.
     completed: Distribution,
+    /// The number of failovers that finished during the warm-up.
+    warm_up_count: u64,
 }
 
 impl Failovers {
     /// Returns the number of failovers that have ended with a successor.
     pub fn count(&self) -> u64 {
-        self.completed.count()
+        self.warm_up_count + self.completed.count()
     }
 
-    /// Returns the durations of all failovers. An unfinished one counts until `now`, because the
+    /// Forgets the durations of the finished failovers.
+    pub fn end_warm_up(&mut self) {
+        self.warm_up_count = std::mem::take(&mut self.completed).count();
+    }
+
+    /// Returns the durations of the failovers. An unfinished one counts until `now`, because the
     /// statistics would otherwise hide the worst case.
     pub fn durations(&self, now: Time) -> Distribution {
         let mut durations = self.completed.clone();

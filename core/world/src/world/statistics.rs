@@ -22,6 +22,8 @@ pub(super) struct Statistics {
     pub counts: Counts,
     /// The numbers of waiting and running tasks over time.
     pub flow: TaskFlow,
+    /// Whether the run has a warm-up whose end has not been handled.
+    pub is_warm_up_pending: bool,
     /// [`Self::task_times`] at the end of the warm-up, once that is over.
     warm_up_times: Option<[f64; 3]>,
     /// The meters of each worker at the end of the warm-up, once that is over.
@@ -101,6 +103,7 @@ impl Statistics {
         let tenants = setup.tenants.len();
         let groups = setup.classes.len() + tenants;
         Self {
+            is_warm_up_pending: setup.warm_up_end > Time::ZERO,
             by_class: vec![ClassStats::default(); setup.classes.len()],
             backlogs: vec![BacklogMeter::new(setup.warm_up_end); setup.classes.len()],
             tenant_slowdowns: vec![

@@ -196,6 +196,16 @@ impl World {
 }
 
 impl Supervision {
+    /// Restarts the measurements of the detector and of availability at `end`.
+    pub fn end_warm_up(&mut self, end: Time) {
+        if let Some(detection) = &mut self.detection {
+            detection.end_warm_up();
+        }
+        if let Some(units) = &mut self.units {
+            units.end_warm_up(end);
+        }
+    }
+
     /// Returns the view of supervision, together with the clients' metrics and the injected errors.
     pub fn view(
         &self,

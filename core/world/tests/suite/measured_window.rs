@@ -162,3 +162,118 @@ fn the_times_of_batch_jobs_leave_out_the_warm_up() {
         ],
     );
 }
+
+#[test]
+fn amplification_and_waste_leave_out_the_warm_up() {
+    // The request of the warm-up fails twice. Of the later ones, the first is answered, and the
+    // second fails twice.
+    let keys = "nodes: [{cpu: 9}], until: 30s, warm_up: 10s,
+        policies: {client: {timeout: 1500ms}, retry: {fixed: {attempts: 2, base: 0}}},
+        workload: [{class: a, tasks: [
+        {work: 3s}, {arrival: 11s, work: 1s}, {arrival: 12s, work: 2s}]}]";
+    assert_metrics(
+        keys,
+        &[
+            ("clients.attempts", Some(5.0)),
+            ("clients.amplification", Some(1.5)),
+            ("layers.a.amplification", Some(1.5)),
+            ("clients.wasted", Some(0.8)),
+        ],
+    );
+    assert_eq!(run(keys).metrics().clients().unwrap().layers[0].amplification, 1.5);
+}
+
+#[test]
+fn a_window_without_events_has_no_amplification() {
+    assert_metrics(
+        "nodes: [{}], until: 10s, warm_up: 9.9s, workload: [{clients: 1, tasks: [{work: 1s}]}]",
+        &[("clients.attempts", Some(1.0)), ("clients.amplification", None)],
+    );
+}
+
+#[test]
+fn a_failover_of_the_warm_up_is_counted_but_not_measured() {
+    let keys = |script: &str| {
+        format!(
+            "control: raft, compare: {{}}, nodes: [], until: 20s, warm_up: 10s,
+             network: {{latency: {{fixed: 5ms}}}}, script: [{script}]"
+        )
+    };
+    assert_metrics(
+        &keys("{at: 2s, crash: leader}"),
+        &[
+            ("control.failovers", Some(1.0)),
+            ("control.failover.max", None),
+            ("probe.total_outage", Some(0.0)),
+            ("probe.longest_outage", Some(0.0)),
+        ],
+    );
+    // Two nodes are left to write each command. Before the crash there were three.
+    let writes = run(&keys("{at: 8s, crash: leader}")).metrics().probe.unwrap().disk_writes;
+    assert!((writes - 2.0).abs() < 0.01, "{writes}");
+
+    assert_metrics(
+        &keys("{at: 2s, crash: n1}, {at: 2s, crash: n2}, {at: 2s, crash: n3}"),
+        &[
+            ("control.failover.max", Some(18.0)),
+            ("probe.total_outage", Some(10.0)),
+            ("probe.messages", None),
+        ],
+    );
+}
+
+#[test]
+fn the_detector_is_measured_after_the_warm_up() {
+    let keys = |warm_up: &str, script: &str| {
+        format!(
+            "nodes: [{{count: 3}}], until: 60s, warm_up: {warm_up}, script: [{script}],
+             policies: {{detect: fixed_timeout}}"
+        )
+    };
+    let early = "{at: 1.1s, crash: w1}";
+    assert_metrics(
+        &keys("30s", early),
+        &[("detector.detected", Some(1.0)), ("detector.time_to_detect", None)],
+    );
+
+    let late = "{at: 40.7s, crash: w2}";
+    let time = run(&keys("0s", late)).metrics().detector().unwrap().time_to_detect;
+    assert_metrics(
+        &keys("30s", &format!("{early}, {late}")),
+        &[("detector.detected", Some(2.0)), ("detector.time_to_detect", Some(time))],
+    );
+}
+
+#[test]
+fn availability_covers_the_time_after_the_warm_up() {
+    // The outages last from 2 s to 3 s, from 8 s to 12 s, and from 19 s to the end.
+    assert_metrics(
+        "nodes: [{}], until: 20s, warm_up: 10s, redundancy: {needed: 1, mttf: 10000h, repair: 1h},
+         script: [{at: 2s, crash: w1}, {at: 3s, restart: w1}, {at: 8s, crash: w1},
+         {at: 12s, restart: w1}, {at: 19s, crash: w1}]",
+        &[
+            ("availability.outages", Some(3.0)),
+            ("availability.measured", Some(0.7)),
+            ("availability.mttr", Some(1.5)),
+        ],
+    );
+}
+
+#[test]
+fn the_mean_replicas_leave_out_the_warm_up() {
+    // The idle service shrinks to its minimum within the warm-up.
+    assert_metrics(
+        "nodes: [{cpu: 8}], until: 20m, warm_up: 10m, workload: [{class: a, tasks: [{work: 1s}]}],
+         services: [{name: web, replicas: 4, requests: {cpu: 1}}],
+         autoscale: {services: [{service: web, class: a, max: 4, target: 50}]}",
+        &[("autoscalers.web.mean_replicas", Some(1.0)), ("autoscalers.web.peak", Some(4.0))],
+    );
+}
+
+#[test]
+fn locality_leaves_out_the_starts_of_the_warm_up() {
+    let keys = "nodes: [{}], until: 20s, policies: {binding: late},
+        batch: {jobs: [{name: x, stages: [{tasks: 1, service: {fixed: 1s}, input: {size: 1}}]}]}";
+    assert_metrics(keys, &[("batch.locality", Some(1.0))]);
+    assert_metrics(&format!("{keys}, warm_up: 5s"), &[("batch.locality", None)]);
+}

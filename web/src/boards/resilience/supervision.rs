@@ -22,8 +22,8 @@ pub(super) fn detection_section(scene: &Scene, metrics: &DetectorMetrics) -> Htm
         (
             "time-to-detect",
             Text::TimeToDetect,
-            if metrics.detected > 0 {
-                format_seconds(metrics.time_to_detect)
+            if let Some(time) = metrics.measured_time_to_detect() {
+                format_seconds(time)
             } else {
                 NO_VALUE.to_owned()
             },

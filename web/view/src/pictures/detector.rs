@@ -74,8 +74,8 @@ fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn draw_detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
-    let time = if counts.detected > 0 {
-        format_seconds(counts.time_to_detect)
+    let time = if let Some(time) = counts.measured_time_to_detect() {
+        format_seconds(time)
     } else {
         NO_VALUE.to_owned()
     };

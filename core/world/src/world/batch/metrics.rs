@@ -36,6 +36,12 @@ impl BatchCounts {
 }
 
 impl Batch {
+    /// Restarts the measurement of locality.
+    pub fn end_warm_up(&mut self) {
+        self.counts.local_starts = 0;
+        self.counts.remote_starts = 0;
+    }
+
     /// Records, after a scheduling pass, which queues are starved: they have waiting tasks that fit
     /// within their guaranteed share.
     pub(super) fn record_starved_queues(&mut self, control: ReplicaId, cx: &ReadContext<'_>) {

@@ -97,7 +97,7 @@ impl Probe {
         } else if sent < self.next_expected_send {
             return;
         } else if sent > self.next_expected_send || now.since(sent) > self.timeout {
-            self.outages = self.outages.with_outage(self.next_expected_send, now);
+            self.outages = self.outages_until(now);
             self.late_latency.record(commit_latency);
         } else {
             self.timely_latency.record(commit_latency);
@@ -108,6 +108,22 @@ impl Probe {
         {
             failover.answered.get_or_insert(now);
         }
+    }
+
+    /// Returns the outages with one that lasts from the first unanswered write until `now`. The
+    /// warm-up is left out.
+    fn outages_until(&self, now: Time) -> Outages {
+        if now < self.warm_up_end {
+            return self.outages;
+        }
+        self.outages.with_outage(self.next_expected_send.max(self.warm_up_end), now)
+    }
+
+    /// Forgets the costs and the commit latencies so far.
+    pub fn end_warm_up(&mut self) {
+        self.costs = Costs::default();
+        self.timely_latency = Mean::default();
+        self.late_latency = Mean::default();
     }
 
     /// Updates the failover timeline with the role that `control` has after one of its steps.
@@ -131,11 +147,7 @@ impl Probe {
         // The first election is not an outage, unless the run ends before it does.
         let has_begun = self.answered > 0 || now >= until && !self.interval.is_zero();
         let unavailable = has_begun && now > self.next_expected_send + self.timeout;
-        let outages = if unavailable {
-            self.outages.with_outage(self.next_expected_send, now)
-        } else {
-            self.outages
-        };
+        let outages = if unavailable { self.outages_until(now) } else { self.outages };
 
         let ratio = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
         let Costs { commands, disk_writes, messages, transit } = self.costs;

@@ -58,7 +58,7 @@ pub(super) struct Scaler {
     pub last_iteration: Option<AutoscalerIteration>,
     /// Samples of the load, as the number of containers that it would keep fully busy.
     pub loads: Vec<(Time, f64)>,
-    /// The sum of the desired replica counts over all `iterations` so far.
+    /// The sum of the desired replica counts over the `iterations` since the warm-up.
     pub desired_sum: u64,
     pub iterations: u64,
     /// The CPU request of a container, in thousandths of a processor.

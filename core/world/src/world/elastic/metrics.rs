@@ -51,6 +51,14 @@ impl ShardStore {
 }
 
 impl Elastic {
+    /// Restarts the measurement of the mean numbers of replicas.
+    pub fn end_warm_up(&mut self) {
+        for scaler in &mut self.scalers {
+            scaler.desired_sum = 0;
+            scaler.iterations = 0;
+        }
+    }
+
     /// Appends a sample to each time series. `ledger` is the control plane's record of the cluster.
     #[inline(never)]
     pub fn sample_trend(&mut self, ledger: &Ledger, workers: &Workers, timeline: &mut Timeline) {

@@ -4,7 +4,7 @@ use super::Requests;
 use super::client_groups::{ClientGroup, ClientId, ClientState};
 use super::lifecycle::{Request, RequestSpec};
 use super::outage::Outages;
-use super::tier_stats::Outcomes;
+use super::tier_stats::{Outcomes, WarmUpCounts};
 use crate::stats::{Distribution, TrendBuilder, checked_ratio};
 use crate::view::{ClientMetrics, ClientView, MAX_ITEMS_SHOWN, TierMetrics};
 use crate::world::World;
@@ -38,9 +38,10 @@ pub(in crate::world) struct Counters {
 #[derive(Clone)]
 pub(super) struct ClientStats {
     pub counters: Counters,
-    /// The work spent on attempts that failed or were no longer awaited.
+    warm_up: WarmUpCounts,
+    /// The work spent on attempts that failed or were no longer awaited, since the warm-up.
     pub wasted: Duration,
-    /// The work spent on the answers to requests.
+    /// The work spent on the answers to requests, since the warm-up.
     useful: Duration,
     pub outcomes: Outcomes,
     trend: TrendBuilder,
@@ -51,6 +52,7 @@ impl Default for ClientStats {
     fn default() -> Self {
         Self {
             counters: Counters::default(),
+            warm_up: WarmUpCounts::default(),
             wasted: Duration::ZERO,
             useful: Duration::ZERO,
             outcomes: Outcomes::default(),
@@ -107,6 +109,19 @@ impl World {
 }
 
 impl Requests {
+    /// Restarts the measurements of amplification and wasted work.
+    pub fn end_warm_up(&mut self) {
+        let Counters { requests, attempts, .. } = self.stats.counters;
+        self.stats.warm_up = WarmUpCounts { requests, attempts };
+        self.stats.wasted = Duration::ZERO;
+        self.stats.useful = Duration::ZERO;
+
+        for group in &mut self.groups {
+            let TierMetrics { requests, attempts, .. } = group.metrics;
+            group.stats.warm_up = WarmUpCounts { requests, attempts };
+        }
+    }
+
     /// Returns the latencies of the measured requests that were answered or are still open.
     fn latencies_so_far(&self, setup: &Setup, now: Time) -> Distribution {
         let mut latencies = self.stats.outcomes.latencies.clone();
@@ -167,9 +182,9 @@ impl Requests {
             1.0 - ratio(counted - successes, counted)
         };
 
-        let tier_metrics = |&ClientGroup { metrics, .. }: &ClientGroup| TierMetrics {
-            amplification: ratio(metrics.attempts, metrics.requests),
-            ..metrics
+        let tier_metrics = |ClientGroup { metrics, stats, .. }: &ClientGroup| TierMetrics {
+            amplification: stats.warm_up.amplification(metrics.requests, metrics.attempts),
+            ..*metrics
         };
         let client = |caller: &ClientState| ClientView {
             limit: caller.guards.iter().filter_map(|(_, guard)| guard.limit()).min(),
@@ -183,7 +198,7 @@ impl Requests {
             attempts,
             goodput: tally.outcomes.goodput(cx.now, cx.setup),
             success,
-            amplification: ratio(attempts, requests),
+            amplification: tally.warm_up.amplification(requests, attempts),
             wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
             latency: tally.outcomes.latencies.stat().unwrap_or_default(),
             outage: outages.seconds as f64,

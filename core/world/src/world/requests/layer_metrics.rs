@@ -153,8 +153,7 @@ impl Layer {
     }
 
     fn view(&self, statistics: &Statistics, setup: &Setup, now: Time) -> Option<LayerView> {
-        let TierMetrics { class, requests, attempts, answered, failed, amplification, .. } =
-            self.counts?;
+        let TierMetrics { class, requests, attempts, answered, failed, .. } = self.counts?;
         let TierStats { ref outcomes, hits, misses, connections, calls, .. } = self.stats;
         let from = setup.warm_up_end;
         let pools = Usage {
@@ -171,7 +170,7 @@ impl Layer {
             attempts,
             answered,
             failed,
-            amplification,
+            amplification: self.stats.warm_up.amplification(requests, attempts),
             degraded: outcomes.degraded,
             goodput: outcomes.goodput(now, setup),
             error_rate: outcomes.error_rate(),

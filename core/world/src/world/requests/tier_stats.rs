@@ -11,6 +11,7 @@ use switchyard_base::ids::Seq;
 #[derive(Clone, Default)]
 pub(super) struct TierStats {
     pub outcomes: Outcomes,
+    pub warm_up: WarmUpCounts,
     /// The counts of calls, without `in_flight`, which is read from the network on demand.
     pub calls: CallCounts,
     pub hits: u64,
@@ -18,6 +19,13 @@ pub(super) struct TierStats {
     /// The connections in use, integrated from the end of the warm-up.
     pub connections: Gauge,
     pub connection_waits: Distribution,
+}
+
+/// The numbers of requests and attempts that began during the warm-up, or 0 until it has ended.
+#[derive(Clone, Copy, Default)]
+pub(super) struct WarmUpCounts {
+    pub requests: u64,
+    pub attempts: u64,
 }
 
 /// The outcomes of ended requests. A request is measured if it began after the warm-up.
@@ -58,6 +66,8 @@ impl TierStats {
     /// Adds the measurements of another source of the same class.
     pub fn merge(&mut self, other: &Self) {
         self.outcomes.merge(&other.outcomes);
+        self.warm_up.requests += other.warm_up.requests;
+        self.warm_up.attempts += other.warm_up.attempts;
         self.calls.sent += other.calls.sent;
         self.calls.received += other.calls.received;
         self.calls.lost += other.calls.lost;
@@ -72,6 +82,14 @@ impl TierStats {
         size_of::<Self>()
             + self.outcomes.latencies.size_bytes()
             + self.connection_waits.size_bytes()
+    }
+}
+
+impl WarmUpCounts {
+    /// Returns the attempts per request after the warm-up, given the totals of the run. If clients
+    /// only retry older requests, they count as one request, so that the retries still show.
+    pub fn amplification(self, requests: u64, attempts: u64) -> f64 {
+        (attempts - self.attempts) as f64 / (requests - self.requests).max(1) as f64
     }
 }
 

@@ -58,10 +58,17 @@ impl RedundantUnits {
         1.0 - availability
     }
 
+    /// Restarts the measurement of the downtime at `end`.
+    pub(super) fn end_warm_up(&mut self, end: Time) {
+        self.measured_from = end;
+        self.downtime = Duration::ZERO;
+        self.warm_up_outages = self.metrics.outages - u64::from(self.down_since.is_some());
+    }
+
     pub(super) fn availability(&self, workers: &Workers, now: Time) -> AvailabilityMetrics {
-        let downtime =
-            self.downtime + self.down_since.map_or(Duration::ZERO, |since| now.since(since));
-        let unavailability = ratio(downtime.0, now.0);
+        let down_since = self.down_since.unwrap_or(now).max(self.measured_from);
+        let downtime = self.downtime + now.since(down_since);
+        let unavailability = ratio(downtime.0, now.since(self.measured_from).0);
 
         let count = self.all.len();
         let unit_price =
@@ -87,7 +94,7 @@ impl RedundantUnits {
             formula: 1.0 - self.unavailability(spares),
             nines: (unavailability > 0.0).then(|| nines(unavailability)),
             downtime: unavailability * YEAR_MINUTES,
-            mttr: ratio(downtime.0, self.metrics.outages) / 1e6,
+            mttr: ratio(downtime.0, self.metrics.outages - self.warm_up_outages) / 1e6,
             price: price(spares),
             // Four consecutive numbers of spares, starting up to two below the actual one.
             options: (spares.saturating_sub(2)..).take(4).map(option).collect(),

@@ -63,6 +63,14 @@ impl Detection {
         }
     }
 
+    /// Restarts the measurements of the mean times and of the rate of messages.
+    pub fn end_warm_up(&mut self) {
+        self.messages = 0;
+        self.total_node_time = Duration::ZERO;
+        self.time_to_detect = Mean::default();
+        self.time_to_suspect = Mean::default();
+    }
+
     pub fn count_suspicion(&mut self, node: NodeId, now: Time) {
         if let Some((since, suspected @ false)) = self.failed.get_mut(&node) {
             *suspected = true;

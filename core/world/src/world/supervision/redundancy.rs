@@ -58,8 +58,12 @@ pub(super) struct RedundantUnits {
     busy_crews: u32,
     last_failure: Time,
     pub down_since: Option<Time>,
-    /// Total duration of the outages that have ended.
+    /// The start of the measurement of `downtime`: 0, or the end of the warm-up once that is over.
+    pub measured_from: Time,
+    /// Total duration since `measured_from` of the outages that have ended.
     pub downtime: Duration,
+    /// The number of outages that ended before `measured_from`.
+    pub warm_up_outages: u64,
     pub metrics: AvailabilityMetrics,
 }
 
@@ -148,7 +152,9 @@ impl RedundantUnits {
             busy_crews: 0,
             last_failure: Time::ZERO,
             down_since: None,
+            measured_from: Time::ZERO,
             downtime: Duration::ZERO,
+            warm_up_outages: 0,
             metrics: AvailabilityMetrics::default(),
         }
     }
@@ -193,7 +199,7 @@ impl RedundantUnits {
             }
             Some(since) if serving >= needed => {
                 self.down_since = None;
-                self.downtime += now.since(since);
+                self.downtime += now.since(since.max(self.measured_from));
                 ResilienceEvent::OutageEnded { length: now.since(since) }
             }
             _ => return,

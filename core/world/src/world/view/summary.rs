@@ -221,6 +221,7 @@ impl World {
     pub(in crate::world) fn sample_usage_and_outages(&mut self, now: Time) {
         let second_end =
             self.parts.resilience.map_or(Time::NEVER, |part| (part.update_outages)(self, now));
+        self.end_warm_up_if_due(now);
         self.stats.record_warm_up_usage(
             now,
             &self.workers,

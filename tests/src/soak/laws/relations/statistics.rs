@@ -1,16 +1,17 @@
 //! Relations between the statistics of runs that differ in their warm-up, length or policies.
 
-use super::case::{Case, draw_policy, draw_time, one_in, pick, task_name};
+use super::case::{Case, draw_policy, draw_time, one_in, pick, policy, task_name};
 use super::{Experiment, Relation, Verdict};
 use crate::soak::laws::{check_at_most, check_close};
 use switchyard::clock::{Duration, Time};
 use switchyard::ledger::RETAINED_TASK_RECORDS;
 use switchyard::predicate::{Facts, TaskState};
 use switchyard::race::Race;
-use switchyard::scenario::{Arrivals, Distribution, Source};
+use switchyard::scenario::{Arrivals, Client, Distribution, Source};
 
 pub const RELATIONS: &[Relation] = &[
     ("additive_windows", additive_windows),
+    ("windowed_amplification", windowed_amplification),
     ("paired_difference", paired_difference),
     ("starved_tenant", starved_tenant),
     ("final_facts", final_facts),
@@ -40,6 +41,33 @@ fn additive_windows(experiment: &mut Experiment) -> Verdict {
         check_close(name, tail.metric(name)?, rest / until.since(split).as_secs_f64())?;
     }
     Ok(true)
+}
+
+/// Checks that the amplification after a warm-up is that of the attempts and requests which a run
+/// lacks if it ends with the warm-up, and that the warm-up changes neither count.
+fn windowed_amplification(experiment: &mut Experiment) -> Verdict {
+    let rng = &mut experiment.rng;
+    let mut case = Case::draw(rng);
+    case.remove_dependencies();
+    let timeout = Duration::from_millis(pick(rng, &[500, 1_000, 3_000]));
+    case.policies.client = Some(Client { timeout: Some(timeout), ..Client::default() });
+    case.policies.retry = Some(policy("fixed"));
+    let split = draw_time(rng, case.tasks[case.tasks.len() - 1].arrival) + Duration(1);
+    case.until = Some(split + Duration::from_secs(30));
+
+    let whole = experiment.run(&case)?;
+    let head = experiment.run(&Case { until: Some(split), ..case.clone() })?;
+    let tail = experiment.run(&Case { warm_up: split.since(Time::ZERO), ..case })?;
+    for name in ["clients.requests", "clients.attempts"] {
+        check_close(name, tail.metric(name)?, whole.metric(name)?)?;
+    }
+
+    let requests = whole.metric("clients.requests")? - head.metric("clients.requests")?;
+    let attempts = whole.metric("clients.attempts")? - head.metric("clients.attempts")?;
+    if requests == 0.0 {
+        return Ok(false);
+    }
+    check_close("the amplification", tail.metric("clients.amplification")?, attempts / requests)
 }
 
 /// Checks that a race's paired difference is the difference of the lanes' mean turnaround times, if
