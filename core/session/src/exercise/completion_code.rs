@@ -11,7 +11,8 @@ use serde_json::Value;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
-use switchyard_scenario::{AddedScenarioKeys, Step, from_text};
+use switchyard_base::policy;
+use switchyard_scenario::{AddedScenarioKeys, Input, Step, from_text};
 use switchyard_text::{localise, phrase};
 use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
@@ -270,7 +271,9 @@ pub(super) fn verify_among(
         (true, false) => (grade, ReplayMatch::Changed),
         (false, true) => return Err(CodeError::Unsolved(grade)),
         (false, false) => (
-            solved_nearby(&exercise, additions, &inputs).ok_or(CodeError::OtherRun)?,
+            solved_nearby(&exercise, additions, &inputs)
+                .or_else(|| solved_without_preemptive_aging(&exercise, additions, &inputs))
+                .ok_or(CodeError::OtherRun)?,
             ReplayMatch::Near,
         ),
     };
@@ -325,6 +328,37 @@ fn solved_nearby(
         let grade = grade_if_solved(&inputs)?;
         if grade_if_solved(&[]).is_some() { None } else { Some(grade) }
     })
+}
+
+/// Returns the grade of `inputs` with preemption turned off in each queue that has priorities with
+/// aging, if there is such a queue and this run or a nearby one is solved.
+///
+/// Up to version 0.1.2, an aged task preempted only at the next unrelated event. Its run lay
+/// between today's runs with and without preemption, and other random draws do not bridge that gap.
+fn solved_without_preemptive_aging(
+    exercise: &Exercise,
+    additions: &AddedScenarioKeys,
+    inputs: &[Step],
+) -> Option<Grade> {
+    let mut changed = inputs.to_vec();
+    for step in &mut changed {
+        if let Input::SetQueue(queue) = &mut step.input
+            && queue.key() == "priority"
+            && !queue.keyed_values().duration("aging_interval").is_zero()
+        {
+            *queue = queue.clone().with("preemptive", policy::Value::Flag(false));
+        }
+    }
+    if changed == inputs {
+        return None;
+    }
+
+    let grade = exercise.grade_with(additions, &changed).ok()?;
+    if grade.is_solved(exercise) {
+        Some(grade)
+    } else {
+        solved_nearby(exercise, additions, &changed)
+    }
 }
 
 struct Content {
@@ -444,6 +478,18 @@ mod tests {
                 "{key}: {inputs}"
             );
         }
+    }
+
+    #[test]
+    fn a_code_survives_the_correction_of_preemptive_aging() {
+        let code = |interval: &str, step: u32| {
+            let params =
+                format!("aging_interval: {interval}, aging_step: {step}, preemptive: true");
+            forged("starvation-2", &format!("[{{at: 1s, set_queue: {{priority: {{{params}}}}}}}]"))
+        };
+        // This solves the exercise if a task preempts only when another one arrives.
+        assert_eq!(verify(&code("30s", 8)).unwrap().replayed, ReplayMatch::Near);
+        assert_eq!(verify(&code("1h", 1)).unwrap_err(), CodeError::OtherRun);
     }
 
     #[test]
