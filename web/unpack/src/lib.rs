@@ -1,8 +1,10 @@
-//! LZMA2 compression for the site's large wasm programs. The result is a quarter smaller than with
-//! gzip, the only format that every static host and browser supports.
+//! LZMA2 compression for the site's large wasm programs. The result is over a quarter smaller than
+//! with gzip, the only format that every static host and browser supports.
 //!
 //! The bundler calls [`pack`]. In wasm this crate is the decoder of `static/loader/download.js`,
 //! and imports nothing.
+
+mod streams;
 
 use std::io::{self, Write as _};
 
@@ -12,7 +14,7 @@ use lzma_rust2::{Action, Lzma2Options, Lzma2Stream, Lzma2Writer};
 /// start.
 const DICTIONARY: u32 = 8 << 20;
 
-/// Compresses `content` into a raw LZMA2 stream.
+/// Rearranges the wasm program `content`, and compresses it into a raw LZMA2 stream.
 ///
 /// # Errors
 /// Returns an error if the encoder rejects its options.
@@ -21,19 +23,20 @@ pub fn pack(content: &[u8]) -> io::Result<Vec<u8>> {
     options.lzma_options.dict_size = DICTIONARY;
     // Use no position bits, because wasm code is not aligned.
     options.lzma_options.pb = 0;
-    // An opcode predicts the next byte well, so use as much literal context as LZMA2 allows.
-    options.lzma_options.lc = 4;
     let mut writer = Lzma2Writer::new(Vec::new(), options);
-    writer.write_all(content)?;
+    writer.write_all(&streams::split(content))?;
     writer.finish()
 }
 
 /// The decoder of one stream.
-pub struct Unpacker(Lzma2Stream);
+pub struct Unpacker {
+    lzma: Lzma2Stream,
+    joiner: streams::Joiner,
+}
 
 impl Default for Unpacker {
     fn default() -> Self {
-        Self(Lzma2Stream::new(DICTIONARY))
+        Self { lzma: Lzma2Stream::new(DICTIONARY), joiner: streams::Joiner::default() }
     }
 }
 
@@ -41,17 +44,17 @@ impl Unpacker {
     /// Decompresses the next `piece` of the stream, and returns the bytes that it yields.
     ///
     /// # Errors
-    /// Returns an error if the stream is not valid LZMA2.
+    /// Returns an error if the stream was not written by [`pack`].
     pub fn unpack(&mut self, mut piece: &[u8]) -> io::Result<Vec<u8>> {
-        let mut content = Vec::new();
+        let mut blocks = Vec::new();
         let mut buffer = vec![0; 1 << 16];
         loop {
-            let step = self.0.process(piece, &mut buffer, Action::Run)?;
+            let step = self.lzma.process(piece, &mut buffer, Action::Run)?;
             if step.bytes_consumed + step.bytes_produced == 0 {
-                return Ok(content);
+                return self.joiner.join(&blocks);
             }
             piece = &piece[step.bytes_consumed..];
-            content.extend_from_slice(&buffer[..step.bytes_produced]);
+            blocks.extend_from_slice(&buffer[..step.bytes_produced]);
         }
     }
 }
@@ -75,8 +78,7 @@ mod exports {
         })
     }
 
-    /// Decompresses the buffer and returns the result's length, or -1 if the stream is not valid
-    /// LZMA2.
+    /// Decompresses the buffer and returns the result's length, or -1 if the stream is damaged.
     #[unsafe(no_mangle)]
     extern "C" fn unpack() -> isize {
         STATE.with_borrow_mut(|(unpacker, buffer)| {
