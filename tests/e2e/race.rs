@@ -102,6 +102,24 @@ async fn race_compares_predicted_with_true_task_lengths() -> Result<()> {
     .await
 }
 
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_verdict_names_starvation_when_both_lanes_leave_equal_work() -> Result<()> {
+    with_page("a_starving_lane", async |page| {
+        let scenario = Scenario::parse(
+            "{version: 1, nodes: [{}], until: 100s, workload: [
+              {class: a, priority: 1, arrivals: {deterministic: {every: 1s}}, service: 1s},
+              {class: b, priority: 2, arrivals: {deterministic: {every: 5s}}, service: 1s}]}",
+        )?;
+        page.open(&format!("#{}", link::encode(&scenario, &[], Time(100_000_000), None))).await?;
+        page.type_text("v").await?;
+        page.select_option("lane-1-queue-policy", "priority").await?;
+        page.expect_text("race-verdict", &["is ahead: lane B starves a class or a tenant"]).await?;
+        Ok(())
+    })
+    .await
+}
+
 /// Checks that the paused race does not modify the DOM for one second.
 async fn expect_no_dom_writes(page: &Page) -> Result<()> {
     let script = "

@@ -126,13 +126,15 @@ fn expectation_lines(
 
 /// Returns a sentence for each setting that leaves too much work undone.
 pub fn unfinished_work_warnings(result: &SweepResult) -> Vec<String> {
-    let describe = |(setting, share): (&str, f64)| {
-        format!(
-            "{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.",
-            share * 100.0
-        )
-    };
-    result.shortfalls().map(describe).collect()
+    let mut warnings = Vec::new();
+    for (setting, work) in result.shortfalls() {
+        let percent = work.share_undone() * 100.0;
+        let starvation = if work.starves() { " and starves a class or a tenant" } else { "" };
+        warnings.push(format!(
+            "{setting} leaves {percent:.1} % of its work undone{starvation}, so it cannot win on times or cost."
+        ));
+    }
+    warnings
 }
 
 /// Returns a line with the seeds, the confidence level and the program version behind the result.

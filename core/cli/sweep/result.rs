@@ -287,13 +287,10 @@ impl SweepResult<'_> {
         }
     }
 
-    /// Returns the name of each setting that leaves too much work undone, with the unfinished
-    /// fraction.
-    pub fn shortfalls(&self) -> impl Iterator<Item = (&str, f64)> {
+    /// Returns the name of each setting that leaves too much work undone, with its work.
+    pub fn shortfalls(&self) -> impl Iterator<Item = (&str, WorkCounts)> {
         let settings = self.design.settings.iter().zip(&self.shortfalls);
-        settings.filter_map(|(setting, work)| {
-            Some((setting.name.as_str(), work.as_ref()?.share_undone()))
-        })
+        settings.filter_map(|(setting, work)| Some((setting.name.as_str(), (*work)?)))
     }
 
     /// Replaces the sweep's rows in the `estimates` and `shortfalls` tables.
@@ -308,8 +305,8 @@ impl SweepResult<'_> {
         let add_estimate = insert("estimates", 12)?;
 
         transaction.execute("DELETE FROM shortfalls WHERE sweep = ?", [sweep])?;
-        for (setting, share) in self.shortfalls() {
-            transaction.execute(&add_shortfall, params![sweep, setting, share])?;
+        for (setting, work) in self.shortfalls() {
+            transaction.execute(&add_shortfall, params![sweep, setting, work.share_undone()])?;
         }
 
         transaction.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;

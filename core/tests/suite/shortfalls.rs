@@ -255,6 +255,7 @@ fn a_stored_sweep_keeps_its_starvation() {
 
     let text = folder.run_ok("sweep plan.yaml");
     assert!(text.contains("fcfs is best"), "{text}");
+    assert!(text.contains("and starves a class or a tenant"), "{text}");
     folder.run_ok("merge plan.db --into all.db");
     assert_eq!(folder.run_ok("show all.db --sweep 1"), text);
 }

@@ -45,6 +45,8 @@ texts! {
     Disqualified: "cannot win: work is left undone", "有工作未完成，不参与评比";
     VerdictUndone: "is ahead: lane {0} leaves {1} % of its work undone.", "领先：赛道 {0} 有 {1}% 的工作未完成。";
     VerdictUndoneTie: "are ahead: lane {0} leaves {1} % of its work undone.", "并列领先：赛道 {0} 有 {1}% 的工作未完成。";
+    VerdictStarves: "is ahead: lane {0} starves a class or a tenant.", "领先：赛道 {0} 有任务类别或租户陷入饥饿。";
+    VerdictStarvesTie: "are ahead: lane {0} starves a class or a tenant.", "并列领先：赛道 {0} 有任务类别或租户陷入饥饿。";
     VerdictAllLeaveWorkUndone: "No lane is ahead: each leaves work undone.", "各赛道都有工作未完成，没有领先者。";
     BestOfCompared: "best", "最佳";
     Verdict: "is ahead: its mean turnaround is {0}, {1} % less than the {3} of lane {2}.", "目前最快：平均周转时间 {0}，比赛道 {2} 的 {3} 缩短了 {1}%。";
@@ -67,6 +69,7 @@ texts! {
     SweepCrossing: "From ρ ≈ {0} on, {1} is better than {2}.", "从 ρ ≈ {0} 起，{1} 优于 {2}。";
     SweepCrossingUnsure: "The curves of {2} and {1} cross at ρ ≈ {0}, but the difference there may be noise.", "{2} 与 {1} 的曲线在 ρ ≈ {0} 处相交，但此处的差异可能只是随机波动。";
     SweepWorkUnfinished: "{0} leaves up to {1} % of its work undone, first at ρ = {2}. It cannot win at those loads.", "{0} 最多有 {1}% 的工作未完成（最早出现在 ρ = {2}），在这些负载下不参与评比。";
+    SweepStarves: "{0} starves a class or a tenant, first at ρ = {1}. It cannot win at those loads.", "{0} 有任务类别或租户陷入饥饿（最早出现在 ρ = {1}），在这些负载下不参与评比。";
     SweepNumbers: "As a table", "数值";
     LoadAxis: "offered load ρ", "负载 ρ";
 }

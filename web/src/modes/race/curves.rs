@@ -31,12 +31,16 @@ pub(super) fn curves(scene: &Scene, curves: &Curves, load_max: f64) -> Html {
 /// Renders a note on the work that `lane` leaves unfinished, if it falls short at any load.
 fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     let loads = curves.shortfalls(lane);
-    let (first, _) = loads.first()?;
-    let max = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
-    let message = scene.translate_with(
-        Text::SweepWorkUnfinished,
-        &[&lane_letter(lane).to_string(), &format_percent(max), &format_trimmed(*first, 4)],
-    );
+    let (first_load, first_work) = loads.first()?;
+    let letter = lane_letter(lane).to_string();
+    let load = format_trimmed(*first_load, 4);
+
+    let message = if first_work.starves() {
+        scene.translate_with(Text::SweepStarves, &[&letter, &load])
+    } else {
+        let max = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
+        scene.translate_with(Text::SweepWorkUnfinished, &[&letter, &format_percent(max), &load])
+    };
     Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ message }</p> })
 }
 

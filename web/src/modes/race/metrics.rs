@@ -195,15 +195,17 @@ fn lane_badges(indices: impl Iterator<Item = usize>) -> Html {
 /// Returns the fallback verdict that the lanes that finish their work are ahead, or `None` if all
 /// lanes finish it.
 fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<WorkCounts>]) -> Option<Html> {
-    let shares = shortfalls
-        .iter()
-        .enumerate()
-        .filter_map(|(index, work)| Some((index, work.as_ref()?.share_undone())));
-    let (worst_lane, share) = shares.max_by(|(_, left), (_, right)| left.total_cmp(right))?;
+    let lanes = shortfalls.iter().enumerate().filter_map(|(index, work)| Some((index, (*work)?)));
+    let (worst_lane, work) = lanes
+        .max_by(|(_, left), (_, right)| left.share_undone().total_cmp(&right.share_undone()))?;
+    let share = work.share_undone();
+
     let winners = || (0..shortfalls.len()).filter(|index| shortfalls[*index].is_none());
     let text = match winners().count() {
         0 => Text::VerdictAllLeaveWorkUndone,
+        1 if work.starves() => Text::VerdictStarves,
         1 => Text::VerdictUndone,
+        _ if work.starves() => Text::VerdictStarvesTie,
         _ => Text::VerdictUndoneTie,
     };
     Some(
