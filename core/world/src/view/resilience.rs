@@ -158,15 +158,19 @@ pub struct TierMetrics {
 }
 
 impl TierMetrics {
-    /// Adds the counts of another source of the same class. The amplification stays as it is.
+    /// Combines the metrics of two sources of the same class. Their amplifications are weighted by
+    /// all their requests, because a view does not know how many came after the warm-up.
     pub(crate) fn merged(self, other: Self) -> Self {
+        let requests = self.requests + other.requests;
+        let weighted = |source: Self| source.amplification * source.requests as f64;
         Self {
-            requests: self.requests + other.requests,
+            class: self.class,
+            requests,
             attempts: self.attempts + other.attempts,
             answered: self.answered + other.answered,
             failed: self.failed + other.failed,
             retrying: self.retrying + other.retrying,
-            ..self
+            amplification: (weighted(self) + weighted(other)) / requests.max(1) as f64,
         }
     }
 }
