@@ -72,7 +72,8 @@ fn random_membership_changes_happen_without_an_outage() {
 
     // In these runs, an isolated leader has to remove both dead voters and live ones.
     for seed in [1476, 2701, 5646, 8095] {
-        assert_clean(&membership::run_all(seed..seed + 1, || {}));
+        let report = membership::run_all(seed..seed + 1, || {});
+        assert_eq!(report.failures.len(), 0, "seed {seed}");
     }
 }
 

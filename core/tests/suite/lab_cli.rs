@@ -15,7 +15,7 @@ fn exit_code_reports_whether_a_property_is_violated() {
         ("run lock-with-fencing", 0, "token"),
         ("run lock-with-fencing --set store.recipe.fencing=false", 3, "token"),
         ("run read-your-writes --seed 21", 0, "Read your writes is satisfied."),
-        ("draw session --seed 15", 0, "satisfied."),
+        ("draw read-your-writes --seed 29", 0, "satisfied."),
         ("run dynamo --format csv", 1, "switchyard draw"),
         ("run raft-commit-old-term --format etcd-trace", 0, "\"BecomeLeader\""),
         ("run leader-crash --format etcd-trace", 1, "a schedule of Raft"),
