@@ -138,7 +138,6 @@ use workers::table::Workers;
 /// assert_eq!(world.metrics().all.wait.mean, 4.0);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
-#[derive(Clone)]
 pub struct World {
     setup: Arc<Setup>,
     /// The entry points of the optional parts that the constructor supplied.
@@ -167,6 +166,35 @@ pub struct World {
     stats: Statistics,
     /// The recorder of the system's history, after [`World::record_system`].
     recorder: Option<Box<SystemRecorder>>,
+}
+
+// A derived `clone` is inline, so each crate that copies a world would get its own 40 kB of wasm.
+impl Clone for World {
+    #[inline(never)]
+    fn clone(&self) -> Self {
+        Self {
+            setup: self.setup.clone(),
+            parts: self.parts,
+            timeline: self.timeline.clone(),
+            inputs: self.inputs.clone(),
+            sources: self.sources.clone(),
+            tasks: self.tasks.clone(),
+            dependencies: self.dependencies.clone(),
+            job_pool: self.job_pool.clone(),
+            keys: self.keys.clone(),
+            active_policies: self.active_policies.clone(),
+            routes: self.routes.clone(),
+            control_plane: self.control_plane.clone(),
+            network: self.network.clone(),
+            workers: self.workers.clone(),
+            containers: self.containers.clone(),
+            extensions: self.extensions.clone(),
+            batch_jobs: self.batch_jobs.clone(),
+            scripts: self.scripts.clone(),
+            stats: self.stats.clone(),
+            recorder: self.recorder.clone(),
+        }
+    }
 }
 
 fn problem_without_path(message: String) -> Problem {
