@@ -32,14 +32,14 @@ pub(super) fn curves(scene: &Scene, curves: &Curves, load_max: f64) -> Html {
 fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     let loads = curves.shortfalls(lane);
     let (first_load, first_work) = loads.first()?;
-    let letter = lane_letter(lane).to_string();
+    let lane_name = lane_letter(lane).to_string();
     let load = format_trimmed(*first_load, 4);
 
     let message = if first_work.starves() {
-        scene.translate_with(Text::SweepStarves, &[&letter, &load])
+        scene.translate_with(Text::SweepStarves, &[&lane_name, &load])
     } else {
         let max = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
-        scene.translate_with(Text::SweepWorkUnfinished, &[&letter, &format_percent(max), &load])
+        scene.translate_with(Text::SweepWorkUnfinished, &[&lane_name, &format_percent(max), &load])
     };
     Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ message }</p> })
 }
