@@ -81,7 +81,7 @@ struct Gossip {
     fail_timeout: Duration,
     /// The time of the observer's latest step.
     observer_ran_at: Option<Time>,
-    /// For each row of the observer, the time that the observer has missed since the row's renewal.
+    /// The time that the observer has missed since the renewal of each of its rows.
     unobserved: Vec<Duration>,
     /// Each member's table, which has a row for every member.
     tables: Vec<Vec<HeartbeatEntry>>,

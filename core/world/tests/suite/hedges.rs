@@ -15,8 +15,8 @@ script: [{{at: 1s, slow: {{node: w1, factor: 0.02}}}}]"
     )
 }
 
-fn hedged_placement(place: &str) -> String {
-    format!("policies: {{binding: late, place: {place}, retry: {{hedge: {{delay: 30ms}}}}}}")
+fn hedged_placement(policy: &str) -> String {
+    format!("policies: {{binding: late, place: {policy}, retry: {{hedge: {{delay: 30ms}}}}}}")
 }
 
 #[test]

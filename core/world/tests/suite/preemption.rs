@@ -34,30 +34,30 @@ fn the_more_urgent_of_two_small_tasks_is_spared() {
 
 #[test]
 fn a_planning_policy_uses_the_room_that_a_preemption_frees() {
-    for place in ["min_min", "max_min", "sufferage"] {
+    for policy in ["min_min", "max_min", "sufferage"] {
         let keys = format!(
             "nodes: [{{name: fast, speed: 10}}, {{name: slow}}], \
-             policies: {{binding: late, place: {place}, queue: {{priority: {{preemptive: true}}}}}}"
+             policies: {{binding: late, place: {policy}, queue: {{priority: {{preemptive: true}}}}}}"
         );
         let tasks = "{work: 1000s, priority: 0}, {work: 100s, priority: 9, arrival: 1s}, \
                      {work: 200s, priority: 1, arrival: 50s}";
         // The second task has 51 s of work left when the fast node is free.
-        assert_eq!(ends(&keys, tasks), [100.0, 105.1, 250.0], "{place}");
+        assert_eq!(ends(&keys, tasks), [100.0, 105.1, 250.0], "{policy}");
     }
 }
 
 #[test]
 fn a_plan_does_not_make_a_gang_start_and_stop_for_ever() {
-    for place in ["heft", "cpop"] {
+    for policy in ["heft", "cpop"] {
         let keys = format!(
             "nodes: [{{cpu: 3}}], \
-             policies: {{binding: late, place: {place}, queue: {{priority: {{preemptive: true}}}}}}, \
+             policies: {{binding: late, place: {policy}, queue: {{priority: {{preemptive: true}}}}}}, \
              batch: {{jobs: [{{name: j, priority: 5, stages: [{{tasks: 4, gang: 2, service: 30s}}]}}]}}"
         );
         let tasks = "{name: A, work: 7s, priority: 0}, {work: 3s, cpu: 2, priority: 1, after: [A]}, \
                      {work: 8s, cpu: 2, priority: 9, after: [A]}";
         let mut world = World::from_config(&config(&keys, tasks)).unwrap();
         world.run_with_step_limit(Time::NEVER, 10_000, &mut ());
-        assert_eq!(world.tally().completed, 7, "{place}");
+        assert_eq!(world.tally().completed, 7, "{policy}");
     }
 }
