@@ -64,6 +64,9 @@ fn liveness_checks_detect_an_unexpected_fault() {
 #[test]
 fn a_cluster_converges_after_a_leader_fault_at_each_kind_of_entry() {
     assert_clean(&failover::run_all(0..failover::SEEDS_PER_CYCLE, || {}));
+
+    // In this run, a worker that hosts one attempt of a container is ordered to stop the next.
+    assert_eq!(failover::run_all(7073..7074, || {}).failures, [""; 0]);
 }
 
 #[test]
@@ -139,6 +142,12 @@ fn pairs_of_runs_keep_their_relations() {
     let report = laws::relations::run_all(0..quick_or_full(100, 1_000), None);
     assert!(report.failures.is_empty(), "{}", report.failures.join("\n"));
     assert!(report.missed_goals().is_empty(), "no seed had {:?}", report.missed_goals());
+
+    // In these runs, a placement policy decides while a preemption waits for the log.
+    for seed in [1552, 2617] {
+        let report = laws::relations::run_all(seed..seed + 1, Some("quiet_failover"));
+        assert_eq!(report.failures, [""; 0]);
+    }
 }
 
 /// `SEEDS=FIRST..END` chooses other seeds.

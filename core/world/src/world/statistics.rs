@@ -157,7 +157,8 @@ impl Statistics {
         } else if now <= setup.warm_up_end {
             self.warm_up_completions += 1;
         }
-        if !self.service.is_empty() && now >= setup.warm_up_end {
+        // A call never counts as starved, so its wait is no measure for the tasks that may.
+        if !task.is_call && !self.service.is_empty() && now >= setup.warm_up_end {
             self.longest_wait = self.longest_wait.max(turnaround.saturating_sub(task.busy_time));
             self.busy_time.record(task.busy_time);
             if task.source.is_none() {

@@ -61,3 +61,15 @@ fn a_plan_does_not_make_a_gang_start_and_stop_for_ever() {
         assert_eq!(world.tally().completed, 7, "{policy}");
     }
 }
+
+#[test]
+fn a_preemptor_waits_for_its_victim_to_leave() {
+    // The last task arrives while the recall is on the network, and makes the dispatcher decide.
+    let keys = "nodes: [{name: fast, speed: 10}, {name: slow}], network: {latency: {fixed: 100ms}}, \
+                policies: {binding: late, place: min_min, queue: {priority: {preemptive: true}}}";
+    let tasks = "{work: 50s, priority: 5}, {work: 100s, priority: 1, arrival: 1s}, \
+                 {work: 500s, priority: 9, arrival: 1.05s}";
+    // The preemptor takes 10 s on the fast node, and would take 100 s on the slow one.
+    let preemptor_end = ends(keys, tasks)[1];
+    assert!((11.0..12.0).contains(&preemptor_end), "{preemptor_end}");
+}

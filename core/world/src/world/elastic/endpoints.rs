@@ -120,11 +120,7 @@ impl Endpoints {
     /// Returns the capacity for requests of a replica on a node with the resources `node`. Any
     /// single request fits in it.
     pub fn capacity_on(&self, node: &Resources) -> Resources {
-        combine_resources(
-            &combine_resources(&self.size, node, u32::min),
-            &self.request_max,
-            u32::max,
-        )
+        combine_resources(&self.size.min_of_each(*node), &self.request_max, u32::max)
     }
 
     pub fn ready(&self) -> impl Iterator<Item = &Endpoint> {
@@ -316,9 +312,8 @@ impl Elastic {
             // `host_server` has the worker's whole capacity.
             let capacities =
                 workers.iter().map(|worker| endpoints.capacity_on(&worker.host_server.capacity));
-            task.attributes.demand = capacities.fold(task.attributes.demand, |demand, capacity| {
-                combine_resources(&demand, &capacity, u32::min)
-            });
+            task.attributes.demand =
+                capacities.fold(task.attributes.demand, Resources::min_of_each);
         }
     }
 }

@@ -114,7 +114,7 @@ impl CandidateList {
         }
         if !state.removed {
             let bound = self.min_capacity.unwrap_or(state.capacity);
-            self.min_capacity = Some(combine_resources(&bound, &state.capacity, u32::min));
+            self.min_capacity = Some(bound.min_of_each(state.capacity));
         }
         if previous_node.is_some() {
             self.candidates[id.index()] = candidate;

@@ -10,7 +10,6 @@ use crate::world::control::propose::ProposalContext;
 use crate::world::extensions::Extensions;
 use crate::world::network::link::Network;
 use crate::world::scheduler::dispatcher::{Dispatcher, NodeLiveness};
-use crate::world::scheduler::nodes::combine_resources;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
@@ -48,7 +47,7 @@ impl Dispatcher {
             capacity: worker.host_server.capacity,
             free: worker.host_server.capacity,
         };
-        self.min_capacity = combine_resources(&self.min_capacity, &state.capacity, u32::min);
+        self.min_capacity = self.min_capacity.min_of_each(state.capacity);
 
         let suspected = record.down;
         let removed = record.removed;

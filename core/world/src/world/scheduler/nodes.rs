@@ -77,7 +77,7 @@ impl EligibilityCache {
     fn update_eligibility(&mut self, node: &mut NodeState) {
         node.eligible = self.rule.admits(node);
         if node.eligible {
-            self.min_free = combine_resources(&self.min_free, &node.free, u32::min);
+            self.min_free = self.min_free.min_of_each(node.free);
             self.eligible_count += 1;
         }
     }

@@ -182,7 +182,9 @@ impl World {
     ) -> bool {
         let now = self.timeline.now;
         let dispatcher = self.control_plane.dispatcher_mut(control);
-        if !dispatcher.has_preempted || !dispatcher.mark_eligible(&head.demand) {
+        // Until the victims have left, any room is one that the policy has already turned down.
+        let is_room_freed = dispatcher.has_preempted && dispatcher.recalled.is_empty();
+        if !is_room_freed || !dispatcher.mark_eligible(&head.demand) {
             return false;
         }
         if is_custom {

@@ -56,8 +56,9 @@ impl World {
             self.timeline.now,
         );
         let victims: Vec<_> = victims.iter().map(|index| dispatcher.dispatched[*index]).collect();
-        dispatcher.has_preempted |= !victims.is_empty();
-        self.recall_all(replica_id, &victims, sink);
+        if self.recall_all(replica_id, &victims, sink) {
+            self.control_plane.dispatcher_mut(replica_id).has_preempted = true;
+        }
     }
 
     /// Recalls the running tasks whose capacity the central queue reclaims for a tenant, each once.
@@ -73,24 +74,25 @@ impl World {
     }
 
     /// Recalls all `victims` together, or none of them until all their assignments are recorded in
-    /// the ledger (the control plane's record of tasks).
+    /// the ledger (the control plane's record of tasks). Returns whether it recalled any.
     fn recall_all(
         &mut self,
         replica_id: ReplicaId,
         victims: &[PlacedTask],
         sink: &mut AnySink<'_>,
-    ) {
+    ) -> bool {
         let node = &mut self.control_plane.nodes[replica_id.index()];
         if !victims
             .iter()
             .all(|victim| node.recallable_attempt(victim.item.task, victim.node).is_some())
         {
-            return;
+            return false;
         }
         node.dispatcher.recalled.extend(victims.iter().map(|victim| victim.item.task));
         for &PlacedTask { node, item: Item { task, attempt, .. }, .. } in victims {
             self.send_recall(replica_id, node, task, attempt, None, sink);
         }
+        !victims.is_empty()
     }
 
     /// Recalls the attempts that a node was running when it was declared dead, since those tasks

@@ -4,14 +4,14 @@
 //! the container may have been lost with a leader, so a worker must also answer the order to stop
 //! an attempt that it has never seen.
 
-use super::Agent;
+use super::{Agent, Phase};
 use crate::ledger::ContainerReport;
 use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::network::message::MessageBody;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId, Seq};
-use switchyard_trace::trace::AnySink;
+use switchyard_trace::trace::{AnySink, EventKind, ExitReason, Site};
 
 /// The number of ended attempts that a worker remembers. A late order about an older one leads to
 /// a report that the leader recognises as stale.
@@ -71,6 +71,11 @@ impl World {
         agent.remember_end(EndedAttempt { container, attempt, at, is_cancelled: true });
 
         // The order to run would have replaced an earlier attempt.
+        let earlier_phase = agent.hosted.by_id(container).map(|hosted| hosted.phase);
+        if matches!(earlier_phase, Some(Phase::Running | Phase::Terminating(_))) {
+            let kind = EventKind::ContainerExited { container, node, exit: ExitReason::Told };
+            self.timeline.emit(sink, Site::Worker(node), cause, kind);
+        }
         self.workers.drop_hosted(node, container, &self.setup, &mut self.timeline);
         self.workers.request_scheduling(node);
 
