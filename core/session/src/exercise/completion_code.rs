@@ -11,8 +11,7 @@ use serde_json::Value;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
-use switchyard_base::policy;
-use switchyard_scenario::{AddedScenarioKeys, Input, Step, from_text};
+use switchyard_scenario::{AddedScenarioKeys, Step, from_text};
 use switchyard_text::{localise, phrase};
 use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
@@ -271,8 +270,8 @@ pub(super) fn verify_among(
         (true, false) => (grade, ReplayMatch::Changed),
         (false, true) => return Err(CodeError::Unsolved(grade)),
         (false, false) => (
-            solved_nearby(&exercise, additions, &inputs)
-                .or_else(|| solved_without_preemptive_aging(&exercise, additions, &inputs))
+            solved_with_former_aging(&exercise, additions, &inputs)
+                .or_else(|| solved_nearby(&exercise, additions, &inputs))
                 .ok_or(CodeError::OtherRun)?,
             ReplayMatch::Near,
         ),
@@ -330,35 +329,19 @@ fn solved_nearby(
     })
 }
 
-/// Returns the grade of `inputs` with preemption turned off in each queue that has priorities with
-/// aging, if there is such a queue and this run or a nearby one is solved.
-///
-/// Up to version 0.1.2, an aged task preempted only at the next unrelated event. Its run lay
-/// between today's runs with and without preemption, and other random draws do not bridge that gap.
-fn solved_without_preemptive_aging(
+/// Returns the grade of `inputs` if they solve the exercise under the aging of version 0.1.2, in
+/// which an aged task preempts only at the next unrelated event.
+fn solved_with_former_aging(
     exercise: &Exercise,
     additions: &AddedScenarioKeys,
     inputs: &[Step],
 ) -> Option<Grade> {
-    let mut changed = inputs.to_vec();
-    for step in &mut changed {
-        if let Input::SetQueue(queue) = &mut step.input
-            && queue.key() == "priority"
-            && !queue.keyed_values().duration("aging_interval").is_zero()
-        {
-            *queue = queue.clone().with("preemptive", policy::Value::Flag(false));
-        }
-    }
-    if changed == inputs {
-        return None;
-    }
-
-    let grade = exercise.grade_with(additions, &changed).ok()?;
-    if grade.is_solved(exercise) {
-        Some(grade)
-    } else {
-        solved_nearby(exercise, additions, &changed)
-    }
+    let grade = exercise.grade_in(additions, inputs, |config| {
+        let mut world = crate::start::create_world(config)?;
+        world.disable_overtaking();
+        Ok(world)
+    });
+    grade.ok().filter(|grade| grade.is_solved(exercise))
 }
 
 struct Content {
