@@ -12,7 +12,7 @@ use crate::world::timeline::Timeline;
 use crate::world::workers::meters::TierUsage;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId, TenantId};
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TenantId};
 use switchyard_consensus::Term;
 use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site, Violation};
 
@@ -159,7 +159,8 @@ impl Statistics {
         }
         // A call never counts as starved, so its wait is no measure for the tasks that may.
         if !task.is_call && !self.service.is_empty() && now >= setup.warm_up_end {
-            self.longest_wait = self.longest_wait.max(turnaround.saturating_sub(task.busy_time));
+            let wait = now.since(task.ready_at).saturating_sub(task.busy_time);
+            self.longest_wait = self.longest_wait.max(wait);
             self.busy_time.record(task.busy_time);
             if task.source.is_none() {
                 self.record_service(task.class, task.attributes.tenant, true, setup, now);
@@ -220,14 +221,9 @@ impl Statistics {
     }
 
     /// Returns the number of unserved tasks of starved classes or tenants, whichever is larger. An
-    /// open task is unserved if it `is_ready`, has hardly run, and has waited for longer than any
-    /// completed task, by more than such a task ran on average.
-    pub fn starved_tasks(
-        &self,
-        tasks: &Tasks,
-        is_ready: &dyn Fn(TaskId) -> bool,
-        now: Time,
-    ) -> u64 {
+    /// open task is unserved if it has hardly run, and has waited for longer than any completed
+    /// task, by more than such a task ran on average. A wait for dependencies does not count.
+    pub fn starved_tasks(&self, tasks: &Tasks, now: Time) -> u64 {
         const MAX_BUSY_SHARE: f64 = 0.1;
 
         if self.service.is_empty() {
@@ -235,11 +231,11 @@ impl Statistics {
         }
         let longest = self.longest_wait.as_secs_f64() + self.busy_time.mean();
         let mut service = self.service.clone();
-        for (id, task) in tasks.unfinished() {
-            let age = now.since(task.arrival).as_secs_f64();
+        for (_, task) in tasks.unfinished() {
+            let age = now.since(task.ready_at).as_secs_f64();
             let is_waiting = task.running_count == 0 && !task.in_io;
             let is_neglected = age > longest && task.busy_time.as_secs_f64() < MAX_BUSY_SHARE * age;
-            if is_waiting && is_neglected && !task.is_call && is_ready(id) {
+            if is_waiting && is_neglected && !task.is_call {
                 let [class, tenant] = self.service_indices(task.class, task.attributes.tenant);
                 service[class].unserved += 1;
                 service[tenant].unserved += 1;

@@ -267,3 +267,48 @@ batch:
     let same_queue = scenario.replace("queue: c", "queue: a");
     assert_variants(&same_queue, &["true"], "jobs.gang.wait", 499.0);
 }
+
+#[test]
+fn a_job_that_waits_at_a_max_keeps_its_node() {
+    let scenario = "
+nodes: [{name: big, cpu: 4}, {name: small, cpu: 2}]
+policies: {binding: late}
+batch:
+  queues: [{name: x, max: 0.84}]
+  jobs:
+  - {name: j0, queue: x, stages: [{tasks: 1, service: {fixed: 10s}}]}
+  - {name: j1, queue: x, stages: [{tasks: 1, service: {fixed: 10s}}]}
+  - {name: wide, queue: x, arrival: 2s, stages: [{tasks: 1, cpu: 4, service: {fixed: 60s}}]}
+  - {name: late, queue: x, arrival: 3s, stages: [{tasks: 1, service: {fixed: 1000s}}]}";
+    assert_metric(scenario, "jobs.wide.wait", 8.0);
+}
+
+#[test]
+fn a_gang_leaves_the_node_for_which_a_placement_policy_waits() {
+    let scenario = "
+nodes: [{name: fast, cpu: 2, speed: 10}, {name: slow, cpu: 2}]
+policies: {binding: late, place: min_min}
+workload:
+- {class: h, tasks: [{work: 100s}, {work: 1000s, cpu: 2, arrival: 1s}]}
+batch:
+  jobs:
+    - {name: j, arrival: 2s, stages: [{tasks: 3, gang: 3, service: {fixed: 5000s}}]}";
+    assert_metric(scenario, "classes.h.wait.max", 9.0);
+}
+
+/// The job `young` loses 120 s on its node. The other node needs only `old`, which loses 180 s.
+#[test]
+fn reclaiming_compares_nodes_by_the_victims_that_are_needed() {
+    let scenario = "
+nodes: [{name: v, cpu: 3}, {name: u, cpu: 4}]
+policies: {binding: late}
+batch:
+  reclaim: true
+  queues: [{name: a}, {name: b}]
+  jobs:
+    - {name: small, queue: b, stages: [{tasks: 1, cpu: 1, service: {fixed: 500s}}]}
+    - {name: old, queue: b, arrival: 40s, stages: [{tasks: 1, cpu: 3, service: {fixed: 500s}}]}
+    - {name: young, queue: b, arrival: 60s, stages: [{tasks: 1, cpu: 3, service: {fixed: 500s}}]}
+    - {name: claim, queue: a, arrival: 100s, stages: [{tasks: 1, cpu: 3, service: {fixed: 10s}}]}";
+    assert_metric(scenario, "batch.wasted", 120.0);
+}

@@ -103,6 +103,25 @@ fn a_task_that_waits_for_a_dependency_is_not_starved() {
 }
 
 #[test]
+fn a_task_that_has_just_become_ready_is_not_starved() {
+    let keys = "nodes: [{cpu: 2}], until: 100s, workload: [
+        {class: a, arrivals: {deterministic: {every: 1s}}, service: 500ms},
+        {class: b, tasks: [{name: A, work: 99.9s}, {work: 9s, after: [A]}, {work: 9s, after: [A]},
+            {work: 9s, after: [A]}, {work: 9s, after: [A]}, {work: 9s, after: [A]}]}]";
+    assert_eq!(starved_tasks(keys), Some(0.0));
+}
+
+#[test]
+fn a_long_wait_for_a_dependency_hides_no_starvation() {
+    let keys = "nodes: [{count: 2}], until: 100s, policies: {binding: late, queue: priority},
+        workload: [
+        {class: a, priority: 2, arrivals: {deterministic: {every: 500ms}}, service: 1s},
+        {class: b, priority: 3, tasks: [{work: 1s, arrival: 5s}]},
+        {class: c, priority: 1, tasks: [{name: A, work: 98s}, {work: 1s, after: [A]}]}]";
+    assert_eq!(starved_tasks(keys), Some(1.0));
+}
+
+#[test]
 fn a_long_task_on_another_node_hides_no_starvation() {
     let keys = "nodes: [{name: w}, {name: side}], until: 100s, policies: {queue: priority},
         workload: [

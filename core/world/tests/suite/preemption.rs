@@ -73,3 +73,12 @@ fn a_preemptor_waits_for_its_victim_to_leave() {
     let preemptor_end = ends(keys, tasks)[1];
     assert!((11.0..12.0).contains(&preemptor_end), "{preemptor_end}");
 }
+
+#[test]
+fn nothing_is_preempted_on_a_node_that_is_slower_than_a_free_one() {
+    let keys = "nodes: [{name: fast, speed: 100}, {name: slow}, {name: mid, speed: 2}], \
+                policies: {binding: late, place: min_min, queue: {priority: {preemptive: true}}}";
+    let tasks = "{work: 10000s, priority: 0}, {work: 40s, priority: 1, arrival: 1s}, \
+                 {work: 30s, priority: 5, arrival: 2s}, {work: 1000s, priority: 1, arrival: 25s}";
+    assert_eq!(ends(keys, tasks), [100.0, 21.0, 32.0, 110.0]);
+}

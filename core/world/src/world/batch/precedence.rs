@@ -17,21 +17,22 @@ use switchyard_scenario::GangAdmission;
 #[derive(Default)]
 pub(super) struct Constraints {
     pub head: Option<HeadReservation>,
-    /// The nodes that are reserved for an earlier job.
-    pub reservation: Option<Reservation>,
+    /// The nodes that are reserved for earlier jobs: one that lacks nodes, and one that waits at a
+    /// common `max`.
+    pub reservations: Vec<Reservation>,
     /// The time by which the tasks must end, because an earlier job then needs their share.
     pub deadline: Option<Time>,
 }
 
 impl Constraints {
     pub fn is_empty(&self) -> bool {
-        self.head.is_none() && self.reservation.is_none() && self.deadline.is_none()
+        self.head.is_none() && self.reservations.is_empty() && self.deadline.is_none()
     }
 
     /// Returns whether a task of size `need` may run on `node` until `end`.
     pub fn allows(&self, node: NodeId, need: &Resources, end: Time) -> bool {
         self.head.is_none_or(|mut head| head.try_admit(node, need, end))
-            && self.reservation.as_ref().is_none_or(|reserved| reserved.allows(node, need, end))
+            && self.reservations.iter().all(|reserved| reserved.allows(node, need, end))
             && self.deadline.is_none_or(|deadline| end <= deadline)
     }
 
@@ -40,7 +41,7 @@ impl Constraints {
         if let Some(head) = &mut self.head {
             head.try_admit(node, need, end);
         }
-        if let Some(reservation) = &mut self.reservation {
+        for reservation in &mut self.reservations {
             reservation.record_backfill(node, need, end);
         }
     }
@@ -115,12 +116,37 @@ impl<'a> BatchScheduler<'a> {
         if passed.reservation.is_none() {
             passed.reservation = self.reserve(&std::mem::take(&mut passed.blocked));
         }
-        let reservation = match &passed.reservation {
-            Some((holder, _)) if may_reclaim && self.could_preempt(request, *holder) => None,
-            Some((_, reservation)) => Some(reservation.clone()),
-            None => None,
-        };
-        Constraints { head: self.head_reservation(), reservation, deadline }
+
+        let mut reservations = Vec::new();
+        let limited = self.reserve_for_limited(request, passed);
+        for (holder, reservation) in passed.reservation.iter().chain(&limited) {
+            if !may_reclaim || !self.could_preempt(request, *holder) {
+                reservations.push(reservation.clone());
+            }
+        }
+        Constraints { head: self.head_reservation(), reservations, deadline }
+    }
+
+    /// Returns the first of the `passed` requests that waits at a `max` above `request`, with the
+    /// nodes that it needs once that `max` admits it.
+    fn reserve_for_limited(
+        &self,
+        request: TaskRequest,
+        passed: &PassedRequests<'a>,
+    ) -> Option<(TaskRequest, Reservation)> {
+        let queues = &self.batch.plan.queues;
+        let (holder, share) = passed.shares.iter().find(|(earlier, _)| {
+            let limit = self.limiting_queue(earlier);
+            queues.path_to_root(request.queue).any(|queue| Some(queue) == limit)
+        })?;
+        let start = share.get_or_init(|| self.reserve_share(*holder)).as_ref()?.at;
+
+        let mut ending = self.predicted_releases();
+        for (end, ..) in &mut ending {
+            *end = start.max(*end);
+        }
+        let capacity = self.free_capacity.clone();
+        Some((*holder, Reservation::new(capacity, ending, holder.need, holder.count as u64)?))
     }
 
     /// Returns the time by which the tasks of `request` must end, if a `max` does not admit them
@@ -180,9 +206,11 @@ impl<'a> BatchScheduler<'a> {
         let mut ending = self.predicted_releases();
         sort_by_key(&mut ending, |(end, node, _)| (end.0, node.0.into()));
         let mut start = capacity.node_with_most_free_cpu(&mut capacity.nodes(), &need);
-        // A task that fits and was not dispatched waits for its placement policy, not for capacity.
+        // A task that fits and was not dispatched waits for a node that its placement policy prefers.
         if start.is_some() && !self.dispatcher.needs_decision {
-            return None;
+            let awaited = self.awaited_node(&need, &ending)?;
+            ending.retain(|(_, node, _)| *node == awaited);
+            start = None;
         }
 
         let mut at = self.now;
@@ -198,6 +226,28 @@ impl<'a> BatchScheduler<'a> {
         let node = start?;
         capacity.try_allocate(node, &need);
         Some(HeadReservation { node, at, spare: capacity.0[node.index()]? })
+    }
+
+    /// Returns the node that would finish the central queue's first task soonest, among those that
+    /// have no room for its `need` until some of the sorted `ending` tasks have ended.
+    fn awaited_node(
+        &self,
+        need: &Resources,
+        ending: &[(Time, NodeId, Resources)],
+    ) -> Option<NodeId> {
+        let work = self.dispatcher.central_queue.first(self.now, 1).pop()?.remaining;
+        let mut capacity = self.dispatcher.free_capacity();
+        let mut best: Option<(Time, NodeId)> = None;
+        for &(end, node, released) in ending {
+            let had_room = capacity.fit_count_on(node, need) > 0;
+            if capacity.release(node, &released, need) > 0 && !had_room {
+                let finish = end + self.dispatcher.nodes[node.index()].time_for(work);
+                if best.is_none_or(|(earliest, _)| finish < earliest) {
+                    best = Some((finish, node));
+                }
+            }
+        }
+        best.map(|(_, node)| node)
     }
 
     /// Predicts when both the nodes and every `max` admit `request`. Returns `None` if it never

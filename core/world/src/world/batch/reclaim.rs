@@ -235,6 +235,20 @@ impl BatchScheduler<'_> {
             }
             chosen.push(index);
         }
+
+        // A later victim may free so much that an earlier one can be spared.
+        for position in (0..chosen.len().saturating_sub(1)).rev() {
+            let mut free_if_spared = free;
+            for assignment in &candidates[chosen[position]].tasks {
+                if assignment.node == node {
+                    free_if_spared.reserve(&assignment.need);
+                }
+            }
+            if free_if_spared.fits(&request.need) {
+                free = free_if_spared;
+                chosen.remove(position);
+            }
+        }
         chosen.order_by_key(|index| *index);
         Some(chosen)
     }

@@ -11,7 +11,6 @@ use crate::ledger::Ledger;
 use crate::view::{TaskStatus, VertexProgress, VertexView};
 use crate::world::World;
 use crate::world::clients::source::Tasks;
-use crate::world::control::plane::ControlPlane;
 use crate::world::setup::Setup;
 use crate::world::workers::table::Boot;
 use switchyard_base::clock::{Duration, Time};
@@ -196,6 +195,18 @@ impl World {
         has_rejected_dependency
     }
 
+    /// Returns the number of dependencies of `task` that the ledger of `control` does not record as
+    /// completed, and notes since when there have been none.
+    pub(in crate::world) fn check_dependencies(&mut self, control: ReplicaId, task: TaskId) -> u32 {
+        let ledger = &self.control_plane.nodes[control.index()].ledger;
+        let unmet = self.dependencies.count_unmet(ledger, task, &self.tasks, &self.setup);
+        let now = self.timeline.now;
+        if let Some(task) = self.tasks.get_mut(task) {
+            task.ready_at = if unmet == 0 { task.ready_at.min(now) } else { Time::NEVER };
+        }
+        unmet
+    }
+
     /// Checks the dependencies of a newly recorded task, and returns whether it is held back or
     /// rejected.
     pub(in crate::world) fn hold_for_dependencies(
@@ -208,13 +219,7 @@ impl World {
         if self.reject_if_dependency_rejected(control, task, cause, sink) {
             return true;
         }
-        let unfinished = self.control_plane.unmet_dependencies(
-            control,
-            task,
-            &self.tasks,
-            &self.dependencies,
-            &self.setup,
-        );
+        let unfinished = self.check_dependencies(control, task);
         if unfinished > 0 {
             self.timeline.emit(
                 sink,
@@ -240,14 +245,7 @@ impl World {
             &self.tasks,
             &self.setup,
         ) {
-            if self.control_plane.unmet_dependencies(
-                control,
-                dependent,
-                &self.tasks,
-                &self.dependencies,
-                &self.setup,
-            ) == 0
-            {
+            if self.check_dependencies(control, dependent) == 0 {
                 let kind = EventKind::TaskReleased { task: dependent };
                 let cause = self.timeline.emit(sink, Site::Control(control), cause, kind).or(cause);
                 self.pool_or_dispatch(control, dependent, cause, sink);
@@ -345,21 +343,6 @@ impl World {
             }
         };
         (0..graph.len()).map(progress).collect()
-    }
-}
-
-impl ControlPlane {
-    /// Returns the number of uncompleted dependencies of `task`, according to the ledger of
-    /// `control`.
-    pub fn unmet_dependencies(
-        &self,
-        control: ReplicaId,
-        task: TaskId,
-        tasks: &Tasks,
-        dependencies: &Dependencies,
-        setup: &Setup,
-    ) -> u32 {
-        dependencies.count_unmet(&self.nodes[control.index()].ledger, task, tasks, setup)
     }
 }
 

@@ -61,6 +61,8 @@ pub(in crate::world) struct Task {
     pub busy_since: Time,
     /// The container to which the task was last assigned, if it is a request to a service.
     pub container: Option<ContainerId>,
+    /// The time since which the task has had no unmet dependency, or [`Time::NEVER`].
+    pub ready_at: Time,
     pub ended_at: Option<Time>,
     /// Whether the task has ended without being completed.
     pub is_rejected: bool,
@@ -122,6 +124,7 @@ impl Task {
             busy_time: Duration::ZERO,
             busy_since: arrival,
             container: None,
+            ready_at: arrival,
             ended_at: None,
             is_rejected: false,
             predicted_work: None,

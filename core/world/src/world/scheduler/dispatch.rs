@@ -111,13 +111,7 @@ impl World {
         // was not recorded yet.
         if !self.dependencies.is_empty()
             && (self.reject_if_dependency_rejected(control, task, cause, sink)
-                || self.control_plane.unmet_dependencies(
-                    control,
-                    task,
-                    &self.tasks,
-                    &self.dependencies,
-                    &self.setup,
-                ) > 0)
+                || self.check_dependencies(control, task) > 0)
         {
             return;
         }

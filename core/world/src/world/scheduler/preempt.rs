@@ -213,7 +213,11 @@ fn ranked_victims(
         return best;
     }
     let demand_of = |index: usize| dispatched[index].item.demand;
-    for node in nodes.iter().filter(|node| node.up) {
+
+    // A placement policy that turns down a free node has no use for a slower one.
+    let free_nodes = nodes.iter().filter(|node| node.up && node.free.fits(demand));
+    let min_speed = free_nodes.map(|node| node.speed).max().unwrap_or(0);
+    for node in nodes.iter().filter(|node| node.up && node.speed >= min_speed) {
         let on_node = running.iter().filter(|(_, index)| dispatched[*index].node == node.id);
         let victims = choose_victims(on_node.copied().collect(), &demand_of, node.free, demand);
         if victims.last() > best.last() {

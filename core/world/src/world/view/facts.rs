@@ -130,13 +130,7 @@ impl Facts for World {
             "tally.interrupted" => {
                 Some((self.stats.counts.preempted + self.stats.counts.slices_ended) as f64)
             }
-            "work_starved" => {
-                let ledger = self.control_plane.ledger();
-                let is_ready = |task| {
-                    self.dependencies.count_unmet(ledger, task, &self.tasks, &self.setup) == 0
-                };
-                Some(self.stats.starved_tasks(&self.tasks, &is_ready, self.timeline.now) as f64)
-            }
+            "work_starved" => Some(self.stats.starved_tasks(&self.tasks, self.timeline.now) as f64),
             "control.failovers" => {
                 self.control_plane.failovers().map(|failovers| failovers.count() as f64)
             }
