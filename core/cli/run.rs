@@ -161,6 +161,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let monitor = Monitor::new(&options.watching, &model, source, &world)?;
     let store_writer = options.store_writer(source, &loaded.config)?;
 
+    let config_with_goals =
+        causes::has_goals(&loaded.config.scenario).then(|| loaded.config.clone());
     // The world has its own copy of the listed tasks, and the outputs do not need them.
     for source in &mut loaded.config.scenario.workload {
         source.tasks = Vec::new();
@@ -176,7 +178,6 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         model.expect().is_empty() && options.has_only_output() && !has_injected_bug;
     // The run that a share link recorded, to compare this one against.
     let shared_run = loaded.shared_run;
-    let initial_world = causes::has_goals(&loaded.config.scenario).then(|| world.clone());
     let mut run = RunDriver {
         world,
         fingerprint,
@@ -337,8 +338,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     // Expectations apply to the end of a run, so they are not checked after an early stop.
     let checked = if run.stopped { &[] } else { report.claims.as_slice() };
     let code = exit_code(options, &report, checked, &run_progress);
-    if let Some(world) = initial_world {
-        causes::print_causes(world, checked);
+    if let Some(config) = config_with_goals {
+        causes::print_causes(&config, checked, &layers);
     }
     Ok(code)
 }

@@ -35,6 +35,8 @@ pub enum Limit {
     Errors,
     Timeout,
     Work,
+    /// The latency of a healthy network.
+    RoundTrips,
 }
 
 impl Bottleneck {

@@ -149,10 +149,14 @@ impl Demand {
                     .min(miss_shares[caller.tier]);
             }
 
-            let look_aside = call.on_miss.map_or(1.0, |position| {
+            // The lookup that has missed may itself follow the miss of another cache.
+            let mut look_aside = 1.0;
+            let mut on_miss = call.on_miss;
+            while let Some(position) = on_miss {
                 let (lookup, edge) = caller.calls[position];
-                lookup.probability * miss_shares[topology.edges[edge].to]
-            });
+                look_aside *= lookup.probability * miss_shares[topology.edges[edge].to];
+                on_miss = lookup.on_miss;
+            }
             let read_through = if caller.is_cache { miss_shares[caller.tier] } else { 1.0 };
             call.probability * look_aside * read_through
         };

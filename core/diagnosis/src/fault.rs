@@ -16,7 +16,7 @@ pub struct Trigger {
     pub kind: CauseKind,
     /// The tier that was hit, or `None` for the clients.
     pub tier: Option<usize>,
-    /// The name of the replica or tier that was hit.
+    /// The name of the tier that was hit, or those of its replicas with `", "` between them.
     pub subject: String,
     pub at: Time,
 }
@@ -105,15 +105,21 @@ impl Period<'_> {
         Some(self.tier_trigger(CauseKind::Partition, edge.to, step.at))
     }
 
-    /// Creates a trigger for the replica `name`, or for its tier if all replicas were hit at once.
+    /// Creates a trigger for the replica `name` and those that were hit at the same time, or for
+    /// their tier if that is all of them.
     fn replica_trigger(&self, kind: CauseKind, tier: usize, name: &str, at: Time) -> Trigger {
-        let is_hit = |replica: &ReplicaWindow| {
-            self.inputs_at(at).any(|input| node_fault(input) == Some((kind, &*replica.name)))
+        let is_hit = |other: &&str| {
+            *other == name || self.inputs_at(at).any(|it| node_fault(it) == Some((kind, *other)))
         };
         let replicas = &self.window.tiers[tier].replicas;
-        let is_whole_tier = replicas.len() > 1 && replicas.iter().all(is_hit);
-        let subject = if is_whole_tier { self.tier_name(tier) } else { name };
-        Trigger { kind, tier: Some(tier), subject: subject.into(), at }
+        let names: Vec<&str> =
+            replicas.iter().map(|replica| &*replica.name).filter(is_hit).collect();
+        let subject = match names.len() {
+            0 | 1 => name.into(),
+            count if count == replicas.len() => self.tier_name(tier).into(),
+            _ => names.join(", "),
+        };
+        Trigger { kind, tier: Some(tier), subject, at }
     }
 
     /// Returns the [`node_fault`] of a crash, or of a pause that is long enough to matter.

@@ -81,6 +81,7 @@ impl Finding {
             (_, Limit::Errors) => CauseKind::Errors,
             (_, Limit::Timeout) => CauseKind::Timeout,
             (_, Limit::Work) => CauseKind::Work,
+            (_, Limit::RoundTrips) => CauseKind::RoundTrips,
         }
     }
 
@@ -147,9 +148,12 @@ impl Finding {
             return;
         }
 
-        // A backlog begins to grow some time before it breaks a goal.
+        // A backlog begins to grow some time before it breaks a goal. Behind a full pool, it grows
+        // in the callers.
         let is_calm = |window: &Arc<Window>| {
-            window.tiers[self.bottleneck.tier].backlog_age.as_secs_f64() < window.seconds() / 2.0
+            let is_short =
+                |tier: usize| window.tiers[tier].backlog_age.as_secs_f64() < window.seconds() / 2.0;
+            self.bottleneck.path.iter().all(|&edge| is_short(now.topology.edges[edge].to))
         };
         let start = now.history.windows[..onset].iter().rposition(is_calm).unwrap_or(0);
         let mut periods = (start..now.range.end)

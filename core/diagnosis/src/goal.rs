@@ -10,7 +10,7 @@ use switchyard_world::system::{SystemHistory, TierKind, Topology, Window};
 /// The number of consecutive windows that may meet a goal without ending an episode of misses.
 const EPISODE_GAP_MAX: usize = 2;
 /// The multiple of a request's normal time that counts as trouble if no goal is stated.
-const IMPLIED_SLOWDOWN: f64 = 8.0;
+pub const IMPLIED_SLOWDOWN: f64 = 8.0;
 /// The error rate that counts as trouble if no goal is stated.
 const IMPLIED_ERROR_RATE: f64 = 0.01;
 

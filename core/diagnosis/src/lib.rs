@@ -1,6 +1,8 @@
 //! Finds out why a system of services misses a goal, and explains it in English and Chinese.
 //!
-//! A diagnosis reads the measurements in a [`SystemHistory`], and never runs the simulation.
+//! [`diagnose`] applies rules to the measurements in a [`SystemHistory`], and never runs the
+//! simulation. [`confirm_causes`] runs a scenario again without its faults and other changes, and
+//! uses the rules only to describe the causes that those experiments have shown.
 //!
 //! | Module | Question |
 //! | --- | --- |
@@ -8,29 +10,49 @@
 //! | `goal` | Does a window miss a goal, and since when? |
 //! | `fault` | Which faults concern a tier or an edge? |
 //! | `bottleneck` | How full is a resource? |
+//! | `transit` | Do the requests spend their time on the network? |
 //! | `search` | Where do the requests wait or fail? |
 //! | `trigger` | What has changed since the bottleneck last coped? |
 //! | `finding` | Is the cause that change, the retries or the design? |
+//! | `backlog` | Does a backlog grow without bound? |
+//! | `steady` | For how long was the system in the same state? |
+//! | `suspect` | Which changes does a run have, and what is the scenario without them? |
+//! | `experiment` | Does the run meet its goals with only some of those changes? |
+//! | `isolation` | Which sets of changes make it miss a goal? |
+//! | `verdict` | What do the experiments and the rules say together? |
 //! | `wording` | How is that put into sentences? |
 //!
 //! This crate must not depend on sessions or pictures. Programs use it through the crate
 //! `switchyard`; on its own it promises no compatibility.
 
 mod report;
+mod template;
+mod names;
 mod demand;
 mod goal;
 mod fault;
 mod bottleneck;
+mod transit;
 mod search;
 mod trigger;
 mod finding;
+mod backlog;
+mod steady;
+mod suspect;
+mod experiment;
+mod isolation;
 mod wording;
+mod verdict;
 
 pub use bottleneck::FULL;
+pub use experiment::Budget;
 pub use goal::{Goal, GoalKind};
 pub use report::{
     Arithmetic, ArithmeticLine, Badge, Cause, CauseKind, ChainStep, Diagnosis, Role, TierReport,
 };
+pub use suspect::SIMULTANEOUS;
+pub use verdict::{Explanation, Verdict, confirm_causes};
+pub use wording::evidence::Account;
 
 use demand::Period;
 use finding::{Finding, Phase};
@@ -38,13 +60,17 @@ use switchyard_world::system::SystemHistory;
 
 /// Diagnoses the window at index `window`, without reading later ones. If several goals are missed,
 /// the first with a clear cause is explained. Without `goals`, only plain trouble counts: errors,
-/// or a latency or backlog that is many times the work.
+/// or a latency or backlog that is many times the work. A backlog that keeps growing always counts.
 pub fn diagnose(history: &SystemHistory, goals: &[Goal], window: usize) -> Diagnosis {
     if window >= history.windows.len() {
         return Diagnosis::default();
     }
     let now = Period::of_window(history, window);
-    let implied = Goal::implied(&now, goals);
+    let mut implied = Goal::implied(&now, goals);
+    if let Some(tier) = now.growing_backlog() {
+        implied.push(now.backlog_goal(tier));
+    }
+
     let mut unexplained = None;
     for goal in goals.iter().chain(&implied).filter(|goal| goal.is_missed(history, window)) {
         if let Some(finding) = Finding::new(history, goal, window) {
@@ -62,6 +88,13 @@ pub fn diagnose(history: &SystemHistory, goals: &[Goal], window: usize) -> Diagn
 /// the warm-up misses it.
 pub fn explain_miss(history: &SystemHistory, goal: &Goal) -> Option<Diagnosis> {
     Some(diagnose(history, std::slice::from_ref(goal), goal.clearest_miss(history)?))
+}
+
+/// Diagnoses the end of a run, if a backlog is still growing by then.
+pub fn explain_growing_backlog(history: &SystemHistory) -> Option<Diagnosis> {
+    let last = history.windows.len().checked_sub(1)?;
+    let now = Period::of_window(history, last);
+    Some(diagnose(history, &[now.backlog_goal(now.growing_backlog()?)], last))
 }
 
 impl Goal {

@@ -80,6 +80,8 @@ pub enum CauseKind {
     Timeout,
     /// The work takes longer than the goal allows, even without waiting.
     Work,
+    /// Requests spend most of their time on the network, although it has no fault.
+    RoundTrips,
 }
 
 /// One step on the way from the cause to the symptom.

@@ -35,7 +35,9 @@ impl Period<'_> {
             };
             if is_covered { harm } else { 0.0 }
         })?;
-        self.follow(&[], edge, is_about_failures).or_else(|| self.long_work(goal, edge))
+        self.follow(&[], edge, is_about_failures)
+            .or_else(|| self.long_work(goal, edge))
+            .or_else(|| self.round_trips(edge))
     }
 
     /// Returns whether failures, rather than waiting, make up much of what counts against `goal`.
@@ -101,6 +103,7 @@ impl Period<'_> {
                 Some(outer)
             }
             (Some(inner), _) => Some(inner),
+            (None, Some(shortage)) if self.is_short_anyway(&shortage) => Some(shortage),
             _ if self.network_fault(edge).is_some()
                 && (failure.is_some() || self.is_delayed(edge)) =>
             {
@@ -191,7 +194,13 @@ impl Period<'_> {
         let tier = self.topology.edges[edge].to;
         let replicas = &self.window.tiers[tier].replicas;
         let latest_outage = index_of_max(replicas.len(), &|index| {
-            let fault = self.replica_fault(tier, &replicas[index]);
+            let replica = &replicas[index];
+            let fault = self.replica_fault(tier, replica);
+            // A replica that has long been out of use explains none of the errors of the others.
+            let is_old = fault.as_ref().is_some_and(|fault| fault.at < self.window.start);
+            if is_answered && is_old && replica.load.tries == 0 {
+                return 0.0;
+            }
             let outage = fault.filter(|fault| fault.kind != CauseKind::SlowReplica);
             outage.map_or(0.0, |outage| 1.0 + outage.at.as_secs_f64())
         });

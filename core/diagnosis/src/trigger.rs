@@ -17,7 +17,7 @@ pub const GROWTH_MIN: f64 = 1.2;
 /// The number of standard deviations from which a count is not put down to chance.
 pub const SIGNIFICANCE: f64 = 3.0;
 /// The stricter limit for naming a spike, as a nearly full tier tips at its largest random burst.
-const SPIKE_SIGNIFICANCE: f64 = 4.0;
+pub const SPIKE_SIGNIFICANCE: f64 = 4.0;
 /// The number of windows in a period that serves for comparison.
 const REFERENCE_WINDOWS: usize = 4;
 /// The number of periods that are tried for comparison. A slower change counts as none.
@@ -151,7 +151,7 @@ pub fn has_risen(now: &Window, before: &Window, count: &dyn Fn(&Window) -> u64) 
 }
 
 /// Returns the rise in the rate of a Poisson `count`, in standard deviations.
-fn rise(now: &Window, before: &Window, count: &dyn Fn(&Window) -> u64) -> f64 {
+pub fn rise(now: &Window, before: &Window, count: &dyn Fn(&Window) -> u64) -> f64 {
     let rate = |window: &Window| window.rate(count(window));
     // This is the variance of the difference if both windows have the same true rate.
     let variance = (count(now) + count(before)) as f64 / (now.seconds() * before.seconds());

@@ -1,29 +1,30 @@
-//! Puts findings into words. Figures come from the diagnosed window alone, so that they agree with
-//! a diagram of that window.
+//! Puts findings into words. The figures of a diagnosis come from its window alone, so that they
+//! agree with a diagram of that window. Those of `evidence` cover a whole period.
 
-mod template;
 mod goals;
 mod tiers;
 mod headline;
 mod chain;
+pub mod evidence;
 
 use crate::bottleneck::Limit;
 use crate::demand::{Period, index_of_max};
 use crate::finding::{Finding, Phase, is_significant};
-use crate::goal::Goal;
+use crate::goal::{Goal, GoalKind};
 use crate::report::{Badge, Diagnosis, Role};
+use crate::template::fill;
 use crate::trigger::period_before;
 use switchyard_base::numbers::format_share;
 use switchyard_text::Text;
-use template::fill;
 
 /// Describes a window that misses no goal.
 pub fn healthy(now: &Period, has_goals: bool) -> Diagnosis {
     let cpu = |tier: usize| now.window.tiers[tier].total.cpu();
-    let Some(busiest) = index_of_max(now.window.tiers.len(), &cpu) else {
+    let overloaded = now.overloaded_tier();
+    let Some(busiest) = overloaded.or_else(|| index_of_max(now.window.tiers.len(), &cpu)) else {
         return with_headline(now, fill(&["The system is idle.", "系统空闲。"], &[]), None);
     };
-    let template = if has_goals {
+    let template = if has_goals && overloaded.is_none() {
         &[
             "This part of the run is fine; {0} is busiest, at {1} CPU.",
             "当前这一段运行正常；最忙的是 {0}，CPU 占用 {1}。",
@@ -51,10 +52,8 @@ pub fn unclear(now: &Period, goal: &Goal) -> Diagnosis {
     } else {
         &["Some requests are slow, but the cause is unclear.", "有请求较慢，但原因尚不明确。"]
     };
-    Diagnosis {
-        symptom: Some(goals::symptom(now, goal)),
-        ..with_headline(now, fill(template, &[]), None)
-    }
+    let headline = growth_sentence(now, goal).unwrap_or_else(|| fill(template, &[]));
+    Diagnosis { symptom: Some(goals::symptom(now, goal)), ..with_headline(now, headline, None) }
 }
 
 /// Describes a window that misses `goal` because of `finding`.
@@ -63,6 +62,12 @@ pub fn explained(now: &Period, goal: &Goal, finding: &Finding) -> Diagnosis {
     let before = baseline.map(|window| period_before(now, window + 1));
     let cause = headline::cause(now, finding);
     let mut diagnosis = with_headline(now, headline::headline(now, finding), before.as_ref());
+    if finding.phase != Phase::Backlog
+        && let Some(growth) = growth_sentence(now, goal)
+    {
+        let Text { en, zh } = &diagnosis.headline;
+        diagnosis.headline = fill(&["{0} {1}", "{2}{3}"], &[en, &growth.en, zh, &growth.zh]);
+    }
 
     let report = &mut diagnosis.tiers[finding.bottleneck.tier];
     if finding.phase == Phase::Backlog
@@ -106,6 +111,20 @@ impl Role {
         };
         fill(template, &[])
     }
+}
+
+/// Returns a warning if `goal` is about a backlog that keeps growing.
+fn growth_sentence(now: &Period, goal: &Goal) -> Option<Text> {
+    let tier = goal.tier(now.topology)?;
+    let is_about_backlog = matches!(goal.kind, GoalKind::BacklogAge | GoalKind::BacklogLength);
+    if !is_about_backlog || now.growing_backlog() != Some(tier) {
+        return None;
+    }
+    let template = &[
+        "At this rate, the backlog of {0} grows without bound.",
+        "照此下去，{0} 的积压会无限增长。",
+    ];
+    Some(fill(template, &[now.tier_name(tier)]))
 }
 
 fn with_headline(now: &Period, headline: Text, before: Option<&Period>) -> Diagnosis {

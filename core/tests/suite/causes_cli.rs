@@ -22,5 +22,27 @@ fn only_a_missed_goal_is_explained_and_the_output_stays_json() {
     assert_eq!(code, 1);
     assert!(serde_json::from_str::<serde_json::Value>(&out).is_ok());
     assert!(error.contains("under 100 ms\n  The slowdown of db at 2 s holds up"), "{error}");
+    assert!(error.contains("Without the slowdown of db at 2 s, the goal is met."), "{error}");
     assert_eq!(folder.stderr("run s.yaml --set script=[]"), "");
+}
+
+#[test]
+fn a_growing_backlog_is_reported_although_the_goals_are_met() {
+    let scenario = "version: 1
+until: 10s
+nodes: [{name: web}, {name: mail}, {name: db, cpu: 8}]
+workload:
+- class: web
+  nodes: [web]
+  arrivals: {poisson: {rate: 50}}
+  service: {fixed: 1ms}
+  calls: [{class: mail, async: true}]
+- {class: mail, nodes: [mail], service: {fixed: 1ms}, threads: 1, calls: db}
+- {class: db, nodes: [db], service: {fixed: 50ms}}
+expect: {requests.latency.p99: {max: 100ms}}";
+    let folder = TestFolder::new("growing_backlog");
+    folder.write("s.yaml", scenario);
+    let (code, _, error) = folder.run("run s.yaml");
+    assert_eq!(code, 0);
+    assert!(error.contains("the backlog of mail grows without bound"), "{error}");
 }

@@ -1,12 +1,12 @@
 //! The steps from a cause to its symptom: the trigger, the bottleneck, and the tier that waits.
 
-use super::template::{fill, format_amount};
 use super::tiers::{product, slowness};
 use crate::bottleneck::{Bottleneck, Limit};
 use crate::demand::{Period, ratio};
 use crate::fault::{Trigger, relative_speed};
 use crate::finding::{Finding, Phase};
 use crate::report::{CauseKind, ChainStep, Role};
+use crate::template::{fill, format_amount};
 use switchyard_base::numbers::{format_flow, format_seconds, format_share};
 use switchyard_text::Text;
 use switchyard_world::system::TierKind;
@@ -72,9 +72,12 @@ fn trigger_clause(
     let is_over = finding.phase == Phase::Backlog;
     let Some(tier) = trigger.tier else {
         let first = before.map_or(0, |before| before.range.end);
-        let windows =
-            now.history.windows[if is_over { first } else { now.last() }..now.range.end].iter();
-        let peak = windows.map(|window| window.rate(window.clients.requests)).fold(0.0, f64::max);
+        let peak = if is_over {
+            let windows = now.history.windows[..now.range.end].iter().skip(first);
+            windows.map(|window| window.rate(window.clients.requests)).fold(0.0, f64::max)
+        } else {
+            now.client_rate()
+        };
         let old_rate = format_flow(before.map_or(0.0, Period::client_rate));
         return fill(
             &["Traffic rose from {0} to {1}", "流量从 {0} 升至 {1}"],
@@ -82,19 +85,23 @@ fn trigger_clause(
         );
     };
 
-    let is_hit = |name: &str| trigger.subject == name || trigger.subject == now.tier_name(tier);
+    let is_hit =
+        |name: &str| trigger.subject.split(", ").any(|it| it == name || it == now.tier_name(tier));
     let mut replicas = now.window.tiers[tier].replicas.iter();
     let faulty = replicas.find(|replica| is_hit(&replica.name) && relative_speed(replica) < 1.0);
+    let count = if trigger.subject.contains(", ") { "2" } else { "1" };
     let template = match (trigger.kind, faulty) {
-        (CauseKind::SlowReplica, Some(replica)) => return slowness(&trigger.subject, replica),
-        (CauseKind::SlowReplica, None) => &["{0} was slow", "{0} 曾经变慢"],
-        (CauseKind::Crash, Some(_)) => &["{0} is down", "{0} 已宕机"],
+        (CauseKind::SlowReplica, Some(replica)) => {
+            return slowness(if count == "1" { &trigger.subject } else { &replica.name }, replica);
+        }
+        (CauseKind::SlowReplica, None) => &["{0} {2|was|were} slow", "{0} 曾经变慢"],
+        (CauseKind::Crash, Some(_)) => &["{0} {2|is|are} down", "{0} 已宕机"],
         (CauseKind::Crash, None) if !is_over && tier != finding.bottleneck.tier => {
             &["{0} came back empty, and the hit ratio is {1}", "{0} 重启后是空的，命中率为 {1}"]
         }
-        (CauseKind::Crash, None) => &["{0} was down", "{0} 曾经宕机"],
-        (CauseKind::Pause, Some(_)) => &["{0} does not answer", "{0} 没有响应"],
-        (CauseKind::Pause, None) => &["{0} was paused", "{0} 曾经暂停"],
+        (CauseKind::Crash, None) => &["{0} {2|was|were} down", "{0} 曾经宕机"],
+        (CauseKind::Pause, Some(_)) => &["{0} {2|does|do} not answer", "{0} 没有响应"],
+        (CauseKind::Pause, None) => &["{0} {2|was|were} paused", "{0} 曾经暂停"],
         (CauseKind::Partition, _) if is_over => &["{0} was hard to reach", "{0} 曾经难以连通"],
         (CauseKind::Partition, _) => {
             &["Messages to or from {0} are lost or late", "进出 {0} 的消息丢失或迟到"]
@@ -103,7 +110,7 @@ fn trigger_clause(
         (CauseKind::ColdCache, _) => &["The hit ratio is only {1}", "命中率只有 {1}"],
         _ => &["The hit ratio is down to {1}", "命中率降至 {1}"],
     };
-    fill(template, &[&trigger.subject, &format_share(1.0 - now.miss_shares[tier])])
+    fill(template, &[&trigger.subject, &format_share(1.0 - now.miss_shares[tier]), count])
 }
 
 /// Returns the figures that show the limit. A clause that `is_first` has room for its arithmetic.
@@ -116,6 +123,7 @@ fn limit_clause(now: &Period, bottleneck: &Bottleneck, is_first: bool) -> Option
             return replica_clause(now, bottleneck, index);
         }
         Limit::Network => return None,
+        Limit::RoundTrips => return Some(round_trip_clause(now, bottleneck)),
         Limit::Cores if bottleneck.pressure(now) < 1.0 => &[
             "{0} needs {1} of its {2} {2|core|cores}, so bursts queue up",
             "{0} 的 {2} 核要用掉 {1} 核，突发请求只能排队",
@@ -186,6 +194,17 @@ fn replica_clause(now: &Period, bottleneck: &Bottleneck, index: usize) -> Option
         &format_seconds(ratio(now.demand.tiers[tier].work(), replica.speed)),
     ];
     Some(fill(template, &values))
+}
+
+fn round_trip_clause(now: &Period, bottleneck: &Bottleneck) -> Text {
+    let flows = &now.demand.edges;
+    let trips = ratio(flows[bottleneck.edge].rate, flows[bottleneck.path[0]].rate);
+    let template = &[
+        "a request makes {1} {1|round trip|round trips} to {0}, each with {2} on the network",
+        "每个请求与 {0} 往返 {1} 次，每次在网络上花 {2}",
+    ];
+    let time = format_seconds(now.transit_time(bottleneck.edge));
+    fill(template, &[now.tier_name(bottleneck.tier), &format_amount(trips), &time])
 }
 
 fn storm_clause(now: &Period, bottleneck: &Bottleneck) -> Text {

@@ -1,8 +1,8 @@
 //! The names of goals, and the symptoms of missing them.
 
-use super::template::fill;
 use crate::demand::{Period, ratio};
 use crate::goal::{Goal, GoalKind};
+use crate::template::fill;
 use switchyard_base::numbers::{format_duration, format_seconds, format_share, format_trimmed};
 use switchyard_text::Text;
 

@@ -1,11 +1,12 @@
 //! The names of causes, and the sentence that joins a cause to its effect.
 
-use super::template::{Template, fill};
 use crate::bottleneck::Limit;
 use crate::demand::Period;
 use crate::fault::Trigger;
 use crate::finding::{Finding, Phase};
+use crate::names::name;
 use crate::report::{Cause, CauseKind};
+use crate::template::{Template, fill};
 use switchyard_base::numbers::format_seconds;
 use switchyard_text::{Text, capitalised};
 use switchyard_world::system::TierKind;
@@ -32,8 +33,21 @@ pub fn headline(now: &Period, finding: &Finding) -> Text {
     let Some(trigger) = &finding.trigger else {
         return fill(flaw(finding.kind(), is_queue), &[tier]);
     };
-    let name = trigger_name(trigger);
-    let sentence = fill(effect(finding, trigger, is_queue), &[tier, &name.en, &name.zh]);
+    effect_sentence(now, finding, &trigger_name(trigger), Some(trigger.kind))
+}
+
+/// Returns the sentence for the effect of the change `name`. Its `kind` is given only if the change
+/// is the trigger of `finding`.
+pub fn effect_sentence(
+    now: &Period,
+    finding: &Finding,
+    name: &Text,
+    kind: Option<CauseKind>,
+) -> Text {
+    let tier = finding.bottleneck.tier;
+    let is_queue = now.topology.tiers[tier].kind == TierKind::Queue;
+    let sentence =
+        fill(effect(finding, kind, is_queue), &[now.tier_name(tier), &name.en, &name.zh]);
     Text { en: capitalised(&sentence.en), ..sentence }
 }
 
@@ -57,38 +71,13 @@ pub fn badge_label(kind: CauseKind) -> Text {
         CauseKind::Imbalance => &["uneven", "不均衡"],
         CauseKind::Errors => &["errors", "出错"],
         CauseKind::Timeout => &["timeout", "超时"],
+        CauseKind::RoundTrips => &["round trips", "网络往返"],
     };
     fill(&["Cause: {0}", "起因：{1}"], words)
 }
 
 fn trigger_name(trigger: &Trigger) -> Text {
     fill(name(trigger.kind), &[&trigger.subject, &format_seconds(trigger.at.as_secs_f64())])
-}
-
-/// Returns the noun phrase for a cause at the replica or tier `{0}` and the time `{1}`.
-fn name(kind: CauseKind) -> Template {
-    match kind {
-        CauseKind::SlowReplica => &["the slowdown of {0} at {1}", "{0} 在 {1} 时变慢"],
-        CauseKind::Crash => &["the crash of {0} at {1}", "{0} 在 {1} 时宕机"],
-        CauseKind::Pause => &["the pause of {0} at {1}", "{0} 在 {1} 时暂停"],
-        CauseKind::Partition => &["the network fault at {1}", "网络在 {1} 时发生故障"],
-        CauseKind::Flush => &["the {0} flush at {1}", "{0} 在 {1} 时被清空"],
-        CauseKind::ColdCache => &["the cold start of {0}", "{0} 冷启动"],
-        CauseKind::Stampede => {
-            &["the stampede on expired keys at {1}", "缓存的键在 {1} 时过期，引发击穿"]
-        }
-        CauseKind::Spike => &["the rise in traffic at {1}", "流量从 {1} 起上升"],
-        CauseKind::Retries => &["a retry storm at {0}", "{0} 遭遇重试风暴"],
-        CauseKind::Pool => &["too few connections to {0}", "到 {0} 的连接太少"],
-        CauseKind::Threads => &["too few threads in {0}", "{0} 的线程太少"],
-        CauseKind::RateLimit => &["the limit on requests to {0}", "{0} 被限流"],
-        CauseKind::Breaker => &["the open circuit breaker of {0}", "{0} 被熔断"],
-        CauseKind::TooSmall => &["too few cores in {0}", "{0} 的核数太少"],
-        CauseKind::Imbalance => &["uneven load in {0}", "{0} 的负载不均衡"],
-        CauseKind::Errors => &["errors in {0}", "{0} 出错"],
-        CauseKind::Timeout => &["the short timeout of {0}", "{0} 的超时太短"],
-        CauseKind::Work => &["the long work of {0}", "{0} 的处理时间太长"],
-    }
 }
 
 /// Returns the sentence for a flaw of the design at the tier `{0}`.
@@ -117,16 +106,20 @@ fn flaw(kind: CauseKind, is_queue: bool) -> Template {
             "The work of {0} takes too long, even without a queue.",
             "即使不排队，{0} 的处理时间也太长。",
         ],
+        CauseKind::RoundTrips => {
+            &["The network round trips to {0} take too long.", "与 {0} 的网络往返耗时太长。"]
+        }
         _ => &["{0} is too small for this load.", "{0} 的容量太小，承受不了当前负载。"],
     }
 }
 
-/// Returns the sentence for the effect of `trigger` on the tier `{0}`. The trigger's name is `{1}`
+/// Returns the sentence for the effect of a change on the tier `{0}`. The change's name is `{1}`
 /// in English and `{2}` in Chinese.
-fn effect(finding: &Finding, trigger: &Trigger, is_queue: bool) -> Template {
+fn effect(finding: &Finding, kind: Option<CauseKind>, is_queue: bool) -> Template {
     const HOLDS_UP: Template = &["{1} holds up requests.", "{2}，拖住了请求。"];
 
-    let is_local = trigger.tier == Some(finding.bottleneck.tier);
+    let tier = Some(finding.bottleneck.tier);
+    let is_local = kind.is_some() && finding.trigger.as_ref().is_some_and(|it| it.tier == tier);
     match (finding.phase, finding.bottleneck.limit) {
         (Phase::RetryStorm, _) => {
             &["Retries keep {0} overloaded after {1}.", "{2}，此后重试使 {0} 持续过载。"]
@@ -134,11 +127,14 @@ fn effect(finding: &Finding, trigger: &Trigger, is_queue: bool) -> Template {
         (Phase::Backlog, limit) if limit != Limit::Pool => {
             &["{1} left {0} with a backlog.", "{2}，给 {0} 留下了积压。"]
         }
-        (_, Limit::FaultyReplica(_)) if trigger.kind == CauseKind::Crash && !is_queue => {
+        (_, Limit::FaultyReplica(_)) if kind == Some(CauseKind::Crash) && !is_queue => {
             &["{1} made requests to it fail.", "{2}，发给它的请求因此失败。"]
         }
-        (_, Limit::FaultyReplica(_)) => HOLDS_UP,
-        _ if is_local && trigger.kind == CauseKind::SlowReplica => HOLDS_UP,
+        (_, Limit::FaultyReplica(_) | Limit::Work | Limit::RoundTrips) => HOLDS_UP,
+        (_, Limit::Errors | Limit::Timeout) => {
+            &["{1} made requests to {0} fail.", "{2}，导致发往 {0} 的请求失败。"]
+        }
+        _ if is_local && kind == Some(CauseKind::SlowReplica) => HOLDS_UP,
         (_, Limit::Network) => &["{1} disrupts requests to {0}.", "{2}，发往 {0} 的请求受阻。"],
         (_, Limit::Threads) if is_queue => {
             &["{1} left {0} with too few consumers.", "{2}，导致 {0} 的消费者不足。"]

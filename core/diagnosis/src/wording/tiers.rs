@@ -1,10 +1,10 @@
 //! The verdict on each tier's size, and the arithmetic behind it.
 
-use super::template::{Template, fill, format_amount};
 use crate::bottleneck::BUSY;
 use crate::demand::{Period, index_of_max, ratio};
 use crate::fault::relative_speed;
 use crate::report::{Arithmetic, ArithmeticLine, TierReport};
+use crate::template::{Template, fill, format_amount};
 use switchyard_base::numbers::{format_flow, format_seconds, format_share};
 use switchyard_text::Text;
 use switchyard_world::system::ReplicaWindow;

@@ -146,7 +146,8 @@ fn a_spike_is_still_named_while_its_backlog_drains() {
 fn a_backlog_goal_leads_to_the_consumers() {
     let goal = ("expect", "{layers.mail.backlog.peak_age: {max: 1s}}");
     let overrides = [SPIKE, goal, ("nodes.2.cpu", "4"), ("workload.3.service", "{fixed: 60ms}")];
-    assert_eq!(headline(&overrides), "The rise in traffic at 5 s overloaded mail.");
+    let headline = headline(&overrides);
+    assert!(headline.starts_with("The rise in traffic at 5 s overloaded mail."), "{headline}");
 }
 
 #[test]
@@ -210,9 +211,57 @@ fn a_stampede_is_named_without_a_goal() {
 }
 
 #[test]
-fn a_delay_that_no_tier_explains_is_unclear() {
-    let overrides = [("network.latency", "100ms"), ("workload.0.threads", "500")];
-    assert_eq!(headline(&overrides), "Some requests are slow, but the cause is unclear.");
+fn round_trips_are_named_but_not_mistaken_for_io() {
+    let threads = ("workload.0.threads", "500");
+    let calls = ("workload.0.calls", "[mail, mail, mail, mail, mail, mail, mail, mail]");
+    let mail = ("workload.3", "{class: mail, nodes: [mail], service: {fixed: 100us}}");
+    let rate = ("workload.0.arrivals", "{poisson: {rate: 20}}");
+    let run = Run::new(SHOP, &[threads, calls, mail, rate, ("network.latency", "25ms")]);
+    assert_eq!(run.explanation().headline.en, "The network round trips to mail take too long.");
+
+    let io = ("workload.3.io", "{every: 60us, length: 50ms}");
+    assert_eq!(
+        headline(&[threads, calls, mail, rate, io]),
+        "Some requests are slow, but the cause is unclear."
+    );
+}
+
+#[test]
+fn the_demand_behind_two_caches_counts_the_misses_of_both() {
+    let calls = "[cache, {class: mail, on_miss: cache}, {class: db, on_miss: mail}]";
+    let remote = "{class: mail, nodes: [mail], service: {fixed: 1ms}, cache: {capacity: 10}}";
+    let run = Run::new(SHOP, &[("workload.0.calls", calls), ("workload.3", remote)]);
+    let window = &run.history.windows[6];
+    let misses = |tier: usize| 1.0 - window.tiers[tier].hit_ratio().unwrap();
+    let expected = window.clients.requests as f64 * misses(1) * misses(3) * 0.04;
+    let needed = diagnose(&run.history, &run.goals, 6).tiers[2].needed_cores;
+    assert!((needed - expected).abs() < 1e-9, "{needed} instead of {expected}");
+}
+
+#[test]
+fn a_growing_backlog_is_never_fine() {
+    // The consumer gets 2 times and 1.5 times the work that it can do.
+    for (probability, work) in [("0.1", "{fixed: 200ms}"), ("0.5", "{fixed: 30ms}")] {
+        let overrides =
+            [("workload.0.calls.2.probability", probability), ("workload.3.service", work)];
+        let run = Run::new(SHOP, &overrides);
+        assert!(run.meets_goals);
+        for diagnosis in run.diagnoses().skip(10) {
+            assert_eq!(
+                diagnosis.headline.en,
+                "mail is too small for this load. At this rate, the backlog of mail grows without bound."
+            );
+        }
+    }
+}
+
+#[test]
+fn replicas_that_fail_together_are_all_named() {
+    let script = ("script", "[{at: 5.5s, pause: db1}, {at: 5.5s, pause: db3}]");
+    assert_eq!(
+        headline(&[("nodes.2.count", "3"), script]),
+        "The pause of db1, db3 at 5.5 s holds up requests."
+    );
 }
 
 #[test]

@@ -1,11 +1,13 @@
 //! Tests of the diagnosis on real runs: `examples` has one small system for each kind of cause, and
-//! `planted` has random ones.
+//! `planted` has random ones. `experiments` and `planted_changes` do the same for confirmed causes.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used)]
 
 mod examples;
+mod experiments;
 mod planted;
+mod planted_changes;
 mod problems;
 mod random_system;
 

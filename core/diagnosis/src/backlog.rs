@@ -1,0 +1,72 @@
+//! Recognises a backlog that grows without bound, whatever the goals are.
+
+use crate::demand::{Period, index_of_max};
+use crate::goal::{Goal, GoalKind, IMPLIED_SLOWDOWN};
+use crate::trigger::SIGNIFICANCE;
+
+/// The number of windows in which a backlog must not have shrunk.
+const RECENT_WINDOWS: usize = 4;
+/// The age in seconds from which a backlog may count as lasting.
+const AGE_MIN: f64 = 1.0;
+
+impl Period<'_> {
+    /// Returns the tier with the oldest of the backlogs that keep growing.
+    pub fn growing_backlog(&self) -> Option<usize> {
+        index_of_max(self.window.tiers.len(), &|tier| {
+            let age = self.window.tiers[tier].backlog_age.as_secs_f64();
+            if age > 0.0 && self.is_backlog_growing(tier) { age } else { 0.0 }
+        })
+    }
+
+    /// Returns a goal that the growing backlog of `tier` has missed since it began to last.
+    pub fn backlog_goal(&self, tier: usize) -> Goal {
+        Goal {
+            metric: format!("layers.{}.backlog.age", self.tier_name(tier)),
+            kind: GoalKind::BacklogAge,
+            max: AGE_MIN.min(self.window.tiers[tier].backlog_age.as_secs_f64() / 2.0),
+        }
+    }
+
+    /// Returns the tier that has a backlog and has lately been given more work than it can do.
+    pub fn overloaded_tier(&self) -> Option<usize> {
+        let recent = self.range.end.saturating_sub(RECENT_WINDOWS)..self.range.end;
+        let recent = Period::new(self.history, recent);
+        index_of_max(self.window.tiers.len(), &|tier| {
+            let pressure = self.cpu_pressure(tier).min(recent.cpu_pressure(tier));
+            if self.window.tiers[tier].backlog > 0 { pressure - 1.0 } else { 0.0 }
+        })
+    }
+
+    fn is_backlog_growing(&self, tier: usize) -> bool {
+        let windows = &self.history.windows[..self.range.end];
+        let end = windows.len();
+        // These closures take the number of windows that have ended, so 0 is the start of the run.
+        let backlog = |count: usize| {
+            count.checked_sub(1).map_or(0.0, |last| windows[last].tiers[tier].backlog as f64)
+        };
+        let deviation = |count: usize| {
+            let mut requests = 0;
+            for window in &windows[count..] {
+                for (edge, _) in self.topology.edges_to(tier) {
+                    requests += window.edges[edge].requests;
+                }
+            }
+            (requests as f64).sqrt()
+        };
+
+        // A backlog is a random walk, so its changes are measured in deviations of the arrivals.
+        let length = backlog(end);
+        let empty = (0..end).rfind(|&count| backlog(count) == 0.0).unwrap_or(0);
+        let recent = end.saturating_sub(RECENT_WINDOWS).max(empty);
+        let middle = usize::midpoint(empty, end);
+        let is_growing = length > backlog(middle) + deviation(middle) / 2.0;
+        let is_shrinking =
+            (recent..end).any(|count| length < backlog(count) - 2.0 * deviation(count));
+
+        let age = self.window.tiers[tier].backlog_age.as_secs_f64();
+        let normal_time = self.demand.tiers[tier].unloaded_latency();
+        let is_lasting = length > SIGNIFICANCE * deviation(empty)
+            || age > AGE_MIN.max(IMPLIED_SLOWDOWN * normal_time);
+        is_growing && !is_shrinking && is_lasting
+    }
+}

@@ -1,0 +1,143 @@
+//! Runs a scenario with some of its changes left out, within a budget.
+
+use crate::goal::{Goal, GoalKind};
+use crate::suspect::{Suspect, config_with};
+use std::rc::Rc;
+use switchyard_base::clock::Time;
+use switchyard_scenario::RunConfig;
+use switchyard_world::expect::{ExpectationResult, check_expectations};
+use switchyard_world::system::SystemHistory;
+use switchyard_world::world::World;
+
+/// The steps that one experiment may take, as a multiple of those of the original run. A scenario
+/// without an end time may never end once a step is missing.
+const STEPS_FACTOR_MAX: u64 = 10;
+/// The steps that one experiment may take however short the original run is.
+const STEPS_ALLOWED: u64 = 1_000_000;
+
+/// The limits on all experiments for one scenario. They count no wall time, so that the result is
+/// the same on every machine.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Budget {
+    /// The maximum number of runs besides the original one.
+    pub runs: usize,
+    /// The maximum number of simulation steps in those runs.
+    pub steps: u64,
+}
+
+impl Default for Budget {
+    fn default() -> Self {
+        Self { runs: 48, steps: 40_000_000 }
+    }
+}
+
+/// A finished run.
+pub struct Trial {
+    /// Whether the run has each of the suspects.
+    kept: Vec<bool>,
+    pub history: SystemHistory,
+    /// The result for each of [`Experiments::goals`].
+    pub results: Vec<GoalResult>,
+    steps: u64,
+}
+
+/// The result of a whole run for one goal.
+#[derive(Clone, Copy)]
+pub struct GoalResult {
+    pub is_met: bool,
+    /// The share of requests that count against the goal if `is_share`, or else the metric.
+    pub harm: f64,
+    pub is_share: bool,
+}
+
+/// The runs of one scenario, which all of its goals share.
+pub struct Experiments<'a> {
+    config: &'a RunConfig,
+    pub goals: Vec<Goal>,
+    pub suspects: Vec<Suspect>,
+    /// The run with all changes.
+    pub original: Rc<Trial>,
+    trials: Vec<Rc<Trial>>,
+    remaining: Budget,
+}
+
+impl<'a> Experiments<'a> {
+    /// Runs `config` as it is. Returns `None` if it cannot be run.
+    pub fn new(config: &'a RunConfig, budget: Budget) -> Option<Self> {
+        let goals = Goal::all(&config.scenario);
+        let mut original = Trial::run(World::from_config(config).ok()?, config, &goals, u64::MAX)?;
+        let suspects = Suspect::all(config, &original.history);
+        original.kept = vec![true; suspects.len()];
+
+        let original = Rc::new(original);
+        let trials = vec![Rc::clone(&original)];
+        Some(Self { config, goals, suspects, original, trials, remaining: budget })
+    }
+
+    /// Returns the run with only the suspects at the indices in `kept`. Returns `None` if that
+    /// scenario is invalid or exceeds the budget.
+    pub fn with(&mut self, kept: &[usize]) -> Option<Rc<Trial>> {
+        let mut is_kept = vec![false; self.suspects.len()];
+        for &index in kept {
+            is_kept[index] = true;
+        }
+        if let Some(trial) = self.trials.iter().find(|trial| trial.kept == is_kept) {
+            return Some(Rc::clone(trial));
+        }
+        if self.remaining.runs == 0 || self.remaining.steps < self.original.steps {
+            return None;
+        }
+
+        let config = config_with(self.config, &self.suspects, &is_kept);
+        let world = World::from_config(&config).ok()?;
+        let steps_max = self.original.steps.saturating_mul(STEPS_FACTOR_MAX).max(STEPS_ALLOWED);
+        let steps_max = steps_max.min(self.remaining.steps);
+        let trial = Trial::run(world, &config, &self.goals, steps_max);
+        self.remaining.runs -= 1;
+        self.remaining.steps -= trial.as_ref().map_or(steps_max, |trial| trial.steps);
+
+        let trial = Rc::new(Trial { kept: is_kept, ..trial? });
+        self.trials.push(Rc::clone(&trial));
+        Some(trial)
+    }
+
+    /// Returns the number of finished runs besides the original one.
+    pub fn run_count(&self) -> usize {
+        self.trials.len() - 1
+    }
+}
+
+impl Trial {
+    /// Runs `world`, which is new, to its end. Returns `None` if that takes over `steps_max` steps.
+    fn run(mut world: World, config: &RunConfig, goals: &[Goal], steps_max: u64) -> Option<Self> {
+        world.record_system();
+        if !world.run_with_step_limit(Time::NEVER, steps_max, &mut ()) {
+            return None;
+        }
+
+        let checked = check_expectations(&config.scenario, &world.view(), &world);
+        let mut results = Vec::new();
+        for goal in goals {
+            let result = checked.iter().find(|result| result.name == goal.metric)?;
+            results.push(GoalResult::new(goal, result, &world));
+        }
+        let steps = world.steps().min(steps_max);
+        Some(Self { kept: Vec::new(), history: world.system_history()?, results, steps })
+    }
+}
+
+impl GoalResult {
+    fn new(goal: &Goal, result: &ExpectationResult, world: &World) -> Self {
+        let share = match goal.kind {
+            // Only the goal for the rate of success has a lower bound above 0.
+            GoalKind::ErrorRate if result.bounds.min > Some(0.0) => {
+                result.value.map(|success| 1.0 - success)
+            }
+            GoalKind::ErrorRate | GoalKind::DegradedShare => result.value,
+            _ => world.share_within(&goal.metric, goal.max).map(|within| 1.0 - within),
+        };
+        let harm = share.or(result.value).unwrap_or(f64::INFINITY);
+        Self { is_met: result.is_met(), harm, is_share: share.is_some() }
+    }
+}

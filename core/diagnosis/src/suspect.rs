@@ -1,0 +1,182 @@
+//! Lists the faults and other changes of a run, and derives scenarios that lack some of them.
+
+mod load;
+mod steps;
+
+use crate::report::CauseKind;
+use crate::template::{Template, fill};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::numbers::format_seconds;
+use switchyard_scenario::{Arrivals, Autoscale, PaceSelect, RunConfig};
+use switchyard_text::Text;
+use switchyard_world::system::SystemHistory;
+
+/// The time within which steps count as simultaneous. A user's inputs to a paused run are a
+/// microsecond apart.
+pub const SIMULTANEOUS: Duration = Duration::from_millis(1);
+/// A mean time to failure that no run comes near.
+const NO_FAILURE: Duration = Duration::from_secs(200 * 365 * 86_400);
+
+/// A change that may be the cause of a missed goal.
+pub struct Suspect {
+    /// A noun phrase, such as "the rollout of web at 40 s".
+    pub name: Text,
+    /// The time at which the change begins.
+    pub at: Time,
+    /// The kind of trigger, if the rules know the change as one.
+    pub kind: Option<CauseKind>,
+    /// Whether the change may be meant to help, as more replicas or another policy are.
+    pub may_help: bool,
+    removal: Removal,
+}
+
+/// The edit that takes a change out of a scenario.
+enum Removal {
+    /// The steps at these indices of the script are dropped.
+    Steps(Vec<usize>),
+    /// The rows of the table of a source are lowered by these rates.
+    Rates(usize, Vec<f64>),
+    /// A source has Poisson arrivals at this rate.
+    Steady(usize, f64),
+    /// A source sends nothing.
+    Source(usize),
+    /// The autoscaler at this index never removes replicas.
+    ScaleDown(usize),
+    NodeScaleDown,
+    SpotInterruptions,
+    RandomFaults,
+    Errors,
+}
+
+impl Suspect {
+    /// Returns the changes in the run of `config`, which `history` has recorded.
+    pub fn all(config: &RunConfig, history: &SystemHistory) -> Vec<Self> {
+        let mut suspects = steps::suspects(&config.scenario, history);
+        suspects.extend(load::suspects(config));
+        if let Some(autoscale) = &config.scenario.autoscale {
+            add_autoscalers(&mut suspects, autoscale, history);
+        }
+
+        if config.scenario.faults.is_some() || config.scenario.redundancy.is_some() {
+            let name = &["the series of random faults", "随机故障接连发生"];
+            suspects.push(Self::new(name, "", Time::ZERO, Removal::RandomFaults));
+        }
+        if config.scenario.errors.as_ref().is_some_and(steps::injects_errors) {
+            let name = &["the injection of errors", "注入了错误"];
+            suspects.push(Self::new(name, "", Time::ZERO, Removal::Errors));
+        }
+        suspects
+    }
+
+    /// Creates a suspect whose `name` has `subject` for `{0}` and the time for `{1}`.
+    fn new(name: Template, subject: &str, at: Time, removal: Removal) -> Self {
+        let name = fill(name, &[subject, &format_seconds(at.as_secs_f64())]);
+        Self { name, at, kind: None, may_help: false, removal }
+    }
+}
+
+/// Returns `config` with only those of `suspects` whose entry in `kept` is true.
+pub fn config_with(config: &RunConfig, suspects: &[Suspect], kept: &[bool]) -> RunConfig {
+    let mut config = config.clone();
+    let mut is_step_kept = vec![true; config.scenario.script.len()];
+    for (suspect, _) in suspects.iter().zip(kept).filter(|(_, is_kept)| !**is_kept) {
+        suspect.removal.apply(&mut config, &mut is_step_kept);
+    }
+
+    let mut is_step_kept = is_step_kept.into_iter();
+    config.scenario.script.retain(|_| is_step_kept.next() == Some(true));
+    config
+}
+
+impl Removal {
+    /// Edits `config`. Steps are only marked in `is_step_kept`, so that their indices stay valid.
+    fn apply(&self, config: &mut RunConfig, is_step_kept: &mut [bool]) {
+        match self {
+            Self::Steps(steps) => {
+                for &step in steps {
+                    is_step_kept[step] = false;
+                }
+            }
+            Self::Rates(source, rates) => config.edit_source(*source, |_, added| {
+                let rows = added.arrivals.iter_mut().flat_map(|table| &mut table.rows);
+                for (row, rate) in rows.zip(rates) {
+                    row.rate = (row.rate - rate).max(0.0);
+                }
+            }),
+            Self::Steady(source, rate) => set_rate(config, *source, *rate),
+            // A source keeps its index, which seeds the random streams of those after it. The
+            // format has no source that sends nothing at all.
+            Self::Source(source) if config.scenario.workload[*source].arrivals.is_some() => {
+                set_rate(config, *source, f64::EPSILON)
+            }
+            Self::Source(source) => config.edit_source(*source, |source, _| source.limit = Some(1)),
+            Self::ScaleDown(index) => edit_autoscale(config, &|autoscale| {
+                autoscale.services[*index].down.select = PaceSelect::Disabled;
+            }),
+            Self::NodeScaleDown => edit_autoscale(config, &|autoscale| {
+                autoscale.nodes.threshold = 0.0;
+                autoscale.nodes.consolidate = false;
+            }),
+            Self::SpotInterruptions => edit_autoscale(config, &|autoscale| {
+                for pool in &mut autoscale.pools {
+                    pool.spot = None;
+                }
+            }),
+            Self::RandomFaults => {
+                config.scenario.faults = None;
+                if let Some(redundancy) = &mut config.scenario.redundancy {
+                    redundancy.mttf = NO_FAILURE;
+                    redundancy.zone_mttf = None;
+                    redundancy.region_mttf = None;
+                }
+            }
+            Self::Errors => {
+                if let Some(errors) = &mut config.scenario.errors {
+                    errors.rate = 0.0;
+                    errors.nodes.clear();
+                }
+            }
+        }
+    }
+}
+
+/// Adds the autoscalers that have taken capacity away, or may have.
+fn add_autoscalers(suspects: &mut Vec<Suspect>, autoscale: &Autoscale, history: &SystemHistory) {
+    for (index, scaler) in autoscale.services.iter().enumerate() {
+        let Some(tier) = history.topology.tier_of_class(&scaler.class) else { continue };
+        let mut count = history.initial.tiers[tier].replica_count;
+        for window in &history.windows {
+            if window.tiers[tier].replica_count < count {
+                let name = &["the scale-down of {0} by its autoscaler", "{0} 被自动缩容"];
+                let removal = Removal::ScaleDown(index);
+                suspects.push(Suspect::new(name, &scaler.service, window.start, removal));
+                break;
+            }
+            count = window.tiers[tier].replica_count;
+        }
+    }
+
+    if !autoscale.pools.is_empty() {
+        let name = &["the scale-down of nodes by their autoscaler", "节点被自动缩容"];
+        suspects.push(Suspect::new(name, "", Time::ZERO, Removal::NodeScaleDown));
+    }
+    if autoscale.pools.iter().any(|pool| pool.spot.is_some()) {
+        let name = &["the interruption of spot nodes", "竞价节点被回收"];
+        suspects.push(Suspect::new(name, "", Time::ZERO, Removal::SpotInterruptions));
+    }
+}
+
+fn set_rate(config: &mut RunConfig, source: usize, rate: f64) {
+    config.edit_source(source, |source, added| {
+        added.arrivals = None;
+        source.arrivals = Some(Arrivals::Poisson { rate });
+    });
+}
+
+fn edit_autoscale(config: &mut RunConfig, edit: &dyn Fn(&mut Autoscale)) {
+    if let Some(shared) = &mut config.scenario.autoscale {
+        let mut autoscale = Autoscale::clone(shared);
+        edit(&mut autoscale);
+        *shared = autoscale.into();
+    }
+}
