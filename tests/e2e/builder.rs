@@ -98,6 +98,38 @@ async fn the_shop_is_flushed_cured_shared_and_embedded() -> Result<()> {
 }
 
 #[tokio::test]
+async fn a_cause_is_confirmed_by_experiment_until_the_design_changes() -> Result<()> {
+    with_page("builder_causes", async |page| {
+        open_template(page, "template-shop").await?;
+        flush_and_find_the_cause(page).await?;
+        page.expect_text("evidence", &["Without the cache flush at 15", "the goal is met"]).await?;
+        check_fits_window(page, "the evidence").await?;
+        cure_the_database(page).await?;
+        page.wait_for_js("the evidence to go", "!one('[data-testid=evidence]')").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn an_overloaded_queue_is_shown_and_not_called_fine() -> Result<()> {
+    with_page("builder_backlog", async |page| {
+        open_template(page, "template-server").await?;
+        for kind in ["database", "cache", "service", "queue"] {
+            click_card(page, "tier-0").await?;
+            page.select_option("add-tier", kind).await?;
+        }
+        fill_and_submit(page, "workload.4.service.exponential.mean", "1000").await?;
+        page.expect_text("notes-bar", &["grows without bound"]).await?;
+        let is_in_view = "one('[data-touch=tier-4]').getBoundingClientRect().bottom
+            <= one('[data-testid=system-diagram]').getBoundingClientRect().bottom + 1";
+        page.wait_for_js("the queue's card to be in view", is_in_view).await?;
+        page.set_playing(true).await?;
+        page.expect_text("lead", &["grows without bound"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
 async fn a_single_server_grows_into_the_shop() -> Result<()> {
     with_page("builder_from_server", async |page| {
         open_template(page, "template-server").await?;

@@ -5,6 +5,7 @@
 mod builder;
 mod brief;
 mod builtin;
+mod causes;
 mod command_handling;
 mod breadcrumb;
 mod cluster;
@@ -23,7 +24,7 @@ mod picture;
 mod script;
 mod view;
 
-use crate::background::{BackgroundWorker, SearchPool, WorkerMessage};
+use crate::background::{BackgroundWorker, Experiments, SearchPool, WorkerMessage};
 use crate::design_check::DesignCheck;
 use crate::modes::cluster::allows_shortcut;
 use crate::shell::announcer::Announcer;
@@ -42,6 +43,7 @@ use embedding::Embedding;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
+use switchyard_api::scenario::RunConfig;
 use switchyard_text::{select_language, with_language};
 use switchyard_view::actions::Action;
 use switchyard_view::embed::host_messages::HostCommand;
@@ -81,6 +83,8 @@ pub enum Msg {
     FromSweepWorker(WorkerMessage),
     /// A message from a web worker that runs the system builder's capacity search.
     FromSearchWorker(WorkerMessage),
+    /// A message from the web worker that runs the experiments on the causes in this scenario.
+    FromExperiments(Rc<RunConfig>, WorkerMessage),
     /// The next slice of the check of a design brief is due.
     CheckDue,
     /// A command from the host page that embeds this one, preceded by its request ID.
@@ -121,6 +125,9 @@ pub struct App {
     sweep_worker: Option<BackgroundWorker>,
     /// The web workers of the builder's capacity search, while one is in progress.
     search_pool: Option<SearchPool>,
+    /// The experiments on the causes of the run's missed goals, until their result arrives.
+    experiments: Option<Experiments>,
+    on_experiments: Callback<(Rc<RunConfig>, WorkerMessage)>,
     /// The check of a design brief, while one is in progress.
     design_check: Option<DesignCheck>,
     /// Name of the file being read. A run that is opened in the meantime supersedes the file.
@@ -194,6 +201,10 @@ impl Component for App {
             toast_timer: None,
             sweep_worker: None,
             search_pool: None,
+            experiments: None,
+            on_experiments: cx
+                .link()
+                .callback(|(config, message)| Msg::FromExperiments(config, message)),
             design_check: None,
             loading_file: None,
             sheet_note: None,
@@ -292,6 +303,11 @@ impl Component for App {
                 with_language(Lang::En, || self.execute_host_command(cx, id, command))
             }
             Msg::FromSearchWorker(message) => self.on_search_message(message),
+            Msg::FromExperiments(config, WorkerMessage::Confirmed(confirmations)) => {
+                self.player.confirm_causes(&config, confirmations)
+            }
+            // After a failure of the worker, the first guess stays marked as unconfirmed.
+            Msg::FromExperiments(..) => return false,
             Msg::CheckDue => {
                 if !self.advance_check() {
                     return false;
@@ -367,6 +383,7 @@ impl App {
         }
         self.sync_builder_with_run();
         self.sync_brief_with_run();
+        self.sync_experiments_with_run();
         self.grade_active_exercise();
         self.post_events_to_host(false);
     }

@@ -1,12 +1,14 @@
 //! The page's interface to the background web worker, which does slow or rare work: sweeps,
-//! figures, data exports and file imports.
+//! experiments on causes, figures, data exports and file imports.
 //!
 //! The worker is the program in `web/engine`, and is fetched when it is first needed.
 //! [`switchyard_view::worker`] defines the messages. A worker runs its jobs one after another
 //! and can be terminated at any time, so there is nothing to clean up and cancelling never blocks.
 
+mod experiments;
 mod search;
 
+pub use experiments::Experiments;
 pub use search::SearchPool;
 pub use switchyard_view::worker::{WorkerJob, WorkerMessage, cluster};
 
@@ -205,6 +207,7 @@ pub async fn parse_file(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -
         WorkerMessage::Ready
         | WorkerMessage::Progress(..)
         | WorkerMessage::Tried(..)
+        | WorkerMessage::Confirmed(_)
         | WorkerMessage::Done(_) => {}
     });
     let worker = BackgroundWorker::new(&callback)?;

@@ -8,6 +8,7 @@ use switchyard::clock::Time;
 use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard_text::with_language;
+use switchyard_view::frame::Confirmation;
 use switchyard_view::library;
 use switchyard_view::worker::{WorkerJob, WorkerMessage, WorkerRequest, file};
 use wasm_bindgen::JsCast;
@@ -72,6 +73,9 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
         WorkerJob::Trial(scenario, additions, plan, trial, language) => {
             let config = RunConfig::new(*scenario, additions);
             Ok(WorkerMessage::Tried(trial, with_language(language, || plan.run(config, trial))))
+        }
+        WorkerJob::Confirm(scenario, additions) => {
+            Ok(WorkerMessage::Confirmed(Confirmation::all(&RunConfig::new(*scenario, additions))))
         }
         WorkerJob::Write(request) => request.render().map(WorkerMessage::Written),
         WorkerJob::Frames { request, times_us: times } => {

@@ -243,7 +243,10 @@ impl App {
         let Some(race) = &mut self.ui_mut().race else { return };
         match message {
             // `Written` and `Tried` answer other jobs: exports and searches.
-            WorkerMessage::Ready | WorkerMessage::Written(_) | WorkerMessage::Tried(..) => {}
+            WorkerMessage::Ready
+            | WorkerMessage::Written(_)
+            | WorkerMessage::Tried(..)
+            | WorkerMessage::Confirmed(_) => {}
             WorkerMessage::Progress(progress, curves) => {
                 race.sweep = SweepStatus::Running(progress, Rc::new(curves))
             }

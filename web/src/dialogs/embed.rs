@@ -481,6 +481,7 @@ impl EmbedDialog {
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)
             | WorkerMessage::Tried(..)
+            | WorkerMessage::Confirmed(_)
             | WorkerMessage::Done(_) => {}
         }
     }

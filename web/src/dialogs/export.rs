@@ -253,6 +253,7 @@ impl ExportDialog {
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)
             | WorkerMessage::Tried(..)
+            | WorkerMessage::Confirmed(_)
             | WorkerMessage::Done(_) => {}
         }
     }

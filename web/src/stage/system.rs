@@ -77,7 +77,8 @@ pub(super) fn picture(scene: &Scene) -> Html {
 }
 
 fn headline_with(scene: &Scene, on_select: Option<&Callback<ClickAction>>) -> Html {
-    let Some(SystemFrame { diagnosis, .. }) = scene.frame.system() else { return Html::default() };
+    let Some(system) = scene.frame.system() else { return Html::default() };
+    let diagnosis = &system.diagnosis;
     let lang = scene.ui.lang;
     let sentence = headline_text(diagnosis, lang);
     let step = |step: &ChainStep| {
@@ -99,9 +100,26 @@ fn headline_with(scene: &Scene, on_select: Option<&Callback<ClickAction>>) -> Ht
                 { for diagnosis.chain.iter().map(step) }
                 if let Some(symptom) = &diagnosis.symptom { <li class="symptom">{ symptom.get(lang).to_owned() }</li> }
             </ol>
+            if let Some(evidence) = evidence(scene, system) { <small data-testid="evidence">{ evidence.to_owned() }</small> }
             <Stylesheet text={STYLESHEET} />
         </div>
     }
+}
+
+/// Returns what the experiments say about the headline, or `None` if the run has none. The text is
+/// empty while the window has no trouble, so that its line stays and the diagram stands still.
+fn evidence<'a>(scene: &Scene, system: &'a SystemFrame) -> Option<&'a str> {
+    let lang = scene.ui.lang;
+    if !scene.ui.confirms_causes() {
+        return None;
+    }
+    if system.awaits_confirmation() {
+        let has_trouble = system.diagnosis.symptom.is_some();
+        return Some(if has_trouble { lang.translate(Text::SystemUnconfirmed) } else { "" });
+    }
+
+    system.confirmations.as_ref()?.iter().find(|it| !it.evidence.en.is_empty())?;
+    Some(system.current_confirmation().map_or("", |confirmation| confirmation.evidence.get(lang)))
 }
 
 fn diagram_with(

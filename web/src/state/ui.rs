@@ -310,6 +310,12 @@ impl Ui {
             && matches!(self.mode, Mode::Run)
     }
 
+    /// Returns whether the causes of missed goals are confirmed by experiment. A plain figure does
+    /// not download the worker for that.
+    pub fn confirms_causes(&self) -> bool {
+        self.embed.is_none() || self.exercise.is_some()
+    }
+
     /// Returns whether the parts of the picture of `frame` open cards.
     pub fn has_cards(&self, frame: &Frame) -> bool {
         frame.side == StageSide::Current && self.picture_kind(frame) == PictureKind::Cluster

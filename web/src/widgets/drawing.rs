@@ -55,6 +55,8 @@ struct Drawing {
     /// The drawing area, measured only after a resize because measuring forces a browser layout.
     area: Area,
     observer: Option<browser::ResizeWatcher>,
+    /// The part that was last scrolled into view, with the sizes of the drawing and its container.
+    revealed: (Option<String>, [f64; 4]),
 }
 
 impl Component for Drawing {
@@ -107,11 +109,37 @@ impl Component for Drawing {
                 std::mem::take(&mut self.content),
                 builder.take_elements(),
             );
+            if cx.props().scrolls {
+                self.reveal_selection(&node, size);
+            }
         }
     }
 }
 
 impl Drawing {
+    /// Scrolls `container` to the selected part, if that or the layout has changed. The user may
+    /// then scroll away. The browser's own method would also scroll the page around a figure.
+    fn reveal_selection(&mut self, container: &Element, [width, height]: [f64; 2]) {
+        let selected = container.query_selector("[aria-pressed=true]").ok().flatten();
+        let layout = [width, height, self.area.width, self.area.height];
+        let state = (selected.as_ref().and_then(|part| part.get_attribute("data-touch")), layout);
+        if state == self.revealed {
+            return;
+        }
+
+        if let Some(part) = selected {
+            let outer = container.get_bounding_client_rect();
+            let inner = part.get_bounding_client_rect();
+            // A part that is too large shows its start.
+            let offset = |start: f64, end: f64| end.max(0.0).min(start);
+            container.scroll_by_with_x_and_y(
+                offset(inner.left() - outer.left(), inner.right() - outer.left() - self.area.width),
+                offset(inner.top() - outer.top(), inner.bottom() - outer.top() - self.area.height),
+            );
+        }
+        self.revealed = state;
+    }
+
     /// Gives `svg` its size, and lets the keyboard scroll `container` if that is smaller.
     fn resize(&self, container: &Element, svg: &Element, [width, height]: [f64; 2]) {
         let overflows = width > self.area.width || height > self.area.height;

@@ -28,11 +28,10 @@ pub fn bar(scene: &Scene) -> Html {
 fn collapsible_bar(scene: &Scene) -> Html {
     let paths: Vec<_> =
         scene.frame.unused_setting_notes.iter().map(|note| note.path.as_str()).collect();
-    // A note without a path is a warning about the whole scenario. The text before its colon names
-    // the problem.
+    // A note without a path is a warning about the whole scenario.
     let (title, paths) =
         match scene.frame.unused_setting_notes.iter().find(|note| note.path.is_empty()) {
-            Some(warning) => (headline(warning.reason_in(scene.ui.lang)), String::new()),
+            Some(warning) => headline(warning.reason_in(scene.ui.lang)),
             None => (scene.translate(Text::NoEffect).to_owned(), paths.join(", ")),
         };
     html! {
@@ -45,9 +44,15 @@ fn collapsible_bar(scene: &Scene) -> Html {
     }
 }
 
-/// Returns the first clause of `reason`, with a capital letter.
-fn headline(reason: &str) -> String {
-    capitalised(reason.split([':', '：']).next().unwrap_or(reason))
+/// Returns the first clause of `reason` with a capital letter, and the path that precedes it.
+fn headline(reason: &str) -> (String, String) {
+    let is_path = |text: &str| text.chars().all(|it| it.is_ascii_graphic());
+    let (path, text) = match reason.split_once([':', '：']) {
+        Some((path, text)) if is_path(path) => (path, text.trim_start()),
+        _ => ("", reason),
+    };
+    let clause = text.split([':', '：', ';', '；']).next().unwrap_or(text);
+    (capitalised(clause), path.to_owned())
 }
 
 /// Renders each note's setting and reason, or nothing if there are no notes.
@@ -58,6 +63,22 @@ pub fn list(lang: Lang, notes: &[Note], testid: &str) -> Html {
         if !notes.is_empty() {
             // The list may scroll, so it must be focusable.
             <ul class="notes" tabindex="0" data-testid={testid.to_owned()}>{ for notes.iter().map(item) }</ul>
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::headline;
+
+    #[test]
+    fn a_folded_warning_names_its_problem_and_not_only_its_path() {
+        for (reason, title, path) in [
+            ("workload.4: its backlog grows; add replicas", "Its backlog grows", "workload.4"),
+            ("workload.4：积压会无限增长；请增加副本", "积压会无限增长", "workload.4"),
+            ("nothing runs: there is no task", "Nothing runs", ""),
+        ] {
+            assert_eq!(headline(reason), (title.to_owned(), path.to_owned()));
         }
     }
 }

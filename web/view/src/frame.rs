@@ -4,9 +4,11 @@
 //! Frames are compared by identity, so a component that receives the frame it already has does not
 //! render again.
 
+mod confirmation;
 mod system;
 mod task_step;
 
+pub use confirmation::Confirmation;
 pub(crate) use system::SpanCache;
 pub use system::{RunEnd, SystemFrame, SystemRun};
 pub(crate) use task_step::TaskStep;

@@ -8,6 +8,7 @@
 pub mod cluster;
 pub mod file;
 
+use crate::frame::Confirmation;
 use crate::still::ExportRequest;
 use serde::{Deserialize, Serialize};
 use switchyard_api::import::table::ColumnMap;
@@ -41,6 +42,9 @@ pub enum WorkerJob {
     /// One trial of a search for the smallest count (of nodes, for example) that meets a goal, with
     /// the scenario and its `AddedScenarioKeys`. An error is in the given language.
     Trial(Box<Scenario>, AddedScenarioKeys, MinimumSearchPlan, MinimumSearchTrial, Language),
+    /// The experiments on the causes of the goals that a scenario with its `AddedScenarioKeys`
+    /// misses, returned as a [`WorkerMessage::Confirmed`].
+    Confirm(Box<Scenario>, AddedScenarioKeys),
     /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].
     Write(ExportRequest),
     /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].
@@ -75,6 +79,8 @@ pub enum WorkerMessage {
     Done(Curves),
     /// A trial and its outcome.
     Tried(MinimumSearchTrial, MinimumSearchOutcome),
+    /// The result of the experiments for each missed goal.
+    Confirmed(Vec<Confirmation>),
     /// The content of an export, or the answer to a [`WorkerRequest`].
     Written(String),
     /// The error message of a failed job.

@@ -6,7 +6,7 @@ use crate::state::Scene;
 use crate::state::brief::{BriefRequest, BriefState, ShownFailure};
 use crate::widgets::icons::icon;
 use switchyard_api::exercise::SeedResult;
-use switchyard_view::builder::brief::{format_result, goal_label};
+use switchyard_view::builder::brief::{diagnosed_goal, format_result, goal_label};
 use switchyard_view::numbers::format_seconds;
 use switchyard_view::text::Text;
 use yew::{Callback, Html, MouseEvent, html};
@@ -89,12 +89,14 @@ fn cause(scene: &Scene, state: &BriefState, failure: &ShownFailure) -> Html {
     let seed = state.seed();
     let is_worst = state.worst_failed_seed(failure.goal) == Some(seed);
     let shown = if is_worst { Text::BriefWorstSeedShown } else { Text::BriefSeedShown };
+    let goal = diagnosed_goal(&state.rules().goals()[failure.goal]);
+    let confirmation = goal.and_then(|goal| scene.frame.system()?.confirmation(&goal.metric));
     let (name, detail) = match &failure.diagnosis {
         Some(diagnosis) => (
-            diagnosis
-                .cause
-                .as_ref()
-                .map_or(scene.translate(Text::BriefNoCause), |cause| cause.name.get(scene.ui.lang)),
+            confirmation
+                .and_then(|confirmation| confirmation.corrected_name(diagnosis.cause.as_ref()))
+                .or(diagnosis.cause.as_ref().map(|cause| &cause.name))
+                .map_or(scene.translate(Text::BriefNoCause), |name| name.get(scene.ui.lang)),
             with_numbers(scene, shown, seed, format_seconds(diagnosis.at.as_secs_f64())),
         ),
         None => ("", scene.translate(Text::BriefFindingCause).to_owned()),

@@ -1,5 +1,6 @@
 //! The part of a frame that shows a system of tiers: its history, and the diagnosis at the playhead.
 
+use super::Confirmation;
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -49,6 +50,8 @@ pub struct RunEnd {
     pub view: View,
     /// The share of requests within the limit of each goal, if that bounds a percentile.
     pub goal_shares: Vec<Option<f64>>,
+    /// Whether the whole run misses a goal.
+    pub misses_goal: bool,
 }
 
 /// The request whose spans were last found, with those spans.
@@ -67,6 +70,8 @@ pub struct SystemFrame {
     pub index: Option<usize>,
     /// The diagnosis of `window`.
     pub diagnosis: Rc<Diagnosis>,
+    /// The results of the experiments on the missed goals, once they are known.
+    pub confirmations: Option<Rc<Vec<Confirmation>>>,
     /// The run of the previous design.
     pub previous: Option<Rc<SystemRun>>,
     pub(crate) session: Rc<RefCell<Session>>,
@@ -78,6 +83,24 @@ impl SystemFrame {
     /// Returns the history of the run.
     pub fn history(&self) -> &SystemHistory {
         &self.run.history
+    }
+
+    /// Returns whether the run has missed a goal, and its causes are still a first guess.
+    pub fn awaits_confirmation(&self) -> bool {
+        self.confirmations.is_none() && self.run.end.as_ref().is_some_and(|end| end.misses_goal)
+    }
+
+    /// Returns the result of the experiments on the goal for `metric`.
+    pub fn confirmation(&self, metric: &str) -> Option<&Confirmation> {
+        self.confirmations.as_ref()?.iter().find(|confirmation| confirmation.metric == metric)
+    }
+
+    /// Returns the result of the experiments on the first goal that both the window and the whole
+    /// run miss.
+    pub fn current_confirmation(&self) -> Option<&Confirmation> {
+        let index = self.index?;
+        let mut missed = self.run.goals.iter().filter(|goal| goal.is_missed(self.history(), index));
+        missed.find_map(|goal| self.confirmation(&goal.metric))
     }
 
     /// Returns the spans of `request`. Returns `None` if no client waits for it, or a seek has yet

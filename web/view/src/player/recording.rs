@@ -2,12 +2,13 @@
 //! world is several times faster than the session.
 
 use super::BATCH_STEPS;
-use crate::frame::{RunEnd, SpanCache, SystemFrame, SystemRun};
+use crate::frame::{Confirmation, RunEnd, SpanCache, SystemFrame, SystemRun};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 use switchyard_api::clock::{MICROS_PER_SECOND, Time};
 use switchyard_api::diagnosis::{Diagnosis, Goal, diagnose, explain_miss};
+use switchyard_api::expect::check_expectations;
 use switchyard_api::scenario::{RunConfig, Step};
 use switchyard_api::session::{BranchId, Session};
 use switchyard_api::system::Topology;
@@ -33,6 +34,8 @@ pub(super) struct Recording {
     world: Option<Box<World>>,
     /// The latest diagnosis, with the index of its window in `run`.
     diagnosis: Option<(usize, Rc<Diagnosis>)>,
+    /// The results of the experiments on this run, once they are known.
+    confirmations: Option<Rc<Vec<Confirmation>>>,
     span_cache: Rc<SpanCache>,
 }
 
@@ -60,8 +63,14 @@ impl Recording {
             inputs: Vec::new(),
             world: Some(world),
             diagnosis: None,
+            confirmations: None,
             span_cache: Rc::default(),
         })
+    }
+
+    pub fn confirm(&mut self, confirmations: Vec<Confirmation>) {
+        self.confirmations = Some(Rc::new(confirmations));
+        self.diagnosis = None;
     }
 
     pub fn is_behind(&self, playhead: Time) -> bool {
@@ -117,20 +126,28 @@ impl Recording {
         let index = history.index_at(now).unwrap_or(0);
         let window = history.windows.get(index);
         self.diagnosis.take_if(|(diagnosed, _)| *diagnosed != index);
+        let is_new = self.diagnosis.is_none();
         let (_, diagnosis) = self
             .diagnosis
             .get_or_insert_with(|| (index, Rc::new(diagnose(history, &self.run.goals, index))));
-        SystemFrame {
+        let mut frame = SystemFrame {
             now,
             window: Arc::clone(window.unwrap_or(&history.initial)),
             index: window.map(|_| index),
             diagnosis: Rc::clone(diagnosis),
+            confirmations: self.confirmations.clone(),
             previous: None,
             session: Rc::clone(session),
             branch,
             span_cache: Rc::clone(&self.span_cache),
             run,
+        };
+
+        if is_new && let Some(confirmation) = frame.current_confirmation() {
+            confirmation.correct(Rc::make_mut(diagnosis));
+            frame.diagnosis = Rc::clone(diagnosis);
         }
+        frame
     }
 
     /// Takes one batch of steps. Returns whether the run has reached `until` or its end.
@@ -156,10 +173,19 @@ impl Recording {
 
         let finished = if history.is_complete { self.world.take() } else { None };
         let goals = self.run.goals.clone();
-        let end = finished.map(|world| RunEnd {
-            goal_shares: goals.iter().map(|it| world.share_within(&it.metric, it.max)).collect(),
-            view: world.view(),
-            world: *world,
+        let end = finished.map(|world| {
+            let view = world.view();
+            let results = check_expectations(&self.run.config.scenario, &view, &*world);
+            let mut unmet = results.iter().filter(|result| !result.is_met());
+            RunEnd {
+                goal_shares: goals
+                    .iter()
+                    .map(|it| world.share_within(&it.metric, it.max))
+                    .collect(),
+                misses_goal: unmet.any(|result| goals.iter().any(|it| it.metric == result.name)),
+                view,
+                world: *world,
+            }
         });
         let explain = |goal: &Goal| Some((goal.metric.clone(), explain_miss(&history, goal)?));
         let misses = if history.is_complete {

@@ -5,7 +5,8 @@
 
 use super::Player;
 use super::recording::Recording;
-use crate::frame::SystemFrame;
+use crate::frame::{Confirmation, SystemFrame};
+use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::scenario::{RunConfig, Scenario};
 use switchyard_api::session::{BranchId, Session};
@@ -94,6 +95,16 @@ impl Player {
     /// Returns whether the design of [`Player::prepare_design`] is still being simulated.
     pub fn is_preparing_design(&self) -> bool {
         self.recordings.prepared.as_ref().is_some_and(Recording::is_awaited)
+    }
+
+    /// Stores the results of the experiments on `config`. They are dropped if another run is shown
+    /// by now.
+    pub fn confirm_causes(&mut self, config: &Rc<RunConfig>, confirmations: Vec<Confirmation>) {
+        if let Some(current) = &mut self.recordings.current
+            && Rc::ptr_eq(&current.run.config, config)
+        {
+            current.confirm(confirmations);
+        }
     }
 
     /// Returns the time that the pictures show. A system is shown at the target of a seek at once.
@@ -238,7 +249,6 @@ fn is_same_design(old: &RunConfig, new: &RunConfig) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::rc::Rc;
     use switchyard_api::scenario::Input;
 
     const PLAYHEAD: Time = Time(12_500_000);
@@ -328,6 +338,37 @@ workload:
             player.seek(Time(at));
             assert_eq!(Rc::ptr_eq(&first, &whole_system(&mut player).diagnosis), is_reused);
         }
+    }
+
+    #[test]
+    fn experiments_correct_the_guess_until_the_user_interferes() {
+        let goal = ("expect", "{requests.latency.p99: {max: 200ms}}");
+        let mut player = paused_player();
+        let overrides = [goal, ("workload.1.service", "{fixed: 8ms}")];
+        player
+            .load_design(RunConfig::parse_with(&design(4).to_yaml(), &overrides).unwrap())
+            .unwrap();
+        player.seek(PLAYHEAD);
+        assert!(!whole_system(&mut player).awaits_confirmation());
+
+        for node in ["db2", "db3", "db4"] {
+            player.apply_input(Input::RemoveNode(node.into())).unwrap();
+        }
+        player.seek(Time(17_000_000));
+        let guess = whole_system(&mut player);
+        assert!(guess.awaits_confirmation());
+        let text = serde_json::to_string(&Confirmation::all(&guess.run.config)).unwrap();
+        let confirmations: Vec<Confirmation> = switchyard_api::scenario::from_text(&text).unwrap();
+        player.confirm_causes(&guess.run.config, confirmations.clone());
+        assert_eq!(
+            whole_system(&mut player).diagnosis.headline.en,
+            "The removal of db2, db3, db4 at 12.5 s overloaded db."
+        );
+
+        player.apply_input(Input::Pause("web".into())).unwrap();
+        assert!(whole_system(&mut player).awaits_confirmation());
+        player.confirm_causes(&guess.run.config, confirmations);
+        assert!(whole_system(&mut player).awaits_confirmation(), "the results are stale");
     }
 
     #[test]

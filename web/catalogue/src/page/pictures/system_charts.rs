@@ -1,6 +1,7 @@
 //! Strings for the charts, the caption and the knob of the picture of a system of tiers.
 
 texts! {
+    SystemUnconfirmed: "Unconfirmed: this is a first guess, which experiments have yet to check.", "尚未证实：这只是初步判断，有待实验检验。";
     SystemMeasuring: "Measuring the system…", "正在测量系统……";
     SystemKnobReplicas: "Replicas of {0}", "{0} 的副本数";
     SystemNoAnswers: "No request is answered.", "没有任何请求得到答复。";
