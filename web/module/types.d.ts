@@ -401,7 +401,7 @@ export interface AvailabilityFigures {
   failovers: number;
   /**
    * The availability predicted by the analytic formula, which includes failovers and common-cause
-   * failures to first order.
+   * failures.
    */
   formula: number;
   /** The fraction of the run in which the service was up. */

@@ -286,7 +286,7 @@ pub struct AvailabilityMetrics {
     /// The fraction of the run in which the service was up.
     pub measured: f64,
     /// The availability predicted by the analytic formula, which includes failovers and
-    /// common-cause failures to first order.
+    /// common-cause failures.
     pub formula: f64,
     /// The measured availability in nines; `None` if there was no outage.
     pub nines: Option<f64>,

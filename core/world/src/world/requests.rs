@@ -10,6 +10,7 @@
 //! | `delivery`, `connections` | a call's journey to a replica and back; connection pools |
 //! | `caches`, `lru` | the caches of replicas |
 //! | `interruptions` | requests and calls on replicas that crash or freeze |
+//! | `migration` | the calls that self-healing may move |
 //! | `client_metrics` | the metrics that clients observe |
 //! | `tier_stats`, `layer_metrics` | the measurements of each source; the metrics of each class |
 //! | `outage` | the seconds of outage |
@@ -31,6 +32,7 @@ mod connections;
 mod caches;
 mod lru;
 mod interruptions;
+mod migration;
 mod client_metrics;
 mod tier_stats;
 mod layer_metrics;

@@ -35,7 +35,7 @@ mod candidates;
 pub(super) mod route;
 mod route_explanation;
 mod shared_queue;
-mod data_plane;
+pub(super) mod data_plane;
 pub(super) mod dispatcher;
 pub(super) mod job_pool;
 pub(super) mod dispatch;

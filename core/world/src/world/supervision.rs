@@ -5,16 +5,22 @@
 //! | module | holds |
 //! | --- | --- |
 //! | `detection`, `membership_protocol` | the failure detector and its metrics; the host of a membership protocol |
-//! | `healing` | signals to the healing rules, and their remedies |
+//! | `healing`, `remedies` | signals to the healing rules; the remedies that they return |
+//! | `ejections`, `migration`, `canary` | replicas that get no tasks; tasks that move; a new balancer on trial |
 //! | `alarms` | rules over metrics |
-//! | `redundancy`, `availability` | units that fail, repair crews and spares; measured and predicted availability |
+//! | `redundancy`, `takeover`, `availability` | units that fail and are repaired; the units that serve; measured and predicted availability |
 //! | `actions` | the inputs and remedies that wait for a step of their own |
 
 mod detection;
 mod membership_protocol;
 mod healing;
+mod remedies;
+mod ejections;
+mod migration;
+mod canary;
 mod alarms;
 mod redundancy;
+mod takeover;
 mod availability;
 mod actions;
 
@@ -22,10 +28,12 @@ pub(super) use actions::DeferredAction;
 pub use redundancy::UnitState;
 
 use crate::view::{ClientMetrics, ResilienceView};
+use crate::world::clients::keys::KeyTable;
 use crate::world::clients::source::Tasks;
 use crate::world::context::{ReadContext, context};
 use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
+use crate::world::network::link::Network;
 use crate::world::requests::Requests;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::scheduler::tiers::Routes;
@@ -40,7 +48,6 @@ use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::detect::{DetectionMethod, MemberView, OBSERVER};
-use switchyard_policies::heal::Signal;
 use switchyard_policies::standby::Spare;
 use switchyard_scenario::Errors;
 use switchyard_scenario::model::Model;
@@ -68,6 +75,8 @@ pub(super) struct Supervisor<'a> {
     active_policies: &'a mut ActivePolicies,
     stats: &'a mut Statistics,
     timeline: &'a mut Timeline,
+    network: &'a Network,
+    keys: &'a KeyTable,
     setup: &'a Setup,
 }
 
@@ -82,6 +91,8 @@ impl World {
             active_policies: &mut self.active_policies,
             stats: &mut self.stats,
             timeline: &mut self.timeline,
+            network: &self.network,
+            keys: &self.keys,
             setup: &self.setup,
         }
     }
@@ -107,7 +118,7 @@ impl World {
                     });
                 }
             }
-            Timer::Heal => self.supervisor().signal_healers(Signal::Due, None, sink),
+            Timer::Heal => self.supervisor().wake_healers(sink),
             Timer::Alarm(index) => {
                 supervision.evaluate_alarm(index, counters, self.stats.tally().waiting, cx, sink)
             }
@@ -138,6 +149,12 @@ impl World {
                 Some((DeferredAction::Input(input), cause)) => self.on_input(&input, cause, sink),
                 Some((DeferredAction::Remedy(remedy), cause)) => {
                     self.apply_remedy(remedy, cause, sink)
+                }
+                Some((DeferredAction::Rebalance { tier, host, tasks }, cause)) => {
+                    self.rebalance(tier, host, tasks as usize, cause, sink)
+                }
+                Some((DeferredAction::ReviewUnits, cause)) => {
+                    self.supervisor().fail_over_to_spares(cause, sink)
                 }
                 None => {}
             },
@@ -219,7 +236,7 @@ impl Supervision {
             healing: self.healing.metrics,
             alarms: self.alarms.iter().map(|alarm| alarm.view.clone()).collect(),
             availability: self.units.as_ref().map(|units| units.availability(cx.workers, cx.now)),
-            ejected: self.healing.ejected.clone(),
+            ejected: self.healing.ejections.workers().collect(),
             spares: self.spares().filter(|node| cx.workers[*node].is_healthy()).collect(),
             policies: cx.active_policies.policies.clone(),
             errors,
@@ -255,14 +272,21 @@ impl Supervision {
         }
     }
 
+    /// Returns whether `node` is a unit that has failed, alone or with its zone or region.
+    fn needs_repair(&self, node: NodeId) -> bool {
+        self.units
+            .as_ref()
+            .is_some_and(|units| units.unit_id(node).is_some_and(|id| units.has_failed(id)))
+    }
+
     fn spares(&self) -> impl Iterator<Item = NodeId> {
-        self.units.iter().flat_map(RedundantUnits::non_serving_nodes)
+        self.units.iter().flat_map(RedundantUnits::spare_nodes)
     }
 
     /// Returns the workers that get no tasks although they may be up: ejected workers and idle
     /// spares.
     fn barred_workers(&self) -> impl Iterator<Item = NodeId> {
-        self.healing.ejected.iter().copied().chain(self.spares())
+        self.healing.ejections.hosts(None).map(|(node, _)| node).chain(self.spares())
     }
 }
 

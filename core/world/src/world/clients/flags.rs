@@ -6,16 +6,17 @@
 //! lost its worker before.
 
 use crate::world::clients::source::Tasks;
+use crate::world::scheduler::route::Host;
 use switchyard_base::failure::Failure;
-use switchyard_base::ids::{NodeId, Seq, TaskId};
+use switchyard_base::ids::{Seq, TaskId};
 
 /// Per-task state that is kept outside the control plane's replicated state.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::world) struct TaskFlags {
     /// The reason why the task was dropped, and the event that reported it.
     pub dropped: Option<(Failure, Option<Seq>)>,
-    /// The worker that the task is migrating from.
-    pub migration_source: Option<NodeId>,
+    /// The replica that the task is migrating from.
+    pub migration_source: Option<Host>,
     /// Number of times that the task lost its worker after it had started.
     pub worker_losses: u32,
     /// Whether the canary balancer placed the task.

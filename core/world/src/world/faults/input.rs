@@ -62,7 +62,8 @@ impl World {
         self.record(move |recorder, world| recorder.on_input(input, world.now()));
 
         if let Some(intervention) = input.intervention() {
-            return self.on_intervention(intervention, sink);
+            self.on_intervention(intervention, sink);
+            return self.extensions.review_units_soon(&mut self.timeline);
         }
         // Resilience inputs concern clients, failure detectors, healing or spares.
         if (self.extensions.has_resilience() || input.resilience_key().is_some())
@@ -87,7 +88,7 @@ impl World {
                 &mut self.stats.counts,
                 self.timeline.now,
             );
-            return;
+            return self.extensions.review_units_soon(&mut self.timeline);
         }
 
         if self.parts.containers.is_some_and(|part| (part.on_input)(self, input, sink))
@@ -344,6 +345,7 @@ impl World {
             &self.setup,
             &mut self.timeline,
         );
+        self.extensions.review_units_soon(&mut self.timeline);
         Ok(node)
     }
 

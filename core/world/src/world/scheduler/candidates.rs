@@ -232,6 +232,7 @@ impl Dispatcher {
         let is_consumer = inputs.group.queue.is_some();
         state.removed |= !inputs.group.contains(node);
         state.up &= !state.removed && (!is_consumer || inputs.workers.is_alive(host));
+        state.up &= !inputs.group.ejected.contains(&host);
         state.active = 0;
         state.backlog = Duration::ZERO;
 

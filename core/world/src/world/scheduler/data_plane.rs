@@ -8,19 +8,28 @@
 use crate::ledger::{Command, ContainerCommand, Ledger};
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
+use crate::world::extensions::Extensions;
 use crate::world::scheduler::balancers::BalancerRngs;
 use crate::world::scheduler::candidates::Router;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::policies::{ActivePolicies, PolicyChoice};
-use crate::world::scheduler::route::{CALLERS, Routing};
+use crate::world::scheduler::route::{CALLERS, Host, Routing};
 use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
 use crate::world::statistics::Statistics;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, TaskId};
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, TaskId};
 use switchyard_base::rng::Rng;
+
+/// A replica that gets tasks, with the number of tasks that routing has put on it.
+#[derive(Clone, Copy)]
+pub(in crate::world) struct ReplicaLoad {
+    pub host: Host,
+    pub tasks: u32,
+    pub capacity: Resources,
+}
 
 impl ControlPlane {
     /// Returns the dispatcher whose lists and balancers route the tasks of `control`.
@@ -197,6 +206,43 @@ impl ControlPlane {
         routes.queues.wake_all(timeline);
     }
 
+    /// Returns the loads of all workers that get tasks, as the latest leader knows them.
+    pub fn worker_loads(&self, setup: &Setup) -> Vec<ReplicaLoad> {
+        let workers = self.shown_dispatcher().nodes.iter().filter(|node| node.up);
+        workers
+            .map(|node| ReplicaLoad {
+                host: (node.id, None),
+                tasks: self.routed_load(node.id, setup).unwrap_or(node.active),
+                capacity: node.capacity,
+            })
+            .collect()
+    }
+
+    /// Returns the loads of the replicas of `tier` that get tasks, or none without a leader.
+    pub fn tier_loads(
+        &mut self,
+        tier: usize,
+        routes: &Routes,
+        workers: &Workers,
+        extensions: &Extensions,
+        setup: &Setup,
+    ) -> Vec<ReplicaLoad> {
+        let mut loads = Vec::new();
+        let group = routes.group_of_tier[tier];
+        if let Some(control) = self.serving_control()
+            && let Some(list) =
+                self.update_candidates(control, group, routes, workers, extensions, setup)
+        {
+            for (state, candidate) in list.table.iter().zip(&list.candidates) {
+                if state.up {
+                    let host = candidate.host;
+                    loads.push(ReplicaLoad { host, tasks: state.active, capacity: state.capacity });
+                }
+            }
+        }
+        loads
+    }
+
     /// Lets an ejected worker or a spare get tasks again.
     pub fn readmit_worker(
         &mut self,
@@ -228,6 +274,13 @@ impl Routing<'_> {
     /// Updates the data plane for a command that is applied for the first time.
     #[inline]
     pub fn update_data_plane(&mut self, command: &Command) {
+        if let Command::NodeDown { .. }
+        | Command::NodeUp { .. }
+        | Command::Container(ContainerCommand::Cordon { .. }) = command
+        {
+            self.extensions.review_units_soon(self.timeline);
+        }
+
         match *command {
             Command::Submit { .. } | Command::Register { .. } | Command::Write { .. } => {}
             Command::Assign { task, .. }

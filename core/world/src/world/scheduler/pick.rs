@@ -270,10 +270,10 @@ impl ControlPlane {
         extensions: &Extensions,
     ) {
         let mut hosts = self.hosts_of_related_attempts(control, task, tasks, extensions);
-        if let Some(node) =
+        if let Some(host) =
             tasks.flags.get_mut(&task).and_then(|flags| flags.migration_source.take())
         {
-            hosts.push((node, None));
+            hosts.push(host);
         }
 
         for host in hosts {

@@ -189,7 +189,9 @@ impl Routing<'_> {
         for _ in 0..count {
             let node = group.member(group.last_connected);
             if self.workers[node].is_reachable() && !self.control_plane.ledger().node(node).down {
-                if !self.extensions.is_ejected_or_spare(node) {
+                if !self.extensions.is_ejected_or_spare(node)
+                    && !group.has_ejected(node, self.extensions)
+                {
                     return None;
                 }
                 failure = Failure::Ejected;

@@ -35,6 +35,8 @@ pub(super) struct TierGroup {
     pub configured_tier: Option<usize>,
     /// The number of the shared queue.
     pub queue: Option<usize>,
+    /// The replicas that self-healing has ejected. Invariant: a group with any has only one tier.
+    pub ejected: Vec<Host>,
     /// The rank of the member that last accepted a connection, which is tried first.
     pub last_connected: usize,
     /// The number of the set of all the group's candidates, once a task has needed it.
@@ -58,6 +60,20 @@ impl TierGroup {
 
     pub fn member(&self, rank: usize) -> NodeId {
         self.nodes.as_ref().map_or(NodeId(rank as u16), |nodes| nodes[rank])
+    }
+
+    /// Returns whether ejections have left the group without a replica on `node`.
+    #[inline]
+    pub fn has_ejected(&self, node: NodeId, extensions: &Extensions) -> bool {
+        if self.ejected.is_empty() {
+            return false;
+        }
+        match self.service.and_then(|service| extensions.service_endpoints(service)) {
+            Some(endpoints) => endpoints
+                .ready()
+                .all(|entry| entry.node != node || self.ejected.contains(&(node, entry.container))),
+            None => self.ejected.contains(&(node, None)),
+        }
     }
 
     /// Gives the group new balancers from its next task on.
@@ -236,8 +252,57 @@ impl Routes {
         extensions: &Extensions,
         setup: &Setup,
     ) -> bool {
-        !self.groups[self.group_of_id(task, tasks, setup)].contains(node)
+        let group = &self.groups[self.group_of_id(task, tasks, setup)];
+        !group.contains(node)
+            || group.has_ejected(node, extensions)
             || extensions.is_ejected_or_spare(node)
+    }
+
+    /// Returns whether the run has calls, or tiers with candidates or settings of their own.
+    pub fn has_tiers(&self) -> bool {
+        self.has_lists
+    }
+
+    /// Returns the tier among whose candidates `task` is routed.
+    pub fn routed_tier(&self, task: TaskId, tasks: &Tasks, setup: &Setup) -> Option<usize> {
+        let group = self.group_of_id(task, tasks, setup);
+        match tasks.source_tier(task, setup) {
+            Some(tier) if self.group_of_tier[tier] == group => Some(tier),
+            _ => self.group_of_tier.iter().position(|other| *other == group),
+        }
+    }
+
+    /// Returns whether `task` has the same list of candidates as `tier`.
+    pub fn is_routed_like(&self, task: TaskId, tier: usize, tasks: &Tasks, setup: &Setup) -> bool {
+        self.group_of_id(task, tasks, setup) == self.group_of_tier[tier]
+    }
+
+    /// Returns whether no earlier tier has the same list of candidates as `tier`.
+    pub fn is_first_of_group(&self, tier: usize) -> bool {
+        !self.group_of_tier[..tier].contains(&self.group_of_tier[tier])
+    }
+
+    /// Sets the replicas that are ejected from `tier`. The tier first leaves a shared group, so
+    /// that the other tiers keep their candidates.
+    pub fn set_ejected(&mut self, tier: usize, ejected: Vec<Host>) {
+        let shared = self.group_of_tier[tier];
+        if self.group_of_tier.iter().filter(|group| **group == shared).count() > 1 {
+            let mut group = self.groups[shared].clone();
+            group.forget_sets();
+            self.group_of_tier[tier] = self.add_group(group);
+            self.backlogs = BacklogCounts::default();
+        }
+        self.groups[self.group_of_tier[tier]].ejected = ejected;
+    }
+
+    /// Returns the number of [`Self::tier_replicas`].
+    pub fn replica_count(&self, tier: usize, extensions: &Extensions, workers: &Workers) -> usize {
+        let group = &self.groups[self.group_of_tier[tier]];
+        match group.service.and_then(|service| extensions.service_endpoints(service)) {
+            Some(endpoints) => endpoints.ready().filter(|entry| group.contains(entry.node)).count(),
+            None if workers.removed_count == 0 => group.member_count(workers.len()),
+            None => self.tier_nodes(tier, workers).filter(|node| !workers[*node].removed).count(),
+        }
     }
 
     /// Returns [`Self::tier_replicas`] and the containers that are no longer ready, each with

@@ -2,6 +2,7 @@
 
 use super::Supervision;
 use crate::world::Timer;
+use crate::world::scheduler::route::Host;
 use crate::world::timeline::Timeline;
 use crate::world::workers::worker::Worker;
 use switchyard_base::clock::Duration;
@@ -15,6 +16,15 @@ pub(in crate::world) enum DeferredAction {
     Input(Box<Input>),
     /// A corrective action that a self-healing rule chose.
     Remedy(Remedy),
+    /// A move of at most `tasks` tasks from `host` to less busy replicas of `tier`, or to less busy
+    /// workers.
+    Rebalance {
+        tier: Option<usize>,
+        host: Host,
+        tasks: u32,
+    },
+    /// A check of which units of a redundant service serve.
+    ReviewUnits,
 }
 
 impl DeferredAction {
@@ -25,6 +35,15 @@ impl DeferredAction {
 }
 
 impl Supervision {
+    /// Returns whether a crash of `worker` is still ahead.
+    pub(super) fn will_crash(&self, worker: &Worker) -> bool {
+        let is_crash = |(action, _): &(DeferredAction, _)| {
+            matches!(action, DeferredAction::Input(input)
+                if matches!(&**input, Input::Crash(name) if **name == *worker.name))
+        };
+        !worker.removed && self.actions.values().any(is_crash)
+    }
+
     pub fn defer_action(
         &mut self,
         after: Duration,

@@ -5,13 +5,25 @@ use crate::view::{AvailabilityMetrics, SpareOption};
 use crate::world::requests::ratio;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::NodeId;
 use switchyard_policies::standby::markov::{AvailabilityChain, YEAR_MINUTES};
+
+/// The number of overlapping domains whose states are combined exactly. The work may double with
+/// each. Beyond it, a unit counts only for the largest of its remaining domains.
+const OVERLAP_DEPTH_MAX: u32 = 8;
+
+/// A failure domain as the formula sees it.
+#[derive(Clone)]
+struct Domain {
+    down_probability: f64,
+    units: Vec<NodeId>,
+}
 
 impl RedundantUnits {
     /// Returns the expected fraction of time that the service is down with `spares` spare units
-    /// (machines). The Markov chain is exact. Takeovers and outages of whole failure domains are
-    /// added as if they never overlapped. Spares beyond the existing ones are assumed to be in the
-    /// domains of the first units.
+    /// (machines). Failure domains take away some units, and a Markov chain describes the others.
+    /// Takeovers are added as if they never overlapped. Spares beyond the existing ones are assumed
+    /// to be in the domains of the first units.
     fn unavailability(&self, spares: u32) -> f64 {
         let spec = &self.spec;
         let takeover_time = self.spare.takeover.0 as f64;
@@ -30,32 +42,35 @@ impl RedundantUnits {
 
         let units = spec.needed + spares;
         let needed = f64::from(spec.needed);
-        let mut availability = (1.0 - chain(spares).probability_more_down_than(spares))
-            * libm::exp(-needed * failure_rate * takeover_time);
+        // The number of modelled units that each of `all` existing units stands for.
+        let copies: Vec<_> = (0..self.all.len() as u32)
+            .map(|index| units.saturating_sub(index).div_ceil(self.all.len() as u32))
+            .collect();
 
+        let mut share_without_takeover = libm::exp(-needed * failure_rate * takeover_time);
+        let mut domains = Vec::new();
         for domain in &self.domains {
-            // The number of modelled units that `node`, one of `all` existing units, stands for.
-            let copies = |node: &switchyard_base::ids::NodeId| {
-                units.saturating_sub(node.0.into()).div_ceil(self.all.len() as u32)
-            };
-            let units_in_domain: u32 = domain.units.iter().map(copies).sum();
-            let outage_probability =
-                spares.checked_sub(units_in_domain).map_or(1.0, |spares_left| {
-                    chain(spares_left).probability_more_down_than(spares_left)
-                });
+            let size: u32 = domain.units.iter().map(|id| copies[id.index()]).sum();
             let serving_unit_hit_probability =
-                (f64::from(units_in_domain) * needed / f64::from(units)).min(1.0);
-
-            if units_in_domain > 0 {
-                availability *= (1.0
-                    - (outage_probability * repair_time
-                        + serving_unit_hit_probability * takeover_time)
-                        / (domain.mttf + repair_time))
-                    .max(0.0);
-            }
+                (f64::from(size) * needed / f64::from(units)).min(1.0);
+            share_without_takeover *=
+                (1.0 - serving_unit_hit_probability * takeover_time / domain.mttf).max(0.0);
+            domains.push(Domain {
+                down_probability: repair_time / (domain.mttf + repair_time),
+                units: domain.units.clone(),
+            });
         }
 
-        1.0 - availability
+        let mut outage_probability = 0.0;
+        for (lost, probability) in (0..).zip(domain_losses(domains, &copies, 0)) {
+            if probability > 0.0 {
+                outage_probability += probability
+                    * spares.checked_sub(lost).map_or(1.0, |spares_left| {
+                        chain(spares_left).probability_more_down_than(spares_left)
+                    });
+            }
+        }
+        1.0 - (1.0 - outage_probability).max(0.0) * share_without_takeover
     }
 
     /// Restarts the measurement of the downtime at `end`.
@@ -101,6 +116,66 @@ impl RedundantUnits {
             ..self.metrics
         }
     }
+}
+
+/// Returns the probability of each number of units, from 0, being down with one of `domains`. A
+/// unit counts as often as `copies` says. Overlapping domains are solved for both states of the
+/// largest.
+fn domain_losses(mut domains: Vec<Domain>, copies: &[u32], depth: u32) -> Vec<f64> {
+    let mut losses = vec![1.0];
+    while let Some(index) = (0..domains.len()).max_by_key(|index| domains[*index].units.len()) {
+        let largest = domains.swap_remove(index);
+        let mut related = Vec::new();
+        if depth < OVERLAP_DEPTH_MAX {
+            related = take_related(&mut domains, &largest, copies.len());
+        } else {
+            remove_units(&mut domains, &largest.units);
+        }
+
+        let while_up = domain_losses(related.clone(), copies, depth + 1);
+        remove_units(&mut related, &largest.units);
+        let while_down = domain_losses(related, copies, depth + 1);
+        let size = largest.units.iter().map(|id| copies[id.index()] as usize).sum();
+
+        let mut combined = Vec::new();
+        for (weight, offset, cases) in [
+            (1.0 - largest.down_probability, 0, while_up),
+            (largest.down_probability, size, while_down),
+        ] {
+            combined.resize(combined.len().max(offset + cases.len() + losses.len() - 1), 0.0);
+            for (lost, probability) in (offset..).zip(cases) {
+                for (sum, earlier) in combined[lost..].iter_mut().zip(&losses) {
+                    *sum += weight * probability * earlier;
+                }
+            }
+        }
+        losses = combined;
+    }
+    losses
+}
+
+/// Takes the domains that overlap `first`, directly or through others, out of `domains`.
+fn take_related(domains: &mut Vec<Domain>, first: &Domain, unit_count: usize) -> Vec<Domain> {
+    let mut related = vec![first.clone()];
+    let mut is_covered = vec![false; unit_count];
+    loop {
+        for id in &related[related.len() - 1].units {
+            is_covered[id.index()] = true;
+        }
+        let overlaps = |domain: &Domain| domain.units.iter().any(|id| is_covered[id.index()]);
+        let Some(index) = domains.iter().position(overlaps) else { break };
+        related.push(domains.swap_remove(index));
+    }
+    related.swap_remove(0);
+    related
+}
+
+/// Removes the ascending `units` from `domains`, and drops the domains that become empty.
+fn remove_units(domains: &mut Vec<Domain>, units: &[NodeId]) {
+    domains.retain_mut(|domain| {
+        domain.units.retain(|id| units.binary_search(id).is_err());
+        !domain.units.is_empty()
+    });
 }
 
 /// Returns the number of nines of availability, capped at 15 by the precision of `f64`.

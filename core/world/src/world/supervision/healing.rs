@@ -1,64 +1,88 @@
-//! Runs the self-healing rules: passes signals to them and carries out the remedies that they
-//! return.
+//! Runs the self-healing rules: passes signals to them and starts the remedies that they return.
 //!
-//! Signals arise while a command is applied. A remedy that sends messages or proposes commands is
-//! therefore carried out in a step of its own, at the same instant.
+//! A rule that compares replicas has an instance for each tier, which sees only that tier's answers
+//! and loads. The other rules act on whole workers and have one instance, as do custom rules and
+//! all rules of a run without tiers.
 
 use super::Supervision;
 use super::actions::DeferredAction;
+use super::canary::{Canary, Verdicts};
+use super::ejections::Ejections;
 use crate::view::HealingMetrics;
-use crate::world::clients::source::Tasks;
-use crate::world::control::plane::ControlPlane;
-use crate::world::extensions::Extensions;
-use crate::world::faults::input::to_scenario_units;
-use crate::world::scheduler::balancers::Balancers;
-use crate::world::scheduler::dispatcher::Dispatcher;
+use crate::world::Timer;
 use crate::world::scheduler::loads::Choice;
-use crate::world::scheduler::policies::PolicyChoice;
-use crate::world::setup::Setup;
+use crate::world::scheduler::route::Host;
 use crate::world::supervision::Supervisor;
 use crate::world::timeline::Timeline;
-use crate::world::workers::table::Workers;
-use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
-use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
-use switchyard_base::rng::Rng;
-use switchyard_policies::balance::BalancePolicy;
-use switchyard_policies::heal::{self, Healer, Remedy, Signal};
-use switchyard_scenario::{HOSTNAME, Input, NodeSpec};
+use switchyard_base::ids::{NodeId, Seq, TaskId};
+use switchyard_base::policy::Policy;
+use switchyard_policies::heal::{self, Heal, Healer, Remedy, Signal};
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
+
+const CANARY: u8 = Policy::<Heal>::index_of("canary") as u8;
+const DRAIN: u8 = Policy::<Heal>::index_of("drain") as u8;
+const MIGRATE: u8 = Policy::<Heal>::index_of("migrate") as u8;
+
+/// The indices of the rules that have an instance for each tier.
+const TIER_RULES: [u8; 4] = [
+    CANARY,
+    MIGRATE,
+    Policy::<Heal>::index_of("consecutive_errors") as u8,
+    Policy::<Heal>::index_of("success_rate") as u8,
+];
 
 #[derive(Clone, Default)]
 pub(in crate::world) struct Healing {
-    /// The active rules, each with its index in the table of healing policies.
-    rules: Vec<(u8, Box<dyn Healer>)>,
+    rules: Vec<Rule>,
     /// The timer for the earliest time at which a rule asked to be woken with `Signal::Due`.
     timer: Option<(Time, TimerId)>,
-    /// Ejected workers. A worker appears once for each rule that ejected it.
-    pub ejected: Vec<NodeId>,
+    pub(super) ejections: Ejections,
     /// Counts of remedies, or `None` until a rule is active.
     pub metrics: Option<HealingMetrics>,
-    canary: Option<Canary>,
+    pub(super) canary: Option<Canary>,
 }
 
-/// A new load balancer that is being tested on a percentage of the tasks.
+/// An instance of a healing rule.
 #[derive(Clone)]
-struct Canary {
-    balancer: Balancers,
-    percent: u32,
+struct Rule {
+    /// The index in the table of healing policies.
+    index: u8,
+    /// The tier that the instance watches, or `None` for all workers.
+    tier: Option<usize>,
+    healer: Box<dyn Healer>,
+    /// The containers that the instance has seen. It knows each by its position here.
+    containers: Vec<Host>,
 }
 
-impl Canary {
-    /// Draws whether `task` takes part in the trial, and if so marks it.
-    #[inline(never)]
-    fn enrol(&self, task: TaskId, seed: u64, tasks: &mut Tasks) -> bool {
-        let takes_part = Rng::from_key(seed, [task.0.into(), 0]).below(100) < self.percent.into();
-        if takes_part {
-            tasks.flags.entry(task).or_default().canary = true;
+impl Rule {
+    /// Returns the ID by which the rule knows `host`, or `None` if the IDs have run out.
+    fn id_of(&mut self, host @ (node, container): Host) -> Option<NodeId> {
+        if self.tier.is_none() || container.is_none() {
+            return Some(node);
         }
-        takes_part
+        let known = self.containers.iter().rposition(|other| *other == host);
+        let id = u16::try_from(known.unwrap_or(self.containers.len())).ok()?;
+        if known.is_none() {
+            self.containers.push(host);
+        }
+        Some(NodeId(id))
+    }
+
+    /// Replaces the rule's ID in `remedy` with that of a worker. Returns the replica that is meant.
+    fn resolve(&self, remedy: &mut Remedy) -> Option<Host> {
+        let (Remedy::Eject { node, .. }
+        | Remedy::Return { node }
+        | Remedy::Migrate { node, .. }
+        | Remedy::Withheld { node }) = remedy
+        else {
+            return None;
+        };
+        let host = self.containers.get(node.index()).copied().unwrap_or((*node, None));
+        (*node, _) = host;
+        Some(host)
     }
 }
 
@@ -68,22 +92,8 @@ impl Healing {
         !self.rules.is_empty()
     }
 
-    /// Returns the canary balancer and its index in the policy table, if it is the one to place
-    /// `task`.
-    #[inline]
-    pub fn canary_for(
-        &mut self,
-        task: TaskId,
-        seed: u64,
-        tasks: &mut Tasks,
-    ) -> Option<(&mut Balancers, usize)> {
-        let trial = self.canary.as_mut().filter(|trial| trial.enrol(task, seed, tasks))?;
-        let index = trial.balancer.policy.index();
-        Some((&mut trial.balancer, index))
-    }
-
     fn arm_timer(&mut self, timeline: &mut Timeline) {
-        let next_wake_up = self.rules.iter().filter_map(|(_, rule)| rule.next()).min();
+        let next_wake_up = self.rules.iter().filter_map(|rule| rule.healer.next()).min();
         if self.timer.map(|(due, _)| due) != next_wake_up {
             timeline.event_queue.cancel(self.timer.map_or(TimerId::NONE, |(_, id)| id));
             self.timer = next_wake_up.map(|at| (at, timeline.set_timer_at(at, Timer::Heal)));
@@ -91,265 +101,136 @@ impl Healing {
     }
 }
 
-impl World {
-    pub(super) fn apply_remedy(
-        &mut self,
-        remedy: Remedy,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        match remedy {
-            Remedy::Restart { node, .. } => {
-                self.on_input(&Input::Crash(self.node_name(node)), cause, sink);
-                self.on_input(&Input::Restart(self.node_name(node)), cause, sink);
-            }
-            Remedy::Replace { node } => self.replace(node, cause, sink),
-            Remedy::Uncordon { node } => {
-                self.on_input(&Input::Uncordon(self.node_name(node)), cause, sink)
-            }
-            Remedy::Migrate { node, tasks } => self.migrate(node, tasks as usize, cause, sink),
-            Remedy::Drain { node } => {
-                self.on_input(&Input::Drain(self.node_name(node)), cause, sink);
-                self.migrate(node, usize::MAX, cause, sink);
-            }
-            Remedy::Promote { .. } => {
-                if let Some(trial) = self.extensions.expect_supervision_mut().healing.canary.take()
-                {
-                    self.propose_policy(PolicyChoice::Balance(trial.balancer.policy), sink);
-                }
-            }
-            _ => {}
-        }
-    }
-
-    /// Recalls the newest `max_tasks` tasks of `node`, so that they are dispatched to other
-    /// workers.
-    fn migrate(
-        &mut self,
-        node: NodeId,
-        max_tasks: usize,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let Some(ReplicaId(control)) = self.control_plane.serving_control() else { return };
-        let held: Vec<_> = self.control_plane.nodes[usize::from(control)]
-            .ledger
-            .assigned_to(node)
-            .map(|(task, _)| task)
-            .collect();
-
-        for &task in &held[held.len().saturating_sub(max_tasks)..] {
-            if let Some(flags) = self.tasks.flags_mut(task) {
-                flags.migration_source = Some(node);
-            }
-            self.extensions
-                .expect_supervision_mut()
-                .healing
-                .metrics
-                .get_or_insert_default()
-                .migrations += 1;
-            self.recall_task(task, cause, sink);
-        }
-    }
-
-    /// Replaces `node` with a new worker that serves the same workload sources. The old worker
-    /// stays if the worker limit is reached or no name is free.
-    fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let new_node = NodeId(self.workers.len() as u16);
-        let add = Input::AddNode(self.workers.replacement_spec(node, &self.setup));
-        self.routes.replaced_node = Some(node);
-        self.on_input(&add, cause, sink);
-        self.routes.replaced_node = None;
-        if self.workers.len() > new_node.index() {
-            self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
-        }
-    }
-}
-
-impl Supervision {
-    /// Counts a remedy, and does what cannot wait for the next step.
-    fn start_remedy(
-        &mut self,
-        remedy: Remedy,
-        cause: Option<Seq>,
-        control_plane: &mut ControlPlane,
-        tasks: &mut Tasks,
-        timeline: &mut Timeline,
-    ) {
-        let Healing { metrics, ejected, canary, .. } = &mut self.healing;
-        let metrics = metrics.get_or_insert_default();
-        match remedy {
-            Remedy::Restart { .. } => metrics.restarts += 1,
-            Remedy::Replace { .. } => metrics.replacements += 1,
-            Remedy::Drain { .. } => metrics.drains += 1,
-            Remedy::Promote { .. } => metrics.promotions += 1,
-            // The rule did not act, because its budget is spent.
-            Remedy::Withheld { .. } => metrics.withheld += 1,
-            Remedy::RollBack { .. } => {
-                metrics.rollbacks += 1;
-                *canary = None;
-            }
-            Remedy::Trial { percent } => {
-                if let Some(canary) = canary {
-                    canary.percent = percent;
-                }
-            }
-            Remedy::Eject { node, .. } => {
-                metrics.ejections += 1;
-                ejected.push(node);
-                control_plane.recheck_barred_workers();
-            }
-            Remedy::Return { node } => {
-                if let Some(index) = ejected.iter().position(|other| *other == node) {
-                    ejected.remove(index);
-                }
-            }
-            Remedy::Quarantine { task, .. } => {
-                metrics.quarantines += 1;
-                if let Some(flags) = tasks.flags_mut(task) {
-                    flags.dropped = Some((Failure::Quarantined, cause));
-                }
-            }
-            Remedy::Migrate { .. } | Remedy::Uncordon { .. } => {}
-        }
-
-        self.defer_action(Duration::ZERO, DeferredAction::Remedy(remedy), cause, timeline);
-    }
-}
-
-impl Extensions {
-    /// Returns whether a new balancer is on trial.
-    pub fn has_canary(&self) -> bool {
-        self.supervision().is_some_and(|state| state.healing.canary.is_some())
-    }
-
-    #[inline]
-    pub fn is_ejected_or_spare(&self, node: NodeId) -> bool {
-        self.supervision().is_some_and(|state| {
-            state.healing.ejected.contains(&node)
-                || state.units.as_ref().is_some_and(|units| units.is_spare(node))
-        })
-    }
-
-    /// Excludes ejected workers and spares from a dispatcher's candidates, which a new leader or a
-    /// worker's return may have added again.
-    #[inline]
-    pub fn exclude_barred_workers(&self, dispatcher: &mut Dispatcher) {
-        if dispatcher.must_recheck_barred {
-            self.bar_workers(dispatcher);
-        }
-    }
-
-    #[cold]
-    fn bar_workers(&self, dispatcher: &mut Dispatcher) {
-        if let Some(state) = self.supervision() {
-            for node in state.barred_workers() {
-                dispatcher.bar(node);
-            }
-        }
-        dispatcher.must_recheck_barred = false;
-    }
-}
-
-impl Workers {
-    /// Returns the specification of a new worker like `node`.
-    fn replacement_spec(&self, node: NodeId, setup: &Setup) -> NodeSpec {
-        let worker = &self[node];
-        let [cpu, memory, disk] = to_scenario_units(&worker.host_server.capacity);
-        let mut labels = worker.attributes.labels.clone();
-        labels.remove(HOSTNAME);
-        NodeSpec {
-            cpu,
-            memory,
-            disk,
-            labels,
-            speed: f64::from(worker.nominal_speed.0) / 1_000.0,
-            weight: worker.weight,
-            price: Some(worker.price),
-            region: Some(setup.regions[worker.region.index()].clone())
-                .filter(|name| !name.is_empty()),
-            taints: worker.attributes.taints.clone(),
-            containers: worker.attributes.containers_max,
-            extended: worker.attributes.extended_resources.clone(),
-            ..NodeSpec::default()
-        }
-    }
-}
-
 impl Supervisor<'_> {
+    pub(super) fn healing(&mut self) -> &mut Healing {
+        &mut self.extensions.expect_supervision_mut().healing
+    }
+
+    /// Returns whether the rules tell tiers apart. They cannot if every task goes through the
+    /// central queue, which has one table of nodes for all tiers.
+    fn has_tiers(&self) -> bool {
+        self.routes.has_tiers()
+            && (!self.active_policies.is_late_binding() || self.control_plane.data_plane.is_some())
+    }
+
+    /// Returns the tier of `task`, if the rules tell tiers apart.
+    pub(super) fn tier_of(&self, task: TaskId) -> Option<usize> {
+        if self.has_tiers() { self.routes.routed_tier(task, self.tasks, self.setup) } else { None }
+    }
+
+    fn has_rules(&self) -> bool {
+        self.extensions.supervision().is_some_and(|state| state.healing.has_rules())
+    }
+
+    fn arm_healing_timer(&mut self) {
+        self.extensions.expect_supervision_mut().healing.arm_timer(self.timeline);
+    }
+
     /// Replaces the healing rules. The old rules' ejections and canary trial end, since the new
     /// rules know nothing of them.
     pub fn install_healers(&mut self) {
-        let state = self.extensions.expect_supervision_mut();
-        let healing = &mut state.healing;
-        healing.rules = self.active_policies.policies.heal.build();
+        let mut rules = Vec::new();
+        for (index, healer) in self.active_policies.policies.heal.build() {
+            let rule = Rule { index, tier: None, healer, containers: Vec::new() };
+            if self.has_tiers() && TIER_RULES.contains(&index) {
+                for tier in 0..self.setup.tiers.len() {
+                    rules.push(Rule { tier: Some(tier), ..rule.clone() });
+                }
+            } else {
+                rules.push(rule);
+            }
+        }
+
+        let healing = self.healing();
+        healing.rules = rules;
         healing.canary = None;
-        if !healing.rules.is_empty() {
+        if healing.has_rules() {
             healing.metrics.get_or_insert_default();
         }
-        for node in std::mem::take(&mut healing.ejected) {
-            self.control_plane.readmit_worker(node, self.routes, self.stats, self.timeline);
-        }
-        self.extensions.expect_supervision_mut().healing.arm_timer(self.timeline);
+        self.end_all_ejections();
+        self.arm_healing_timer();
     }
 
+    /// Passes news of a worker or of a lost task to the rules that watch all workers.
     #[inline(never)]
     pub fn signal_healers(&mut self, signal: Signal, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if self.extensions.supervision().is_none_or(|state| state.healing.rules.is_empty()) {
+        if !self.has_rules() {
             return;
         }
 
-        let now = self.timeline.now;
-        let mut loads = Vec::new();
-        if signal == Signal::Due {
-            self.extensions.expect_supervision_mut().healing.timer = None;
-            // Read the loads from the leader's dispatcher, which is also the one shown in views.
-            loads.extend(
-                self.control_plane.shown_dispatcher().nodes.iter().filter(|node| node.up).map(
-                    |node| {
-                        (
-                            node.id,
-                            self.control_plane
-                                .routed_load(node.id, self.setup)
-                                .unwrap_or(node.active),
-                        )
-                    },
-                ),
-            );
-        }
+        // A worker that is heard from again before its announced crash must stay drained.
+        let is_still_failing = matches!(signal, Signal::Up(node)
+            if self.extensions.expect_supervision_mut().will_crash(&self.workers[node]));
 
-        let nodes = self.workers.len() - self.workers.removed_count;
-        for index in 0..self.extensions.expect_supervision_mut().healing.rules.len() {
-            let (policy_index, ref mut rule) =
-                self.extensions.expect_supervision_mut().healing.rules[index];
-            let mut cx = heal::Context { now, nodes, loads: &loads, remedies: Vec::new() };
-            if signal != Signal::Due || rule.next().is_some_and(|due| due <= now) {
-                rule.on(&mut cx, signal);
-            }
-
-            for remedy in cx.remedies {
-                let site =
-                    self.control_plane.serving_control().map_or(Site::Gateway, Site::Control);
-                let event_seq = self.timeline.emit_resilience_event(
-                    sink,
-                    site,
-                    cause,
-                    ResilienceEvent::Healed { heal: policy_index, remedy },
-                );
-                if let Remedy::Return { node } = remedy {
-                    self.control_plane.readmit_worker(node, self.routes, self.stats, self.timeline);
+        for number in 0..self.healing().rules.len() {
+            let Rule { index, tier, .. } = self.healing().rules[number];
+            if tier.is_none() && !(index == DRAIN && is_still_failing) {
+                for remedy in self.ask_rule(number, signal, &[]) {
+                    self.start_remedy(number, remedy, cause, sink);
                 }
-                self.extensions.expect_supervision_mut().start_remedy(
-                    remedy,
-                    event_seq,
-                    self.control_plane,
-                    self.tasks,
-                    self.timeline,
-                );
+            }
+        }
+        self.arm_healing_timer();
+    }
+
+    /// Passes `Signal::Due` to the rules whose time has come.
+    pub(super) fn wake_healers(&mut self, sink: &mut AnySink<'_>) {
+        self.healing().timer = None;
+        let now = self.timeline.now;
+        let workers = self.replica_loads(None);
+        let mut verdicts = Verdicts::default();
+
+        for number in 0..self.healing().rules.len() {
+            let Rule { index, tier, ref healer, .. } = self.healing().rules[number];
+            if healer.next().is_none_or(|due| due > now) {
+                continue;
+            }
+
+            let replicas = match tier {
+                None if index == MIGRATE => self.comparable_replicas(None, workers.clone()),
+                None => workers.clone(),
+                // Tiers that share their servers share their loads, which must be levelled once.
+                Some(tier) if index == MIGRATE && self.routes.is_first_of_group(tier) => {
+                    let replicas = self.replica_loads(Some(tier));
+                    self.comparable_replicas(Some(tier), replicas)
+                }
+                Some(_) => Vec::new(),
+            };
+            let mut loads = Vec::new();
+            for replica in replicas {
+                if let Some(id) = self.healing().rules[number].id_of(replica.host) {
+                    loads.push((id, replica.tasks));
+                }
+            }
+
+            for remedy in self.ask_rule(number, Signal::Due, &loads) {
+                match tier {
+                    Some(tier) if index == CANARY => {
+                        verdicts.add(number, remedy, self.has_tried_canary(tier))
+                    }
+                    _ => self.start_remedy(number, remedy, None, sink),
+                }
             }
         }
 
-        self.extensions.expect_supervision_mut().healing.arm_timer(self.timeline);
+        if let Some((number, verdict)) = verdicts.decisive() {
+            self.start_remedy(number, verdict, None, sink);
+        }
+        self.arm_healing_timer();
+    }
+
+    /// Passes `Signal::Change` to the rules. The tiers hold one trial together.
+    pub(super) fn signal_change(&mut self, sink: &mut AnySink<'_>) {
+        self.signal_healers(Signal::Change, None, sink);
+        for number in 0..self.healing().rules.len() {
+            let Some(tier) = self.healing().rules[number].tier else { continue };
+            for remedy in self.ask_rule(number, Signal::Change, &[]) {
+                if tier == 0 {
+                    self.start_remedy(number, remedy, None, sink);
+                }
+            }
+        }
+        self.arm_healing_timer();
     }
 
     /// Signals the outcome of `task` to the healing rules, if the task has a worker.
@@ -360,10 +241,10 @@ impl Supervisor<'_> {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if !self.extensions.supervision().is_some_and(|state| state.healing.has_rules()) {
+        if !self.has_rules() {
             return;
         }
-        let Some(((node, _), response_time)) = self
+        let Some((host @ (node, container), took)) = self
             .extensions
             .expect_requests_mut()
             .last_host(task, self.control_plane.ledger(), self.tasks)
@@ -372,23 +253,36 @@ impl Supervisor<'_> {
             return;
         };
 
+        let mut task_tier = self.tier_of(task);
+        // A request that was sent to no container says nothing about the replicas of its service.
+        task_tier.take_if(|tier| container.is_none() && self.setup.tiers[*tier].service.is_some());
+
         let Choice { set, candidate } = self
             .control_plane
             .current_router()
             .choice_for(task)
             .unwrap_or(Choice { set: 0, candidate: node });
-        let state = self.extensions.expect_supervision_mut();
+        let now = self.timeline.now;
         let canary = self.tasks.flags.get(&task).is_some_and(|flags| flags.canary);
-        if canary && let Some(trial) = &mut state.healing.canary {
-            trial.balancer.for_set(set).finished(
-                self.timeline.now,
-                candidate,
-                task,
-                Some(response_time),
-            );
+        if let Some(trial) = &mut self.healing().canary {
+            trial.count_answer(task_tier, canary);
+            if canary {
+                trial.balancer.for_set(set).finished(now, candidate, task, Some(took));
+            }
         }
 
-        self.signal_healers(Signal::Answer { node, ok, took: response_time, canary }, cause, sink);
+        for number in 0..self.healing().rules.len() {
+            let rule = &mut self.healing().rules[number];
+            if (rule.tier.is_none() || rule.tier == task_tier)
+                && let Some(node) = rule.id_of(host)
+            {
+                for remedy in self.ask_rule(number, Signal::Answer { node, ok, took, canary }, &[])
+                {
+                    self.start_remedy(number, remedy, cause, sink);
+                }
+            }
+        }
+        self.arm_healing_timer();
     }
 
     pub fn on_task_lost(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
@@ -401,23 +295,80 @@ impl Supervisor<'_> {
         }
     }
 
-    /// Offers a new balancer to the healing rules for a canary trial. Returns `false` if no rule
-    /// starts one.
-    pub fn try_canary(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
-        let mut policy = policy.clone();
-        crate::world::scripts::pass_names_to_script(
-            &mut policy,
-            &self.setup.classes,
-            &self.setup.tenants,
-        );
-        self.extensions.expect_supervision_mut().healing.canary =
-            Some(Canary { balancer: Balancers::new(&policy), percent: 0 });
-        self.signal_healers(Signal::Change, None, sink);
-        self.extensions
-            .expect_supervision_mut()
-            .healing
-            .canary
-            .take_if(|trial| trial.percent == 0)
-            .is_none()
+    /// Passes `signal` to the rule with the given `number`, and returns its remedies.
+    fn ask_rule(&mut self, number: usize, signal: Signal, loads: &[(NodeId, u32)]) -> Vec<Remedy> {
+        let nodes = match self.healing().rules[number].tier {
+            Some(tier) => self.routes.replica_count(tier, self.extensions, self.workers),
+            None => self.workers.len() - self.workers.removed_count,
+        };
+        let mut cx = heal::Context { now: self.timeline.now, nodes, loads, remedies: Vec::new() };
+        self.healing().rules[number].healer.on(&mut cx, signal);
+        cx.remedies
+    }
+
+    /// Reports a remedy of the rule with the given `number`, and does what cannot wait. Signals
+    /// arise while a command is applied, so a remedy that sends messages or proposes commands is
+    /// carried out in a step of its own, at the same instant.
+    fn start_remedy(
+        &mut self,
+        number: usize,
+        mut remedy: Remedy,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let rule = &self.healing().rules[number];
+        let Rule { index, tier, .. } = *rule;
+        let host = rule.resolve(&mut remedy);
+
+        let site = self.control_plane.serving_control().map_or(Site::Gateway, Site::Control);
+        let event = ResilienceEvent::Healed { heal: index, remedy };
+        let cause = self.timeline.emit_resilience_event(sink, site, cause, event);
+        self.extensions.expect_supervision_mut().count_remedy(remedy);
+
+        let mut action = DeferredAction::Remedy(remedy);
+        match (remedy, host) {
+            (Remedy::Eject { .. }, Some(host)) => self.eject(tier, host),
+            (Remedy::Return { .. }, Some(host)) => self.end_ejection(tier, host),
+            (Remedy::Migrate { tasks, .. }, Some(host)) if index == MIGRATE => {
+                action = DeferredAction::Rebalance { tier, host, tasks }
+            }
+            (Remedy::RollBack { .. }, _) => self.healing().canary = None,
+            (Remedy::Trial { percent }, _) => {
+                if let Some(canary) = &mut self.healing().canary {
+                    canary.percent = percent;
+                }
+            }
+            (Remedy::Quarantine { task, .. }, _) => {
+                if let Some(flags) = self.tasks.flags_mut(task) {
+                    flags.dropped = Some((Failure::Quarantined, cause));
+                }
+            }
+            _ => {}
+        }
+
+        let state = self.extensions.expect_supervision_mut();
+        state.defer_action(Duration::ZERO, action, cause, self.timeline);
+    }
+}
+
+impl Supervision {
+    fn count_remedy(&mut self, remedy: Remedy) {
+        let metrics = self.healing.metrics.get_or_insert_default();
+        match remedy {
+            Remedy::Restart { .. } => metrics.restarts += 1,
+            Remedy::Replace { .. } => metrics.replacements += 1,
+            Remedy::Drain { .. } => metrics.drains += 1,
+            Remedy::Promote { .. } => metrics.promotions += 1,
+            Remedy::RollBack { .. } => metrics.rollbacks += 1,
+            Remedy::Eject { .. } => metrics.ejections += 1,
+            Remedy::Quarantine { .. } => metrics.quarantines += 1,
+            // The rule did not act, because its budget is spent.
+            Remedy::Withheld { .. } => metrics.withheld += 1,
+            // Migrations are counted by the task.
+            Remedy::Migrate { .. }
+            | Remedy::Trial { .. }
+            | Remedy::Return { .. }
+            | Remedy::Uncordon { .. } => {}
+        }
     }
 }

@@ -5,10 +5,12 @@
 //! failure with a probability that depends on the unit's current role (thinning), so all kinds of
 //! standby see the same ticks. A worker that an input (a scripted or manual action) crashed or
 //! froze counts as down, and gets no repair crew.
+//!
+//! A unit has the ID of its first worker, and keeps it when self-healing replaces that worker.
 
+use super::takeover::Role;
 use crate::view::AvailabilityMetrics;
 use crate::world::context::Context;
-use crate::world::supervision::Supervisor;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
@@ -40,7 +42,7 @@ pub enum UnitState {
     AwaitsRepair,
     /// The unit is down together with its zone, its region or all units.
     CommonCause,
-    /// An input took the unit down.
+    /// An input took the unit down, or it is cut off, declared dead, drained or ejected.
     Down,
 }
 
@@ -50,13 +52,13 @@ pub(super) struct RedundantUnits {
     /// The kind of standby: whether spares also serve, their takeover time, and their `wear` (an
     /// idle spare's failure rate relative to a working unit's).
     pub spare: Spare,
-    /// The units, indexed by node.
+    /// The units, indexed by their IDs.
     pub all: Vec<Unit>,
     pub domains: Vec<FailureDomain>,
     /// Failed units that wait for a repair crew.
     unrepaired: VecDeque<NodeId>,
     busy_crews: u32,
-    last_failure: Time,
+    pub last_failure: Time,
     pub down_since: Option<Time>,
     /// The start of the measurement of `downtime`: 0, or the end of the warm-up once that is over.
     pub measured_from: Time,
@@ -69,19 +71,14 @@ pub(super) struct RedundantUnits {
 
 #[derive(Clone)]
 pub(super) struct Unit {
-    role: Role,
+    /// The unit's current worker.
+    pub node: NodeId,
+    pub role: Role,
     /// The duration of the repair that the unit needs, or `None` if it has not failed.
     repair_time: Option<Duration>,
+    /// The end of the repair, once a crew has begun it.
+    repair_timer: TimerId,
     rng: Rng,
-}
-
-#[derive(Clone, Copy, PartialEq)]
-enum Role {
-    Serving,
-    /// A takeover in progress, with its timer and the time span of writes that the unit is missing.
-    TakingOver(TimerId, Duration),
-    /// A spare, or down.
-    Idle,
 }
 
 /// Units that fail together.
@@ -118,7 +115,13 @@ impl RedundantUnits {
             if spare.serves || index < spec.needed as usize { Role::Serving } else { Role::Idle }
         };
         let mut all: Vec<_> = (0..cx.workers.len())
-            .map(|index| Unit { role: role(index), repair_time: None, rng: stream("unit", index) })
+            .map(|index| Unit {
+                node: NodeId(index as u16),
+                role: role(index),
+                repair_time: None,
+                repair_timer: TimerId::NONE,
+                rng: stream("unit", index),
+            })
             .collect();
 
         let domain = |(index, (mttf, units))| FailureDomain {
@@ -159,17 +162,48 @@ impl RedundantUnits {
         }
     }
 
-    /// Returns the units that are not serving.
-    pub fn non_serving_nodes(&self) -> impl Iterator<Item = NodeId> {
-        (0..)
-            .zip(&self.all)
-            .filter(|(_, unit)| unit.role != Role::Serving)
-            .map(|(node, _)| NodeId(node))
+    /// Returns the ID of the unit whose worker is `node`.
+    pub fn unit_id(&self, node: NodeId) -> Option<NodeId> {
+        let index = match self.all.get(node.index()) {
+            Some(unit) => (unit.node == node).then_some(node.index()),
+            None => self.all.iter().position(|unit| unit.node == node),
+        };
+        index.map(|index| NodeId(index as u16))
     }
 
-    /// Returns whether `node` is a unit that does not serve.
+    /// Returns the workers of the units that get no tasks.
+    pub fn spare_nodes(&self) -> impl Iterator<Item = NodeId> {
+        self.all.iter().filter(|unit| !unit.role.is_active()).map(|unit| unit.node)
+    }
+
+    /// Returns whether `node` is a unit that gets no tasks.
     pub fn is_spare(&self, node: NodeId) -> bool {
-        self.all.get(node.index()).is_some_and(|unit| unit.role != Role::Serving)
+        self.unit_id(node).is_some_and(|id| !self.all[id.index()].role.is_active())
+    }
+
+    /// Returns whether the unit `id` or one of its failure domains has failed.
+    pub fn has_failed(&self, id: NodeId) -> bool {
+        self.all[id.index()].repair_time.is_some() || self.is_domain_down(id)
+    }
+
+    fn is_domain_down(&self, id: NodeId) -> bool {
+        self.domains.iter().any(|domain| domain.down && domain.units.contains(&id))
+    }
+
+    /// Makes `new_node` the worker of the unit of `old_node`. It needs no repair, and begins as a
+    /// spare.
+    pub fn replace_worker(&mut self, old_node: NodeId, new_node: NodeId, timeline: &mut Timeline) {
+        let Some(id) = self.unit_id(old_node) else { return };
+        self.set_idle(id.index(), timeline);
+        self.unrepaired.retain(|other| *other != id);
+
+        let unit = &mut self.all[id.index()];
+        unit.node = new_node;
+        unit.repair_time = None;
+        if unit.repair_timer != TimerId::NONE {
+            timeline.event_queue.cancel(unit.repair_timer);
+            self.finish_repair(id, timeline);
+        }
     }
 
     fn start_next_repair(&mut self, timeline: &mut Timeline) {
@@ -177,19 +211,21 @@ impl RedundantUnits {
             && let Some(node) = self.unrepaired.pop_front()
         {
             self.busy_crews += 1;
-            let repair = self.all[node.index()].repair_time.unwrap_or_default();
-            timeline.set_timer_at(timeline.now + repair, Timer::Repaired(node));
+            let unit = &mut self.all[node.index()];
+            let end = timeline.now + unit.repair_time.unwrap_or_default();
+            unit.repair_timer = timeline.set_timer_at(end, Timer::Repaired(node));
         }
     }
 
-    fn record_outage_change(
+    /// Begins or ends an outage, given the number of workers that are `serving`.
+    pub fn record_outage_change(
         &mut self,
+        serving: u32,
         cause: Option<Seq>,
         timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) {
         let now = timeline.now;
-        let serving = (self.all.len() - self.non_serving_nodes().count()) as u32;
         let needed = self.spec.needed;
         let incident = match self.down_since {
             None if serving < needed => {
@@ -233,6 +269,7 @@ impl RedundantUnits {
     pub fn finish_repair(&mut self, node: NodeId, timeline: &mut Timeline) {
         self.busy_crews -= 1;
         self.all[node.index()].repair_time = None;
+        self.all[node.index()].repair_timer = TimerId::NONE;
         self.start_next_repair(timeline);
     }
 
@@ -263,35 +300,9 @@ impl RedundantUnits {
 
     /// Returns the input that crashes the worker if it or one of its failure domains has failed,
     /// and restarts it otherwise.
-    pub fn crash_or_restart(&self, node: NodeId, workers: &Workers) -> Input {
-        let down = self.all[node.index()].repair_time.is_some()
-            || self.domains.iter().any(|domain| domain.down && domain.units.contains(&node));
-        let name = workers.name_of(node);
-        if down { Input::Crash(name) } else { Input::Restart(name) }
-    }
-
-    fn promote(
-        &mut self,
-        node: NodeId,
-        lost: Duration,
-        cause: Option<Seq>,
-        timeline: &mut Timeline,
-        sink: &mut AnySink<'_>,
-    ) -> Option<Seq> {
-        self.all[node.index()].role = Role::Serving;
-        if self.spare.serves {
-            return cause;
-        }
-
-        self.metrics.failovers += 1;
-        // The recovery point (RPO) is the longest span of writes that a spare lacked.
-        self.metrics.rpo = self.metrics.rpo.max(lost.as_secs_f64());
-        timeline.emit_resilience_event(
-            sink,
-            Site::Worker(node),
-            cause,
-            ResilienceEvent::TookOver { node, lost },
-        )
+    pub fn crash_or_restart(&self, id: NodeId, workers: &Workers) -> Input {
+        let name = workers.name_of(self.all[id.index()].node);
+        if self.has_failed(id) { Input::Crash(name) } else { Input::Restart(name) }
     }
 }
 
@@ -304,16 +315,15 @@ impl World {
     #[doc(hidden)]
     pub fn redundant_unit_state(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
         let units = self.extensions.supervision()?.units.as_ref()?;
-        let unit = units.all.get(node.index())?;
+        let id = units.unit_id(node)?;
+        let unit = &units.all[id.index()];
         let worker = self.workers.get(node)?;
         let state = match unit.role {
             Role::Serving => UnitState::Serving,
             Role::TakingOver(..) => UnitState::TakingOver,
             Role::Idle if worker.is_healthy() => UnitState::Spare,
-            _ if units.domains.iter().any(|domain| domain.down && domain.units.contains(&node)) => {
-                UnitState::CommonCause
-            }
-            _ if units.unrepaired.contains(&node) => UnitState::AwaitsRepair,
+            _ if units.is_domain_down(id) => UnitState::CommonCause,
+            _ if units.unrepaired.contains(&id) => UnitState::AwaitsRepair,
             _ if unit.repair_time.is_some() => UnitState::InRepair,
             _ => UnitState::Down,
         };
@@ -348,72 +358,5 @@ impl Workers {
             domains.extend(by_label.into_values().filter_map(|units| Some((mttf?, units))));
         }
         domains
-    }
-}
-
-impl Supervisor<'_> {
-    /// Takes failed units out of service and lets spares take over. Then notes whether the service
-    /// is up.
-    pub fn fail_over_to_spares(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let now = self.timeline.now;
-        let Some(units) = &mut self.extensions.expect_supervision_mut().units else { return };
-        self.control_plane.recheck_barred_workers();
-
-        let spare = units.spare;
-        let mut units_needed =
-            if spare.serves { units.all.len() } else { units.spec.needed as usize };
-        for (unit, worker) in units
-            .all
-            .iter_mut()
-            .zip(self.workers.iter())
-            .filter(|(unit, _)| unit.role != Role::Idle)
-        {
-            if worker.is_healthy() && units_needed > 0 {
-                units_needed -= 1;
-            } else if let Role::TakingOver(timer, _) = std::mem::replace(&mut unit.role, Role::Idle)
-            {
-                self.timeline.event_queue.cancel(timer);
-            } else {
-                units.last_failure = now;
-            }
-        }
-
-        let lost_writes = spare.data_loss(units.last_failure);
-        let is_spare = |node: &NodeId| {
-            units.all[node.index()].role == Role::Idle && self.workers[*node].is_healthy()
-        };
-        for node in
-            units.non_serving_nodes().filter(is_spare).take(units_needed).collect::<Vec<_>>()
-        {
-            if spare.takeover.is_zero() {
-                self.control_plane.readmit_worker(node, self.routes, self.stats, self.timeline);
-                self.extensions.expect_units_mut().promote(
-                    node,
-                    lost_writes,
-                    cause,
-                    self.timeline,
-                    sink,
-                );
-            } else {
-                self.extensions.expect_units_mut().all[node.index()].role = Role::TakingOver(
-                    self.timeline.set_timer_at(now + spare.takeover, Timer::Takeover(node)),
-                    lost_writes,
-                );
-            }
-        }
-
-        self.extensions.expect_units_mut().record_outage_change(cause, self.timeline, sink);
-    }
-
-    #[inline(never)]
-    pub fn on_takeover(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        if let Role::TakingOver(_, lost_writes) =
-            self.extensions.expect_units_mut().all[node.index()].role
-        {
-            self.control_plane.readmit_worker(node, self.routes, self.stats, self.timeline);
-            let units = self.extensions.expect_units_mut();
-            let cause = units.promote(node, lost_writes, None, self.timeline, sink);
-            units.record_outage_change(cause, self.timeline, sink);
-        }
     }
 }

@@ -82,6 +82,7 @@ impl SystemRecorder {
                     container.and_then(|container| containers.container_name(container, cx.setup));
                 let mut replica =
                     describe_replica(host, name, is_ready, load, cx.workers, extensions);
+                replica.is_ejected |= extensions.is_ejected_from(tier, host);
                 self.read_server(tier, &mut replica, meter.busy_time, extensions.requests(), cx);
                 self.open.window.tiers[tier].add_replica(replica);
             }
