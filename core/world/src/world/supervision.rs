@@ -317,6 +317,7 @@ impl Supervisor<'_> {
         supervision.init_alarms(model.alarms(), self.timeline);
         if let Some(redundancy) = *model.redundancy() {
             supervision.units = Some(RedundantUnits::new(redundancy, &mut context!(self)));
+            self.assign_first_roles();
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Metamorphic tests: runs whose results have a known relation, although neither result is known.
 //!
 //! A scheduler that makes a poor decision breaks no invariant, but it usually decides differently
-//! in a scenario that should be equivalent. Each relation draws a small [`case::Case`], with
-//! policies from the tables, and states its conditions in its doc comment.
+//! in a scenario that should be equivalent. Each relation draws a small [`case::Case`] or
+//! [`system::System`], with policies from the tables, and states its conditions in its doc comment.
 
 mod batch;
 mod case;
@@ -11,7 +11,9 @@ mod disciplines;
 mod history;
 mod invariance;
 mod run;
+mod services;
 mod statistics;
+mod system;
 
 use super::Verdict;
 use crate::soak::{Report, run_seeds_in_parallel};
@@ -28,13 +30,14 @@ const LISTED_SEEDS_MAX: usize = 10;
 /// A relation with its name, which also selects its random stream.
 type Relation = (&'static str, fn(&mut Experiment) -> Verdict);
 
-const RELATIONS: [&[Relation]; 6] = [
+const RELATIONS: [&[Relation]; 7] = [
     invariance::RELATIONS,
     history::RELATIONS,
     disciplines::RELATIONS,
     cores::RELATIONS,
     batch::RELATIONS,
     statistics::RELATIONS,
+    services::RELATIONS,
 ];
 
 struct Failure {

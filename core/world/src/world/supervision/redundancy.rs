@@ -100,7 +100,7 @@ pub(super) struct DomainChange {
 }
 
 impl RedundantUnits {
-    /// Makes a unit of each worker, and sets the timers of the first failures.
+    /// Makes an idle unit of each worker, and sets the timers of the first failures.
     pub fn new(spec: Redundancy, cx: &mut Context<'_>) -> Self {
         let spare = cx
             .active_policies
@@ -111,13 +111,10 @@ impl RedundantUnits {
             .unwrap_or_default();
         let stream =
             |prefix, index: usize| Rng::stream(cx.setup.seed, &format!("{prefix}/{index}"));
-        let role = |index| {
-            if spare.serves || index < spec.needed as usize { Role::Serving } else { Role::Idle }
-        };
         let mut all: Vec<_> = (0..cx.workers.len())
             .map(|index| Unit {
                 node: NodeId(index as u16),
-                role: role(index),
+                role: Role::Idle,
                 repair_time: None,
                 repair_timer: TimerId::NONE,
                 rng: stream("unit", index),

@@ -4,6 +4,8 @@
 //! detection. A unit that has crashed loses its place at once. Any other still has its data, so it
 //! keeps its place until a spare is ready, and the takeover is called off if it serves again by
 //! then. Where a detector runs, a unit that has only fallen silent must also be declared dead.
+//!
+//! A tier with nodes of its own needs one of them, so the last places are kept for such tiers.
 
 use super::actions::DeferredAction;
 use super::redundancy::RedundantUnits;
@@ -52,6 +54,11 @@ impl Role {
     pub fn is_active(self) -> bool {
         matches!(self, Self::Serving | Self::Interrupted)
     }
+
+    /// Returns whether the unit serves or is about to.
+    fn is_planned(self) -> bool {
+        matches!(self, Self::Serving | Self::TakingOver(_))
+    }
 }
 
 impl RedundantUnits {
@@ -71,6 +78,29 @@ impl RedundantUnits {
 
     fn count(&self, has_role: fn(Role) -> bool) -> usize {
         self.all.iter().filter(|unit| has_role(unit.role)).count()
+    }
+
+    /// Returns those of the `tiers`, each a list of units, in which no unit `has_role`.
+    fn tiers_without<'a>(
+        &self,
+        tiers: &'a [Vec<usize>],
+        has_role: fn(Role) -> bool,
+    ) -> impl Iterator<Item = &'a Vec<usize>> {
+        tiers.iter().filter(move |tier| !tier.iter().any(|index| has_role(self.all[*index].role)))
+    }
+
+    /// Returns whether the unit at `index` may get a place, and leave one for each of the `tiers`
+    /// that has none.
+    fn has_vacancy_for(&self, index: usize, tiers: &[Vec<usize>]) -> bool {
+        let vacancies = self.target().saturating_sub(self.count(Role::is_planned));
+        let mut reserved = 0;
+        for tier in self.tiers_without(tiers, Role::is_planned) {
+            if tier.contains(&index) {
+                return vacancies > 0;
+            }
+            reserved += 1;
+        }
+        self.spare.serves || vacancies > reserved
     }
 
     /// Makes the roles follow the `conditions` of the units.
@@ -103,8 +133,13 @@ impl RedundantUnits {
     }
 
     /// Starts takeovers or calls them off, until there is one for each unit that is missing.
-    fn plan_takeovers(&mut self, conditions: &[Condition], timeline: &mut Timeline) {
-        let mut planned = self.count(|role| matches!(role, Role::Serving | Role::TakingOver(_)));
+    fn plan_takeovers(
+        &mut self,
+        conditions: &[Condition],
+        tiers: &[Vec<usize>],
+        timeline: &mut Timeline,
+    ) {
+        let mut planned = self.count(Role::is_planned);
         let target = self.target();
 
         for _ in target..planned {
@@ -119,15 +154,19 @@ impl RedundantUnits {
 
         let lost_writes = self.spare.data_loss(self.last_failure);
         let ready_at = timeline.now + self.spare.takeover;
-        for ((id, unit), condition) in (0..).zip(&mut self.all).zip(conditions) {
-            if planned < target && unit.role == Role::Idle && *condition == Condition::Working {
+        for (index, condition) in conditions.iter().enumerate() {
+            if planned < target
+                && self.all[index].role == Role::Idle
+                && *condition == Condition::Working
+                && self.has_vacancy_for(index, tiers)
+            {
                 planned += 1;
                 let timer = if self.spare.takeover.is_zero() {
                     TimerId::NONE
                 } else {
-                    timeline.set_timer_at(ready_at, Timer::Takeover(NodeId(id)))
+                    timeline.set_timer_at(ready_at, Timer::Takeover(NodeId(index as u16)))
                 };
-                unit.role = Role::TakingOver(Takeover { ready_at, timer, lost_writes });
+                self.all[index].role = Role::TakingOver(Takeover { ready_at, timer, lost_writes });
             }
         }
     }
@@ -187,6 +226,20 @@ impl Extensions {
 }
 
 impl Supervisor<'_> {
+    /// Lets the first units serve.
+    pub(super) fn assign_first_roles(&mut self) {
+        let tiers = self.units_by_tier();
+        let units = self.extensions.expect_units_mut();
+        for index in 0..units.all.len() {
+            if units.has_vacancy_for(index, &tiers) {
+                units.all[index].role = Role::Serving;
+            }
+        }
+        if units.tiers_without(&tiers, Role::is_active).next().is_some() {
+            self.extensions.review_units_soon(self.timeline);
+        }
+    }
+
     /// Lets spares take over from the units that do not serve. Then notes whether the service is
     /// up.
     pub fn fail_over_to_spares(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
@@ -206,10 +259,12 @@ impl Supervisor<'_> {
         let has_detector = self.extensions.detection().is_some()
             || self.active_policies.heartbeat_policy().is_some();
 
+        let tiers = self.units_by_tier();
+
         self.control_plane.recheck_barred_workers();
         let units = self.extensions.expect_units_mut();
         units.update_roles(&conditions, has_detector, self.timeline);
-        units.plan_takeovers(&conditions, self.timeline);
+        units.plan_takeovers(&conditions, &tiers, self.timeline);
 
         let mut takeover_event = None;
         for (index, condition) in conditions.iter().enumerate() {
@@ -225,7 +280,10 @@ impl Supervisor<'_> {
             }
         }
 
-        let serving = (units.count(|role| role == Role::Serving) + added_count) as u32;
+        let mut serving = (units.count(|role| role == Role::Serving) + added_count) as u32;
+        if units.tiers_without(&tiers, |role| role == Role::Serving).next().is_some() {
+            serving = serving.min(units.spec.needed.saturating_sub(1));
+        }
         units.record_outage_change(serving, cause.or(takeover_event), self.timeline, sink);
     }
 
@@ -238,6 +296,29 @@ impl Supervisor<'_> {
             takeover.timer = TimerId::NONE;
             self.fail_over_to_spares(None, sink);
         }
+    }
+
+    /// Returns the units of each tier that has nodes of its own, unless an added worker serves it.
+    fn units_by_tier(&self) -> Vec<Vec<usize>> {
+        let mut tiers = Vec::new();
+        let units = self.extensions.supervision().and_then(|state| state.units.as_ref());
+        for (tier, setup) in self.setup.tiers.iter().enumerate() {
+            if setup.nodes.is_empty() {
+                continue;
+            }
+            let mut members = Vec::new();
+            let mut has_added_worker = false;
+            for node in self.routes.tier_nodes(tier, self.workers) {
+                match units.and_then(|units| units.unit_id(node)) {
+                    Some(id) => members.push(id.index()),
+                    None => has_added_worker |= self.condition_of(node) == Condition::Working,
+                }
+            }
+            if !has_added_worker && !members.is_empty() && !tiers.contains(&members) {
+                tiers.push(members);
+            }
+        }
+        tiers
     }
 
     fn condition_of(&self, node: NodeId) -> Condition {

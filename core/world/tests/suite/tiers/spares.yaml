@@ -35,6 +35,16 @@ examples:
   a replacement becomes the unit:
     set: {nodes.0.count: 1, policies.heal: {replace: {after: 7s}}, script: [{at: 10s, crash: w1}]}
     expect: {availability.failovers: [1, 1], availability.mttr: [39, 41]}
+  each tier gets a serving unit and its own spare:
+    set: {nodes: [{name: web, count: 3}, {name: db, count: 2}], redundancy.needed: 2, script: [{at: 10s, crash: db1}],
+          workload: [{class: web, nodes: [web], arrivals: {deterministic: {every: 1s}}, service: 1ms, timeout: 100ms, calls: db},
+                     {class: db, nodes: [db], service: 1ms}]}
+    expect: {availability.measured: [0.7, 0.7], clients.success: [0.68, 0.72]}
+  a spare of another tier ends no outage:
+    set: {nodes: [{name: web, count: 3}, {name: db}], redundancy.needed: 2, script: [{at: 10s, crash: db}, {at: 50s, restart: db}],
+          workload: [{class: web, nodes: [web], arrivals: {deterministic: {every: 1s}}, service: 1ms, timeout: 100ms, calls: db},
+                     {class: db, nodes: [db], service: 1ms}]}
+    expect: {availability.measured: [0.3, 0.3], clients.success: [0.28, 0.32]}
   an added worker counts as serving:
     set: {nodes.0.count: 1, script: [{at: 10s, crash: w1}, {at: 30s, add_node: {}}]}
     expect: {availability.mttr: [20, 20]}

@@ -2,6 +2,7 @@
 
 use super::Verdict;
 use super::case::{Case, task_name};
+use super::system::System;
 use std::cell::OnceCell;
 use switchyard::clock::{Duration, Time};
 use switchyard::expect::measured_value;
@@ -57,7 +58,23 @@ impl Experiment {
 
     /// Runs `case`. Without an end time, all its tasks have to complete.
     pub fn run(&mut self, case: &Case) -> Result<Run, String> {
-        let config = case.config(self.seed);
+        let mut run = self.run_config(case.config(self.seed))?;
+
+        // In a case without tasks, the first class is that of a job.
+        run.tasks.truncate(case.tasks.len());
+        if case.until.is_none() && run.tasks.iter().any(|task| task.end == Time::NEVER) {
+            return Err("a task never completes".to_owned());
+        }
+        Ok(run)
+    }
+
+    pub fn run_system(&mut self, system: &System) -> Result<Run, String> {
+        let text = system.text(self.seed);
+        let config = RunConfig::parse(&text).map_err(|error| format!("{error}\n{text}"))?;
+        self.run_config(config)
+    }
+
+    fn run_config(&mut self, config: RunConfig) -> Result<Run, String> {
         let world = World::from_config(&config);
         self.configs.push(config);
         let mut world = world.map_err(|problem| format!("invalid scenario: {problem:?}"))?;
@@ -70,12 +87,7 @@ impl Experiment {
             return Err(format!("{violation:?}"));
         }
 
-        let Recorder { mut tasks, took_office } = recorder;
-        // In a case without tasks, the first class is that of a job.
-        tasks.truncate(case.tasks.len());
-        if case.until.is_none() && tasks.iter().any(|task| task.end == Time::NEVER) {
-            return Err("a task never completes".to_owned());
-        }
+        let Recorder { tasks, took_office } = recorder;
         Ok(Run { world, view: OnceCell::new(), tasks, took_office })
     }
 
