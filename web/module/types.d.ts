@@ -952,8 +952,8 @@ export interface CacheSpec {
   /** Time to live: an entry expires this long after it was stored. Default: entries never expire. */
   ttl?: Duration | null;
   /**
-   * Whether the initial replicas start full of the most popular of the workload's `keys`. Default
-   * false.
+   * Whether each initial replica starts full of the most popular of the workload's `keys` that its
+   * balancer sends to it. Default false.
    */
   warm?: boolean;
 }
@@ -965,8 +965,9 @@ export interface Call {
   /** Class that is called. */
   class: string;
   /**
-   * Size of each calling replica's connection pool for this call. Further calls wait in order of
-   * arrival, and the wait counts towards their timeout. Default: no limit.
+   * Size of each calling replica's connection pool for this call alone. Further calls wait in order of
+   * arrival, and the wait counts towards their timeout. Default: the call shares the `pool` of the
+   * called tier.
    */
   connections?: number | null;
   /**
@@ -6330,7 +6331,8 @@ export interface Source {
   cache?: CacheSpec | null;
   /**
    * Downstream class that each task calls when its own work is done, or a list of calls that it makes
-   * in turn. A class that is only called needs no `arrivals`. Default: none.
+   * in turn. A class that is only called needs no `arrivals`, and without a `priority` its calls have
+   * that of their caller. Default: none.
    */
   calls?: string | (string | Call)[] | null;
   /** Class name of the source's tasks, by which metrics and colours are grouped. */
@@ -6357,7 +6359,10 @@ export interface Source {
    * Default: no estimate.
    */
   estimate?: Duration | null;
-  /** Guards of the clients and callers of this class; `[]` means none. Default: `policies.guard`. */
+  /**
+   * Guards of each client and each calling replica of this class; `[]` means none. Default:
+   * `policies.guard`.
+   */
   guard?: GuardPolicies | null;
   /**
    * Whether a task keeps its CPU on the worker until its calls are answered, as a thread of a pool
@@ -6407,6 +6412,11 @@ export interface Source {
   /** Share of poison requests, from 0 to 1: each crashes every worker that runs it. Default 0. */
   poison?: number;
   /**
+   * Size of the connection pool that each calling replica has for this tier. All its calls to the tier
+   * share the pool, except those that set `connections`. Default: no limit.
+   */
+  pool?: number | null;
+  /**
    * Priority of a task: a smaller number runs first. Default: 0.
    */
   priority?: number | null;
@@ -6418,7 +6428,7 @@ export interface Source {
    * Region of the client that sends a task. Default: the unnamed region.
    */
   region?: string | null;
-  /** Retry policy for this source. Default: `policies.retry`. */
+  /** Retry policy for this source. Default: `policies.retry`, or none for a message. */
   retry?: RetryPolicy | null;
   /**
    * Name of the service whose containers run the tasks of the class. Default: the service that
@@ -6455,7 +6465,10 @@ export interface Source {
    * class has its own tier.
    */
   tier?: string | null;
-  /** Timeout of one attempt, for this source. Default: `policies.client.timeout`. */
+  /**
+   * Timeout of one attempt, for this source. For a message, it starts when a consumer takes the
+   * message. Default: `policies.client.timeout`, or none for a message.
+   */
   timeout?: Duration | null;
   /**
    * Weight of a task under proportional-share and weighted policies, such as its number of lottery

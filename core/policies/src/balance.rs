@@ -180,6 +180,18 @@ impl Context<'_> {
     }
 }
 
+/// The end of an attempt at a request, as its client or caller sees it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Outcome {
+    /// The answer arrived in time.
+    Answered,
+    /// An error or a refusal arrived, or the caller's time ran out.
+    Failed,
+    /// The caller no longer needed the answer, for example because a hedged copy was faster.
+    Withdrawn,
+}
+
 /// A policy that chooses a node for each task.
 ///
 /// [`Policy::custom`] makes a value for `policies.balance`:
@@ -223,6 +235,22 @@ pub trait Balancer: Send {
     /// Notifies the balancer that `task` left `node`. `response` is the time from assignment to
     /// completion, or `None` if the task was taken off the node unfinished.
     fn finished(&mut self, _now: Time, _node: NodeId, _task: TaskId, _response: Option<Duration>) {}
+
+    /// Announces that a client or caller waits for `task`, whose node was just picked.
+    /// [`Balancer::on_outcome`] will follow, before or after [`Balancer::finished`].
+    fn expect_outcome(&mut self, _task: TaskId) {}
+
+    /// Notifies the balancer, once, that the wait for `task` on `node` has ended, `elapsed` after
+    /// the pick. Unlike [`Balancer::finished`], this covers the reply's journey and timeouts.
+    fn on_outcome(
+        &mut self,
+        _now: Time,
+        _node: NodeId,
+        _task: TaskId,
+        _elapsed: Duration,
+        _outcome: Outcome,
+    ) {
+    }
 
     /// Receives the queue's full record of a task, such as its priority and deadline, just before
     /// the balancer picks its node. Built-in balancers do not use it.

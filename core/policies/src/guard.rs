@@ -1,9 +1,10 @@
 //! Client-side guards, which are consulted before an attempt is sent: retry budgets, circuit
 //! breakers and concurrency limits.
 //!
-//! Each client has guards of its own, shared by all of its requests. An attempt is sent when every
-//! guard permits it; only then is it charged to any of them. A refusal is no failure of the server:
-//! no guard records it, and it is not retried.
+//! Each client and each calling replica has guards of its own, shared by all of its requests. An
+//! attempt is sent when every guard permits it; only then is it charged to any of them. The
+//! exception is a retry, which budgets decide and pay for before its backoff. A refusal is no
+//! failure of the server: no guard records it, and it is not retried.
 
 pub(crate) mod finagle_budget;
 pub(crate) mod grpc_budget;
@@ -30,7 +31,8 @@ pub struct Call {
     pub retry: bool,
     /// Number of attempts that the client is waiting for.
     pub in_flight: u32,
-    /// Number of retries among the `in_flight` attempts.
+    /// Number of retries among the `in_flight` attempts. For a retry budget, it includes the
+    /// granted retries that are still backing off.
     pub retrying: u32,
     /// Number of attempts that the server has not answered, including those that timed out.
     pub unanswered: u32,
@@ -119,6 +121,12 @@ pub trait Gate: DynClone + Send {
     /// Records that the attempt sent at `sent` was withdrawn, which is no evidence about the
     /// server's health.
     fn on_withdrawn(&mut self, _sent: Time) {}
+
+    /// Returns whether the guard is a retry budget. [`Gate::permit`] and [`Gate::on_sent`] are then
+    /// called for a retry as soon as the previous attempt fails, and not after the backoff.
+    fn is_retry_budget(&self) -> bool {
+        false
+    }
 
     /// Returns the circuit state, if the guard is a circuit breaker.
     fn circuit(&self) -> Option<Circuit> {

@@ -38,8 +38,9 @@ pub struct Call {
     /// Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub parallel: bool,
-    /// Size of each calling replica's connection pool for this call. Further calls wait in order of
-    /// arrival, and the wait counts towards their timeout. Default: no limit.
+    /// Size of each calling replica's connection pool for this call alone. Further calls wait in
+    /// order of arrival, and the wait counts towards their timeout. Default: the call shares the
+    /// `pool` of the called tier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub connections: Option<u32>,
     /// Whether the caller goes on if the call fails; its answer then counts as degraded. Default

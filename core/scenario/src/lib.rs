@@ -420,10 +420,11 @@ pub struct Source {
     /// Default: all workers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<String>,
-    /// Timeout of one attempt, for this source. Default: `policies.client.timeout`.
+    /// Timeout of one attempt, for this source. For a message, it starts when a consumer takes the
+    /// message. Default: `policies.client.timeout`, or none for a message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub timeout: Option<Duration>,
-    /// Retry policy for this source. Default: `policies.retry`.
+    /// Retry policy for this source. Default: `policies.retry`, or none for a message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retry: Option<RetryPolicy>,
     /// Share of poison requests, from 0 to 1: each crashes every worker that runs it. Default 0.

@@ -7,8 +7,8 @@ use crate::calls::find_source;
 use crate::check::CheckResult;
 use crate::model::{Origins, PolicyKey, Scope};
 use crate::{
-    AddedScenarioKeys, Binding, HorizontalScaling, Input, NodeIndex, Problem, Scenario,
-    ServiceKind, SourceAdditions, is_default,
+    AddedScenarioKeys, Binding, HorizontalScaling, Input, NodeIndex, Problem, ResolvedCall,
+    Scenario, ServiceKind, SourceAdditions, is_default,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -34,8 +34,8 @@ pub struct CacheSpec {
     /// Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub coalesce: bool,
-    /// Whether the initial replicas start full of the most popular of the workload's `keys`.
-    /// Default false.
+    /// Whether each initial replica starts full of the most popular of the workload's `keys` that
+    /// its balancer sends to it. Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub warm: bool,
 }
@@ -46,7 +46,7 @@ impl CacheSpec {
         Self { capacity, ttl: None, coalesce: false, warm: false }
     }
 
-    /// Returns the number of keys that an initial replica holds at the start of `scenario`.
+    /// Returns the most keys that an initial replica holds at the start of `scenario`.
     pub fn initial_key_count(&self, scenario: &Scenario) -> u32 {
         let counts =
             scenario.workload.iter().filter_map(|source| Some(source.keys.as_ref()?.count));
@@ -88,6 +88,8 @@ pub struct TierSetup {
     pub queue_limit: Option<u32>,
     /// Whether all replicas take their requests from one queue.
     pub has_shared_queue: bool,
+    /// The size of each calling replica's connection pool for this tier.
+    pub pool: Option<u32>,
     binding: Option<Binding>,
     /// The origins of the policies. Only those with [`Scope::Tier`] apply to the whole tier.
     origins: Origins,
@@ -176,6 +178,12 @@ impl Tiers {
     /// Returns whether any tier has a shared queue.
     pub fn has_shared_queue(&self) -> bool {
         self.tiers.iter().any(|tier| tier.has_shared_queue)
+    }
+
+    /// Returns whether `call` is a message: an asynchronous call to a shared queue, which then owns
+    /// it.
+    pub fn is_message(&self, call: &ResolvedCall) -> bool {
+        call.is_async && self.of_source(call.callee).has_shared_queue
     }
 
     /// Returns the tier of the source at index `source`.
@@ -332,6 +340,7 @@ impl TierSetup {
             ("queue", merge(&mut self.queue, keys.queue.as_ref())),
             ("queue_limit", merge(&mut self.queue_limit, keys.queue_limit.as_ref())),
             ("binding", merge(&mut self.binding, keys.binding.as_ref())),
+            ("pool", merge(&mut self.pool, keys.pool.as_ref())),
         ];
         match agreements.iter().find(|(_, agrees)| !agrees) {
             Some((key, _)) => Err(contradiction(key, self.sources[0].into())),

@@ -35,7 +35,7 @@ contexts:
 everywhere: [seed, until, context_switch, nodes, workload, policies, network, errors, faults.until, faults.length, alarms]
 
 with_clients: [workload.0.threads, workload.0.balance, workload.0.queue, workload.0.queue_limit, workload.0.admit, workload.0.guard,
-               workload.0.binding, workload.0.on_crash, workload.0.avoid_failed, workload.0.tier, workload.0.cache]
+               workload.0.binding, workload.0.pool, workload.0.on_crash, workload.0.avoid_failed, workload.0.tier, workload.0.cache]
 
 exempt:
   # They describe or judge a run.
@@ -321,6 +321,7 @@ situations:
       workload.1: {class: c, service: {fixed: 200ms}}
   - {for: [workload.0.calls.0.optional], set: {workload.0.calls: [{class: b}], workload.2.timeout: 100ms}}
   - {for: [workload.0.calls.0.async, workload.0.calls.0.connections], set: {workload.0.calls: [{class: b}]}}
+  - {for: [workload.0.pool], set: {workload.2.calls: [&together {class: a, parallel: true}, *together, *together, *together]}}
   - {for: [workload.0.cache], with: [cached]}
   - {for: [script.0.flush], with: [cached, step]}
   - {for: [workload.0.on_crash], with: [detector, crashes]}

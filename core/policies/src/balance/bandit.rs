@@ -4,7 +4,8 @@
 //! Up to four balancers are the arms, and one arm makes each decision. When the task completes, its
 //! arm is rewarded with the task's running time at a typical speed ÷ its response time, up to 1.
 //! The typical speed is the geometric mean of the lowest and the highest speed of the nodes. A task
-//! that was taken off its node rewards no arm. `algorithm` selects the next arm:
+//! that was taken off its node rewards no arm. If a client waits for the task, the response time is
+//! that wait, and an attempt without an answer earns 0. `algorithm` selects the next arm:
 //!
 //! - `ucb1` (Auer, Cesa-Bianchi and Fischer 2002): the largest mean + √(2 ln n / nⱼ), n rewards so
 //!   far, nⱼ of them the arm's; ties go to the first. The bonus makes sure that no arm is given up
@@ -18,7 +19,7 @@
 //! 2008), so that an arm can recover. Arms run with default parameters, see every completion, and
 //! share one random stream.
 
-use super::{BalancePolicy, Balancer, Context, NodeState, Request};
+use super::{BalancePolicy, Balancer, Context, NodeState, Outcome, Request};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
@@ -111,8 +112,23 @@ struct Bandit {
     /// Number of decisions made by each arm.
     decision_counts: Vec<u64>,
     arms: ArmStatistics,
-    /// The deciding arm and the typical running time of each unfinished task.
-    unfinished: BTreeMap<TaskId, (usize, Duration)>,
+    unfinished: BTreeMap<TaskId, Play>,
+}
+
+/// A decision that has not been rewarded yet.
+#[derive(Clone, Copy)]
+struct Play {
+    arm: usize,
+    /// The task's running time at a typical speed.
+    typical_time: Duration,
+    /// Whether the task's caller will report its outcome.
+    expects_outcome: bool,
+}
+
+impl Play {
+    fn reward(&self, response: Duration) -> f64 {
+        (self.typical_time.0.max(1) as f64 / response.0.max(1) as f64).min(1.0)
+    }
 }
 
 /// Reward statistics of a set of arms.
@@ -250,7 +266,8 @@ impl Balancer for Bandit {
         let node = self.balancers[arm].pick(&mut arm_cx, request, nodes)?;
         cx.record_candidate(node, arm as i64 + 1);
         self.decision_counts[arm] += 1;
-        self.unfinished.insert(request.task, (arm, typical_time(request.work, nodes)));
+        let typical_time = typical_time(request.work, nodes);
+        self.unfinished.insert(request.task, Play { arm, typical_time, expects_outcome: false });
         Some(node)
     }
 
@@ -264,9 +281,37 @@ impl Balancer for Bandit {
         for balancer in &mut self.balancers {
             balancer.finished(now, node, task, response);
         }
-        if let (Some((arm, time)), Some(response)) = (self.unfinished.remove(&task), response) {
-            let reward = time.0.max(1) as f64 / response.0.max(1) as f64;
-            self.arms.record_reward(arm, reward.min(1.0), self.discount);
+        if self.unfinished.get(&task).is_some_and(|play| !play.expects_outcome)
+            && let Some(play) = self.unfinished.remove(&task)
+            && let Some(response) = response
+        {
+            self.arms.record_reward(play.arm, play.reward(response), self.discount);
+        }
+    }
+
+    fn expect_outcome(&mut self, task: TaskId) {
+        for balancer in &mut self.balancers {
+            balancer.expect_outcome(task);
+        }
+        if let Some(play) = self.unfinished.get_mut(&task) {
+            play.expects_outcome = true;
+        }
+    }
+
+    fn on_outcome(
+        &mut self,
+        now: Time,
+        node: NodeId,
+        task: TaskId,
+        elapsed: Duration,
+        outcome: Outcome,
+    ) {
+        for balancer in &mut self.balancers {
+            balancer.on_outcome(now, node, task, elapsed, outcome);
+        }
+        if let Some(play) = self.unfinished.remove(&task) {
+            let reward = if outcome == Outcome::Answered { play.reward(elapsed) } else { 0.0 };
+            self.arms.record_reward(play.arm, reward, self.discount);
         }
     }
 

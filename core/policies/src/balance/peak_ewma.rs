@@ -14,9 +14,12 @@
 //! going to the first drawn; with 0 all are compared in ID order. A response time runs from
 //! dispatching a task until its completion is recorded, including queueing at the node and message
 //! delays. Tasks taken off a node unfinished are not counted.
+//!
+//! If clients wait for answers, the response time is instead the caller's wait, however it ends.
+//! A withdrawn attempt shows only that the node needs longer, so it never lowers the average.
 
 use super::power_of_d_choices::{CHOICES_MAX, sample_distinct};
-use super::{Balancer, Context, NodeState, Request};
+use super::{Balancer, Context, NodeState, Outcome, Request};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
@@ -58,6 +61,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
             peak: values.flag("peak"),
             choices: values.integer("choices") as usize,
             averages: Vec::new(),
+            hears_outcomes: false,
         })
     },
 };
@@ -69,6 +73,8 @@ struct PeakEwma {
     choices: usize,
     /// The moving average of each node, by node index.
     averages: Vec<Average>,
+    /// Whether callers report the response times, so that those of the nodes are ignored.
+    hears_outcomes: bool,
 }
 
 /// A moving average of response times.
@@ -140,10 +146,33 @@ impl Balancer for PeakEwma {
     }
 
     fn finished(&mut self, now: Time, node: NodeId, _task: TaskId, response: Option<Duration>) {
-        if let Some(response) = response {
+        if let Some(response) = response
+            && !self.hears_outcomes
+        {
             let decay = self.decay;
             let peak = self.peak;
             self.average(node).observe(now, response.0 as f64, decay, peak);
+        }
+    }
+
+    fn expect_outcome(&mut self, _task: TaskId) {
+        self.hears_outcomes = true;
+    }
+
+    fn on_outcome(
+        &mut self,
+        now: Time,
+        node: NodeId,
+        _task: TaskId,
+        elapsed: Duration,
+        outcome: Outcome,
+    ) {
+        let decay = self.decay;
+        let peak = self.peak;
+        let micros = elapsed.0 as f64;
+        let average = self.average(node);
+        if outcome != Outcome::Withdrawn || micros > average.micros {
+            average.observe(now, micros, decay, peak);
         }
     }
 

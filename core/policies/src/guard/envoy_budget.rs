@@ -1,7 +1,7 @@
-//! Envoy's retry budget: a limit on the retries that are in flight at one moment.
+//! Envoy's retry budget: a limit on the retries that are backing off or in flight at one moment.
 //!
 //! The limit is `percent` of the attempts in flight, rounded down, and `minimum` at least. It has
-//! no memory. Failures that come at once leave little in flight, so it does not slow their retries.
+//! no memory, so it does not slow the retries of quick failures that have a short backoff.
 
 use super::{Call, Gate, Permit, floor_with_tolerance};
 use switchyard_base::failure::Failure;
@@ -48,6 +48,10 @@ impl Budget {
 
 // A gate decides whether a client may send a call.
 impl Gate for Budget {
+    fn is_retry_budget(&self) -> bool {
+        true
+    }
+
     fn permit(&mut self, call: &Call) -> Permit {
         let retries_in_flight = call.retrying;
         Permit::refuse_if(

@@ -66,6 +66,10 @@ struct Budget {
 }
 
 impl Gate for Budget {
+    fn is_retry_budget(&self) -> bool {
+        true
+    }
+
     fn permit(&mut self, call: &Call) -> Permit {
         while let Some((_, counts)) =
             self.slices.pop_front_if(|(start, _)| *start + self.ttl <= call.now)

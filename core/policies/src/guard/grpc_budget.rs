@@ -48,6 +48,10 @@ impl Throttle {
 }
 
 impl Gate for Throttle {
+    fn is_retry_budget(&self) -> bool {
+        true
+    }
+
     fn permit(&mut self, call: &Call) -> Permit {
         Permit::refuse_if(call.retry && 2 * self.tokens <= self.max, Failure::BudgetSpent)
     }

@@ -29,7 +29,8 @@ pub struct SourceAdditions {
     #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::arrivals"))]
     pub arrivals: Option<RateTable>,
     /// Downstream class that each task calls when its own work is done, or a list of calls that it
-    /// makes in turn. A class that is only called needs no `arrivals`. Default: none.
+    /// makes in turn. A class that is only called needs no `arrivals`, and without a `priority` its
+    /// calls have that of their caller. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::calls"))]
     pub calls: Vec<Call>,
@@ -68,6 +69,10 @@ pub struct SourceAdditions {
     /// when it has a free thread or core. Default: `policies.binding`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub binding: Option<Binding>,
+    /// Size of the connection pool that each calling replica has for this tier. All its calls to
+    /// the tier share the pool, except those that set `connections`. Default: no limit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pool: Option<u32>,
     /// Class whose tier also serves this class, with the same replicas, threads and queues.
     /// Default: the class has its own tier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -76,7 +81,8 @@ pub struct SourceAdditions {
     /// `policies.admit`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub admit: Option<Stack<Admit>>,
-    /// Guards of the clients and callers of this class; `[]` means none. Default: `policies.guard`.
+    /// Guards of each client and each calling replica of this class; `[]` means none. Default:
+    /// `policies.guard`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub guard: Option<Stack<Guard>>,
     /// Outcome of a client's request, or of an asynchronous call from a shared queue, whose replica
@@ -152,7 +158,7 @@ impl SourceAdditions {
     }
 
     tier_keys! {
-        shared: threads, balance, queue, queue_limit, binding, tier;
+        shared: threads, balance, queue, queue_limit, binding, pool, tier;
         per_class: admit, guard, on_crash, cache;
         flags: avoid_failed;
     }
@@ -172,6 +178,7 @@ impl SourceAdditions {
             return Err(Problem::new(path, Message::verbatim(message)).within("arrivals"));
         }
         check_range("threads", self.threads.unwrap_or(1).into(), 1.0, POOL_SIZE_MAX)?;
+        check_range("pool", self.pool.unwrap_or(1).into(), 1.0, POOL_SIZE_MAX)?;
         for (index, call) in self.calls.iter().enumerate() {
             call.check().map_err(|problem| problem.within(index).within("calls"))?;
         }

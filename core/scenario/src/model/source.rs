@@ -156,7 +156,7 @@ impl<'a> SourceModel<'a> {
         borrowed { patience: &'a Option<Distribution> }
         resolved {
             arrivals, service, calls, served_by, threads, balance, queue, queue_limit, binding,
-            tier, admit, guard, on_crash, cache, avoid_failed, tasks, owner,
+            pool, tier, admit, guard, on_crash, cache, avoid_failed, tasks, owner,
         }
     }
 

@@ -14,6 +14,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     note_global_limits(cx, notes);
     notes.extend(cx.tiers.tiers.iter().find_map(|tier| skipped_queues(cx, tier)));
     notes.extend(undetected_crash(cx));
+    notes.extend(separate_pools(cx));
+    notes.extend(unqueued_async_call(cx));
     let first_sources = cx.scenario.first_sources();
     for index in cx.sources() {
         let first = first_sources[cx.scenario.workload[index].class.as_str()];
@@ -114,6 +116,63 @@ fn undetected_crash(cx: &Context) -> Option<Note> {
     })
 }
 
+/// Returns a note if a call has a pool of its own, although its replica makes other calls to the
+/// same tier.
+fn separate_pools(cx: &Context) -> Option<Note> {
+    let calls_of = |source: usize| {
+        cx.graph.stages[source].iter().flatten().filter(|call| !cx.tiers.is_message(call))
+    };
+    let class_of = |source: usize| &cx.scenario.workload[source].class;
+
+    for source in cx.sources() {
+        for call in calls_of(source).filter(|call| call.connections.is_some()) {
+            let callee = call.callee;
+            // The sources of one class share the pool of the call at one position.
+            let has_other_call = |other: usize| {
+                calls_of(other).any(|it| {
+                    cx.tiers.tier_of[it.callee] == cx.tiers.tier_of[callee]
+                        && (class_of(other), it.position) != (class_of(source), call.position)
+                })
+            };
+            let mut endpoints = cx.tiers.of_source(source).sources.iter();
+            if cx.tiers.of_source(callee).pool.is_none()
+                && endpoints.any(|other| has_other_call(usize::from(*other)))
+            {
+                let reason = message!(
+                    "this pool serves this call alone, and not the replica's other calls to the \
+                     same tier; for one shared pool, replace connections by workload.{callee}.pool",
+                    "这个连接池只供这一次调用使用，副本对同一层的其他调用并不使用它；\
+                     如果要共用一个连接池，请把 connections 换成 workload.{callee}.pool"
+                );
+                let path = format!("workload.{source}.calls.{}.connections", call.position);
+                return Some(Note::surprise(&path, reason));
+            }
+        }
+    }
+    None
+}
+
+/// Returns a note if the clients' default timeout or deadline applies to an asynchronous call,
+/// because no shared queue takes it over.
+fn unqueued_async_call(cx: &Context) -> Option<Note> {
+    let client = cx.policies.client?;
+    let mut calls = cx.graph.stages.iter().flatten().flatten();
+    let call = calls.find(|call| {
+        let has_default_timeout =
+            client.timeout.is_some() && cx.scenario.workload[call.callee].timeout.is_none();
+        call.is_async
+            && !cx.tiers.is_message(call)
+            && (has_default_timeout || client.deadline.is_some())
+    })?;
+    let reason = message!(
+        "policies.client also limits the time of async calls to this class, including their wait; \
+         for a message queue, set binding: late on this class",
+        "policies.client 也会限制对这个类别的异步调用的时间，排队时间同样计算在内；\
+         如果要模拟消息队列，请给这个类别设置 binding: late"
+    );
+    Some(Note::surprise(&format!("workload.{}", call.callee), reason))
+}
+
 /// Returns a note if amounts of CPU decide the concurrency of a replica in an unexpected way.
 fn concurrency(cx: &Context, index: usize) -> Option<Note> {
     let tier = cx.tiers.of_source(index);
@@ -168,7 +227,11 @@ fn further_source(cx: &Context, index: usize, first: usize) -> Option<Note> {
 fn miss_of_read_through(cx: &Context, index: usize) -> Option<Note> {
     let calls = cx.graph.stages[index].concat();
     let never_misses = |position: usize| {
-        !calls[position].is_optional && !cx.graph.stages[calls[position].callee].is_empty()
+        // A read-through cache passes on the miss of a cache that it asks in turn.
+        let fetches = &cx.graph.stages[calls[position].callee];
+        !calls[position].is_optional
+            && !fetches.is_empty()
+            && fetches.iter().flatten().all(|call| cx.tiers.keys[call.callee].cache.is_none())
     };
     let call = calls.iter().find(|call| call.on_miss.is_some_and(never_misses))?;
     let reason = message!(

@@ -3,7 +3,7 @@
 use super::fields::Section;
 use super::{Context, Note, OVERRIDDEN_REASON};
 use crate::model::PolicyKey;
-use crate::{Input, Source};
+use crate::{Input, ResolvedCall, Source};
 use switchyard_text::{Phrase, phrase};
 
 const NO_CALLS: Phrase = phrase!("this source calls no other", "这个任务来源不调用其他类别");
@@ -53,6 +53,21 @@ fn note_source(cx: &Context, section: &mut Section, index: usize) {
         phrase!(
             "this class gets only calls that fail with their replica anyway",
             "这个类别只会被调用，而这些调用在副本宕机时总会失败"
+        ),
+    );
+
+    let tier = cx.tiers.tier_of[index];
+    let uses_pool = |call: &ResolvedCall| {
+        cx.tiers.tier_of[call.callee] == tier
+            && call.connections.is_none()
+            && !cx.tiers.is_message(call)
+    };
+    section.note_if(
+        "pool",
+        added.pool.is_some() && !cx.graph.stages.iter().flatten().flatten().any(uses_pool),
+        phrase!(
+            "no call takes a connection from it: clients, messages and calls with connections do not",
+            "没有调用从中取用连接：客户端、消息和设置了 connections 的调用都不使用它"
         ),
     );
 
@@ -120,6 +135,14 @@ fn note_calls(cx: &Context, section: &mut Section, index: usize) {
                 "parallel",
                 stage.len() == 1 && written.get(call.position).is_some_and(|call| call.parallel),
                 phrase!("no call next to it is parallel", "与它相邻的调用都不是并行的"),
+            );
+            section.note_if(
+                "connections",
+                call.connections.is_some() && cx.tiers.is_message(call),
+                phrase!(
+                    "a message in a shared queue holds no connection",
+                    "共享队列中的消息不占用连接"
+                ),
             );
             section.note_if(
                 "optional",

@@ -23,10 +23,10 @@ workload:
     admit: token_bucket
     calls:
       - {class: cache, optional: true}
-      - {class: db, on_miss: cache, connections: 2}
+      - {class: db, on_miss: cache}
       - {class: mail, async: true}
   - {class: cache, nodes: [cache], service: 1ms, balance: random, cache: {capacity: 9, ttl: 5s}}
-  - {class: db, nodes: [db], service: 9ms, queue: lifo, queue_limit: 5, guard: [],
+  - {class: db, nodes: [db], service: 9ms, queue: lifo, queue_limit: 5, guard: [], pool: 2,
      retry: full_jitter, avoid_failed: true}
   - {class: mail, service: 100ms, binding: late}
   - {class: search, tier: web, arrivals: {poisson: {rate: 1}}, service: 5ms, calls: db}
@@ -116,6 +116,7 @@ fn a_bad_setting_is_refused_at_its_path_in_both_languages() {
     for (overrides, path, text) in [
         ("0.threads=0", "0.threads", "1 to 100000"),
         ("0.threads=100001", "0.threads", "1 to 100000"),
+        ("2.pool=0", "2.pool", "1 to 100000"),
         ("0.calls.1.connections=0", "0.calls.1.connections", "1 to 100000"),
         ("1.cache.capacity=0", "1.cache.capacity", "out of range"),
         ("1.cache.capacity=7000000", "1.cache.capacity", "21000000 keys"),
@@ -163,6 +164,10 @@ fn an_idle_or_surprising_setting_gets_one_note() {
         ("1.cache.coalesce=true", "1.cache.coalesce", "calls no other"),
         ("1.calls=db; 0.calls.0=cache", "0.calls.1.on_miss", "never made"),
         ("0.calls.2.optional=true", "0.calls.2.optional", "async"),
+        ("2.pool=null; 0.calls.1.connections=2", "0.calls.1.connections", "workload.2.pool"),
+        ("0.calls.2.connections=2", "0.calls.2.connections", "holds no connection"),
+        ("3.pool=2", "3.pool", "no call takes"),
+        ("policies.client.timeout=1s; 0.calls.1.async=true", "2", "binding: late"),
         ("0.holds_worker=true", "0.holds_worker", "threads"),
         ("0.queue.round_robin.quantum=3ms", "0.queue.round_robin.quantum", "threads"),
         ("0.cpu=2", "0", "at most 1 core"),

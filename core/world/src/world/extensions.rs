@@ -91,6 +91,12 @@ impl Extensions {
         self.supervision_mut().expect("the run has supervision")
     }
 
+    /// Returns whether any healing rule is active, or was earlier in the run.
+    #[inline]
+    pub fn has_had_healing_rules(&self) -> bool {
+        self.supervision().is_some_and(|state| state.healing.metrics.is_some())
+    }
+
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn elastic(&self) -> Option<&Elastic> {
         self.0.as_ref()?.elastic.as_ref()
@@ -219,17 +225,17 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if let Some(requests) = self.extensions.requests_mut()
-            && let Some(ok) = requests.record_task_outcome(
-                task,
-                is_completed,
-                worked,
-                &self.tasks,
-                &mut self.timeline,
-            )
-            && self.extensions.supervision().is_some_and(|state| state.healing.has_rules())
-        {
-            (self.parts.expect_resilience().signal_outcome)(self, task, ok, cause, sink);
+        if let Some(requests) = self.extensions.requests_mut() {
+            requests.record_task_end(task, is_completed, worked, &self.tasks, &mut self.timeline);
+            if self.extensions.has_had_healing_rules() {
+                (self.parts.expect_resilience().on_supervised_task_ended)(
+                    self,
+                    task,
+                    is_completed,
+                    cause,
+                    sink,
+                );
+            }
         }
         if !self.tasks.flags.is_empty() {
             self.tasks.flags.remove(&task);

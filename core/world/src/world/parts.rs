@@ -155,7 +155,7 @@ pub(super) struct ResilienceTable {
     pub on_undeliverable: fn(&mut World, &Envelope, &mut AnySink<'_>),
     pub check_attempt: fn(&mut World, ServerId, &Item) -> Result<(), Refusal>,
     pub on_health_changed: fn(&mut World, NodeId, Option<Seq>, &mut AnySink<'_>),
-    pub signal_outcome: fn(&mut World, TaskId, bool, Option<Seq>, &mut AnySink<'_>),
+    pub on_supervised_task_ended: fn(&mut World, TaskId, bool, Option<Seq>, &mut AnySink<'_>),
     pub feed_monitor: fn(&mut World, ReplicaId, NodeId, Option<Time>) -> bool,
     pub update_outages: fn(&mut World, Time) -> Time,
     pub layer_metric: fn(&World, &str) -> Option<f64>,
@@ -190,9 +190,7 @@ static RESILIENCE: ResilienceTable = ResilienceTable {
         world.update_requests_on(node, cause, sink);
         world.supervisor().fail_over_to_spares(cause, sink);
     },
-    signal_outcome: |world, task, ok, cause, sink| {
-        world.supervisor().signal_outcome_to_healing_rules(task, ok, cause, sink)
-    },
+    on_supervised_task_ended: World::on_supervised_task_ended,
     feed_monitor: |world, control, node, sent| world.supervisor().feed_monitor(control, node, sent),
     update_outages: World::update_outages,
     layer_metric: World::layer_metric,

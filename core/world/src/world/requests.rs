@@ -6,9 +6,11 @@
 //! | --- | --- |
 //! | `client_groups` | the clients of each task source with their guards (such as circuit breakers); closed loops |
 //! | `lifecycle`, `attempts`, `replies`, `id_map` | the life of a request and of its attempts; the table of their records |
+//! | `outcomes` | the end of the wait for an attempt, of which guards, balancers and healing learn |
+//! | `callers` | the guards of each calling replica |
 //! | `calls` | the requests that an attempt makes to other tiers |
 //! | `delivery`, `connections` | a call's journey to a replica and back; connection pools |
-//! | `caches`, `lru` | the caches of replicas |
+//! | `caches`, `lru`, `warming` | the caches of replicas; their initial keys |
 //! | `interruptions` | requests and calls on replicas that crash or freeze |
 //! | `client_metrics` | the metrics that clients observe |
 //! | `tier_stats`, `layer_metrics` | the measurements of each source; the metrics of each class |
@@ -25,11 +27,14 @@ mod lifecycle;
 mod attempts;
 mod replies;
 mod id_map;
+mod outcomes;
+mod callers;
 mod calls;
 mod delivery;
 mod connections;
 mod caches;
 mod lru;
+mod warming;
 mod interruptions;
 mod client_metrics;
 mod tier_stats;
@@ -84,7 +89,7 @@ pub(super) struct Requests {
     /// The calls begun since [`World::record_calls`]. A [`SpanReplay`] clears them at each step.
     begun_calls: Option<Vec<BegunCall>>,
     stats: client_metrics::ClientStats,
-    /// The admission rules of each depth of calls, followed by those that classes set themselves.
+    /// The admission rules, each stack at the index of the first source that it applies to.
     admission_rules: Vec<serving::AdmissionRules>,
     /// The number by which admission rules know each queue, in the order of the queues' IDs.
     queue_numbers: Vec<(serving::QueueId, usize)>,
@@ -107,18 +112,12 @@ impl World {
             self.extensions.expect_requests_mut().init_clients(
                 model,
                 seed,
+                &self.routes,
                 &self.setup,
                 &mut self.timeline,
             )?;
             self.install_clients();
-            self.extensions.warm_caches(
-                model,
-                &self.routes,
-                &mut self.workers,
-                &self.active_policies,
-                &self.setup,
-                self.timeline.now,
-            );
+            self.warm_caches(model);
         }
         Ok(())
     }

@@ -26,7 +26,7 @@
 pub(super) mod policies;
 pub(super) mod nodes;
 pub(super) mod balancers;
-mod pick;
+pub(super) mod pick;
 pub(super) mod tiers;
 mod tier_status;
 pub(super) mod loads;

@@ -64,6 +64,8 @@ pub(in crate::world) struct Task {
     pub ended_at: Option<Time>,
     /// Whether the task has ended without being completed.
     pub is_rejected: bool,
+    /// Whether the record outlasts the task's end, because healing rules await its outcome.
+    pub is_pinned: bool,
     /// The work predicted when the task was first dispatched. `None` means that the prediction
     /// equals the actual work.
     pub predicted_work: Option<Duration>,
@@ -124,6 +126,7 @@ impl Task {
             container: None,
             ended_at: None,
             is_rejected: false,
+            is_pinned: false,
             predicted_work: None,
             is_predicted: false,
             is_in_shared_queue: false,
@@ -233,7 +236,10 @@ impl Tasks {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn add(&mut self, build: impl FnOnce() -> Task) -> &Task {
-        while self.retained.len() > RETAINED_TASK_RECORDS && self.retained[0].ended_at.is_some() {
+        while self.retained.len() > RETAINED_TASK_RECORDS
+            && self.retained[0].ended_at.is_some()
+            && !self.retained[0].is_pinned
+        {
             self.retained.pop_front();
             self.forgotten += 1;
         }

@@ -113,7 +113,7 @@ impl World {
 
         self.active_policies.policies.apply_input(input);
         if input.needs_clients() && !self.extensions.has_clients() {
-            self.extensions.expect_requests_mut().add_default_clients(&self.setup);
+            self.extensions.expect_requests_mut().add_default_clients(&self.routes, &self.setup);
             self.install_clients();
         }
 
@@ -123,7 +123,9 @@ impl World {
             ReconfiguredPart::Guard => {
                 requests.install_guards(&self.active_policies, &mut self.timeline)
             }
-            ReconfiguredPart::Admit => requests.install_admission(&self.active_policies),
+            ReconfiguredPart::Admit => {
+                requests.install_admission(&self.active_policies, &self.setup)
+            }
             ReconfiguredPart::Detect => self.supervisor().install_detector(),
             ReconfiguredPart::Heal => self.supervisor().install_healers(),
             _ => {}

@@ -13,8 +13,8 @@ use crate::ledger::Ledger;
 use crate::world::clients::source::{Task, Tasks};
 use crate::world::context::{ReadContext, read_context};
 use crate::world::network::message::MessageBody;
+use crate::world::scheduler::pick::AwaitedPick;
 use crate::world::scheduler::route::Host;
-use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
@@ -22,6 +22,7 @@ use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ClassId, RequestId, Seq, TaskId};
 use switchyard_base::rng::Rng;
+use switchyard_policies::balance::Outcome;
 use switchyard_policies::guard::{Call, EndedAttempt};
 use switchyard_scenario::Policies;
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
@@ -38,13 +39,15 @@ pub(super) struct Attempt {
     pub sent: Time,
     /// The deadline that the server knows of.
     pub deadline: Time,
-    timeout_timer: TimerId,
+    pub timeout_timer: TimerId,
     /// Timer at which the client withdraws the attempt if it has not started.
-    reneging_timer: TimerId,
+    pub reneging_timer: TimerId,
     /// Timer at which `deadline` expires on the worker.
     pub expiry_timer: TimerId,
     /// Whether the client still waits for this attempt.
     pub awaited: bool,
+    /// The latest pick of a replica, if its balancer learns from outcomes or is on trial.
+    pub pick: Option<AwaitedPick>,
     pub stage: AttemptStage,
     /// The failure that the reply reports, if any.
     pub failure: Option<Failure>,
@@ -78,6 +81,13 @@ pub(super) enum AttemptStage {
     Replied,
 }
 
+impl Answer {
+    /// Returns whether the answer is a complete value, which a cache may store.
+    pub fn has_value(&self) -> bool {
+        self.missed.is_none() && !self.is_degraded
+    }
+}
+
 impl Attempt {
     pub fn rng_for(&self, purpose: DrawPurpose) -> Rng {
         purpose.rng(self.key, self.number)
@@ -95,70 +105,28 @@ impl Attempt {
     ) {
         let now = timeline.now;
         let after = |delay: Option<Duration>| delay.map_or(Time::NEVER, |delay| now + delay);
-        let policy = policies.client.unwrap_or_default();
 
-        let hedge_delay = if self.number < group.retry.attempts { group.retry.hedge } else { None };
+        let may_hedge = self.number < group.retry.attempts && group.may_retry(&request.spec);
+        let hedge_delay = if may_hedge { group.retry.hedge } else { None };
         request.set_timer(after(hedge_delay), Timer::Attempt(self.request), timeline);
 
-        let timeout = after(group.spec.timeout.or(policy.timeout));
-        self.timeout_timer = timeline.set_timer_at(timeout, Timer::Timeout(task));
+        // The timeout of a message starts when a consumer takes it.
+        if !request.spec.is_message() {
+            let policy = policies.client.unwrap_or_default();
+            let timeout = after(group.spec.timeout.or(policy.timeout));
+            self.timeout_timer = timeline.set_timer_at(timeout, Timer::Timeout(task));
+            if policy.propagate {
+                self.deadline = request.deadline.min(timeout);
+            }
+        }
         if let Some(patience) = &group.spec.abandon_after {
             let at = now + patience.sample(&mut self.rng_for(DrawPurpose::Patience));
             self.reneging_timer = timeline.set_timer_at(at, Timer::Renege(task));
-        }
-        if policy.propagate {
-            self.deadline = request.deadline.min(timeout);
         }
     }
 }
 
 impl Requests {
-    /// Stops the client's wait for an attempt, if the client is still waiting.
-    /// `ok` is whether the attempt succeeded, or `None` if the client withdrew it.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn stop_waiting(
-        &mut self,
-        task: TaskId,
-        ok: Option<bool>,
-        setup: &Setup,
-        timeline: &mut Timeline,
-    ) {
-        let Some(attempt) = self.attempts.get_mut(task).filter(|attempt| attempt.awaited) else {
-            return;
-        };
-        attempt.awaited = false;
-        timeline.event_queue.cancel(attempt.timeout_timer);
-        timeline.event_queue.cancel(attempt.reneging_timer);
-
-        // A success ends the request, whose list then no longer matters.
-        if ok != Some(true)
-            && let Some(request) = self.open.get_mut(attempt.request)
-        {
-            request.live_attempts.retain(|other| *other != task);
-        }
-
-        let group = &mut self.groups[usize::from(attempt.client.source)];
-        let caller = &mut group.clients[attempt.client.number as usize];
-        for (_, guard) in &mut caller.guards {
-            match ok {
-                Some(ok) => guard.on_ended(&EndedAttempt {
-                    sent: attempt.sent,
-                    now: timeline.now,
-                    ok,
-                    in_flight: caller.load.in_flight,
-                }),
-                None => guard.on_withdrawn(attempt.sent),
-            }
-        }
-        caller.load.in_flight -= 1;
-        caller.load.retrying -= u32::from(attempt.number > 1);
-
-        if let Some(pool) = attempt.call.as_mut().and_then(|call| call.connection.take()) {
-            group.stats.change_connections(-1, timeline.now, setup);
-            self.release_connection(pool, setup, timeline);
-        }
-    }
-
     /// Makes the next attempt at `request` avoid the replica of `task`, under `avoid_failed`.
     #[cold]
     pub(super) fn remember_failed_host(
@@ -204,6 +172,7 @@ impl World {
         let hedged = !request.live_attempts.is_empty();
         let mut cause = request.cause;
         let mut work = spec.work;
+        let has_budget = std::mem::take(&mut request.has_budget);
 
         requests.count_attempt(spec, now);
         if call.retry {
@@ -215,9 +184,13 @@ impl World {
             }
         }
 
-        let guards = &mut requests.client_mut(spec.client).guards;
+        let client = requests.client_mut(spec.client);
+        client.granted_retries -= u32::from(has_budget);
+        let guards = &mut client.guards;
         for (_, guard) in guards.iter_mut() {
-            guard.on_sent(call);
+            if !(has_budget && guard.is_retry_budget()) {
+                guard.on_sent(call);
+            }
         }
         if !self.network.is_fault_free()
             && !spec.is_call()
@@ -277,6 +250,7 @@ impl World {
             reneging_timer: TimerId::NONE,
             expiry_timer: TimerId::NONE,
             awaited: true,
+            pick: None,
             stage: AttemptStage::Open,
             failure: None,
             answer: Answer::default(),
@@ -307,22 +281,25 @@ impl World {
     }
 
     /// Stops waiting for an attempt that has no reply. A `late` attempt is cancelled only if the
-    /// client policy requires it; one that is no longer needed is always cancelled.
+    /// client policy requires it, and any other always is.
     #[inline(never)]
-    pub(super) fn abandon(&mut self, task: TaskId, late: bool, sink: &mut AnySink<'_>) {
+    pub(super) fn abandon(
+        &mut self,
+        task: TaskId,
+        outcome: Outcome,
+        late: bool,
+        sink: &mut AnySink<'_>,
+    ) {
         let requests = self.extensions.expect_requests_mut();
-        let Some(&Attempt { awaited: true, stage, class, call, cause, .. }) =
-            requests.attempts.get(task)
+        let Some(&Attempt { awaited: true, class, call, cause, .. }) = requests.attempts.get(task)
         else {
             return;
         };
-        requests.stop_waiting(task, late.then_some(false), &self.setup, &mut self.timeline);
-        if late && stage == AttemptStage::Open {
-            self.supervisor().signal_outcome_to_healing_rules(task, false, cause, sink);
-        }
+        self.stop_waiting(task, outcome, cause, sink);
 
-        let must_cancel =
-            !late || self.active_policies.policies.client.is_some_and(|client| client.cancel);
+        let cancels_late = self.active_policies.policies.client.is_some_and(|client| client.cancel)
+            && !call.is_some_and(|call| call.is_message);
+        let must_cancel = !late || cancels_late;
         if call.is_some() {
             self.abandon_call(task, must_cancel, cause, sink);
         } else if must_cancel {
@@ -346,7 +323,7 @@ impl World {
             return;
         };
         requests.remember_failed_host(task, request, client, &read_context!(self));
-        self.abandon(task, late, sink);
+        self.abandon(task, Outcome::Failed, late, sink);
         self.on_attempt_failed(request, Some(task), Failure::Timeout, cause, sink);
         self.wake_held_requests(client, sink);
     }

@@ -5,15 +5,13 @@
 //! of the others makes the calls instead.
 
 use super::Requests;
-use super::calls::CallerStep;
+use super::calls::{CallProgress, CallerStep};
 use super::lru::Lru;
 use crate::world::clients::keys::TaskKey;
 use crate::world::clients::source::Tasks;
 use crate::world::context::ReadContext;
 use crate::world::extensions::Extensions;
 use crate::world::network::site::Sites;
-use crate::world::scheduler::policies::ActivePolicies;
-use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;
@@ -21,7 +19,7 @@ use crate::world::workers::table::Workers;
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, Seq, TaskId};
-use switchyard_scenario::model::Model;
+use switchyard_scenario::CacheSpec;
 use switchyard_text::localise;
 
 /// The cache of one class on one replica.
@@ -47,6 +45,13 @@ pub(super) struct CacheAddress {
     /// The workload source that has the cache's settings.
     source: u16,
     key: u64,
+}
+
+impl CacheAddress {
+    /// Returns the address of an arbitrary key in the cache of `class` on `server`.
+    pub fn of_cache(server: ServerId, class: ClassId, source: u16) -> Self {
+        Self { server, class, source, key: 0 }
+    }
 }
 
 impl Caches {
@@ -78,6 +83,18 @@ impl Caches {
         let cache = on_node.and_then(|caches| caches.iter().find(|cache| cache.is_at(address)));
         let range = (address.key, TaskId(0))..(address.key + 1, TaskId(0));
         cache.map(|cache| cache.misses.range(range)).unwrap_or_default().map(|(_, task)| *task)
+    }
+
+    /// Fills the cache at `address` with the numbered keys `ranks`, the most popular first.
+    pub(super) fn warm(&mut self, address: CacheAddress, ranks: &[u32], spec: &CacheSpec) {
+        let keys = &mut self.get_or_create(address).keys;
+        // An earlier source of the same class may have filled the cache.
+        for (index, rank) in ranks.iter().enumerate().skip(keys.len()).rev() {
+            // Keys that all expired together would amount to a flush.
+            let share = (ranks.len() - index) as f64 / ranks.len() as f64;
+            let expires = spec.ttl.map_or(Time::NEVER, |ttl| Time((ttl.0 as f64 * share) as u64));
+            keys.store(cache_key(TaskId(0), TaskKey::Numbered(*rank)), expires, spec.capacity);
+        }
     }
 
     fn get_or_create(&mut self, address: CacheAddress) -> &mut Cache {
@@ -140,27 +157,33 @@ impl Requests {
         is_hit
     }
 
-    /// Stores the key that `task` missed if all its calls have succeeded, and passes their outcome
-    /// to the tasks that share them.
+    /// Stores the key that `task` missed if its `calls` have brought the value, and passes their
+    /// outcome to the tasks that share them.
     #[inline(never)]
     pub(super) fn end_read_through(
         &mut self,
         task: TaskId,
+        calls: &CallProgress,
         cause: Option<Seq>,
         workers: &Workers,
         setup: &Setup,
         timeline: &mut Timeline,
     ) {
         let Some(attempt) = self.attempts.get_mut(task) else { return };
-        // The caller gets the value, so this answer is no miss for `on_miss`.
-        let Some(address) = attempt.answer.missed.take() else { return };
+        let Some(address) = attempt.answer.missed else { return };
+        // The answer stays a miss for `on_miss` only if a further cache has missed too.
+        if !calls.lacks_value() || calls.has_failed {
+            attempt.answer.missed = None;
+        }
+        let missed = attempt.answer.missed;
         let has_failed = attempt.failure.is_some();
         let is_degraded = attempt.answer.is_degraded;
 
         let mut previous = task;
         while let Some(waiting) = self.leave_fetch(address, previous) {
             self.attempts.modify(waiting, |attempt| {
-                attempt.answer.missed = None;
+                attempt.answer.missed = missed;
+                attempt.calls.misses.clone_from(&calls.misses);
                 attempt.answer.is_degraded = is_degraded;
                 attempt.calls.has_failed = has_failed;
                 attempt.calls.is_coalesced = false;
@@ -170,7 +193,7 @@ impl Requests {
             previous = waiting;
         }
 
-        if !has_failed && !is_degraded {
+        if !has_failed && !is_degraded && missed.is_none() {
             self.store_key(address, workers, setup, timeline.now);
         }
     }
@@ -229,42 +252,6 @@ impl Extensions {
         for node in nodes {
             let caches = &mut self.expect_requests_mut().caches;
             caches.flush(node, &|_, class| flushed_class.is_none_or(|flushed| flushed == class));
-        }
-    }
-
-    /// Fills the caches that have `warm` with the most popular keys.
-    pub(super) fn warm_caches(
-        &mut self,
-        model: &Model<'_>,
-        routes: &Routes,
-        workers: &mut Workers,
-        active_policies: &ActivePolicies,
-        setup: &Setup,
-        now: Time,
-    ) {
-        for (index, source) in setup.sources.iter().enumerate() {
-            let is_on_nodes = setup.tiers[source.tier].service.is_none();
-            let Some(spec) = source.cache.filter(|spec| spec.warm && is_on_nodes) else { continue };
-            let count = spec.initial_key_count(model.written_scenario());
-            for (node, _) in routes.tier_replicas(source.tier, self, workers) {
-                let server =
-                    workers.node_server_of(node, Some(source.tier), active_policies, setup, now);
-                let address =
-                    CacheAddress { server, class: source.class, source: index as u16, key: 0 };
-                let keys = &mut self.expect_requests_mut().caches.get_or_create(address).keys;
-                // An earlier source of the same class may have filled the cache.
-                for rank in (keys.len() as u32..count).rev() {
-                    // Keys that all expired together would amount to a flush.
-                    let share = f64::from(count - rank) / f64::from(count);
-                    let expires =
-                        spec.ttl.map_or(Time::NEVER, |ttl| Time((ttl.0 as f64 * share) as u64));
-                    keys.store(
-                        cache_key(TaskId(0), TaskKey::Numbered(rank)),
-                        expires,
-                        spec.capacity,
-                    );
-                }
-            }
         }
     }
 }

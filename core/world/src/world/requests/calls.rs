@@ -4,11 +4,15 @@
 //! Calls are made in stages. The calls of a stage begin together, and the next stage begins when
 //! all of them have ended, unless one failed that is not optional. The task waits on its replica
 //! meanwhile, so a replica that is down or frozen makes no calls.
+//!
+//! An asynchronous call to a shared queue is a message. It belongs to the queue, so neither the
+//! fate of its producer nor the clients' default policies affect it.
 
 use super::Requests;
 use super::attempts::{Answer, Attempt, AttemptStage};
 use super::caches::CacheAddress;
 use super::client_groups::DrawPurpose;
+use super::connections::{PoolId, PoolSpec};
 use super::lifecycle::{Request, RequestSpec};
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
@@ -19,12 +23,14 @@ use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
+use std::num::NonZeroU32;
 use switchyard_base::clock::Time;
 use switchyard_base::failure::Failure;
-use switchyard_base::ids::{ClassId, RequestId, Seq, TaskId};
+use switchyard_base::ids::{RequestId, Seq, TaskId};
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::Item;
-use switchyard_scenario::{CallStage, ResolvedCall};
+use switchyard_scenario::ResolvedCall;
+use switchyard_scenario::model::Model;
 use switchyard_trace::trace::AnySink;
 
 /// The progress of an attempt's downstream calls.
@@ -47,41 +53,111 @@ pub(super) struct CallProgress {
     pub has_failed: bool,
     /// Whether the task waits for the calls of another task that missed the same cache key.
     pub is_coalesced: bool,
-    /// The positions of the calls that missed a cache or failed, each with the entry that a later
-    /// call may fill.
-    misses: Vec<(u16, Option<CacheAddress>)>,
+    /// The calls that missed a cache or, being optional, failed.
+    pub misses: Vec<Miss>,
+}
+
+/// A call that brought no value.
+#[derive(Clone, Copy)]
+pub(super) struct Miss {
+    position: u16,
+    /// The cache entry that waits for the value. It is `None` if the call failed, or once a later
+    /// call has filled it.
+    vacancy: Option<CacheAddress>,
 }
 
 /// A call in the list of a class.
 #[derive(Clone, Copy)]
 pub(super) struct PlannedCall {
+    /// The call, whose `connections` is the size of `pool`.
     pub call: ResolvedCall,
+    pub pool: Option<PoolSpec>,
+    is_message: bool,
+    /// Whether the called class has no priority of its own.
+    inherits_priority: bool,
+    /// Whether the class makes no other call.
+    is_sole: bool,
     stage: u16,
     index_in_stage: u16,
 }
 
 impl PlannedCall {
-    pub fn list(stages: &[CallStage]) -> Vec<Self> {
-        let mut list = Vec::new();
-        for (stage, calls) in (0..).zip(stages) {
-            for (index_in_stage, &call) in (0..).zip(calls) {
-                list.push(Self { call, stage, index_in_stage });
+    /// Returns the calls of each source.
+    pub fn lists(model: &Model<'_>) -> Vec<Vec<Self>> {
+        let tiers = model.tiers();
+        let sources: Vec<_> = model.sources().collect();
+        let mut pool_users = Vec::new();
+        let mut lists = Vec::new();
+        for (source, stages) in sources.iter().zip(&model.call_graph().stages) {
+            let is_sole = stages.iter().flatten().count() == 1;
+            let mut list = Vec::new();
+            for (stage, calls) in (0..).zip(stages) {
+                for (index_in_stage, mut call) in (0..).zip(calls.iter().copied()) {
+                    let users = if call.connections.is_some() {
+                        PoolUsers::Call(source.class(), call.position)
+                    } else {
+                        PoolUsers::Tiers(source.tier_index(), tiers.tier_of[call.callee])
+                    };
+                    let is_message = tiers.is_message(&call);
+                    let size = call.connections.or(tiers.of_source(call.callee).pool);
+                    call.connections = if is_message { None } else { size };
+                    let pool = call
+                        .connections
+                        .and_then(NonZeroU32::new)
+                        .map(|size| PoolSpec { number: users.number_among(&mut pool_users), size });
+
+                    list.push(Self {
+                        call,
+                        pool,
+                        is_message,
+                        inherits_priority: sources[call.callee].priority().is_none(),
+                        is_sole,
+                        stage,
+                        index_in_stage,
+                    });
+                }
             }
+            lists.push(list);
         }
-        list
+        lists
     }
 
     /// Draws whether an attempt makes this call. Returns the seed of the call's own draws if it
     /// does.
     #[inline]
     fn draw(&self, attempt_key: u64) -> Option<u64> {
+        // Further calls draw from the streams of the attempt's key, so the first call can use that
+        // key only if there are none. Seeds are hashed, so its complement is an unrelated seed.
         let is_first = self.call.position == 0;
-        if is_first && self.call.probability >= 1.0 {
-            return Some(attempt_key);
+        let first_key = if self.is_sole { attempt_key } else { !attempt_key };
+        let stream = [self.stage.into(), self.index_in_stage.into()];
+        if self.call.probability >= 1.0 {
+            return Some(if is_first { first_key } else { Rng::derive_seed(attempt_key, stream) });
         }
-        let mut rng = Rng::from_key(attempt_key, [self.stage.into(), self.index_in_stage.into()]);
-        let key = if is_first { attempt_key } else { rng.next_u64() };
+
+        let mut rng = Rng::from_key(attempt_key, stream);
+        let key = if is_first { first_key } else { rng.next_u64() };
         (rng.next_f64() < self.call.probability).then_some(key)
+    }
+}
+
+/// The calls that share a connection pool on each calling replica.
+#[derive(Clone, Copy, PartialEq)]
+enum PoolUsers<'a> {
+    /// The call at one position in the list of a class, under `connections`.
+    Call(&'a str, usize),
+    /// The calls from one tier to another, under `pool`.
+    Tiers(usize, usize),
+}
+
+impl PoolUsers<'_> {
+    /// Returns the index of these users in `known`, to which they are added if they are new.
+    fn number_among(self, known: &mut Vec<Self>) -> u32 {
+        let index = known.iter().position(|other| *other == self).unwrap_or(known.len());
+        if index == known.len() {
+            known.push(self);
+        }
+        index as u32
     }
 }
 
@@ -91,16 +167,19 @@ pub(super) struct CallOrigin {
     pub server: ServerId,
     /// The calling source.
     pub source: u16,
-    /// The calling class.
-    pub class: ClassId,
     /// The call's index in the list of the calling class.
     pub position: u16,
-    /// The size of the replica's connection pool for this call.
-    pub connections: Option<u32>,
+    pub pool: Option<PoolSpec>,
     pub is_optional: bool,
     pub is_async: bool,
-    /// The entry of a look-aside cache that the answer fills.
-    pub fills: Option<CacheAddress>,
+    pub is_message: bool,
+}
+
+impl CallOrigin {
+    /// Returns the pool from which the call takes a connection, if it needs one.
+    pub fn pool_id(&self) -> Option<PoolId> {
+        Some((self.server, self.pool?.number))
+    }
 }
 
 /// The link between a call and its caller, which no event has.
@@ -134,49 +213,60 @@ impl CallProgress {
     pub fn requests(&self) -> impl Iterator<Item = RequestId> + use<> {
         (self.first..self.first + u32::from(self.count)).map(RequestId)
     }
+
+    /// Returns whether a cache has missed, and no later call has brought the value.
+    pub fn lacks_value(&self) -> bool {
+        self.misses.iter().any(|miss| miss.vacancy.is_some())
+    }
+
+    fn miss_at(&mut self, position: usize) -> Option<&mut Miss> {
+        self.misses.iter_mut().find(|miss| usize::from(miss.position) == position)
+    }
 }
 
 impl Attempt {
-    /// Counts `call` as begun from `server`, and returns its origin. Returns `None` if the cache
+    /// Counts `planned` as begun from `server`, and returns its origin. Returns `None` if the cache
     /// before the call has hit.
     #[inline]
-    fn add_call(&mut self, server: ServerId, call: &ResolvedCall) -> Option<CallOrigin> {
-        let ResolvedCall { connections, is_optional, is_async, on_miss, .. } = *call;
-        let mut fills = None;
+    fn add_call(&mut self, server: ServerId, planned: &PlannedCall) -> Option<CallOrigin> {
+        let ResolvedCall { position, is_optional, is_async, on_miss, .. } = planned.call;
         if let Some(cache_call) = on_miss {
-            (_, fills) = *self
-                .calls
-                .misses
-                .iter()
-                .find(|(position, _)| usize::from(*position) == cache_call)?;
+            self.calls.miss_at(cache_call)?;
         }
 
         self.calls.count += 1;
         self.calls.pending += u16::from(!is_async);
         self.calls.is_calling = true;
-        let position = call.position as u16;
         Some(CallOrigin {
             server,
             source: self.client.source,
-            class: self.class,
-            position,
-            connections,
+            position: position as u16,
+            pool: planned.pool,
             is_optional,
             is_async,
-            fills,
+            is_message: planned.is_message,
         })
     }
 }
 
 impl RequestSpec {
-    /// Gives a call the region of the calling `worker` and, unless it has a key, that of `caller`.
+    /// Gives a call the region of the calling `worker`, and the key and the priority of `caller`
+    /// unless it has its own.
     #[cfg_attr(inline_request_paths, inline(always))]
-    fn inherit_attributes(&mut self, caller: TaskId, worker: &Worker, tasks: &Tasks) {
+    fn inherit_attributes(
+        &mut self,
+        caller: TaskId,
+        inherits_priority: bool,
+        worker: &Worker,
+        tasks: &Tasks,
+    ) {
         self.attributes.region = worker.region;
-        if self.attributes.key == TaskKey::Unique
-            && let Some(caller) = tasks.get(caller)
-        {
+        let Some(caller) = tasks.get(caller) else { return };
+        if self.attributes.key == TaskKey::Unique {
             self.attributes.key = caller.attributes.key;
+        }
+        if inherits_priority {
+            self.attributes.priority = caller.attributes.priority;
         }
     }
 }
@@ -200,31 +290,59 @@ impl Requests {
         setup: &Setup,
         now: Time,
     ) -> Option<TaskId> {
-        if let Some(address) = origin.fills
-            && answer.is_some()
-        {
-            self.store_key(address, workers, setup, now);
-        }
-
         let task = parent?;
         let attempt = self.attempts.get_mut(task)?;
+        let position = origin.position;
+        attempt.calls.pending -= 1;
+        let can_continue = attempt.calls.pending == 0 && !attempt.calls.is_calling;
+
         match answer {
             Some(answer) => {
                 attempt.answer.work += answer.work;
                 attempt.answer.is_degraded |= answer.is_degraded;
                 if answer.missed.is_some() {
-                    attempt.calls.misses.push((origin.position, answer.missed));
+                    attempt.calls.misses.push(Miss { position, vacancy: answer.missed });
+                } else if !attempt.calls.misses.is_empty() && answer.has_value() {
+                    self.fill_caches(task, origin, workers, setup, now);
                 }
             }
             None if origin.is_optional => {
                 attempt.answer.is_degraded = true;
-                attempt.calls.misses.push((origin.position, None));
+                attempt.calls.misses.push(Miss { position, vacancy: None });
             }
             None => attempt.calls.has_failed = true,
         }
+        can_continue.then_some(task)
+    }
 
-        attempt.calls.pending -= 1;
-        (attempt.calls.pending == 0 && !attempt.calls.is_calling).then_some(task)
+    /// Stores the value that a call of `task` has brought in every cache whose miss led to it.
+    #[inline(never)]
+    fn fill_caches(
+        &mut self,
+        task: TaskId,
+        origin: &CallOrigin,
+        workers: &Workers,
+        setup: &Setup,
+        now: Time,
+    ) {
+        let source = usize::from(origin.source);
+        let mut position = usize::from(origin.position);
+        while let Some(cache_call) = self.groups[source].spec.calls[position].call.on_miss {
+            let miss = self.attempts.get_mut(task).and_then(|it| it.calls.miss_at(cache_call));
+            if let Some(address) = miss.and_then(|miss| miss.vacancy.take()) {
+                self.store_key(address, workers, setup, now);
+            }
+            position = cache_call;
+        }
+    }
+
+    /// Lets the asynchronous call `id` fill the cache that `task` missed with its call at
+    /// `cache_call`. The caller will have moved on when the answer arrives.
+    #[cold]
+    fn fill_cache_later(&mut self, id: RequestId, task: TaskId, cache_call: usize) {
+        let miss = self.attempts.get_mut(task).and_then(|it| it.calls.miss_at(cache_call));
+        let vacancy = miss.and_then(|miss| miss.vacancy);
+        self.open.modify(id, |request| request.fills = vacancy);
     }
 
     /// Consults the cache of a task whose own work is done. Returns whether the task must wait on
@@ -297,7 +415,8 @@ impl Requests {
             });
         }
 
-        let mut spec = self.draw_request_spec(self.next_client(callee), key, setup);
+        let client = self.client_for_call(&origin, callee, setup);
+        let mut spec = self.draw_request_spec(client, key, setup);
         spec.parent = (!is_async).then_some(task);
         spec.origin = Some(origin);
         spec
@@ -338,10 +457,11 @@ impl World {
 
             let Some(planned) = next else {
                 attempt.failure = calls.has_failed.then_some(Failure::Downstream);
-                *calls = CallProgress::default();
+                let ended = std::mem::take(calls);
                 if attempt.answer.missed.is_some() {
                     requests.end_read_through(
                         task,
+                        &ended,
                         cause,
                         &self.workers,
                         &self.setup,
@@ -354,13 +474,23 @@ impl World {
             calls.next += 1;
             began_call = true;
             if let Some(key) = planned.draw(calls.key)
-                && let Some(origin) = attempt.add_call(server, &planned.call)
+                && let Some(origin) = attempt.add_call(server, planned)
             {
                 let deadline = if origin.is_async { Time::NEVER } else { attempt.deadline };
-                let callee = planned.call.callee as u16;
-                let mut spec = requests.draw_call_spec(task, origin, callee, key, &self.setup);
-                spec.inherit_attributes(task, &self.workers[server.node], &self.tasks);
+                let ResolvedCall { callee, on_miss, .. } = planned.call;
+                let inherits_priority = planned.inherits_priority;
+                let id = RequestId(requests.next_request);
+
+                let mut spec =
+                    requests.draw_call_spec(task, origin, callee as u16, key, &self.setup);
+                let worker = &self.workers[server.node];
+                spec.inherit_attributes(task, inherits_priority, worker, &self.tasks);
                 self.begin_request(&spec, deadline, cause, sink);
+                if origin.is_async
+                    && let Some(cache_call) = on_miss
+                {
+                    self.extensions.expect_requests_mut().fill_cache_later(id, task, cache_call);
+                }
             }
         }
     }

@@ -6,13 +6,16 @@
 //! compare policies therefore see the same requests.
 
 use super::Requests;
+use super::callers::Caller;
 use super::calls::PlannedCall;
 use super::lifecycle::RequestSpec;
+use super::serving::Refusal;
 use super::tier_stats::TierStats;
 use crate::view::{ClientView, TierMetrics};
 use crate::world::clients::keys::TaskKey;
 use crate::world::extensions::Extensions;
 use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::{Setup, TaskAttributes};
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
@@ -62,7 +65,11 @@ pub(super) struct ClientSpec {
     /// The index of this source's rules in `Requests::admission_rules`.
     pub admission_index: usize,
     /// Whether the class sets its guards itself, so that `policies.guard` does not apply.
-    has_class_guards: bool,
+    pub has_class_guards: bool,
+    /// The number of clients that the scenario gives the source. Those of callers follow them.
+    pub client_count: u32,
+    /// Whether the source makes requests itself, and does not only receive calls.
+    pub has_arrivals: bool,
     pub timeout: Option<Duration>,
     retry: Option<RetryPolicy>,
     /// The probability that a request crashes every worker that runs it.
@@ -76,6 +83,10 @@ pub(super) struct ClientGroup {
     /// The retry policy if it is a script. It takes precedence over `retry`.
     pub retry_script: Option<ScriptedRetry>,
     pub clients: Vec<ClientState>,
+    /// The guards that a new client gets.
+    pub unused_guards: Vec<(u8, Box<dyn Gate>)>,
+    /// The callers that have a client of their own, in ascending order, each with its number.
+    pub callers: Vec<(Caller, u32)>,
     pub metrics: TierMetrics,
     pub stats: TierStats,
     /// The value of `Requests::health_changes` when a worker last accepted a connection.
@@ -88,6 +99,10 @@ pub(super) struct ClientState {
     pub guards: Vec<(u8, Box<dyn Gate>)>,
     /// The client's attempt counts, which are passed to its guards.
     pub load: Call,
+    /// The number of retries that the budgets have granted, and that have not been sent.
+    pub granted_retries: u32,
+    /// Whether the client stands for the shared queue that owns the class's messages.
+    pub is_queue: bool,
     /// Requests that a guard is holding back.
     pub held_requests: BTreeSet<RequestId>,
     /// Number of requests that the client started itself, excluding calls from upstream tiers.
@@ -118,19 +133,62 @@ impl DrawPurpose {
     }
 }
 
+impl ClientGroup {
+    /// Returns whether the group's retry policy applies to `request`. A message follows only a
+    /// policy that its class sets.
+    pub fn may_retry(&self, request: &RequestSpec) -> bool {
+        !request.is_message() || self.spec.retry.is_some()
+    }
+}
+
 impl ClientState {
-    /// Checks `call` against the guards. Returns the first refusal, or else the first wait, with
-    /// that guard's index in the table of guard policies.
-    pub fn permit(&mut self, call: &Call) -> (Permit, u8) {
+    /// Creates a client without guards.
+    pub fn new(view: ClientView) -> Self {
+        Self { view, ..Self::default() }
+    }
+
+    /// Returns `call` as `guard` sees it. For a budget, a retry counts from when it is granted.
+    pub fn call_for(guard: &dyn Gate, call: &Call, granted_retries: u32) -> Call {
+        let granted = if guard.is_retry_budget() { granted_retries } else { 0 };
+        Call { retrying: call.retrying + granted, ..*call }
+    }
+
+    /// Checks `call` against the guards, except the budgets if it `has_budget`. Returns the first
+    /// refusal, or else the first wait, with that guard's index in the table of guard policies.
+    pub fn permit(&mut self, call: &Call, has_budget: bool) -> (Permit, u8) {
         let mut verdict = (Permit::Send, 0);
         for (guard_index, guard) in &mut self.guards {
-            match guard.permit(call) {
+            if has_budget && guard.is_retry_budget() {
+                continue;
+            }
+            match guard.permit(&Self::call_for(&**guard, call, self.granted_retries)) {
                 refusal @ Permit::Refuse(_) => return (refusal, *guard_index),
                 permit if verdict.0 == Permit::Send => verdict = (permit, *guard_index),
                 _ => {}
             }
         }
         verdict
+    }
+
+    /// Asks the retry budgets for a retry, and charges it to them if all of them grant it.
+    pub fn grant_retry(&mut self, now: Time) -> Result<(), Refusal> {
+        let retrying = self.load.retrying + self.granted_retries;
+        let call = Call { now, retry: true, retrying, ..self.load };
+        for (guard_index, guard) in &mut self.guards {
+            if guard.is_retry_budget()
+                && let Permit::Refuse(reason) = guard.permit(&call)
+            {
+                return Err((reason, Some(*guard_index)));
+            }
+        }
+
+        for (_, guard) in &mut self.guards {
+            if guard.is_retry_budget() {
+                guard.on_sent(&call);
+            }
+        }
+        self.granted_retries += 1;
+        Ok(())
     }
 }
 
@@ -157,14 +215,15 @@ impl Requests {
     /// Returns the client that takes the next request of `source`, in round-robin order.
     pub(super) fn next_client(&self, source: u16) -> ClientId {
         let group = &self.groups[usize::from(source)];
-        let count = group.clients.len() as u64;
+        let count = u64::from(group.spec.client_count);
         ClientId {
             source,
             number: if count > 1 { (group.metrics.requests % count) as u32 } else { 0 },
         }
     }
 
-    fn add_group(&mut self, spec: ClientSpec, client_count: u32, setup: &Setup) {
+    fn add_group(&mut self, spec: ClientSpec, setup: &Setup) {
+        let client_count = spec.client_count;
         let groups = &mut self.groups;
         let class = setup.sources[groups.len()].class;
         let guards = setup.sources[groups.len()]
@@ -185,6 +244,8 @@ impl Requests {
             retry: Schedule::default(),
             retry_script: None,
             clients: (0..client_count).map(caller).collect(),
+            unused_guards: guards,
+            callers: Vec::new(),
             metrics,
             stats: TierStats::default(),
             connected_at: None,
@@ -210,10 +271,12 @@ impl Requests {
         let guards = active_policies.policies.guard.build();
         let mut held = Vec::new();
         let groups = self.groups.iter_mut().filter(|group| !group.spec.has_class_guards);
-        for caller in groups.flat_map(|group| &mut group.clients) {
-            caller.guards.clone_from(&guards);
-            caller.view.circuit = guards.iter().find_map(|(_, guard)| guard.circuit());
-            held.extend(std::mem::take(&mut caller.held_requests));
+        for group in groups {
+            group.unused_guards.clone_from(&guards);
+            for index in 0..group.clients.len() {
+                group.reset_guards(index);
+                held.extend(std::mem::take(&mut group.clients[index].held_requests));
+            }
         }
         for request in held {
             self.set_request_timer(request, timeline.now, Timer::Attempt(request), timeline);
@@ -303,14 +366,16 @@ impl Requests {
         &mut self,
         model: &Model<'_>,
         seed: u64,
+        routes: &Routes,
         setup: &Setup,
         timeline: &mut Timeline,
     ) -> Result<(), String> {
         let graph = model.call_graph();
-        let admission_indices = self.add_class_admission(&graph.depths, setup);
+        let admission_indices = self.add_admission(&graph.depths, routes, setup);
+        let mut call_lists = PlannedCall::lists(model);
 
         for (source_index, source) in model.sources().enumerate() {
-            // `graph.stages` holds each source's downstream calls, as successive steps.
+            let count = source.clients().unwrap_or(1);
             let spec = ClientSpec {
                 seed,
                 service: setup.sources[source_index].service.clone(),
@@ -318,19 +383,22 @@ impl Requests {
                 think: source.think().as_ref().map(Sampler::new).transpose()?,
                 limit: source.limit(),
                 end: source.end(),
-                calls: PlannedCall::list(&graph.stages[source_index]),
+                calls: std::mem::take(&mut call_lists[source_index]),
                 abandon_after: source.patience().as_ref().map(Sampler::new).transpose()?,
                 depth: graph.depths[source_index],
                 admission_index: admission_indices[source_index],
                 has_class_guards: setup.sources[source_index].guard.is_some(),
+                client_count: count,
+                has_arrivals: source.arrivals().is_some()
+                    || source.think().is_some()
+                    || !source.tasks().is_empty(),
                 timeout: source.timeout().overriding().copied().flatten(),
                 retry: source.retry().overriding().cloned().flatten(),
                 poison_probability: source.poison(),
             };
             self.has_server_checks |= source.poison() > 0.0;
 
-            let count = source.clients().unwrap_or(1);
-            self.add_group(spec, count, setup);
+            self.add_group(spec, setup);
             for number in 0..count {
                 self.start_think_time(
                     ClientId { source: source_index as u16, number },
@@ -343,17 +411,18 @@ impl Requests {
     }
 
     /// Gives each source one client, in a run that began without any.
-    pub fn add_default_clients(&mut self, setup: &Setup) {
-        for source in &setup.sources {
-            self.add_group(
-                ClientSpec {
-                    seed: setup.seed,
-                    service: source.service.clone(),
-                    ..ClientSpec::default()
-                },
-                1,
-                setup,
-            );
+    pub fn add_default_clients(&mut self, routes: &Routes, setup: &Setup) {
+        let admission_indices = self.add_admission(&vec![0; setup.sources.len()], routes, setup);
+        for (source, admission_index) in setup.sources.iter().zip(admission_indices) {
+            let spec = ClientSpec {
+                seed: setup.seed,
+                service: source.service.clone(),
+                admission_index,
+                client_count: 1,
+                has_arrivals: true,
+                ..ClientSpec::default()
+            };
+            self.add_group(spec, setup);
         }
     }
 
@@ -384,7 +453,7 @@ impl World {
         let requests = self.extensions.expect_requests_mut();
         requests.install_retry(&self.active_policies);
         requests.install_guards(&self.active_policies, &mut self.timeline);
-        requests.install_admission(&self.active_policies);
+        requests.install_admission(&self.active_policies, &self.setup);
     }
 
     /// Starts an open-loop request. If the scenario lists the task explicitly, `listed_position`

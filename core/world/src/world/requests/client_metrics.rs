@@ -132,14 +132,18 @@ impl Requests {
         latencies
     }
 
+    /// Counts a new request. Returns whether its client has guards.
     #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn count_request(&mut self, spec: &RequestSpec, now: Time) {
-        self.client_group_mut(spec.client).metrics.requests += 1;
-        self.client_mut(spec.client).view.open += 1;
+    pub(super) fn count_request(&mut self, spec: &RequestSpec, now: Time) -> bool {
         if !spec.is_call() {
             self.stats.counters.requests += 1;
             self.stats.add_to_trend(now, TrendLine::Requests);
         }
+        let group = self.client_group_mut(spec.client);
+        group.metrics.requests += 1;
+        let client = &mut group.clients[spec.client.number as usize];
+        client.view.open += 1;
+        !client.guards.is_empty()
     }
 
     #[cfg_attr(inline_request_paths, inline(always))]
@@ -151,16 +155,28 @@ impl Requests {
         }
     }
 
+    /// Counts the end of a request. Returns whether its client has guards.
     #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn count_request_end(&mut self, client: ClientId, retrying: bool, answered: bool) {
-        let metrics = &mut self.client_group_mut(client).metrics;
-        metrics.answered += u64::from(answered);
-        metrics.failed += u64::from(!answered);
-        metrics.retrying -= u64::from(retrying);
-        let view = &mut self.client_mut(client).view;
+    pub(super) fn count_request_end(
+        &mut self,
+        client: ClientId,
+        retrying: bool,
+        answered: bool,
+    ) -> bool {
+        let ClientGroup { metrics, clients, .. } = self.client_group_mut(client);
+        let ClientState { view, guards, .. } = &mut clients[client.number as usize];
+        if answered {
+            metrics.answered += 1;
+        } else {
+            metrics.failed += 1;
+        }
+        if retrying {
+            metrics.retrying -= 1;
+            view.retrying -= 1;
+        }
         view.open -= 1;
-        view.retrying -= u32::from(retrying);
         view.gave_up = !answered;
+        !guards.is_empty()
     }
 
     /// Returns the clients' metrics, given the result of [`World::outages_until`].

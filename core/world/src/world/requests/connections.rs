@@ -1,4 +1,5 @@
-//! Connection pools. Each replica has one for each of its calls that sets `connections`.
+//! Connection pools. A replica has one for each tier with `pool` that it calls, and one for each of
+//! its calls that sets `connections`.
 //!
 //! An attempt holds a connection until its caller stops waiting: a client that times out closes the
 //! connection and may open another, even though the callee may still be working.
@@ -10,10 +11,19 @@ use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;
 use std::collections::VecDeque;
-use switchyard_base::ids::{ClassId, TaskId};
+use std::num::NonZeroU32;
+use switchyard_base::ids::TaskId;
 
-/// A calling replica, its class, and the position of the call in the list of that class.
-pub(super) type PoolId = (ServerId, ClassId, u16);
+/// A calling replica, and the number of one of its pools.
+pub(super) type PoolId = (ServerId, u32);
+
+/// A pool that each replica of a calling tier has.
+#[derive(Clone, Copy)]
+pub(super) struct PoolSpec {
+    /// The number that all calls which share the pool have.
+    pub number: u32,
+    pub size: NonZeroU32,
+}
 
 #[derive(Clone)]
 pub(super) struct ConnectionPool {

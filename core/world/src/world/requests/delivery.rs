@@ -2,10 +2,10 @@
 //!
 //! A call is a task with the usual events, but no gateway, leader or ledger takes part. The
 //! callee's admission rules and queue limit are applied before the call leaves, so a refusal takes
-//! no time.
+//! no time. A shared queue is on no node, so a message crosses no link on its way to a consumer.
 
 use super::Requests;
-use super::attempts::AttemptStage;
+use super::attempts::{Attempt, AttemptStage};
 use super::calls::{CallOrigin, CallerStep};
 use super::connections::PoolId;
 use crate::world::clients::source::Tasks;
@@ -13,10 +13,12 @@ use crate::world::extensions::Extensions;
 use crate::world::network::link::Envelope;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::route::Host;
+use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_policies::queue::Item;
@@ -25,8 +27,11 @@ use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, RejectReason, 
 /// The part of an attempt that only a call has.
 #[derive(Clone, Copy)]
 pub(super) struct CallDelivery {
+    /// The calling replica. A consumer takes its place when it takes a message.
     pub caller: ServerId,
     pub is_async: bool,
+    /// Whether the call is a message, which belongs to the shared queue of its tier.
+    pub is_message: bool,
     pub state: CallState,
     /// The replica to which the call was sent.
     pub host: Option<Host>,
@@ -50,6 +55,30 @@ pub(super) enum CallState {
     Ended,
 }
 
+impl Attempt {
+    /// Lets the consumer on `node` take the message `task`, and starts its visibility `timeout`
+    /// unless that is running. It keeps running when a discipline preempts the message.
+    #[inline(never)]
+    fn take_message(
+        &mut self,
+        task: TaskId,
+        node: NodeId,
+        timeout: Option<Duration>,
+        timeline: &mut Timeline,
+    ) {
+        if let Some(call) = &mut self.call {
+            call.caller = ServerId::of_worker(node);
+        }
+        if let Some(timeout) = timeout
+            && self.awaited
+            && self.timeout_timer == TimerId::NONE
+        {
+            self.timeout_timer =
+                timeline.set_timer_at(timeline.now + timeout, Timer::Timeout(task));
+        }
+    }
+}
+
 impl Requests {
     /// Returns the replica to which the call `task` was sent.
     pub fn call_host(&self, task: TaskId) -> Option<Host> {
@@ -71,8 +100,13 @@ impl Requests {
     }
 
     fn site_of_call(&mut self, task: TaskId) -> Option<Site> {
+        let class = self.attempts.get(task)?.class;
         let call = self.open_call_mut(task)?;
-        Some(Site::Worker(call.host.map_or(call.caller.node, |(node, _)| node)))
+        Some(match call.host {
+            Some((node, _)) => Site::Worker(node),
+            None if call.is_message => Site::Client(class),
+            None => Site::Worker(call.caller.node),
+        })
     }
 }
 
@@ -88,20 +122,26 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         self.stats.counts.submits_applied += 1;
-        let site = Site::Worker(origin.server.node);
-        let cause =
-            self.timeline.emit_frequent(sink, site, cause, EventKind::TaskSubmitted { task });
-
         let is_elastic = self.extensions.is_elastic();
         let requests = self.extensions.expect_requests_mut();
         let Some(attempt) = requests.attempts.get_mut(task) else { return };
-        let is_routed_at_once =
-            origin.connections.is_none() && !requests.has_server_checks && !is_elastic;
+
+        // The queue repeats a message, and not its producer.
+        let site = if origin.is_message && attempt.number > 1 {
+            Site::Client(attempt.class)
+        } else {
+            Site::Worker(origin.server.node)
+        };
+        let cause =
+            self.timeline.emit_frequent(sink, site, cause, EventKind::TaskSubmitted { task });
+
+        let is_routed_at_once = origin.pool.is_none() && !requests.has_server_checks && !is_elastic;
         let state = if is_routed_at_once { CallState::Unassigned } else { CallState::Connecting };
         attempt.cause = cause;
         attempt.call = Some(CallDelivery {
             caller: origin.server,
             is_async: origin.is_async,
+            is_message: origin.is_message,
             state,
             host: None,
             remaining: work,
@@ -111,9 +151,9 @@ impl World {
         if is_routed_at_once {
             return self.route_call(task, work, cause, sink);
         }
-        let pool = (origin.server, origin.class, origin.position);
-        if origin.connections.is_none_or(|size| {
-            requests.acquire_connection(task, pool, size, &self.setup, &self.timeline)
+        if origin.pool.is_none_or(|pool| {
+            let id = (origin.server, pool.number);
+            requests.acquire_connection(task, id, pool.size.get(), &self.setup, &self.timeline)
         }) {
             self.advance_call(task, sink);
         }
@@ -129,19 +169,21 @@ impl World {
             return;
         };
         let cause = attempt.cause;
-        let CallDelivery { caller, remaining, .. } = *call;
+        let CallDelivery { caller, is_message, remaining, .. } = *call;
 
         if call.state == CallState::Connecting {
-            if self.workers.is_frozen(caller) {
+            if !is_message && self.workers.is_frozen(caller) {
                 return requests.caller_steps.push((caller, CallerStep::Send(task), cause));
             }
             call.state = CallState::Unassigned;
+            let site =
+                if is_message { Site::Client(attempt.class) } else { Site::Worker(caller.node) };
             self.record(move |recorder, traffic| recorder.on_connection_wait_ended(traffic, task));
 
             let verdict = self.apply_admission_rules(task);
-            let cause = verdict.err().map_or(cause, |refusal| {
-                self.drop_task(Site::Worker(caller.node), task, refusal, cause, sink)
-            });
+            let cause = verdict
+                .err()
+                .map_or(cause, |refusal| self.drop_task(site, task, refusal, cause, sink));
             self.extensions.adjust_service_backlog(
                 task,
                 1,
@@ -178,10 +220,15 @@ impl World {
 
         call.state = CallState::Sent;
         call.host = Some((node, record.container));
-        requests.groups[usize::from(attempt.client.source)].stats.calls.sent += 1;
+        let group = &mut requests.groups[usize::from(attempt.client.source)];
+        group.stats.calls.sent += 1;
         record.attempt += 1;
 
-        let caller = call.caller.node;
+        let mut caller = call.caller.node;
+        if call.is_message {
+            attempt.take_message(task, node, group.spec.timeout, &mut self.timeline);
+            caller = node;
+        }
         let attempt = record.attempt;
         let kind = EventKind::TaskAssigned { task, node, attempt, why: reason };
         let cause = self.timeline.emit_frequent(sink, Site::Worker(caller), cause, kind);
@@ -283,7 +330,7 @@ impl World {
     }
 
     /// Reacts to the caller no longer waiting for the call `task`. A call that has left its caller
-    /// is cancelled only if `must_cancel`, and only by a caller that is up.
+    /// is cancelled only if `must_cancel`, and only by a queue or by a caller that is up.
     pub(super) fn abandon_call(
         &mut self,
         task: TaskId,
@@ -301,7 +348,7 @@ impl World {
             return self.refuse_call(task, failure, cause, sink);
         }
 
-        if !must_cancel || !self.workers[caller].is_healthy() {
+        if !must_cancel || !call.is_message && !self.workers[caller].is_healthy() {
             return;
         }
         if let Some((node, _)) = call.host {
@@ -330,7 +377,12 @@ impl World {
         let CallDelivery { caller, is_async, state, host, remaining, .. } = *call;
         call.state = CallState::Ended;
 
-        let work = self.tasks.get(task).map_or(Duration::ZERO, |task| task.work);
+        let record = self.tasks.get(task);
+        let work = record.map_or(Duration::ZERO, |task| task.work);
+        let response = match record {
+            Some(task) if is_completed => Some(self.timeline.now.since(task.assigned_at)),
+            _ => None,
+        };
         let worked = if is_completed { work } else { work.saturating_sub(remaining) };
         self.on_task_ended(task, is_completed, worked, cause, sink);
         if state != CallState::Connecting {
@@ -343,8 +395,6 @@ impl World {
             );
         }
         if let Some((node, _)) = host {
-            let response =
-                if is_completed { self.tasks.response_time(task, self.timeline.now) } else { None };
             self.control_plane.release_load(
                 task,
                 node,

@@ -1,7 +1,7 @@
 //! The fate of requests and their calls when a replica crashes, freezes or hands a task back.
 //!
 //! A request that leaves its replica gives up its open calls. A call that is lost with its replica
-//! fails, except that a shared queue delivers an asynchronous call again, as a message broker does.
+//! fails, except that a shared queue delivers a message again, as a broker does.
 //! The scheduler runs a lost outermost request again. `on_crash: fail` makes both of those fail.
 
 use super::Requests;
@@ -23,6 +23,7 @@ use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_policies::queue::Item;
@@ -172,7 +173,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let requests = self.extensions.expect_requests_mut();
-        requests.caches.flush(node, &|_, _| true);
+        requests.reset_replicas(node, None);
 
         let open: Vec<_> = requests.attempts.iter().map(|(task, _)| task).collect();
         for task in open {
@@ -290,13 +291,15 @@ impl World {
             return;
         };
         let source = &self.setup.sources[usize::from(attempt.client.source)];
-        let may_redeliver = attempt.awaited
-            && !source.fails_on_crash
-            && self.setup.tiers[source.tier].has_shared_queue;
-        let Some(call) = attempt.call.as_mut().filter(|call| call.is_async && may_redeliver) else {
+        let may_redeliver = attempt.awaited && !source.fails_on_crash;
+        let Some(call) = attempt.call.as_mut().filter(|call| call.is_message && may_redeliver)
+        else {
             return self.refuse_call(task, failure, cause, sink);
         };
 
+        // The next consumer gets a visibility timeout of its own.
+        let timer = std::mem::replace(&mut attempt.timeout_timer, TimerId::NONE);
+        self.timeline.event_queue.cancel(timer);
         call.remaining = self.tasks.get(task).map_or(call.remaining, |task| task.work);
         self.stats.counts.requeued += 1;
         self.routing().reroute_call(task, RequeueReason::NodeLost, cause, sink);

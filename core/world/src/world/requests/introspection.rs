@@ -3,7 +3,7 @@
 
 use super::Requests;
 use super::attempts::AttemptStage;
-use super::client_groups::ClientGroup;
+use super::client_groups::{ClientGroup, ClientState};
 use crate::world::World;
 use crate::world::context::read_context;
 use switchyard_base::clock::Duration;
@@ -100,10 +100,9 @@ impl<'a> ClientGroupView<'a> {
     pub fn guard_state(self, index: usize) -> Option<(Option<Circuit>, [f64; 2])> {
         let caller = self.group.clients.first()?;
         let (_, guard) = caller.guards.get(index)?;
-        Some((
-            guard.circuit(),
-            guard.gauge_reading(&Call { now: self.world.timeline.now, ..caller.load }),
-        ))
+        let call = Call { now: self.world.timeline.now, ..caller.load };
+        let call = ClientState::call_for(&**guard, &call, caller.granted_retries);
+        Some((guard.circuit(), guard.gauge_reading(&call)))
     }
 
     /// Returns the level, as `[current, maximum]`, of the admission rule at `index` in the stack of

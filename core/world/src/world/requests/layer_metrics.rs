@@ -35,8 +35,8 @@ struct Layer {
     threads: Usage,
     /// The capacity of the callers' pools of connections.
     pools: Usage,
-    /// The caller's class and tier and the position of the call, for each kind of pool in `pools`.
-    pool_ids: Vec<(ClassId, usize, usize)>,
+    /// The caller's tier and the pool's number, for each kind of pool in `pools`.
+    pool_ids: Vec<(usize, u32)>,
     backlog_age: Option<Duration>,
     calls_in_flight: u64,
 }
@@ -121,14 +121,13 @@ impl Requests {
                 add_scaled(&mut layer.threads, tier.threads.unwrap_or_default(), 1.0);
             }
 
-            for call in group.spec.calls.iter().map(|planned| &planned.call) {
-                let callee = &mut layers[setup.sources[call.callee].class.index()];
-                let pool = (source.class, source.tier, call.position);
-                if let Some(size) = call.connections
-                    && !callee.pool_ids.contains(&pool)
+            for planned in &group.spec.calls {
+                let callee = &mut layers[setup.sources[planned.call.callee].class.index()];
+                if let Some(pool) = planned.pool
+                    && !callee.pool_ids.contains(&(source.tier, pool.number))
                 {
-                    callee.pool_ids.push(pool);
-                    add_scaled(&mut callee.pools, tier.replicas, size.into());
+                    callee.pool_ids.push((source.tier, pool.number));
+                    add_scaled(&mut callee.pools, tier.replicas, pool.size.get().into());
                 }
             }
         }

@@ -3,6 +3,7 @@
 
 use super::Requests;
 use super::attempts::Answer;
+use super::caches::CacheAddress;
 use super::calls::{CallOrigin, CallerStep};
 use super::client_groups::{ClientId, DrawPurpose};
 use super::serving::Refusal;
@@ -15,6 +16,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ClassId, RequestId, Seq, TaskId};
+use switchyard_policies::balance::Outcome;
 use switchyard_policies::guard::{Call, Permit};
 use switchyard_policies::retry::PendingRetry;
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
@@ -55,7 +57,11 @@ pub(super) struct Request {
     pub live_attempts: SmallVec<[TaskId; 2]>,
     /// The replica that the next attempt avoids, because the previous one failed there.
     pub failed_host: Option<Host>,
+    /// The cache entry that the answer fills, if the request is an asynchronous call.
+    pub fills: Option<CacheAddress>,
     retrying: bool,
+    /// Whether the retry budgets have granted the next attempt, and have been charged for it.
+    pub has_budget: bool,
     /// Whether the next attempt waits for its frozen caller to resume.
     is_deferred: bool,
     /// The previous retry delay, in microseconds.
@@ -72,6 +78,11 @@ impl RequestSpec {
     /// Returns whether the request is a call between tiers, rather than an outermost request.
     pub fn is_call(&self) -> bool {
         self.origin.is_some()
+    }
+
+    /// Returns whether the request is a message, which belongs to a shared queue.
+    pub fn is_message(&self) -> bool {
+        self.origin.is_some_and(|origin| origin.is_message)
     }
 }
 
@@ -120,22 +131,20 @@ impl World {
         let requests = self.extensions.expect_requests_mut();
         let id = RequestId(requests.next_request);
         requests.next_request += 1;
-        requests.count_request(spec, self.timeline.now);
-
-        let time_limit = self.active_policies.policies.client.and_then(|client| client.deadline);
-        let deadline = time_limit.map_or(upstream_deadline, |time_limit| {
-            upstream_deadline.min(self.timeline.now + time_limit)
-        });
         let now = self.timeline.now;
+        let has_guards = requests.count_request(spec, now);
+
+        let deadline = match self.active_policies.policies.client.and_then(|it| it.deadline) {
+            Some(time_limit) if !spec.is_message() => upstream_deadline.min(now + time_limit),
+            _ => upstream_deadline,
+        };
         let deadline_timer =
             self.timeline.set_timer_at(deadline, Timer::GiveUp(id, Failure::Deadline));
         let event = ResilienceEvent::RequestStarted { request: id, client: spec.client.number };
         let cause = self.timeline.emit_request_event(sink, Site::Client(spec.class), cause, event);
 
         // Without guards or faults, nothing can keep the first attempt from leaving.
-        let leaves_at_once = requests.client_mut(spec.client).guards.is_empty()
-            && now < deadline
-            && self.network.is_fault_free();
+        let leaves_at_once = !has_guards && now < deadline && self.network.is_fault_free();
         requests.open.insert_with(id, || Request {
             spec: *spec,
             began: now,
@@ -145,7 +154,9 @@ impl World {
             live_attempts: SmallVec::new(),
             failed_host: None,
             is_deferred: false,
+            fills: None,
             retrying: false,
+            has_budget: false,
             last_delay: None,
             timer: TimerId::NONE,
             deadline_timer,
@@ -166,7 +177,7 @@ impl World {
         let requests = self.extensions.expect_requests_mut();
         let Some(&Request { spec, cause, .. }) = requests.open.get(id) else { return };
 
-        if let Some(CallOrigin { server, is_async, .. }) = spec.origin {
+        if let Some(CallOrigin { server, is_async, is_message: false, .. }) = spec.origin {
             let has_caller = if is_async {
                 self.workers[server.node].is_reachable()
             } else {
@@ -202,8 +213,9 @@ impl World {
     #[inline(never)]
     fn ask_guards(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
         let requests = self.extensions.expect_requests_mut();
-        let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) =
-            requests.open.get(id)
+        let Some(&Request {
+            spec, attempts, cause, deadline, has_budget, ref live_attempts, ..
+        }) = requests.open.get(id)
         else {
             return;
         };
@@ -216,7 +228,7 @@ impl World {
         let waited = !caller.held_requests.is_empty() && caller.held_requests.remove(&id);
         let held = if waited { 0 } else { caller.held_requests.len() as u32 };
         let call = Call { now: self.timeline.now, retry: attempts > 0, held, ..caller.load };
-        let (permit, guard) = caller.permit(&call);
+        let (permit, guard) = caller.permit(&call, has_budget);
         requests.emit_circuit_change(spec.client, cause, &mut self.timeline, sink);
 
         match permit {
@@ -274,12 +286,24 @@ impl World {
             draw: DrawPurpose::Jitter.rng(spec.key, request.attempts).next_f64(),
         };
         let time_left = request.deadline.since(self.timeline.now).0 as f64;
+        let may_retry = reason.is_retryable() && group.may_retry(&spec);
         request.last_delay = match &mut group.retry_script {
-            _ if !reason.is_retryable() => None,
+            _ if !may_retry => None,
             Some(delays) => delays.delay(pending_retry, time_left),
             None => group.retry.delay(pending_retry, time_left),
         };
         request.cause = cause;
+
+        let mut refusal = (reason, None);
+        if request.last_delay.is_some() && !request.has_budget {
+            match group.clients[spec.client.number as usize].grant_retry(self.timeline.now) {
+                Ok(()) => request.has_budget = true,
+                Err(refused) => {
+                    refusal = refused;
+                    request.last_delay = None;
+                }
+            }
+        }
 
         match request.last_delay {
             Some(delay) => {
@@ -291,9 +315,7 @@ impl World {
                     &mut self.timeline,
                 );
             }
-            None if request.live_attempts.is_empty() => {
-                self.fail_request(id, (reason, None), cause, sink)
-            }
+            None if request.live_attempts.is_empty() => self.fail_request(id, refusal, cause, sink),
             None => {}
         }
     }
@@ -344,7 +366,7 @@ impl World {
         let Some(request) = requests.open.get_mut(id) else { return };
         let RequestSpec { client, class, parent, origin, is_closed_loop, .. } = request.spec;
         let tenant = request.spec.attributes.tenant;
-        let Request { began, attempts, retrying, is_stalled, .. } = *request;
+        let Request { began, attempts, retrying, has_budget, is_stalled, fills, .. } = *request;
         let may_have_others = attempts > 1 || outcome.is_err();
         let unanswered = may_have_others.then(|| request.live_attempts.to_vec());
         self.timeline.event_queue.cancel(request.timer);
@@ -364,23 +386,36 @@ impl World {
 
         let outcome = outcome.map(|(_, answer)| answer).map_err(|(reason, _)| reason);
         if let Some(tasks) = unanswered {
+            let late = matches!(outcome, Err(Failure::Deadline));
             for task in tasks {
-                self.abandon(task, matches!(outcome, Err(Failure::Deadline)), sink);
+                self.abandon(
+                    task,
+                    if late { Outcome::Failed } else { Outcome::Withdrawn },
+                    late,
+                    sink,
+                );
             }
         }
 
         let requests = self.extensions.expect_requests_mut();
-        if !requests.client_mut(client).guards.is_empty() {
+        if requests.count_request_end(client, retrying, outcome.is_ok()) {
             requests.emit_circuit_change(client, cause, &mut self.timeline, sink);
             requests.client_mut(client).held_requests.remove(&id);
         }
-        requests.count_request_end(client, retrying, outcome.is_ok());
+        if has_budget {
+            requests.client_mut(client).granted_retries -= 1;
+        }
         let tier_stats = &mut requests.client_group_mut(client).stats;
         let degradation = outcome.map(|answer| answer.is_degraded);
         tier_stats.outcomes.record(began, now, degradation, cause, &self.setup);
         requests.stats.outages.stalled -= u64::from(is_stalled);
 
         if let Some(origin) = &origin {
+            if let Some(address) = fills
+                && outcome.is_ok_and(Answer::has_value)
+            {
+                requests.store_key(address, &self.workers, &self.setup, now);
+            }
             if let Some(caller) = requests.on_call_ended(
                 parent,
                 origin,

@@ -11,6 +11,7 @@ use crate::world::network::message::MessageBody;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::ids::{Seq, TaskId};
+use switchyard_policies::balance::Outcome;
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 /// The reply that is handled at the end of the current step.
@@ -94,7 +95,10 @@ impl World {
         if awaited && failure.is_some() {
             requests.remember_failed_host(task, request, client, &read_context!(self));
         }
-        requests.stop_waiting(task, Some(failure.is_none()), &self.setup, &mut self.timeline);
+        let outcome = if failure.is_none() { Outcome::Answered } else { Outcome::Failed };
+        self.stop_waiting(task, outcome, cause, sink);
+
+        let requests = self.extensions.expect_requests_mut();
         requests.attempts.remove(task);
         let caller = requests.client_mut(client);
         caller.load.unanswered -= 1;

@@ -307,28 +307,55 @@ impl World {
 
 impl Requests {
     /// Replaces the admission rules of all classes that do not set their own.
-    pub(in crate::world) fn install_admission(&mut self, active_policies: &ActivePolicies) {
-        let depths = self.groups.iter().map(|group| group.spec.depth + 1).max().unwrap_or(0);
-        let rules = &mut self.admission_rules;
-        rules.resize(rules.len().max(depths), Vec::new());
-        rules[..depths].fill(active_policies.policies.admit.build());
-        self.has_server_checks |= rules.iter().any(|rules| !rules.is_empty());
+    pub(in crate::world) fn install_admission(
+        &mut self,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+    ) {
+        for (index, (group, source)) in self.groups.iter().zip(&setup.sources).enumerate() {
+            if group.spec.admission_index == index && source.admit.is_none() {
+                self.admission_rules[index] = active_policies.policies.admit.build();
+            }
+        }
+        self.has_server_checks |= self.admission_rules.iter().any(|rules| !rules.is_empty());
     }
 
     /// Builds the admission rules that classes set themselves. Returns the index of each source's
     /// rules, given its depth in the graph of calls.
-    pub(super) fn add_class_admission(&mut self, depths: &[usize], setup: &Setup) -> Vec<usize> {
-        let rules = &mut self.admission_rules;
-        rules.resize(depths.iter().max().map_or(0, |max| max + 1), Vec::new());
+    ///
+    /// The default rules belong to a tier. Classes that receive no calls count as one tier if they
+    /// have the same replicas and settings.
+    pub(super) fn add_admission(
+        &mut self,
+        depths: &[usize],
+        routes: &Routes,
+        setup: &Setup,
+    ) -> Vec<usize> {
+        let mut is_called = vec![false; setup.tiers.len()];
+        for (source, depth) in setup.sources.iter().zip(depths) {
+            is_called[source.tier] |= *depth > 0;
+        }
+
         let mut by_class = vec![None; setup.classes.len()];
-        let mut indices = depths.to_vec();
-        for (index, source) in indices.iter_mut().zip(&setup.sources) {
-            if let Some(admit) = &source.admit {
-                *index = *by_class[source.class.index()].get_or_insert_with(|| {
-                    rules.push(admit.build());
-                    rules.len() - 1
-                });
-            }
+        let mut by_tier = vec![None; setup.tiers.len()];
+        let mut by_group = Vec::new();
+        let mut indices = Vec::new();
+        for (index, source) in setup.sources.iter().enumerate() {
+            let first = if source.admit.is_some() {
+                &mut by_class[source.class.index()]
+            } else if is_called[source.tier] {
+                &mut by_tier[source.tier]
+            } else {
+                let group = routes.group_number(source.tier);
+                by_group.resize(by_group.len().max(group + 1), None);
+                &mut by_group[group]
+            };
+            let first = *first.get_or_insert(index);
+            indices.push(first);
+            self.admission_rules.push(match &source.admit {
+                Some(admit) if first == index => admit.build(),
+                _ => Vec::new(),
+            });
         }
         indices
     }
@@ -363,42 +390,33 @@ impl Requests {
         Ok(())
     }
 
-    /// Records that `task` was completed or rejected, after the work `worked`. Returns whether its
-    /// worker succeeded, if the outcome says something about the worker's health.
+    /// Records that `task` was completed or rejected, after the work `worked`.
     #[cfg_attr(inline_request_paths, inline(always))]
-    pub fn record_task_outcome(
+    pub fn record_task_end(
         &mut self,
         task: TaskId,
         is_completed: bool,
         worked: Duration,
         tasks: &Tasks,
         timeline: &mut Timeline,
-    ) -> Option<bool> {
-        let refusal = (!is_completed)
-            .then(|| tasks.drop_reason(task).map_or(Failure::Shed, |(reason, _)| reason));
-        let mut failure = refusal;
-        let mut is_client_waiting = true;
+    ) {
+        let attempt = self.attempts.get_mut(task);
+        let Some(attempt) = attempt.filter(|attempt| attempt.stage == AttemptStage::Open) else {
+            return;
+        };
+        attempt.stage = AttemptStage::Recorded;
+        attempt.answer.work += worked;
+        timeline.event_queue.cancel(attempt.expiry_timer);
 
-        if let Some(attempt) =
-            self.attempts.get_mut(task).filter(|attempt| attempt.stage == AttemptStage::Open)
-        {
-            failure = refusal.or(attempt.failure);
-            is_client_waiting = attempt.awaited;
-            attempt.stage = AttemptStage::Recorded;
-            attempt.failure = failure;
-            attempt.answer.work += worked;
-            timeline.event_queue.cancel(attempt.expiry_timer);
-            if is_completed && self.groups[usize::from(attempt.client.source)].spec.depth == 0 {
-                self.stats.add_to_trend(timeline.now, TrendLine::Served);
-            }
-            if attempt.calls.waits_on.is_some() {
-                self.recall_outdated_copy(task, timeline);
-            }
+        if !is_completed {
+            let reason = tasks.drop_reason(task).map_or(Failure::Shed, |(reason, _)| reason);
+            attempt.failure = Some(reason);
+        } else if self.groups[usize::from(attempt.client.source)].spec.depth == 0 {
+            self.stats.add_to_trend(timeline.now, TrendLine::Served);
         }
-
-        let reflects_health = is_client_waiting
-            && matches!(failure, None | Some(Failure::Error | Failure::Unreachable));
-        reflects_health.then_some(failure.is_none())
+        if attempt.calls.waits_on.is_some() {
+            self.recall_outdated_copy(task, timeline);
+        }
     }
 
     /// Returns the event that causes the next step of the attempt `task`.

@@ -167,9 +167,8 @@ impl<'a> StallAnalysis<'a> {
         if call.state == CallState::Connecting && call.connection.is_none() {
             let origin =
                 self.requests.open.get(attempt.request).and_then(|request| request.spec.origin);
-            return origin.is_some_and(|origin| {
-                self.is_pool_blocked((origin.server, origin.class, origin.position))
-            });
+            let pool = origin.and_then(|origin| origin.pool_id());
+            return pool.is_some_and(|pool| self.is_pool_blocked(pool));
         }
         let Some((node, _)) = call.host else { return self.is_in_blocked_queue(task) };
         let server =

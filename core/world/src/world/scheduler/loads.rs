@@ -73,7 +73,7 @@ pub(super) struct Assignment {
     pub slot: u16,
     pub work: Duration,
     pub reserved: Resources,
-    /// The choice that led here, or `None` if another dispatcher made it.
+    /// The choice that led here, or `None` if no balancer needs to hear of the task's end.
     pub choice: Option<Choice>,
 }
 

@@ -6,12 +6,14 @@ use crate::world::extensions::Extensions;
 use crate::world::scheduler::backlog::{BacklogQuery, Backlogs};
 use crate::world::scheduler::candidates::CandidateList;
 use crate::world::scheduler::dispatcher::Dispatcher;
+use crate::world::scheduler::loads::Choice;
 use crate::world::scheduler::nodes::NodeTable;
 use crate::world::scheduler::placement::policy_request;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::scheduler::route::{Host, Route, Routing};
 use crate::world::scheduler::tiers::{Routes, TierGroup};
 use crate::world::setup::Setup;
+use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_base::policy::CUSTOM_INDEX;
 use switchyard_policies::balance::{
@@ -22,6 +24,9 @@ use switchyard_trace::trace::{AnySink, CandidateId, Rule};
 
 /// The index of round robin in the table of balancers.
 const ROUND_ROBIN: usize = BalancePolicy::index_of("round_robin");
+
+/// The only balancer that learns from outcomes and reads no backlogs.
+const PEAK_EWMA: usize = BalancePolicy::index_of("peak_ewma");
 
 /// The indices of least connections and power of d choices. Given one candidate, they score its
 /// load, draw no number and remember nothing.
@@ -36,7 +41,59 @@ pub(super) struct Pick {
     pub rule: Rule,
 }
 
+/// A pick whose balancer is told the outcome of the attempt.
+#[derive(Clone, Copy)]
+pub(in crate::world) struct AwaitedPick {
+    pub choice: Choice,
+    pub at: Time,
+    /// Whether the balancer on trial made the pick.
+    pub is_canary: bool,
+    control: ReplicaId,
+    has_route: bool,
+}
+
 impl Routing<'_> {
+    /// Returns the balancer that made `pick` for `task`, or the one that has replaced it. Returns
+    /// `None` if it was on a trial that has ended.
+    pub fn balancer_of(&mut self, task: TaskId, pick: &AwaitedPick) -> Option<&mut dyn Balancer> {
+        let set = pick.choice.set;
+        if pick.is_canary {
+            let healing = &mut self.extensions.supervision_mut()?.healing;
+            let (balancers, _) = healing.canary_for(task, self.setup.seed, self.tasks)?;
+            return Some(balancers.for_set(set));
+        }
+
+        let dispatcher = self.control_plane.choosing_mut(pick.control, pick.has_route);
+        Some(match dispatcher.router.tier_balancers.get_mut(set) {
+            Some(Some(balancer)) => &mut **balancer,
+            _ => dispatcher.balancer.for_set(set),
+        })
+    }
+
+    /// Arranges for the balancer to hear the outcome of `task`, if a client or caller waits for it.
+    #[inline(never)]
+    fn await_outcome(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        route: Option<&Route>,
+        candidate: NodeId,
+        is_canary: bool,
+    ) {
+        let pick = AwaitedPick {
+            choice: Choice { set: route.map_or(0, |route| route.set), candidate },
+            at: self.timeline.now,
+            is_canary,
+            control,
+            has_route: route.is_some(),
+        };
+        if self.extensions.requests_mut().is_some_and(|it| it.remember_pick(task, pick))
+            && let Some(balancer) = self.balancer_of(task, &pick)
+        {
+            balancer.expect_outcome(task);
+        }
+    }
+
     #[cfg_attr(inline_request_paths, inline(always))]
     pub(super) fn pick_on_route(
         &mut self,
@@ -132,6 +189,7 @@ impl Routing<'_> {
             balancer.set_next_item(item);
             let offer = Offer { nodes, list, backlogs, shows_all_nodes, is_canary };
             let (id, balancer_id) = offer.pick(balancer, &mut cx, &request, &query)?;
+            self.await_outcome(control, item.task, route, balancer_id, is_canary);
             return Some(Pick { id, balancer_id, rule });
         }
 
@@ -148,6 +206,10 @@ impl Routing<'_> {
             for chosen in recorded.iter_mut() {
                 chosen.score = skipped as i64;
             }
+        }
+
+        if index == PEAK_EWMA || is_canary {
+            self.await_outcome(control, item.task, route, id, is_canary);
         }
         Some(Pick { id, balancer_id: id, rule })
     }

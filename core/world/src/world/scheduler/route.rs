@@ -22,8 +22,9 @@ use crate::world::workers::table::Workers;
 use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq, TaskId};
+use switchyard_policies::balance::may_read_backlog;
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::{AnySink, DecisionReason};
+use switchyard_trace::trace::{AnySink, DecisionReason, Rule};
 
 /// The location of a task: a node and, for a request to a service, a container on it.
 pub(in crate::world) type Host = (NodeId, Option<ContainerId>);
@@ -182,7 +183,7 @@ impl ControlPlane {
         tasks: &Tasks,
         timeline: &mut Timeline,
     ) {
-        if self.release_route(CALLERS, task, Some(node), response, routes, timeline) {
+        if self.remove_load(CALLERS, task, Some(node), response, routes, timeline) {
             self.retry_parked();
             let dispatcher = self.routing_mut(CALLERS);
             if dispatcher.makes_predictions
@@ -277,6 +278,20 @@ impl ControlPlane {
     /// task loads no replica, or none on the given `node`.
     #[inline(never)]
     pub(super) fn release_route(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        node: Option<NodeId>,
+        response: Option<Duration>,
+        routes: &mut Routes,
+        timeline: &mut Timeline,
+    ) -> bool {
+        self.remove_load(control, task, node, response, routes, timeline)
+    }
+
+    /// Does the work of [`Self::release_route`]. It is inlined only on the path of calls.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    fn remove_load(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -488,7 +503,10 @@ impl Routing<'_> {
         };
 
         let router = &mut dispatcher.router;
-        let choice = Some(Choice { set: route.set, candidate: pick.balancer_id });
+        // A run with calls has clients, so its built-in balancers learn from outcomes alone.
+        let hears_end = !self.setup.has_calls
+            || matches!(pick.rule, Rule::Balance(index) if may_read_backlog(index.into()));
+        let choice = hears_end.then_some(Choice { set: route.set, candidate: pick.balancer_id });
         router.add_load(item.task, (node, slot), item.remaining, route.reserved, choice);
         ((node, container), among)
     }

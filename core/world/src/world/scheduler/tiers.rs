@@ -93,6 +93,11 @@ impl Routes {
         self.groups[self.group_of_tier[tier]].nodes.as_deref()
     }
 
+    /// Returns a number that is equal for the tiers that have the same replicas and settings.
+    pub fn group_number(&self, tier: usize) -> usize {
+        self.group_of_tier[tier]
+    }
+
     /// Returns the shared queue of `tier`, if it has one.
     pub fn tier_queue(&self, tier: usize) -> Option<&dyn QueueDiscipline> {
         Some(self.queues.get(self.groups[self.group_of_tier[tier]].queue?))

@@ -59,6 +59,9 @@ impl World {
 
         if self.workers[id].threads.is_some() {
             item.demand.cpu = item.demand.cpu.min(CORE);
+            if self.extensions.is_elastic() {
+                self.workers.resume_checks_if_busy(id, &self.setup, &mut self.timeline);
+            }
         }
         self.accept_task(id, &item, cause, sink);
         if self.workers[node].has_several_servers() {

@@ -252,7 +252,7 @@ impl TaskRunner<'_> {
 
         self.workers[node].install_replica(id.slot, replica, self.timeline);
         if let Some(clients) = self.extensions.requests_mut() {
-            clients.caches.flush(node, &|slot, _| slot == id.slot);
+            clients.reset_replicas(node, Some(id.slot));
         }
         Some(id)
     }

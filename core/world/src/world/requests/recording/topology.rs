@@ -3,12 +3,12 @@
 use crate::system::{Edge, Endpoint, Tier, TierTraits, Topology};
 use crate::world::World;
 use crate::world::requests::Requests;
+use crate::world::requests::calls::PlannedCall;
 use crate::world::requests::client_groups::{ClientGroup, ClientSpec};
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::{Setup, TierSetup};
 use crate::world::workers::meters::cores;
 use switchyard_base::order::sort_by_key;
-use switchyard_scenario::ResolvedCall;
 
 impl World {
     /// Returns the name of the first tier that serves each class, indexed by class. The classes of
@@ -96,7 +96,7 @@ impl TopologyBuilder<'_> {
             let call = planned.call;
             let edge_index =
                 self.find_or_add_edge(topology, Some((index, call.position)), call.callee);
-            let is_new_pool = call.connections.is_some() && !has_pool(topology, &endpoint, &call);
+            let is_new_pool = self.is_first_user_of_pool(index, planned);
             let edge = &mut topology.edges[edge_index];
             edge.is_async &= call.is_async;
             edge.is_optional &= call.is_optional;
@@ -108,6 +108,20 @@ impl TopologyBuilder<'_> {
         }
 
         topology.endpoints.push(endpoint);
+    }
+
+    /// Returns whether `planned`, a call of the source at `index`, is the first call of its tier
+    /// that uses its pool.
+    fn is_first_user_of_pool(&self, index: usize, planned: &PlannedCall) -> bool {
+        let Some(pool) = planned.pool else { return false };
+        let tier = &self.setup.tiers[self.setup.sources[index].tier];
+        let first = tier.sources.iter().find_map(|source| {
+            let source = usize::from(*source);
+            let mut calls = self.client_spec(source)?.calls.iter();
+            let user = calls.find(|it| it.pool.is_some_and(|it| it.number == pool.number))?;
+            Some((source, user.call.position))
+        });
+        first == Some((index, planned.call.position))
     }
 
     /// Returns the edge on which `call`, or else the clients, reach the endpoint `callee`.
@@ -159,12 +173,4 @@ impl TopologyBuilder<'_> {
             cache,
         });
     }
-}
-
-/// Returns whether an earlier source of the class of `caller` has the pool that `call` uses.
-fn has_pool(topology: &Topology, caller: &Endpoint, call: &ResolvedCall) -> bool {
-    topology.endpoints.iter().any(|other| {
-        (other.tier, &other.class) == (caller.tier, &caller.class)
-            && other.calls.iter().any(|(other_call, _)| other_call == call)
-    })
 }

@@ -275,7 +275,7 @@ impl SystemRecorder {
         let route = self.route_of(request);
         self.open.count_open(route, request.began);
 
-        if request.spec.origin.is_none_or(|origin| origin.connections.is_none()) {
+        if request.spec.origin.is_none_or(|origin| origin.pool.is_none()) {
             return;
         }
         let Some(edge) = route.edge else { return };

@@ -1,7 +1,10 @@
 //! Health checks of containers: a service's single `health` check, or Kubernetes' three probes. A
 //! check passes at once if the container is serving, fails at once if it is not serving yet, and
 //! fails after its timeout if it hangs. Once a serving container has passed a check, further checks
-//! would change nothing, so they are skipped until it hangs.
+//! would change nothing, so they are skipped until it hangs or runs out of threads.
+//!
+//! A container with `threads` answers a check as it does a request, so the check waits for a thread
+//! behind the requests that came before it. It takes no time once it has one.
 //!
 //! `startup` runs before the others and ends when it has passed. Failing `liveness` terminates a
 //! container, failing `readiness` makes it unready, and failing `health` does both. Without a check
@@ -9,7 +12,10 @@
 
 use super::{ContainerRun, Phase, World};
 use crate::view::ContainerStatus;
+use crate::world::clients::source::Tasks;
 use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ContainerId, NodeId};
@@ -26,6 +32,10 @@ pub(super) enum Kind {
 }
 
 const KINDS: [Kind; 4] = [Kind::Startup, Kind::Health, Kind::Liveness, Kind::Readiness];
+
+/// The number of times within its timeout that a waiting check looks whether it has had a thread.
+/// This decides how soon a pass is noticed, but not whether the check passes.
+const POLLS_PER_TIMEOUT: u64 = 16;
 
 /// The checks that must pass before a container is ready.
 const READINESS_GATES: [Kind; 3] = [Kind::Startup, Kind::Health, Kind::Readiness];
@@ -44,7 +54,8 @@ impl Kind {
 /// The state of one kind of check during one run of a container.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct Check {
-    /// Time of the next check, or [`Time::NEVER`] if none is planned.
+    /// Time of the next check, or of the next poll of a check that waits for a thread.
+    /// [`Time::NEVER`] if neither is planned.
     next: Time,
     /// The time at which the check in progress times out, or [`Time::NEVER`] if there is none.
     timeout_at: Time,
@@ -127,6 +138,27 @@ impl ContainerRun {
         }
     }
 
+    /// Resumes the checks that are being skipped. Returns whether there were any.
+    fn resume_checks(&mut self, spec: &ServiceSpec, now: Time) -> bool {
+        let mut has_resumed = false;
+        // `KINDS[0]` is the startup check, which does not run again.
+        for kind in &KINDS[1..] {
+            let check = &mut self.checks[*kind as usize];
+            if let Some(health) = kind.settings(spec)
+                && check.is_passing
+                && check.due() == Time::NEVER
+            {
+                // Checks fall on multiples of the interval after the last one that passed.
+                let elapsed = now.since(check.last_pass_at).0;
+                let interval = health.interval.0;
+                check.next =
+                    check.last_pass_at + Duration(elapsed.div_ceil(interval).max(1) * interval);
+                has_resumed = true;
+            }
+        }
+        has_resumed
+    }
+
     /// Returns the next time at which a check starts or times out.
     pub(super) fn next_check(&self) -> Time {
         self.checks.iter().map(Check::due).min().unwrap_or(Time::NEVER)
@@ -172,28 +204,40 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let now = self.timeline.now;
-        let Some(hosted) = self.workers[node].agent.hosted.by_id_mut(container) else {
+        let Some(hosted) = self.workers[node].agent.hosted.by_id(container) else {
             return true;
         };
 
         let spec = &self.setup.services[hosted.service.index()].spec;
-        let run = &mut hosted.run;
+        let run = &hosted.run;
         let due = KINDS.into_iter().find(|kind| run.checks[*kind as usize].due() <= now);
         let Some((kind, health)) = due.and_then(|kind| Some((kind, kind.settings(spec)?.clone())))
         else {
             return false;
         };
 
-        let check = &mut run.checks[kind as usize];
-        if check.timeout_at > now && run.hung {
-            // The check begins, and the hung container will not answer.
-            check.next = Time::NEVER;
-            check.timeout_at = now + health.timeout;
+        let timeout_at = run.checks[kind as usize].timeout_at.min(now + health.timeout);
+        let began = Time(timeout_at.0.saturating_sub(health.timeout.0));
+        let is_new = run.checks[kind as usize].timeout_at == Time::NEVER;
+        let lacks_thread = self
+            .workers
+            .server_of(node, container)
+            .is_some_and(|id| !self.workers[id].has_freed_thread_since(began, &self.tasks));
+        let ContainerRun { hung, serves_at, .. } = *run;
+
+        let Some(hosted) = self.workers[node].agent.hosted.by_id_mut(container) else {
+            return true;
+        };
+        let check = &mut hosted.run.checks[kind as usize];
+        if (hung || lacks_thread) && (is_new || timeout_at > now) {
+            let poll_interval = Duration(health.timeout.0.div_ceil(POLLS_PER_TIMEOUT));
+            check.next = if hung { Time::NEVER } else { now + poll_interval };
+            check.timeout_at = timeout_at;
             return false;
         }
 
         check.timeout_at = Time::NEVER;
-        if !run.hung && run.serves_at <= now {
+        if !hung && !lacks_thread && serves_at <= now {
             self.on_check_passed(node, container, (kind, &health), sink)
         } else {
             self.on_check_failed(node, container, (kind, &health), sink)
@@ -208,6 +252,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let now = self.timeline.now;
+        let server = self.workers.server_of(node, container);
+        let is_busy = server.is_some_and(|id| self.workers[id].lacks_threads_for(0));
         let Some(hosted) = self.workers[node].agent.hosted.by_id_mut(container) else {
             return true;
         };
@@ -221,7 +267,8 @@ impl World {
         check.has_passed = true;
         check.last_pass_at = now;
         check.is_passing |= check.passes >= health.successes;
-        check.next = if check.is_passing { Time::NEVER } else { now + health.interval };
+        let is_skipped = check.is_passing && (kind == Kind::Startup || !is_busy);
+        check.next = if is_skipped { Time::NEVER } else { now + health.interval };
         if kind == Kind::Startup && check.is_passing {
             hosted.run.begin_checks_after_startup(spec, uptime, now);
         }
@@ -332,18 +379,39 @@ impl Workers {
         };
         let spec = &setup.services[hosted.service.index()].spec;
         hosted.run.hung = true;
-        // `KINDS[0]` is the startup check, which does not run again.
-        for kind in &KINDS[1..] {
-            let check = &mut hosted.run.checks[*kind as usize];
-            if let Some(health) = kind.settings(spec)
-                && check.is_passing
-            {
-                // Checks fall on multiples of the interval after the last one that passed.
-                let elapsed = now.since(check.last_pass_at).0;
-                let interval = health.interval.0;
-                check.next =
-                    check.last_pass_at + Duration(elapsed.div_ceil(interval).max(1) * interval);
-            }
+        hosted.run.resume_checks(spec, now);
+    }
+
+    /// Resumes the skipped checks of the container with server `id`, if a request that is about to
+    /// arrive leaves it without a free thread.
+    #[inline(never)]
+    pub(in crate::world) fn resume_checks_if_busy(
+        &mut self,
+        id: ServerId,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        if self[id].lacks_threads_for(1)
+            && let Some(container) = self.replica_at(id).map(|replica| replica.container)
+            && let Some(hosted) = self[id.node].agent.hosted.by_id_mut(container)
+            && hosted.run.resume_checks(&setup.services[hosted.service.index()].spec, timeline.now)
+        {
+            self.arm_container_timer(id.node, container, setup, timeline);
         }
+    }
+}
+
+impl Server {
+    /// Returns whether the server's requests and `arrivals` further ones need all of its threads.
+    fn lacks_threads_for(&self, arrivals: usize) -> bool {
+        let requests = self.in_progress() + self.queue.len() + arrivals;
+        self.threads.is_some_and(|threads| requests >= threads as usize)
+    }
+
+    /// Returns whether a check that began at `began` has had its turn: a thread is free, or a
+    /// request that came after the check has one.
+    fn has_freed_thread_since(&self, began: Time, tasks: &Tasks) -> bool {
+        let mut begun = self.begun_items().filter_map(|item| tasks.get(item.task));
+        !self.lacks_threads_for(0) || begun.any(|task| task.assigned_at > began)
     }
 }

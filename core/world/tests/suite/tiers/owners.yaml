@@ -1,0 +1,82 @@
+# Pools, guards, admission rules and cache entries have the owner that they have in a real system.
+# Two requests work for 10 ms side by side, and then each waits 100 ms for its query.
+base:
+  version: 1
+  until: 20s
+  nodes: [{name: web, cpu: 2}, {name: db, cpu: 8}]
+  workload:
+    - {class: web, nodes: [web], tasks: [{work: 10ms}, {work: 10ms}], key: k, calls: db}
+    - {class: db, nodes: [db], service: 100ms}
+    - {class: unused, nodes: [db], service: 1ms}
+    - {class: spare, nodes: [db], service: 1ms}
+
+examples:
+  all calls to a tier share its pool:
+    set: {workload.1.pool: 1, workload.0.calls: [db, db]}
+    expect: {clients.latency.max: 0.41, layers.db.connections.capacity: 1}
+  two endpoints share a pool, whichever endpoint they call:
+    set: {workload.1.pool: 1, workload.2: {class: report, tier: db, service: 1s},
+          workload.3: {class: search, tier: web, tasks: [{work: 1ms}], calls: report},
+          workload.0.tasks: [{work: 10ms}]}
+    expect: {layers.web.latency.max: 1.101}
+  each calling replica has a pool:
+    set: {workload.1.pool: 1, nodes.0.count: 2}
+    expect: {clients.latency.max: 0.11, layers.db.connections.capacity: 2}
+  a call with connections keeps a pool of its own:
+    set: {workload.1.pool: 1, workload.0.calls: [{class: db, connections: 2}]}
+    expect: {clients.latency.max: 0.11}
+
+  each calling replica has a bulkhead:
+    set: {workload.1.guard: {bulkhead: {calls: 1}}, nodes.0.count: 2, workload.0.tasks: [{work: 10ms}, {work: 10ms}, {work: 10ms}]}
+    expect: {clients.answered: 2, layers.db.failures.concurrency_limit: 1}
+  each calling replica has a retry budget:
+    set: {workload.1.guard: {envoy_budget: {minimum: 1}}, workload.1.retry: {fixed: {attempts: 2}},
+          errors.rate: 1, nodes.0.count: 2}
+    expect: {layers.db.attempts: 4}
+  a replica that restarts has a closed breaker:
+    set: {workload.1.guard: {consecutive_breaker: {failures: 1}}, errors.rate: 1,
+          workload.0.tasks: [{work: 10ms}, {work: 10ms}, {arrival: 200ms, work: 10ms}, {arrival: 600ms, work: 10ms}],
+          script: [{at: 400ms, crash: web}, {at: 500ms, restart: web}]}
+    expect: {layers.db.failures.breaker_open: 1, layers.db.failures.error: 3}
+  a retry that the budget refuses does not wait for its backoff:
+    set: {workload.1.guard: {grpc_budget: {tokens: 1}}, workload.1.retry: {fixed: {attempts: 2, base: 5s}},
+          errors.rate: 1, workload.0.calls: [{class: db, optional: true}]}
+    expect: {clients.latency.max: 0.11, layers.db.failures.budget_spent: 2}
+  a retry that backs off counts against Envoy's budget:
+    set: {workload.1.guard: {envoy_budget: {minimum: 1}}, workload.1.retry: {fixed: {attempts: 2, base: 5s}},
+          errors.rate: 1, workload.0.tasks: [{work: 10ms}, {arrival: 1s, work: 10ms}]}
+    expect: {layers.db.attempts: 3, layers.db.failures.budget_spent: 1}
+
+  tiers at one depth have separate rate limits, even on the same nodes:
+    set: {workload.2: {class: auth, nodes: [db], service: 1ms}, workload.0.calls: [auth, db],
+          policies.admit: {token_bucket: {rate: 1, burst: 2}}}
+    expect: {clients.answered: 2}
+  the classes of clients share the rate limit of their nodes:
+    set: {workload.2: {class: other, nodes: [web], tasks: [{work: 1ms}]}, policies.admit: {token_bucket: {rate: 1, burst: 2}}}
+    expect: {clients.failed: 1}
+  a call has its caller's priority:
+    set: {nodes.1.cpu: 1, workload.1.queue: priority, workload.0.priority: 3,
+          workload.2: {class: pay, nodes: [web], priority: 1, tasks: [{arrival: 50ms, work: 10ms}], calls: db}}
+    expect: {layers.pay.latency.max: 0.16}
+  a class keeps a priority of its own:
+    set: {nodes.1.cpu: 1, workload.1.queue: priority, workload.0.priority: 3, workload.1.priority: 0,
+          workload.2: {class: pay, nodes: [web], priority: 1, tasks: [{arrival: 50ms, work: 10ms}], calls: db}}
+    expect: {layers.pay.latency.max: 0.26}
+
+  a miss of the second cache does not fill the first:
+    set: {workload.2: &local {class: local, nodes: [web], service: 1ms, cache: {capacity: 1}},
+          workload.3: &remote {class: remote, nodes: [db], service: 1ms, cache: {capacity: 1}},
+          workload.0.calls: &chain [local, {class: remote, on_miss: local}, {class: db, on_miss: remote}],
+          workload.0.tasks: &apart [{work: 10ms}, {arrival: 1s, work: 10ms}],
+          workload.1.timeout: 50ms}
+    expect: {clients.answered: 0}
+  a value fills every cache that missed:
+    set: {workload.2: *local, workload.3: *remote, workload.0.calls: *chain, workload.0.tasks: *apart}
+    expect: {layers.local.cache.hits: 1, layers.remote.requests: 1}
+  a read-through cache passes on the miss of a further cache:
+    set: {workload.2: {class: local, nodes: [web], service: 1ms, cache: {capacity: 1}, calls: remote}, workload.3: *remote,
+          workload.0.calls: [local, {class: db, on_miss: local}], workload.0.tasks: *apart}
+    expect: {layers.db.requests: 1, layers.local.cache.hits: 1}
+  an asynchronous call fills the cache:
+    set: {workload.2: *local, workload.0.calls: [local, {class: db, on_miss: local, async: true}], workload.0.tasks: *apart}
+    expect: {layers.local.cache.hits: 1}
