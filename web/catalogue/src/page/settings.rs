@@ -45,6 +45,7 @@ texts! {
     SettingBackoff: "Backoff", "退避策略";
     SettingAvoidFailed: "Retry on another replica", "换一个副本重试";
     SettingPool: "Pool size", "连接池大小";
+    SettingCallPool: "Pool size of the call", "调用的连接池大小";
     SettingShare: "Probability", "调用概率";
     SettingOnMiss: "Condition", "调用条件";
     SettingAlways: "Always", "总是调用";

@@ -49,6 +49,9 @@ pub(super) fn add_downstream(
         cache.warm = true;
         additions.cache = Some(cache);
     }
+    if kind == TierKind::Database {
+        additions.pool = Some(DATABASE_CONNECTIONS);
+    }
     let call = Call::to(&source.class);
     config.push_source(source, additions);
     add_call(config, system, caller, call, kind);
@@ -108,10 +111,7 @@ fn add_call(
     match kind {
         TierKind::Service => {}
         TierKind::Queue => call.is_async = true,
-        TierKind::Database => {
-            call.connections = Some(DATABASE_CONNECTIONS);
-            call.on_miss = look_aside_cache(system, caller).map(str::to_owned);
-        }
+        TierKind::Database => call.on_miss = look_aside_cache(system, caller).map(str::to_owned),
         TierKind::Cache => {
             position = 0;
             for existing in system.calls(caller) {

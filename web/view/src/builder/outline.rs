@@ -221,7 +221,7 @@ pub(super) fn describe(setting: &Setting, lang: Lang) -> String {
         (Some("count"), Ok(count)) if path.starts_with("nodes") => {
             lang.translate_count(count, Text::BuildOneReplica, Text::BuildManyReplicas)
         }
-        (Some("connections"), Ok(_)) => lang.translate_with(Text::PanelPoolOf, &[value]),
+        (Some("pool" | "connections"), Ok(_)) => lang.translate_with(Text::PanelPoolOf, &[value]),
         // An abbreviation such as CPU keeps its capitals.
         _ if label.chars().skip(1).any(char::is_uppercase) => {
             format!("{label} {}", setting.text(lang))

@@ -67,7 +67,7 @@ const ENTRIES: &[(&str, &str)] = &[
     ("workload.2.avoid_failed", "true"),
     ("workload.2.queue_limit", "2"),
     ("workload.2.binding", "late"),
-    ("workload.0.calls.1.connections", "2"),
+    ("workload.2.pool", "2"),
     ("workload.0.calls.1.optional", "true"),
     ("workload.0.calls.1.on_miss", ""),
     ("workload.0.calls.2.probability", "30 %"),

@@ -28,7 +28,8 @@ const CONTROLLED_POLICY_KEYS: &str =
 const CONTROLLED_GROUP_KEYS: &str = "name count cpu speed labels";
 /// The keys of a workload source that the builder handles.
 const CONTROLLED_SOURCE_KEYS: &str = "class nodes arrivals service calls holds_worker timeout retry \
-    keys threads balance queue queue_limit binding tier admit guard on_crash cache avoid_failed";
+    keys threads balance queue queue_limit binding pool tier admit guard on_crash cache \
+    avoid_failed";
 
 /// A set of workload sources that run on the same nodes. A source that makes or receives calls
 /// shares its tier only with the other endpoints of its service.

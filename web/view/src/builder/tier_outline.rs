@@ -34,7 +34,8 @@ impl TieredSystem {
         let total = calls.len();
         calls.retain(|(source, _)| Some(self.tier_of(*source)) == caller);
         let mut writer = OutlineWriter::new(self, lang);
-        writer.for_calls(&calls, &|writer, path, _| writer.add(path, "connections"));
+        writer.for_calls(&calls, &|writer, path, call| writer.call_pool(path, call));
+        writer.shared_pool(tier, &calls);
         writer.for_sources(&tier.sources, &OutlineWriter::add_timeout_and_retries);
         if calls.len() < total {
             writer.note(Text::PanelSharedByCallers);
@@ -127,8 +128,9 @@ impl OutlineWriter<'_> {
 
     fn incoming_calls(&mut self, tier: &Tier, calls: &[Incoming]) {
         self.for_sources(&tier.sources, &Self::add_timeout_and_retries);
+        self.shared_pool(tier, calls);
         self.for_calls(calls, &|writer, path, call| {
-            writer.add(path, "connections");
+            writer.call_pool(path, call);
             writer.conditions(path, call);
         });
         self.heading(calls.len(), self.lang.translate(Text::PanelAllCallers));
@@ -141,8 +143,27 @@ impl OutlineWriter<'_> {
                 self.lang.translate_with(Text::PanelCallsFrom, &[&callers])
             }
         };
-        let summary = self.summary("connections timeout attempts", Text::PanelNoTimeout);
+        let summary = self.summary("pool connections timeout attempts", Text::PanelNoTimeout);
         self.end_section("incoming", &title, summary);
+    }
+
+    /// Adds the pool that each calling replica has for `tier`, if one of `calls` would use it.
+    fn shared_pool(&mut self, tier: &Tier, calls: &[Incoming]) {
+        let uses_pool = |(_, call): &Incoming| {
+            call.connections.is_none() && !(call.is_async && tier.has_shared_queue)
+        };
+        if calls.iter().any(uses_pool)
+            && let Some(source) = self.source_with(tier, "pool").or(tier.host)
+        {
+            self.add_of_source(source, "pool");
+        }
+    }
+
+    /// Adds the pool of a call that the scenario has given one of its own.
+    fn call_pool(&mut self, path: &str, (_, call): Incoming) {
+        if call.connections.is_some() {
+            self.add(path, "connections");
+        }
     }
 
     fn conditions(&mut self, path: &str, (caller, _): Incoming) {

@@ -17,12 +17,13 @@ workload:
     retry: {full_jitter: {attempts: 2}}
     calls:
       - cache
-      - {class: database, on_miss: cache, connections: 11}
+      - {class: database, on_miss: cache}
       - {class: mail, probability: 0.1, async: true}
   - {class: cache, nodes: [cache], service: {fixed: 1ms}, cache: {capacity: 4700, warm: true}}
   - class: database
     nodes: [database]
     service: {exponential: {mean: 20ms}}
+    pool: 11
     timeout: 200ms
     retry: {full_jitter: {attempts: 3}}
   - {class: mail, nodes: [mail], service: {exponential: {mean: 5ms}}, threads: 1, binding: late, calls: database}

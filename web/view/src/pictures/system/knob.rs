@@ -70,11 +70,14 @@ fn control_nodes_knob(model: &Model, lang: Lang) -> Option<Knob> {
 fn pool_knob(model: &Model, lang: Lang) -> Option<Knob> {
     model.sources().find_map(|source| {
         let calls = source.calls();
-        let call = calls.iter().position(|call| call.connections.is_some())?;
+        let (key, size) = match calls.iter().position(|call| call.connections.is_some()) {
+            Some(call) => (format!("calls.{call}.connections"), calls[call].connections?),
+            None => ("pool".to_owned(), source.tier().pool?),
+        };
         numeric(
             lang.translate(Text::RequestsKnobConnections),
-            &source.path(&format!("calls.{call}.connections")),
-            &Value::Integer(calls[call].connections?.into()),
+            &source.path(&key),
+            &Value::Integer(size.into()),
             &[2.0, 8.0, 16.0],
         )
     })
