@@ -34,8 +34,8 @@ impl TieredSystem {
         let total = calls.len();
         calls.retain(|(source, _)| Some(self.tier_of(*source)) == caller);
         let mut writer = OutlineWriter::new(self, lang);
-        writer.for_calls(&calls, &|writer, path, call| writer.call_pool(path, call));
         writer.shared_pool(tier, &calls);
+        writer.for_calls(&calls, &|writer, path, call| writer.call_pool(path, call));
         writer.for_sources(&tier.sources, &OutlineWriter::add_timeout_and_retries);
         if calls.len() < total {
             writer.note(Text::PanelSharedByCallers);
@@ -127,8 +127,8 @@ impl OutlineWriter<'_> {
     }
 
     fn incoming_calls(&mut self, tier: &Tier, calls: &[Incoming]) {
-        self.for_sources(&tier.sources, &Self::add_timeout_and_retries);
         self.shared_pool(tier, calls);
+        self.for_sources(&tier.sources, &Self::add_timeout_and_retries);
         self.for_calls(calls, &|writer, path, call| {
             writer.call_pool(path, call);
             writer.conditions(path, call);
