@@ -3,6 +3,7 @@
 
 pub mod examples;
 mod supervision;
+mod owners;
 mod spans;
 mod stalls;
 mod theory;
