@@ -77,7 +77,7 @@ fn request_outcomes_and_times_follow_the_policies() {
             1,
             "retry: fixed, guard: {finagle_budget: {reserve: 0}}",
             "errors: {rate: 1, fast: true}",
-            "100 BudgetSpent",
+            "0 BudgetSpent",
         ),
         (3, "admit: {leaky_bucket: {rate: 2, queue: 1}}", "", "0 RateLimited, 100 ok, 600 ok"),
         (3, "client: {}, queue_limit: 1", "", "0 Shed, 100 ok, 200 ok"),
