@@ -33,7 +33,9 @@ impl Period<'_> {
         let recent = Period::new(self.history, recent);
         index_of_max(self.window.tiers.len(), &|tier| {
             let pressure = self.cpu_pressure(tier).min(recent.cpu_pressure(tier));
-            if self.window.tiers[tier].backlog > 0 { pressure - 1.0 } else { 0.0 }
+            let measured = &self.window.tiers[tier];
+            let has_waiting = measured.backlog > 0 || measured.total.awaiting_core > 0;
+            if has_waiting { pressure - 1.0 } else { 0.0 }
         })
     }
 

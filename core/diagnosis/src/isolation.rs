@@ -82,7 +82,7 @@ impl Search<'_, '_> {
         None
     }
 
-    /// Keeps the changes that may help in all experiments, unless the goal is met without one.
+    /// Keeps the changes that may help in all experiments, unless the run is much better without one.
     /// Otherwise a rise in traffic would be blamed although a scale-up has absorbed it.
     fn choose_remedies(&mut self, all: &[usize]) {
         let mut remedies = all.to_vec();
@@ -90,9 +90,7 @@ impl Search<'_, '_> {
 
         for index in remedies.clone().into_iter().take(REMEDIES_MAX) {
             let others = without(&remedies, &[index]);
-            if self.is_met(&without(all, &[index]))
-                || !self.is_met(&remedies) && self.is_met(&others)
-            {
+            if self.is_met(&without(all, &[index])) || self.is_worse(&remedies, &others) {
                 remedies = others;
             }
         }
@@ -126,16 +124,13 @@ impl Search<'_, '_> {
     /// Returns whether the changes in `kept` miss the goal, or make a flaw of the design much worse.
     fn is_harmful(&mut self, kept: &[usize]) -> Option<bool> {
         let result = self.result(kept)?;
-        let Some(GoalResult { harm: base, .. }) = self.found.flaw else {
-            return Some(!result.is_met);
-        };
-        let harm = result.harm;
-        Some(if result.is_share {
-            harm > base + WORSENING_SHARE
-                && harm * (1.0 - base) > WORSENING_FACTOR * base * (1.0 - harm)
-        } else {
-            harm > WORSENING_FACTOR * base
-        })
+        Some(self.found.flaw.map_or(!result.is_met, |flaw| result.is_worse_than(flaw)))
+    }
+
+    /// Returns whether the run with the changes in `kept` is worse than that with those in `base`.
+    fn is_worse(&mut self, kept: &[usize], base: &[usize]) -> bool {
+        let Some(result) = self.result(kept).filter(|result| !result.is_met) else { return false };
+        self.result(base).is_some_and(|base| base.is_met || result.is_worse_than(base))
     }
 
     fn is_met(&mut self, kept: &[usize]) -> bool {
@@ -146,6 +141,19 @@ impl Search<'_, '_> {
     fn result(&mut self, kept: &[usize]) -> Option<GoalResult> {
         let trial = self.experiments.with(&[kept, &self.found.remedies].concat())?;
         Some(trial.results[self.goal])
+    }
+}
+
+impl GoalResult {
+    /// Returns whether this result has much more harm than `base`.
+    fn is_worse_than(self, base: Self) -> bool {
+        let harm = self.harm;
+        if self.is_share {
+            harm > base.harm + WORSENING_SHARE
+                && harm * (1.0 - base.harm) > WORSENING_FACTOR * base.harm * (1.0 - harm)
+        } else {
+            harm > WORSENING_FACTOR * base.harm
+        }
     }
 }
 

@@ -7,7 +7,7 @@ use crate::report::CauseKind;
 use crate::template::{Template, fill};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::numbers::format_seconds;
-use switchyard_scenario::{Arrivals, Autoscale, PaceSelect, RunConfig};
+use switchyard_scenario::{Arrivals, Autoscale, Distribution, PaceSelect, RunConfig, Step};
 use switchyard_text::Text;
 use switchyard_world::system::SystemHistory;
 
@@ -34,14 +34,16 @@ pub struct Suspect {
 enum Removal {
     /// The steps at these indices of the script are dropped.
     Steps(Vec<usize>),
-    /// The rows of the table of a source are lowered by these rates.
-    Rates(usize, Vec<f64>),
+    /// These rows of the table of a source keep the rate from before the first of them.
+    Rates(usize, Vec<usize>),
     /// A source has Poisson arrivals at this rate.
     Steady(usize, f64),
     /// A source sends nothing.
     Source(usize),
     /// The autoscaler at this index never removes replicas.
     ScaleDown(usize),
+    /// The alarm at this index takes no steps.
+    Alarm(usize),
     NodeScaleDown,
     SpotInterruptions,
     RandomFaults,
@@ -53,6 +55,15 @@ impl Suspect {
     pub fn all(config: &RunConfig, history: &SystemHistory) -> Vec<Self> {
         let mut suspects = steps::suspects(&config.scenario, history);
         suspects.extend(load::suspects(config));
+        for (index, alarm) in config.scenario.alarms.iter().enumerate() {
+            if !alarm.then.is_empty() {
+                let name = &["the action of the alarm {0}", "告警 {0} 执行了操作"];
+                let is_action = |step: &&Step| alarm.then.iter().any(|it| it.input == step.input);
+                let at = history.inputs.iter().find(is_action).map_or(Time::ZERO, |step| step.at);
+                let suspect = Self::new(name, &alarm.name, at, Removal::Alarm(index));
+                suspects.push(Self { may_help: true, ..suspect });
+            }
+        }
         if let Some(autoscale) = &config.scenario.autoscale {
             add_autoscalers(&mut suspects, autoscale, history);
         }
@@ -97,19 +108,25 @@ impl Removal {
                     is_step_kept[step] = false;
                 }
             }
-            Self::Rates(source, rates) => config.edit_source(*source, |_, added| {
-                let rows = added.arrivals.iter_mut().flat_map(|table| &mut table.rows);
-                for (row, rate) in rows.zip(rates) {
-                    row.rate = (row.rate - rate).max(0.0);
+            Self::Rates(source, indices) => config.edit_source(*source, |_, added| {
+                if let Some(table) = &mut added.arrivals {
+                    let floor = load::floor(&table.rows, indices[0]);
+                    for &index in indices {
+                        table.rows[index].rate = table.rows[index].rate.min(floor);
+                    }
                 }
             }),
+            Self::Alarm(index) => config.scenario.alarms[*index].then.clear(),
             Self::Steady(source, rate) => set_rate(config, *source, *rate),
             // A source keeps its index, which seeds the random streams of those after it. The
             // format has no source that sends nothing at all.
             Self::Source(source) if config.scenario.workload[*source].arrivals.is_some() => {
                 set_rate(config, *source, f64::EPSILON)
             }
-            Self::Source(source) => config.edit_source(*source, |source, _| source.limit = Some(1)),
+            Self::Source(source) => config.edit_source(*source, |source, _| {
+                source.limit = Some(1);
+                source.service = Some(Distribution::Fixed(Duration(1)));
+            }),
             Self::ScaleDown(index) => edit_autoscale(config, &|autoscale| {
                 autoscale.services[*index].down.select = PaceSelect::Disabled;
             }),

@@ -52,6 +52,8 @@ impl Period<'_> {
         let queued = self.demand.edges[edge].cores * cpu / (1.0 - cpu);
         if cpu >= BUSY
             || self.window.edges[edge].retries > 0
+            || self.window.edges[edge].failed_tries.total() > 0
+            || self.window.tiers[tier].down_count > 0
             || self.in_transit(edge) <= 2.0 * queued
             || self.range.end < SAMPLE_WINDOWS / 2
         {

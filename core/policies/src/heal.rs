@@ -124,6 +124,9 @@ pub trait Healer: DynClone + Send {
     fn next(&self) -> Option<Time> {
         None
     }
+
+    /// Tells the rule that the ejected `node` has been removed for good, which ends its ejection.
+    fn forget(&mut self, _node: NodeId) {}
 }
 
 dyn_clone::clone_trait_object!(Healer);

@@ -37,7 +37,7 @@ use crate::queue::{Item, PlacedTask};
 use switchyard_algorithms::kube::Profile;
 use switchyard_base::clock::Duration;
 use switchyard_base::graph::Graph;
-use switchyard_base::ids::{NodeId, Resources};
+use switchyard_base::ids::{NodeId, Resources, Speed};
 use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 
@@ -194,11 +194,6 @@ impl NodeState {
 
     /// Returns the time that this node needs for `work`.
     pub fn time_for(&self, work: Duration) -> Duration {
-        // `speed` is in thousandths.
-        Duration(
-            (u128::from(work.0) * 1_000)
-                .div_ceil(u128::from(self.speed.max(1)))
-                .min(u128::from(u64::MAX)) as u64,
-        )
+        Speed(self.speed).time_for(work)
     }
 }

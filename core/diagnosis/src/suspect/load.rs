@@ -15,7 +15,8 @@ const RISES_MAX: usize = 8;
 pub fn suspects(config: &RunConfig) -> Vec<Suspect> {
     let starts: Vec<_> = config.sources().map(|(source, added)| start(source, added)).collect();
     let earliest = starts.iter().flatten().min().copied();
-    let (rise, fluctuation): (Template, Template) = if starts.iter().flatten().count() > 1 {
+    let has_others = starts.iter().flatten().count() > 1;
+    let (rise, fluctuation): (Template, Template) = if has_others {
         (
             &["the rise in {0} traffic at {1}", "{0} 的流量从 {1} 起上升"],
             &["the fluctuation of {0} traffic", "{0} 的流量起伏不定"],
@@ -40,14 +41,15 @@ pub fn suspects(config: &RunConfig) -> Vec<Suspect> {
         {
             push(fluctuation, start, Removal::Steady(index, arrivals.mean_rate()));
         } else {
-            for (at, rates) in rises {
-                push(rise, at, Removal::Rates(index, rates));
+            for (at, rows) in rises {
+                push(rise, at, Removal::Rates(index, rows));
             }
         }
 
         // A goal about a class has no value without the requests of that class.
         let is_measured = goals.iter().any(|goal| goal.class() == Some(&source.class));
-        if Some(start) > earliest && source.tasks.is_empty() && !is_measured {
+        let is_late = Some(start) > earliest || starts_at_zero_rate(added) && has_others;
+        if is_late && source.tasks.is_empty() && !is_measured {
             let name = &["the start of {0} traffic at {1}", "{0} 的流量从 {1} 起涌入"];
             push(name, start, Removal::Source(index));
         }
@@ -58,40 +60,52 @@ pub fn suspects(config: &RunConfig) -> Vec<Suspect> {
 /// Returns the time at which a source begins, or `None` if it is only called.
 fn start(source: &Source, added: &SourceAdditions) -> Option<Time> {
     if let Some(table) = &added.arrivals {
-        return Some(table.rows.iter().find(|row| row.rate > 0.0)?.at.max(source.start));
+        let first = table.rows.iter().position(|row| row.rate > 0.0)?;
+        let from = first.saturating_sub(table.rows[first].ramp.into());
+        return Some(table.rows[from].at.max(source.start));
     }
     let sends = source.arrivals.is_some() || source.think.is_some() || !source.tasks.is_empty();
     sends.then_some(source.start)
 }
 
-/// Returns the rises above the first rate of a table: the time of each, and the rate that it adds
-/// to every row. A rise lasts until the rate is back where it began. The list ends once it has
-/// more than [`RISES_MAX`] entries.
-fn rises(rows: &[RateRow]) -> Vec<(Time, Vec<f64>)> {
-    let first = rows.iter().position(|row| row.rate > 0.0).unwrap_or(0);
-    let mut rises = Vec::new();
-    let mut index = first + 1;
-    while index < rows.len() && rises.len() <= RISES_MAX {
-        let floor = rows[index - 1].rate.max(rows[first].rate);
-        if rows[index].rate <= floor {
-            index += 1;
-            continue;
-        }
+/// Returns whether a source begins with a ramp from no traffic.
+fn starts_at_zero_rate(added: &SourceAdditions) -> bool {
+    let mut rows = added.arrivals.iter().flat_map(|table| &table.rows);
+    rows.find(|row| row.rate > 0.0).is_some_and(|row| row.ramp)
+}
+
+/// Returns the rate above which the row at `index` is a rise: that of the previous row, or the
+/// first rate of the table.
+pub fn floor(rows: &[RateRow], index: usize) -> f64 {
+    let first = rows.iter().find(|row| row.rate > 0.0).map_or(0.0, |row| row.rate);
+    rows[index - 1].rate.max(first)
+}
+
+/// Returns the rises above the first rate of a table, each as its time and the indices of its rows.
+/// A row belongs to the latest rise that is not over, and a rise is over once the rate is back
+/// where it began. The list ends once it has more than [`RISES_MAX`] entries.
+fn rises(rows: &[RateRow]) -> Vec<(Time, Vec<usize>)> {
+    let mut rises: Vec<(Time, Vec<usize>)> = Vec::new();
+    // The indices of the rises that are not over.
+    let mut open: Vec<usize> = Vec::new();
+    let mut was_rising = false;
+    for (index, row) in rows.iter().enumerate().skip(1) {
+        open.retain(|&rise| row.rate > floor(rows, rises[rise].1[0]));
 
         // Consecutive ramps are one rise.
-        let begin = index;
-        index += 1;
-        while rows.get(index).is_some_and(|row| row.ramp && row.rate > rows[index - 1].rate) {
-            index += 1;
+        let is_rising = row.rate > floor(rows, index);
+        if is_rising && !(was_rising && row.ramp) {
+            open.push(rises.len());
+            rises.push((rows[index - usize::from(row.ramp)].at, Vec::new()));
         }
+        was_rising = is_rising;
 
-        let mut added = vec![0.0; rows.len()];
-        let mut top = f64::INFINITY;
-        for (row, added) in added.iter_mut().enumerate().skip(begin) {
-            top = if row < index { rows[row].rate } else { top.min(rows[row].rate) };
-            *added = (top - floor).max(0.0);
+        if let Some(&latest) = open.last() {
+            rises[latest].1.push(index);
         }
-        rises.push((rows[begin - usize::from(rows[begin].ramp)].at, added));
+        if rises.len() > RISES_MAX {
+            break;
+        }
     }
     rises
 }

@@ -14,7 +14,9 @@ use switchyard_world::system::SystemHistory;
 /// replicas of a tier at once are one suspect.
 pub fn suspects(scenario: &Scenario, history: &SystemHistory) -> Vec<Suspect> {
     let mut steps: Vec<(usize, &Step)> = scenario.script.iter().enumerate().collect();
-    steps.retain(|(_, step)| step.at <= history.end() && !is_repair(&step.input));
+    steps.retain(|(_, step)| {
+        step.at <= history.end() && (!is_repair(&step.input) || ends_speed_up(scenario, step))
+    });
     sort_by_key(&mut steps, |(index, step)| (step.at.0, *index as _));
 
     let mut suspects = Vec::new();
@@ -43,6 +45,14 @@ pub fn suspects(scenario: &Scenario, history: &SystemHistory) -> Vec<Suspect> {
                 is_taken[other] = true;
             }
         }
+
+        // A later fault of a crashed node is skipped, and would act only in the experiments.
+        for &(other, later) in &steps[position + 1..] {
+            if !is_taken[other] && is_masked(scenario, step, later) {
+                indices.push(other);
+                is_taken[other] = true;
+            }
+        }
         let suspect = Suspect::new(template, &subject, step.at, Removal::Steps(indices));
         suspects.push(Suspect { kind, may_help: may_help(&step.input), ..suspect });
     }
@@ -61,6 +71,28 @@ fn is_repair(input: &Input) -> bool {
         _ if input.intervention() == Some(Intervention::CancelFaults) => true,
         _ => input.is_fault_or_repair() && !input.is_fault(),
     }
+}
+
+/// Returns whether `step` changes the speed of a node that an earlier step has made faster.
+fn ends_speed_up(scenario: &Scenario, step: &Step) -> bool {
+    let Input::Slow(slow) = &step.input else { return false };
+    scenario.script.iter().any(|earlier| {
+        matches!(&earlier.input, Input::Slow(other)
+            if earlier.at < step.at && other.node == slow.node && other.factor > slow.factor)
+    })
+}
+
+/// Returns whether `crash` leaves a node down until the `later` fault of that node.
+fn is_masked(scenario: &Scenario, crash: &Step, later: &Step) -> bool {
+    let Input::Crash(node) = &crash.input else { return false };
+    let (kind, _, subject) = describe(&later.input);
+    let is_restart = |step: &Step| {
+        matches!(step.input, Input::Restart(_)) && (crash.at..=later.at).contains(&step.at)
+    };
+    kind.is_some()
+        && subject == *node
+        && scenario.policies.heal.is_empty()
+        && !scenario.script.iter().any(is_restart)
 }
 
 fn may_help(input: &Input) -> bool {

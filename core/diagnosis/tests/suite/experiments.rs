@@ -197,3 +197,38 @@ fn a_guess_is_called_a_guess_when_the_budget_ends() {
         assert!(verdict.evidence.en.starts_with("This is a first guess"));
     }
 }
+
+#[test]
+fn the_action_of_an_alarm_is_a_suspect() {
+    let alarm = "[{name: quiet, metric: waiting, below: 5, for: 8s, \
+                  then: [{at: 0s, scale: {service: web, replicas: 1}}]}]";
+    assert_eq!(names(&verdict(&[], &[("alarms", alarm)])), [["the action of the alarm quiet"]]);
+}
+
+#[test]
+fn a_harmless_rise_before_a_harmful_one_is_not_blamed() {
+    let rates = "{table: [{at: 0s, rate: 5}, {at: 3s, rate: 60}, {at: 10s, rate: 140}]}";
+    let verdict = verdict(&[], &[("workload.0.arrivals", rates)]);
+    assert_eq!(names(&verdict), [["the rise in traffic at 10 s"]]);
+}
+
+#[test]
+fn a_skipped_fault_is_not_blamed() {
+    let steps = ["{at: 8s, crash: db1}", "{at: 12s, slow: {node: db1, factor: 0.1}}"];
+    assert_eq!(names(&verdict(&steps, &[])), [["the crash of db1 at 8 s"]]);
+}
+
+#[test]
+fn the_end_of_a_speed_up_is_a_suspect() {
+    let steps = ["{at: 0s, slow: {node: db, factor: 4}}", "{at: 8s, slow: {node: db, factor: 1}}"];
+    let verdict = verdict(&steps, &[("workload.1.service", "{fixed: 150ms}")]);
+    assert_eq!(names(&verdict), [["the slowdown of db at 8 s"]]);
+}
+
+#[test]
+fn a_policy_that_makes_a_flaw_much_worse_is_named() {
+    let calls = ("workload.0.calls", "[{class: db, probability: 0.1}]");
+    let step = "{at: 5s, set_admit: {token_bucket: {rate: 1, burst: 5}}}";
+    let verdict = verdict(&[step], &[calls, ("workload.1.service", "{fixed: 500ms}")]);
+    assert_eq!(names(&verdict), [vec![], vec!["the step set_admit at 5 s"]]);
+}

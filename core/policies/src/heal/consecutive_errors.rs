@@ -11,6 +11,7 @@ use super::ejection::{
 };
 use super::{Context, Healer, Signal};
 use switchyard_base::clock::Time;
+use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
@@ -58,6 +59,10 @@ impl Healer for Consecutive {
 
     /// Returns the time of the next `Signal::Due`, the periodic check for ejections that have
     /// expired.
+    fn forget(&mut self, node: NodeId) {
+        self.ejections.forget(node);
+    }
+
     fn next(&self) -> Option<Time> {
         Some(self.ejections.next_sweep)
     }

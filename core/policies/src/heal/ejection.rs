@@ -88,6 +88,13 @@ impl Ejections {
         cx.remedies.push(Remedy::Eject { node, length });
     }
 
+    /// Clears the record of `node`, so that it no longer counts towards the limit.
+    pub fn forget(&mut self, node: NodeId) {
+        if let Some(host) = self.hosts.get_mut(node.index()) {
+            *host = Host::default();
+        }
+    }
+
     pub fn sweep(&mut self, cx: &mut Context) {
         self.next_sweep = cx.now + self.interval;
         for (host, node) in self.hosts.iter_mut().zip((0..).map(NodeId)) {

@@ -111,6 +111,10 @@ impl Healer for SuccessRate {
         }
     }
 
+    fn forget(&mut self, node: NodeId) {
+        self.ejections.forget(node);
+    }
+
     fn next(&self) -> Option<Time> {
         Some(self.ejections.next_sweep)
     }

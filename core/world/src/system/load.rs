@@ -26,7 +26,7 @@ pub struct TierWindow {
     /// The sum over all replicas and the shared queue. Replicas that are down add only their
     /// queues and tries.
     pub total: Load,
-    /// The number of tries that have left their callers and have not started.
+    /// The number of tries that have left their callers, or are asynchronous, and have not started.
     pub backlog: u64,
     /// The age of the oldest try in the backlog.
     pub backlog_age: Duration,

@@ -6,7 +6,7 @@ mod windows;
 
 use std::cell::OnceCell;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::NodeId;
+use switchyard_base::ids::{NodeId, Speed};
 use windows::WindowBounds;
 
 /// CPU, memory and disk. An amount is negative if more is reserved than will be free.
@@ -99,8 +99,7 @@ impl AvailabilityProfile {
         if self.speed == 1_000 {
             return work.max(Duration(1));
         }
-        let time = (u128::from(work.0) * 1_000).div_ceil(u128::from(self.speed.max(1)));
-        Duration(u64::try_from(time).unwrap_or(u64::MAX).max(1))
+        Speed(self.speed).time_for(work).max(Duration(1))
     }
 
     /// Returns whether more is reserved at some time than will be free.

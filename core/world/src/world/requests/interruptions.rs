@@ -23,7 +23,6 @@ use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
-use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_policies::queue::Item;
@@ -297,10 +296,8 @@ impl World {
             return self.refuse_call(task, failure, cause, sink);
         };
 
-        // The next consumer gets a visibility timeout of its own.
-        let timer = std::mem::replace(&mut attempt.timeout_timer, TimerId::NONE);
-        self.timeline.event_queue.cancel(timer);
         call.remaining = self.tasks.get(task).map_or(call.remaining, |task| task.work);
+        self.extensions.expect_requests_mut().reset_visibility_timeout(task, &mut self.timeline);
         self.stats.counts.requeued += 1;
         self.routing().reroute_call(task, RequeueReason::NodeLost, cause, sink);
         self.supervisor().on_task_lost(task, cause, sink);

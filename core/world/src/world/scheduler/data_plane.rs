@@ -274,10 +274,7 @@ impl Routing<'_> {
     /// Updates the data plane for a command that is applied for the first time.
     #[inline]
     pub fn update_data_plane(&mut self, command: &Command) {
-        if let Command::NodeDown { .. }
-        | Command::NodeUp { .. }
-        | Command::Container(ContainerCommand::Cordon { .. }) = command
-        {
+        if let Command::NodeDown { .. } | Command::NodeUp { .. } | Command::Container(_) = command {
             self.extensions.review_units_soon(self.timeline);
         }
 

@@ -87,6 +87,16 @@ impl Supervisor<'_> {
         }
     }
 
+    /// Returns an ejected worker or container that has been removed, after its tier.
+    pub(super) fn find_removed_ejected(&self) -> Option<(Option<usize>, Host)> {
+        let containers = self.control_plane.ledger().containers();
+        let Ejections(ejections) = &self.extensions.supervision()?.healing.ejections;
+        ejections.iter().copied().find(|&(_, (node, container))| match container {
+            Some(id) => containers.get(id).is_none_or(|record| record.node != Some(node)),
+            None => self.workers[node].removed,
+        })
+    }
+
     pub(super) fn end_all_ejections(&mut self) {
         while let Some(&(tier, host)) = self.healing().ejections.0.first() {
             self.end_ejection(tier, host);

@@ -176,6 +176,7 @@ impl Supervisor<'_> {
     /// Passes `Signal::Due` to the rules whose time has come.
     pub(super) fn wake_healers(&mut self, sink: &mut AnySink<'_>) {
         self.healing().timer = None;
+        self.forget_removed_replicas();
         let now = self.timeline.now;
         let workers = self.replica_loads(None);
         let mut verdicts = Verdicts::default();
@@ -253,6 +254,10 @@ impl Supervisor<'_> {
             return;
         };
 
+        if !ok {
+            self.forget_removed_replicas();
+        }
+
         let mut task_tier = self.tier_of(task);
         // A request that was sent to no container says nothing about the replicas of its service.
         task_tier.take_if(|tier| container.is_none() && self.setup.tiers[*tier].service.is_some());
@@ -292,6 +297,18 @@ impl Supervisor<'_> {
             flags.worker_losses += 1;
             let times = flags.worker_losses;
             self.signal_healers(Signal::Lost { task, times }, cause, sink);
+        }
+    }
+
+    /// Ends the ejections of replicas that no longer exist, which would count towards the limit.
+    fn forget_removed_replicas(&mut self) {
+        while let Some((tier, host)) = self.find_removed_ejected() {
+            for rule in self.healing().rules.iter_mut().filter(|rule| rule.tier == tier) {
+                if let Some(node) = rule.id_of(host) {
+                    rule.healer.forget(node);
+                }
+            }
+            self.end_ejection(tier, host);
         }
     }
 

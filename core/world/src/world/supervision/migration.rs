@@ -75,7 +75,10 @@ impl World {
 
             match self.tasks.get(task) {
                 Some(call) if call.is_call => {
-                    self.send_recall(control, node, task, call.attempt, cause, sink)
+                    let attempt = call.attempt;
+                    let requests = self.extensions.expect_requests_mut();
+                    requests.reset_visibility_timeout(task, &mut self.timeline);
+                    self.send_recall(control, node, task, attempt, cause, sink)
                 }
                 _ => self.recall_task(task, cause, sink),
             }

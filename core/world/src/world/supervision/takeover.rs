@@ -5,7 +5,8 @@
 //! keeps its place until a spare is ready, and the takeover is called off if it serves again by
 //! then. Where a detector runs, a unit that has only fallen silent must also be declared dead.
 //!
-//! A tier with nodes of its own needs one of them, so the last places are kept for such tiers.
+//! A tier with nodes or containers of its own needs one of their units, so the last places are kept
+//! for such tiers.
 
 use super::actions::DeferredAction;
 use super::redundancy::RedundantUnits;
@@ -247,8 +248,22 @@ impl Supervisor<'_> {
         else {
             return;
         };
-        let conditions: Vec<_> =
+        let mut conditions: Vec<_> =
             units.all.iter().map(|unit| self.condition_of(unit.node)).collect();
+
+        // A unit whose containers have moved away must leave its place to one that has them.
+        let tiers = self.units_by_tier();
+        if units.tiers_without(&tiers, |role| role == Role::Serving).next().is_some() {
+            for (index, condition) in conditions.iter_mut().enumerate() {
+                if *condition == Condition::Working
+                    && !units.spare.serves
+                    && !tiers.iter().any(|tier| tier.contains(&index))
+                {
+                    *condition = Condition::Excluded;
+                }
+            }
+        }
+
         // Workers that were added to the units neither fail nor stand by, but they do serve.
         let added = (units.all.len() as u16..self.workers.len() as u16).map(NodeId);
         let added_count = added
@@ -258,8 +273,6 @@ impl Supervisor<'_> {
             .count();
         let has_detector = self.extensions.detection().is_some()
             || self.active_policies.heartbeat_policy().is_some();
-
-        let tiers = self.units_by_tier();
 
         self.control_plane.recheck_barred_workers();
         let units = self.extensions.expect_units_mut();
@@ -298,17 +311,24 @@ impl Supervisor<'_> {
         }
     }
 
-    /// Returns the units of each tier that has nodes of its own, unless an added worker serves it.
+    /// Returns the units of each tier with its own nodes or ready containers, unless an added worker serves it.
     fn units_by_tier(&self) -> Vec<Vec<usize>> {
         let mut tiers = Vec::new();
         let units = self.extensions.supervision().and_then(|state| state.units.as_ref());
         for (tier, setup) in self.setup.tiers.iter().enumerate() {
-            if setup.nodes.is_empty() {
+            let nodes: Vec<_> = if setup.service.is_some() {
+                let mut replicas = self.routes.tier_replicas(tier, self.extensions, self.workers);
+                replicas.retain(|host| !self.extensions.is_ejected_from(tier, *host));
+                replicas.iter().map(|(node, _)| *node).collect()
+            } else if setup.nodes.is_empty() {
                 continue;
-            }
+            } else {
+                self.routes.tier_nodes(tier, self.workers).collect()
+            };
+
             let mut members = Vec::new();
             let mut has_added_worker = false;
-            for node in self.routes.tier_nodes(tier, self.workers) {
+            for node in nodes {
                 match units.and_then(|units| units.unit_id(node)) {
                     Some(id) => members.push(id.index()),
                     None => has_added_worker |= self.condition_of(node) == Condition::Working,

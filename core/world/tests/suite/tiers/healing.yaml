@@ -8,6 +8,17 @@ base:
     - {class: db, nodes: [db], service: 5ms}
 
 examples:
+  a deleted container does not count towards the limit:
+    set: {nodes: [{name: h, count: 2, cpu: 4}], services: [{name: s, replicas: 2, limits: {cpu: 1}}], until: 40s,
+          workload: [{class: r, served_by: s, arrivals: {poisson: {rate: 10}}, service: 5ms, timeout: 1s}],
+          policies.heal: {consecutive_errors: {max_percent: 50}},
+          script: [{at: 5s, set_errors: {nodes: {h1: 1}}}, {at: 10s, update: {service: s, image: v2}}]}
+    expect: {healing.ejections: [2, 2], clients.failed: [10, 10]}
+  a drained message gets a new visibility timeout:
+    set: {workload.0.limit: 50, workload.0.calls: [{class: db, async: true}], policies.heal: drain,
+          workload.1: {class: db, nodes: [db], service: 500ms, threads: 1, binding: late, timeout: 600ms},
+          script: [{at: 3s, warn: {node: db1, for: 5s}}]}
+    expect: {layers.db.answered: [50, 50], layers.db.attempts: [50, 50]}
   the limit on ejections is a share of the tier:
     set: {policies.heal: {consecutive_errors: {errors: 20, max_percent: 50}}, until: 8s, errors: {nodes: {db: 1}}}
     expect: {healing.ejections: [1, 1], failures.ejected: [0, 0]}

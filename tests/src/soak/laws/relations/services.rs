@@ -46,6 +46,12 @@ fn idle_tier(experiment: &mut Experiment) -> Verdict {
     if !alone.detects_by_peers() && one_in(rng, 2) {
         let at = draw_duration(rng, 1, 1_000);
         alone.script.push(format!("{{at: {at}, {}: m2}}", pick(rng, &["crash", "isolate"])));
+
+        // When the nodes change, their IDs decide a hash or the next turn of these balancers.
+        let is_replaced = alone.heal.as_ref().is_some_and(|heal| heal.key() == "replace");
+        if is_replaced || alone.balance.key().ends_with("weighted_round_robin") {
+            alone.balance = policy("round_robin");
+        }
     }
 
     let mut beside = alone.clone();
@@ -83,6 +89,9 @@ fn failing_neighbour(experiment: &mut Experiment) -> Verdict {
 }
 
 /// A load fares alike as the calls of one replica and as the requests of one client.
+///
+/// Two cases differ. `migrate` moves a request that nobody waits for, but not such a call. And a
+/// gateway answers a cancelled request only when its delay by `leaky_bucket` is over.
 fn calls_like_requests(experiment: &mut Experiment) -> Verdict {
     let rng = &mut experiment.rng;
     let mut direct = System { has_front: false, ..System::draw(rng) };
@@ -91,8 +100,16 @@ fn calls_like_requests(experiment: &mut Experiment) -> Verdict {
         direct.balance = policy("least_connections");
     }
     direct.admit.take_if(|admit| RANDOMISED.contains(&admit.key()));
+    if direct.heal.as_ref().is_some_and(|heal| heal.key() == "migrate") {
+        direct.policy_keys = vec!["client: {cancel: true}".to_owned()];
+    }
+    if direct.guard.as_ref().is_some_and(|guard| guard.key() == "backpressure") {
+        direct.admit.take_if(|admit| admit.key() == "leaky_bucket");
+    }
 
-    let called = System { has_front: true, ..direct.clone() };
+    // The caller would be ejected for passing on the failures of its calls.
+    let call_keys = vec!["optional: true".to_owned()];
+    let called = System { has_front: true, call_keys, ..direct.clone() };
     check_same_for_main(experiment, &direct, &called, 1.0)
 }
 
@@ -181,7 +198,7 @@ fn availability_is_success(experiment: &mut Experiment) -> Verdict {
 
     let rng = &mut experiment.rng;
     let mut system = System { guard: None, admit: None, ..System::draw(rng) };
-    system.detect = Some(draw_detector(rng));
+    system.detect = Some(draw_detector(rng, 1_800));
     system.work = Duration::from_millis(1);
     system.until = Time::ZERO + Duration::from_millis(30_000);
     system.requests = (0..100).map(|index| (Time(100_000 + index * 300_000), index)).collect();

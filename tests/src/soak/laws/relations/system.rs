@@ -73,7 +73,7 @@ impl System {
             guard: draw_optional(rng),
             admit: draw_optional(rng),
             heal: draw_optional(rng),
-            detect: (!one_in(rng, 3)).then(|| draw_detector(rng)),
+            detect: (!one_in(rng, 3)).then(|| draw_detector(rng, 15_000)),
             until: Time::ZERO + Duration::from_millis(4_000),
             main_keys: Vec::new(),
             call_keys: Vec::new(),
@@ -134,7 +134,7 @@ impl System {
         if self.has_front {
             let call = self.call_keys.join(", ");
             let tasks = self.list_requests(Duration::ZERO, FRONT_WORK);
-            nodes.push(format!("{{name: f, count: {}, cpu: 64}}", self.front_nodes));
+            nodes.push(format!("{{name: f, count: {}, cpu: 64, containers: 0}}", self.front_nodes));
             classes.push(format!(
                 "{{class: front, nodes: [f], balance: round_robin, admit: [], tasks: [{tasks}], \
                   calls: [{{class: main, {call}}}]}}"
@@ -187,6 +187,8 @@ fn draw_optional<F: Family>(rng: &mut Rng) -> Option<Policy<F>> {
     for param in policy.entry().params {
         let value = match (param.key, &param.kind) {
             ("min" | "max", _) => continue,
+            // The tier `front` would be ejected for the time that it waits for `main`.
+            ("slow", _) => Value::Duration(Duration::from_secs(60)),
             ("max_percent", _) => Value::Real(pick(rng, &[10.0, 40.0, 100.0])),
             ("deviations" | "reserve", _) => Value::Real(pick(rng, &[0.5, 1.0])),
             ("rate", _) => Value::Real(pick(rng, &[7.0, 17.0])),
@@ -200,14 +202,15 @@ fn draw_optional<F: Family>(rng: &mut Rng) -> Option<Policy<F>> {
     Some(policy)
 }
 
-/// Draws a detector that notices a crash within 2 s, and raises no false alarm.
-pub fn draw_detector(rng: &mut Rng) -> DetectPolicy {
+/// Draws a detector that notices a crash within 2 s, or gossip with the timeout `gossip_millis`.
+/// Gossip raises false alarms if it is as quick as the others.
+pub fn draw_detector(rng: &mut Rng, gossip_millis: u64) -> DetectPolicy {
     let mut policy = policy::<Detection>(random_policy_key::<Detection>(rng));
     for param in policy.entry().params {
         let millis = match param.key {
             "heartbeat" | "period" => 200,
             "timeout" | "pause" | "margin" => 700,
-            "fail" => 1_800,
+            "fail" => gossip_millis,
             _ => continue,
         };
         policy = policy.with(param.key, Value::Duration(Duration::from_millis(millis)));

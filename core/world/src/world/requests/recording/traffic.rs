@@ -39,6 +39,11 @@ impl<'a> Traffic<'a> {
     fn is_connecting(&self, task: TaskId) -> bool {
         self.requests.is_some_and(|requests| requests.connecting_server(task).is_some())
     }
+
+    fn is_async(&self, task: TaskId) -> bool {
+        let call = self.requests.and_then(|requests| requests.attempts.get(task)?.call);
+        call.is_some_and(|call| call.is_async)
+    }
 }
 
 /// The window that is being measured.
@@ -253,7 +258,8 @@ impl SystemRecorder {
             let tier = &mut window.tiers[tier];
             let is_in_central_queue = is_late_binding && task.attempt == 0;
             tier.total.queued += u32::from(task.is_in_shared_queue || is_in_central_queue);
-            if task.first_run.is_none() && !traffic.is_connecting(id) {
+            // The wait for a connection is the caller's, unless the caller has moved on.
+            if task.first_run.is_none() && (!traffic.is_connecting(id) || traffic.is_async(id)) {
                 tier.backlog += 1;
                 tier.backlog_age = tier.backlog_age.max(window.end.since(task.arrival));
             }
