@@ -93,11 +93,13 @@ design-retries:
   code: SY1.design-retries.kzkjYn2MMQqAMAwA_5JZQiu49DOl0BSiLZU0VUT8u27i4nLLHXfCXmXJNUQ0KKRyYOo5-5lVSTA8LKs2cHZ4S4thqxx9CpwpglPp9NF_o_FTKheqXcHBZExpcN1vhmv0
   right:
     - {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 500ms, workload.1.retry.full_jitter.attempts: 2, workload.1.avoid_failed: true}
-    - {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 550ms, workload.1.retry.full_jitter.attempts: 3, workload.1.avoid_failed: true}
+    - {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 250ms, workload.1.retry.full_jitter.attempts: 2, workload.1.avoid_failed: true}
   over_budget: {nodes.1.count: 8}
   rejecting: {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 20ms, workload.1.retry.full_jitter.attempts: 1}
-  lucky: {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 250ms, workload.1.retry.full_jitter.attempts: 2, workload.1.avoid_failed: true}
+  lucky: {workload.0.retry.full_jitter.attempts: 1, workload.1.timeout: 500ms, workload.1.retry.full_jitter.attempts: 3, workload.1.avoid_failed: true}
   wrong:
     - {workload.0.retry.full_jitter.attempts: 1, workload.1.retry.full_jitter.attempts: 1}
     - {workload.1.timeout: null}
     - {workload.1.retry.full_jitter.attempts: 6, workload.1.avoid_failed: true}
+    - {workload.1.timeout: 600ms, workload.1.retry.full_jitter.attempts: 2, workload.1.avoid_failed: true}
+    - {workload.0.retry.full_jitter.attempts: 4, workload.1.timeout: 600ms, workload.1.retry.full_jitter.attempts: 6, workload.1.avoid_failed: true}

@@ -3,10 +3,13 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod shortcuts;
+
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use switchyard::class::{CodeVerdict, GradedClass};
 use switchyard::clock::Time;
+use switchyard::diagnosis::{Goal, diagnose};
 use switchyard::exercise::{
     self, Assignment, BRIEFS, CodeError, Design, DesignBrief, ReplayMatch, SeedRun,
 };
@@ -83,6 +86,25 @@ fn builtin_briefs_are_valid_files_in_both_languages() {
         assert!(assignment.config().notes().is_empty(), "{key}");
         assert!(file.student_seeds.is_empty(), "{key}: a class runs each design only once");
     }
+}
+
+#[test]
+fn builtin_briefs_open_while_a_goal_is_missed() {
+    let mut healthy = Vec::new();
+    for (key, _) in BRIEFS {
+        let assignment = Assignment::builtin(key).unwrap();
+        let (config, at) = (assignment.config(), assignment.file().at);
+        let mut world = World::from_config(&config).unwrap();
+        world.record_system();
+        world.run(at, &mut ());
+
+        let history = world.system_history().unwrap();
+        let goals = Goal::all(&config.scenario);
+        if diagnose(&history, &goals, history.index_at(at).unwrap()).symptom.is_none() {
+            healthy.push(key);
+        }
+    }
+    assert!(healthy.is_empty(), "{healthy:?}");
 }
 
 #[test]
