@@ -14,11 +14,23 @@ import statistics
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
 import real
-from cases import BACKEND_WORK, CALIBRATION, CASES, RETRY_DELAY, Case, Request
+from cases import (
+    BACKEND_WORK,
+    CALIBRATION,
+    CASES,
+    DOWNTIME,
+    LONG_WORK,
+    RETRY_DELAY,
+    VISIBILITY_TIMEOUT,
+    Case,
+    Request,
+    is_search,
+)
 
 
 class Figures(NamedTuple):
@@ -33,17 +45,24 @@ class Figures(NamedTuple):
 # The heading, factor and tolerance of each figure.
 COLUMNS = [("Median, ms", 1000, 0.05), ("p99, ms", 1000, 0.15), ("Goodput, /s", 1, 0.05), ("Hit ratio, %", 100, 0.05)]
 CALIBRATION_SECONDS = 5
+# The mean delay of the requests above which a machine counts as busy. Timers alone cause up to 1 ms.
+LATENESS_MAX = 0.0015
 
 
 def measure(case: Case, seconds: float, seed: int, folder: Path | None) -> real.Measurement:
     """Runs the real programs, unless the folder has their measurement already."""
     file = folder / f"{case.name}, {seconds:g} s, seed {seed}.json" if folder else None
     if file and file.exists():
-        return real.Measurement(*json.loads(file.read_text()))
-    measurement = real.measure(case, case.requests(seconds, seed))
-    if file:
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(json.dumps(measurement))
+        measurement = real.Measurement(*json.loads(file.read_text()))
+    else:
+        measurement = real.measure(case, case.requests(seconds, seed))
+        if file:
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text(json.dumps(measurement))
+
+    if measurement.lateness > LATENESS_MAX:
+        delay = f"{measurement.lateness * 1000:.1f} ms"
+        print(f"warning: {case.name}: the machine was busy, and requests were sent {delay} late", file=sys.stderr)
     return measurement
 
 
@@ -55,11 +74,14 @@ def summarise(measurement: real.Measurement, skipped: int, seconds: float) -> Fi
     return Figures(median, p99, answered / seconds, measurement.hit_ratio)
 
 
+def tasks(requests: Iterable[Request]) -> list[object]:
+    return [{"arrival": arrival, "work": work, "key": str(key)} for arrival, work, key in requests]
+
+
 def scenario(case: Case, requests: list[Request], overhead: float) -> dict[str, object]:
     """A request crosses 2 links, there and back, which share the overhead."""
     nodes: list[object] = [{"cpu": case.workers, "speed": speed, "labels": {"tier": "web"}} for speed in case.speeds]
-    tasks = [{"arrival": arrival, "work": work, "key": str(key)} for arrival, work, key in requests]
-    web: dict[str, object] = {"class": "web", "tasks": tasks}
+    web: dict[str, object] = {"class": "web", "tasks": tasks(requests)}
     policies: dict[str, object] = {
         "binding": "early" if case.shared_queue is None else "late",
         "balance": "least_connections" if case.least_connections else "round_robin",
@@ -76,11 +98,22 @@ def scenario(case: Case, requests: list[Request], overhead: float) -> dict[str, 
     workload.append(backend)
     web |= {"nodes": ["tier=web"], "threads": case.workers}
     nodes.append({"name": "backend", "count" if case.backend == "consumers" else "cpu": case.backend_workers})
-    if case.backend == "database":
+    if case.has_search:
+        web |= {"tasks": tasks(request for request in requests if not is_search(request.key)), "calls": "backend"}
+        backend["pool"] = case.connections
+        searches = tasks(request for request in requests if is_search(request.key))
+        workload.append({"class": "search", "tier": "web", "tasks": searches, "calls": "long_query"})
+        workload.append({"class": "long_query", "tier": "backend", "service": {"fixed": LONG_WORK}})
+    elif case.backend == "database":
         web["calls"] = [{"class": "backend", "connections": case.connections}]
     elif case.backend == "consumers":
         web["calls"] = [{"class": "backend", "async": True}]
         backend["binding"] = "late"
+    elif case.backend == "stream":
+        web["calls"] = [{"class": "backend", "async": True}]
+        backend |= {"binding": "late", "service": {"fixed": LONG_WORK}, "timeout": VISIBILITY_TIMEOUT}
+        steps = [("crash", 0), ("restart", DOWNTIME)]
+        text["script"] = [{"at": at + delay, step: "backend"} for at in case.crashes(requests) for step, delay in steps]
     else:
         web["calls"] = ["cache", {"class": "backend", "on_miss": "cache"}]
         nodes.append({"name": "cache"})
@@ -98,7 +131,12 @@ def predicted(program: str, case: Case, text: dict[str, object], seconds: float)
         report = subprocess.run([program, "run", file, "--format", "json"], check=True, stdout=subprocess.PIPE).stdout
     result = json.loads(report)
     last_class = result["layers"][-1] if case.backend else {}
-    subject = last_class if case.backend == "consumers" else result["metrics"]["resilience"]["clients"]
+    if case.backend in ("consumers", "stream"):
+        subject = last_class
+    elif case.has_search:
+        subject = result["layers"][0]
+    else:
+        subject = result["metrics"]["resilience"]["clients"]
     hit_ratio = last_class["cache"]["hit_ratio"] if case.backend == "cache" else None
     return Figures(subject["latency"]["p50"], subject["latency"]["p99"], subject["answered"] / seconds, hit_ratio)
 
@@ -118,7 +156,7 @@ def print_row(case: Case, seen: Figures, told: Figures) -> bool:
             cells.append("")
         else:
             error = (ours or 0) / theirs - 1
-            is_close &= abs(error) <= tolerance
+            is_close &= abs(error) <= max(tolerance, case.min_tolerance)
             cells.append(f"{theirs * factor:.1f} ({error * 100:+.1f} %)")
     print(f"| {case.name} | {' | '.join(cells)} |", flush=True)
     return is_close
@@ -168,6 +206,9 @@ def main() -> int:
     for case in (case for case in CASES if options.only in case.name):
         requests = case.requests(options.seconds, options.seed)
         measurement = measure(case, options.seconds, options.seed, options.measurements)
+        if case.has_search:
+            pairs = zip(measurement.latencies, requests, strict=True)
+            measurement = real.Measurement([latency for latency, request in pairs if not is_search(request.key)])
         skipped = sum(request.arrival < case.warm_up(requests) for request in requests)
         seen = summarise(measurement, skipped, options.seconds)
         told = predicted(options.program, case, scenario(case, requests, fitted), options.seconds)

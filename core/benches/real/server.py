@@ -16,11 +16,12 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
-from cases import BACKEND_WORK
+from cases import BACKEND_WORK, LONG_WORK, is_search
+from pace import Pace
 from ports import LOOPBACK
-from stores import Memcached, RedisList
+from stores import Memcached, RedisList, RedisStream
 
-Waiting = queue.SimpleQueue[tuple[socket.socket, str]]
+Waiting = queue.SimpleQueue[tuple[socket.socket, str, float]]
 
 
 class Settings(NamedTuple):
@@ -31,6 +32,8 @@ class Settings(NamedTuple):
     database_port: int | None = None
     memcached_port: int | None = None
     redis_port: int | None = None
+    has_stream: bool = False
+    has_search: bool = False
 
 
 def answer(connection: socket.socket, status: int) -> None:
@@ -39,21 +42,25 @@ def answer(connection: socket.socket, status: int) -> None:
         connection.sendall(b"HTTP/1.0 %d -\r\nContent-Length: 0\r\n\r\n" % status)
 
 
-def query(port: int) -> None:
+def query(port: int, seconds: float) -> None:
     with socket.create_connection((LOOPBACK, port)) as call:
-        call.sendall(f"GET /{BACKEND_WORK}/0 HTTP/1.0\r\n\r\n".encode())
+        call.sendall(f"GET /{seconds}/0 HTTP/1.0\r\n\r\n".encode())
         call.recv(1024)
 
 
 def work(waiting: Waiting, settings: Settings, pool: ThreadPoolExecutor) -> None:
     cache = Memcached(settings.memcached_port) if settings.memcached_port else None
-    jobs = RedisList(settings.redis_port) if settings.redis_port else None
+    queue_type = RedisStream if settings.has_stream else RedisList
+    jobs = queue_type(settings.redis_port) if settings.redis_port else None
+    pace = Pace()
     while True:
-        connection, path = waiting.get()
+        connection, path, queued_at = waiting.get()
         _, seconds, key = path.split("/")
-        time.sleep(float(seconds) / settings.speed)
+        pace.work(queued_at, float(seconds) / settings.speed)
         if settings.database_port and not (cache and cache.contains(int(key))):
-            pool.submit(query, settings.database_port).result()
+            query_seconds = LONG_WORK if settings.has_search and is_search(int(key)) else BACKEND_WORK
+            pool.submit(query, settings.database_port, query_seconds).result()
+            pace.resume()
             if cache:
                 cache.store(int(key))
         if jobs:
@@ -76,7 +83,7 @@ def main() -> None:
         if len(words) < 2 or (settings.queue_limit is not None and waiting.qsize() >= settings.queue_limit):
             answer(connection, 503)
         else:
-            waiting.put((connection, words[1]))
+            waiting.put((connection, words[1], time.monotonic()))
 
 
 if __name__ == "__main__":

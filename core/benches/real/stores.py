@@ -3,6 +3,7 @@
 import socket
 import time
 
+from cases import VISIBILITY_TIMEOUT
 from ports import LOOPBACK
 
 VALUE = b"x" * 4000
@@ -62,3 +63,34 @@ class RedisList(Store):
         self.ask(b"BRPOP jobs 0")
         _name_length, _name, _value_length, value = (self.stream.readline() for _ in range(4))
         return float(value)
+
+
+class RedisStream(Store):
+    """A stream with one consumer group, which remembers each job until it is acknowledged."""
+
+    def create(self) -> None:
+        answer = self.ask(b"XGROUP CREATE jobs group 0 MKSTREAM")
+        assert answer == b"+OK", answer
+
+    def push(self, value: float) -> None:
+        self.read_strings(self.ask(b"XADD jobs * value %f" % value))
+
+    def take(self, consumer: int) -> tuple[bytes, float]:
+        """Waits for a job, and returns its identifier and value. An abandoned job comes before a new one."""
+        claim = b"XAUTOCLAIM jobs group %d %d 0 COUNT 1" % (consumer, VISIBILITY_TIMEOUT * 1000)
+        read = b"XREADGROUP GROUP group %d COUNT 1 BLOCK 200 STREAMS jobs >" % consumer
+        while True:
+            for command in (claim, read):
+                match self.read_strings(self.ask(command)):
+                    case [_cursor_or_stream, identifier, _field, value]:
+                        return identifier, float(value)
+
+    def acknowledge(self, identifier: bytes) -> None:
+        self.ask(b"XACK jobs group " + identifier)
+
+    def read_strings(self, header: bytes) -> list[bytes]:
+        """Reads the rest of a string or of nested arrays, and returns all the strings."""
+        if header.startswith(b"$"):
+            return [self.stream.readline().strip()]
+        assert header.startswith(b"*"), header
+        return [string for _ in range(int(header[1:])) for string in self.read_strings(self.stream.readline())]
