@@ -34,7 +34,7 @@ pub struct Suspect {
 enum Removal {
     /// The steps at these indices of the script are dropped.
     Steps(Vec<usize>),
-    /// These rows of the table of a source keep the rate from before the first of them.
+    /// The listed rows of a source's table keep the rate from before the first of them.
     Rates(usize, Vec<usize>),
     /// A source has Poisson arrivals at this rate.
     Steady(usize, f64),

@@ -52,14 +52,18 @@ fn idle_tier(experiment: &mut Experiment) -> Verdict {
         if is_replaced || alone.balance.key().ends_with("weighted_round_robin") {
             alone.balance = policy("round_robin");
         }
+        // A tier that gains a node gets a new balancer, unless it has all nodes.
+        if is_replaced {
+            alone.nodes.push("{name: outside, cpu: 0.1}".to_owned());
+        }
     }
 
-    let mut beside = alone.clone();
+    let mut extended = alone.clone();
     // The new nodes are too small for a container that has lost its own.
-    beside.nodes.push(format!("{{name: idle, count: {}, cpu: 0.1}}", pick(rng, &[1, 9])));
+    extended.nodes.push(format!("{{name: idle, count: {}, cpu: 0.1}}", pick(rng, &[1, 9])));
     let task = "{arrival: 1h, work: 1s, cpu: 0.1}";
-    beside.classes.push(format!("{{class: idle, nodes: [idle], tasks: [{task}]}}"));
-    check_same_for_main(experiment, &alone, &beside, 1.0)
+    extended.classes.push(format!("{{class: idle, nodes: [idle], tasks: [{task}]}}"));
+    check_same_for_main(experiment, &alone, &extended, 1.0)
 }
 
 /// A tier whose requests all time out changes nothing for an unrelated one, even if their
@@ -69,23 +73,23 @@ fn failing_neighbour(experiment: &mut Experiment) -> Verdict {
     let mut alone = System::draw(rng);
     alone.add_trouble(rng);
 
-    let mut beside = alone.clone();
+    let mut extended = alone.clone();
     let hosts = if alone.has_containers {
         // The nodes have cores enough for both services.
         alone.spare_cores = 1;
-        beside.spare_cores = 1;
+        extended.spare_cores = 1;
         let service = "{name: other, replicas: 2, limits: {cpu: 1}, placed_on: [m1, m2]}";
-        beside.services.push(service.to_owned());
+        extended.services.push(service.to_owned());
         "served_by: other"
     } else {
-        beside.nodes.push("{name: other, count: 2}".to_owned());
+        extended.nodes.push("{name: other, count: 2}".to_owned());
         "nodes: [other]"
     };
-    beside.classes.push(format!(
+    extended.classes.push(format!(
         "{{class: other, {hosts}, arrivals: {{poisson: {{rate: 15}}}}, limit: 25, \
           service: {{fixed: 200ms}}, timeout: 100ms}}"
     ));
-    check_same_for_main(experiment, &alone, &beside, 1.0)
+    check_same_for_main(experiment, &alone, &extended, 1.0)
 }
 
 /// A load fares alike as the calls of one replica and as the requests of one client.

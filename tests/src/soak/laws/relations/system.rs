@@ -151,7 +151,7 @@ impl System {
         policies.extend(key_for("heal", self.heal.as_ref()));
         policies.extend(key_for("detect", self.detect.as_ref()));
 
-        let list = |own: Vec<String>, more: &[String]| [own, more.to_vec()].concat().join(", ");
+        let list = |first: Vec<String>, more: &[String]| [first, more.to_vec()].concat().join(", ");
         format!(
             "{{version: 1, seed: {seed}, until: {until}, nodes: [{}], services: [{}], \
               workload: [{}], policies: {{{}}}, script: [{}], {}}}",
