@@ -57,7 +57,7 @@ impl System {
         let mut arrival = Time::ZERO;
         let mut requests = Vec::new();
         for _ in 0..REQUESTS {
-            arrival = arrival + draw_duration(rng, 1, 100);
+            arrival = arrival + draw_off_grid(rng, 1, 100, 0);
             requests.push((arrival, rng.below(20)));
         }
 
@@ -68,7 +68,7 @@ impl System {
             cores: pick(rng, &[1, 2]),
             spare_cores: 0,
             requests,
-            work: draw_duration(rng, 20, 120),
+            work: draw_off_grid(rng, 20, 120, 1),
             balance: draw_policy(rng),
             guard: draw_optional(rng),
             admit: draw_optional(rng),
@@ -97,7 +97,7 @@ impl System {
             self.script.push(format!("{{at: {at}, set_errors: {{nodes: {{{node}: 1}}}}}}"));
         }
 
-        self.main_keys.push(format!("timeout: {}", draw_duration(rng, 150, 600)));
+        self.main_keys.push(format!("timeout: {}", draw_off_grid(rng, 150, 600, 21)));
         if one_in(rng, 2) {
             self.main_keys.push("retry: {fixed: {attempts: 2}}".to_owned());
         }
@@ -171,6 +171,12 @@ impl System {
         }
         tasks.join(", ")
     }
+}
+
+/// Draws a time that is `offset` microseconds beyond a multiple of 64. Arrivals, completions and
+/// timeouts with different offsets do not coincide, so the order of simultaneous events is no issue.
+fn draw_off_grid(rng: &mut Rng, min_millis: u64, max_millis: u64, offset: u64) -> Duration {
+    Duration(draw_duration(rng, min_millis, max_millis).0 / 64 * 64 + offset)
 }
 
 fn key_for<F: Family>(key: &str, policy: Option<&Policy<F>>) -> Option<String> {
