@@ -40,7 +40,21 @@ fn spread(seed: u64) -> [u64; 4] {
 #[inline]
 fn first_output(seed: u64) -> u64 {
     let [first, _, _, last] = spread(seed);
+    output(first, last)
+}
+
+/// Returns the output of xoshiro256++ for a state with these `first` and `last` words.
+#[inline(always)]
+fn output(first: u64, last: u64) -> u64 {
     first.wrapping_add(last).rotate_left(23).wrapping_add(first)
+}
+
+/// Converts 64 random bits to a uniform number in [0, 1) that is a multiple of 2⁻⁵³.
+#[doc(hidden)]
+#[inline]
+pub fn to_fraction(bits: u64) -> f64 {
+    // The top 53 bits, divided by 2⁵³.
+    (bits >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
 }
 
 #[inline]
@@ -61,14 +75,29 @@ impl Rng {
     /// regardless of earlier draws.
     #[inline(never)]
     pub fn from_key(seed: u64, key: [u64; 2]) -> Self {
+        let seed = keyed_seed(seed, key);
         let mut bytes = [0; 32];
-        bytes.copy_from_slice(spread(keyed_seed(seed, key)).map(u64::to_le_bytes).as_flattened());
+        bytes.copy_from_slice(spread(seed).map(u64::to_le_bytes).as_flattened());
+
+        // Both calls give the same state. The branch spares `from_seed` its search for a nonzero byte.
+        if bytes[0] == 0 {
+            return Self(Xoshiro256PlusPlus::seed_from_u64(seed));
+        }
         Self(Xoshiro256PlusPlus::from_seed(bytes))
     }
 
     /// Returns the first number of the stream [`Self::from_key`], for use as another seed.
     pub fn derive_seed(seed: u64, key: [u64; 2]) -> u64 {
         first_output(keyed_seed(seed, key))
+    }
+
+    /// Returns the first two numbers of the stream [`Self::from_key`], at less cost than the stream.
+    #[doc(hidden)]
+    #[inline]
+    pub fn first_two(seed: u64, key: [u64; 2]) -> [u64; 2] {
+        let [first, second, _, last] = spread(keyed_seed(seed, key));
+        let mixed = second ^ last;
+        [output(first, last), output(first ^ mixed, mixed.rotate_left(45))]
     }
 
     /// Returns 64 random bits.
@@ -80,8 +109,7 @@ impl Rng {
     /// Returns a uniform number in [0, 1) that is a multiple of 2⁻⁵³.
     #[inline]
     pub fn next_f64(&mut self) -> f64 {
-        // The top 53 bits, divided by 2⁵³.
-        (self.next_u64() >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
+        to_fraction(self.next_u64())
     }
 
     /// Returns a uniform number in `0..n`, by Lemire's multiplication with rejection. `n` must not
@@ -116,6 +144,16 @@ mod tests {
         assert_eq!(draws(1, "arrivals"), draws(1, "arrivals"));
         assert_ne!(draws(1, "arrivals"), draws(1, "service"));
         assert_ne!(draws(1, "arrivals"), draws(2, "arrivals"));
+    }
+
+    #[test]
+    fn the_shortcuts_agree_with_the_generator() {
+        for seed in 0..2_000 {
+            let key = [seed % 3, seed % 5];
+            let mut rng = Rng::from_key(seed, key);
+            assert_eq!(rng.0, Xoshiro256PlusPlus::seed_from_u64(keyed_seed(seed, key)));
+            assert_eq!(Rng::first_two(seed, key), [rng.next_u64(), rng.next_u64()]);
+        }
     }
 
     #[test]

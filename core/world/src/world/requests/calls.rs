@@ -27,7 +27,7 @@ use std::num::NonZeroU32;
 use switchyard_base::clock::Time;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{RequestId, Seq, TaskId};
-use switchyard_base::rng::Rng;
+use switchyard_base::rng::{Rng, to_fraction};
 use switchyard_policies::queue::Item;
 use switchyard_scenario::ResolvedCall;
 use switchyard_scenario::model::Model;
@@ -135,9 +135,9 @@ impl PlannedCall {
             return Some(if is_first { first_key } else { Rng::derive_seed(attempt_key, stream) });
         }
 
-        let mut rng = Rng::from_key(attempt_key, stream);
-        let key = if is_first { first_key } else { rng.next_u64() };
-        (rng.next_f64() < self.call.probability).then_some(key)
+        let [first, second] = Rng::first_two(attempt_key, stream);
+        let (key, decision) = if is_first { (first_key, first) } else { (first, second) };
+        (to_fraction(decision) < self.call.probability).then_some(key)
     }
 }
 
@@ -457,8 +457,10 @@ impl World {
 
             let Some(planned) = next else {
                 attempt.failure = calls.has_failed.then_some(Failure::Downstream);
-                let ended = std::mem::take(calls);
-                if attempt.answer.missed.is_some() {
+                if attempt.answer.missed.is_none() {
+                    *calls = CallProgress::default();
+                } else {
+                    let ended = std::mem::take(calls);
                     requests.end_read_through(
                         task,
                         &ended,

@@ -338,10 +338,10 @@ impl Requests {
     ) -> RequestSpec {
         let spec = &self.client_group_mut(client).spec;
         let source = &setup.sources[usize::from(client.source)];
-        let work = spec
-            .service
-            .as_ref()
-            .map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.rng(key, 1)));
+        let work = match &spec.service {
+            Some(service) => service.sample(&mut DrawPurpose::Work.rng(key, 1)),
+            None => Duration::ZERO,
+        };
         let task_key = spec
             .keys
             .as_ref()

@@ -30,7 +30,7 @@ pub(super) struct ServerLoad {
 pub(super) struct ServerLoads(Vec<Vec<ServerLoad>>);
 
 impl ServerLoads {
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn get_mut(&mut self, node: NodeId, slot: u16) -> &mut ServerLoad {
         &mut self.0[node.index()][usize::from(slot)]
     }
@@ -109,7 +109,7 @@ impl Assignments {
     }
 
     /// Removes the assignment of `task`, unless `node` is given and the task is on another one.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn remove(&mut self, task: TaskId, node: Option<NodeId>) -> Option<Assignment> {
         let bucket = self.bucket_of(task);
         let bucket = self.buckets.get_mut(bucket)?;

@@ -189,7 +189,7 @@ impl Routing<'_> {
             balancer.set_next_item(item);
             let offer = Offer { nodes, list, backlogs, shows_all_nodes, is_canary };
             let (id, balancer_id) = offer.pick(balancer, &mut cx, &request, &query)?;
-            self.await_outcome(control, item.task, route, balancer_id, is_canary);
+            self.reborrow().await_outcome(control, item.task, route, balancer_id, is_canary);
             return Some(Pick { id, balancer_id, rule });
         }
 
@@ -209,7 +209,7 @@ impl Routing<'_> {
         }
 
         if index == PEAK_EWMA || is_canary {
-            self.await_outcome(control, item.task, route, id, is_canary);
+            self.reborrow().await_outcome(control, item.task, route, id, is_canary);
         }
         Some(Pick { id, balancer_id: id, rule })
     }

@@ -64,6 +64,22 @@ pub(in crate::world) struct Routing<'a> {
     pub setup: &'a Setup,
 }
 
+impl Routing<'_> {
+    /// Returns a copy for a rare call. The original then need not be in memory on the common path.
+    #[inline(always)]
+    pub(super) fn reborrow(&mut self) -> Routing<'_> {
+        Routing {
+            control_plane: self.control_plane,
+            routes: self.routes,
+            tasks: self.tasks,
+            batch_jobs: self.batch_jobs,
+            extensions: self.extensions,
+            timeline: self.timeline,
+            ..*self
+        }
+    }
+}
+
 impl World {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn routing(&mut self) -> Routing<'_> {
