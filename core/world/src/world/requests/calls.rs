@@ -89,7 +89,8 @@ impl PlannedCall {
         let mut pool_users = Vec::new();
         let mut lists = Vec::new();
         for (source, stages) in sources.iter().zip(&model.call_graph().stages) {
-            let is_sole = stages.iter().flatten().count() == 1;
+            let is_sole =
+                stages.iter().flatten().filter(|call| call.probability > 0.0).count() == 1;
             let mut list = Vec::new();
             for (stage, calls) in (0..).zip(stages) {
                 for (index_in_stage, mut call) in (0..).zip(calls.iter().copied()) {

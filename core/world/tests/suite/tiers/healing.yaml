@@ -15,7 +15,7 @@ examples:
           script: [{at: 5s, set_errors: {nodes: {h1: 1}}}, {at: 10s, update: {service: s, image: v2}}]}
     expect: {healing.ejections: [2, 2], clients.failed: [10, 10]}
   a drained message gets a new visibility timeout:
-    set: {workload.0.limit: 50, workload.0.calls: [{class: db, async: true}], policies.heal: drain,
+    set: {until: 40s, workload.0.limit: 50, workload.0.calls: [{class: db, async: true}], policies.heal: drain,
           workload.1: {class: db, nodes: [db], service: 500ms, threads: 1, binding: late, timeout: 600ms},
           script: [{at: 3s, warn: {node: db1, for: 5s}}]}
     expect: {layers.db.answered: [50, 50], layers.db.attempts: [50, 50]}

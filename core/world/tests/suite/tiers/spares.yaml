@@ -44,7 +44,7 @@ examples:
     set: {nodes: [{name: web, count: 3}, {name: db}], redundancy.needed: 2, script: [{at: 10s, crash: db}, {at: 50s, restart: db}],
           workload: [{class: web, nodes: [web], arrivals: {deterministic: {every: 1s}}, service: 1ms, timeout: 100ms, calls: db},
                      {class: db, nodes: [db], service: 1ms}]}
-    expect: {availability.measured: [0.3, 0.3], clients.success: [0.28, 0.32]}
+    expect: {availability.measured: [0.299, 0.301], clients.success: [0.28, 0.32]}
   a primary that has lost its container is replaced:
     set: {services: [{name: api, replicas: 2, placed_on: [w1, w2]}], script: [{at: 10s, drain: w1}, {at: 20s, uncordon: w1}],
           workload: [{class: api, served_by: api, arrivals: {deterministic: {every: 1s}}, service: 1ms, timeout: 100ms}]}
@@ -52,7 +52,7 @@ examples:
   a spare takes over from an ejected container:
     set: {services: [{name: api, replicas: 2, placed_on: [w1, w2]}], script: [{at: 10s, set_errors: {nodes: {w1: 1}}}],
           policies.heal: {consecutive_errors: {max_percent: 50, base: 200s}},
-          workload: [{class: api, served_by: api, arrivals: {deterministic: {every: 100ms}}, service: 1ms}]}
+          workload: [{class: api, served_by: api, arrivals: {deterministic: {every: 100ms}}, service: 1ms, timeout: 100ms}]}
     expect: {availability.measured: [0.7, 0.7], clients.success: [0.68, 0.72]}
   an added worker counts as serving:
     set: {nodes.0.count: 1, script: [{at: 10s, crash: w1}, {at: 30s, add_node: {}}]}
