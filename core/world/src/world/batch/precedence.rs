@@ -206,7 +206,8 @@ impl<'a> BatchScheduler<'a> {
         let mut ending = self.predicted_releases();
         sort_by_key(&mut ending, |(end, node, _)| (end.0, node.0.into()));
         let mut start = capacity.node_with_most_free_cpu(&mut capacity.nodes(), &need);
-        // A task that fits and was not dispatched waits for a node that its placement policy prefers.
+        // A task that fits and was not dispatched waits for a node that its placement policy
+        // prefers.
         if start.is_some() && !self.dispatcher.needs_decision {
             let awaited = self.awaited_node(&need, &ending)?;
             ending.retain(|(_, node, _)| *node == awaited);

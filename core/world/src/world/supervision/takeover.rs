@@ -90,6 +90,11 @@ impl RedundantUnits {
         tiers.iter().filter(move |tier| !tier.iter().any(|index| has_role(self.all[*index].role)))
     }
 
+    /// Returns whether each of the `tiers` has a unit that serves.
+    fn serves_all(&self, tiers: &[Vec<usize>]) -> bool {
+        self.tiers_without(tiers, |role| role == Role::Serving).next().is_none()
+    }
+
     /// Returns whether the unit at `index` may get a place, and leave one for each of the `tiers`
     /// that has none.
     fn has_vacancy_for(&self, index: usize, tiers: &[Vec<usize>]) -> bool {
@@ -248,29 +253,9 @@ impl Supervisor<'_> {
         else {
             return;
         };
-        let mut conditions: Vec<_> =
-            units.all.iter().map(|unit| self.condition_of(unit.node)).collect();
-
-        // A unit whose containers have moved away must leave its place to one that has them.
         let tiers = self.units_by_tier();
-        if units.tiers_without(&tiers, |role| role == Role::Serving).next().is_some() {
-            for (index, condition) in conditions.iter_mut().enumerate() {
-                if *condition == Condition::Working
-                    && !units.spare.serves
-                    && !tiers.iter().any(|tier| tier.contains(&index))
-                {
-                    *condition = Condition::Excluded;
-                }
-            }
-        }
-
-        // Workers that were added to the units neither fail nor stand by, but they do serve.
-        let added = (units.all.len() as u16..self.workers.len() as u16).map(NodeId);
-        let added_count = added
-            .filter(|node| {
-                units.unit_id(*node).is_none() && self.condition_of(*node) == Condition::Working
-            })
-            .count();
+        let conditions = self.unit_conditions(units, &tiers);
+        let added_count = self.count_added_workers(units);
         let has_detector = self.extensions.detection().is_some()
             || self.active_policies.heartbeat_policy().is_some();
 
@@ -294,7 +279,7 @@ impl Supervisor<'_> {
         }
 
         let mut serving = (units.count(|role| role == Role::Serving) + added_count) as u32;
-        if units.tiers_without(&tiers, |role| role == Role::Serving).next().is_some() {
+        if !units.serves_all(&tiers) {
             serving = serving.min(units.spec.needed.saturating_sub(1));
         }
         units.record_outage_change(serving, cause.or(takeover_event), self.timeline, sink);
@@ -311,7 +296,38 @@ impl Supervisor<'_> {
         }
     }
 
-    /// Returns the units of each tier with its own nodes or ready containers, unless an added worker serves it.
+    /// Returns the condition of each of the `units`.
+    fn unit_conditions(&self, units: &RedundantUnits, tiers: &[Vec<usize>]) -> Vec<Condition> {
+        let needs_vacancy = !units.spare.serves && !units.serves_all(tiers);
+        let mut conditions = Vec::new();
+        for (index, unit) in units.all.iter().enumerate() {
+            let mut condition = self.condition_of(unit.node);
+            // A unit whose containers have moved away must leave its place to one that has them.
+            if needs_vacancy
+                && condition == Condition::Working
+                && !tiers.iter().any(|tier| tier.contains(&index))
+            {
+                condition = Condition::Excluded;
+            }
+            conditions.push(condition);
+        }
+        conditions
+    }
+
+    /// Returns the number of working workers that were added to the `units`. They neither fail nor
+    /// stand by, but they do serve.
+    fn count_added_workers(&self, units: &RedundantUnits) -> usize {
+        let mut count = 0;
+        for node in (units.all.len() as u16..self.workers.len() as u16).map(NodeId) {
+            if units.unit_id(node).is_none() && self.condition_of(node) == Condition::Working {
+                count += 1;
+            }
+        }
+        count
+    }
+
+    /// Returns the units of each tier with its own nodes or ready containers, unless an added
+    /// worker serves it.
     fn units_by_tier(&self) -> Vec<Vec<usize>> {
         let mut tiers = Vec::new();
         let units = self.extensions.supervision().and_then(|state| state.units.as_ref());
