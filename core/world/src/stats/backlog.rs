@@ -33,6 +33,7 @@ impl BacklogMeter {
         self.set_length(self.length.count + 1, now);
     }
 
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn remove_task(&mut self, arrival: Time, now: Time) {
         self.set_length(self.length.count - 1, now);
         if now >= self.from {

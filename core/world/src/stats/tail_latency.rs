@@ -50,7 +50,7 @@ impl Default for TailLatencies {
 
 impl TailLatencies {
     /// Records a task that completed at `now` with the given `turnaround` time.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn record(&mut self, now: Time, turnaround: Duration) {
         if now >= self.end {
             self.close_buckets(now);

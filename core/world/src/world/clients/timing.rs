@@ -51,7 +51,7 @@ impl Task {
 
     /// Marks the task as ended (completed or rejected), even if a node that was declared dead is
     /// still running it.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn end(&mut self, flow: &mut TaskFlow, now: Time) {
         self.end_io(flow, now);
         if self.running_count > 0 {

@@ -64,6 +64,7 @@ impl Default for ClientStats {
 }
 
 impl ClientStats {
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn add_to_trend(&mut self, now: Time, line: TrendLine) {
         self.trend.add(now, line as usize, 1.0);
     }

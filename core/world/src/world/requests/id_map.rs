@@ -151,9 +151,17 @@ impl<K: SequentialId, V> IdMap<K, V> {
     /// Returns the first record whose ID is at least `min`. Stragglers are older than the ring.
     #[inline(never)]
     fn first_from(&self, min: u32) -> Option<(u32, &V)> {
-        let mut recent = min.max(self.end.saturating_sub(self.ring.len() as u32))..self.end;
-        let in_ring = |id| Some((id, self.ring[self.index(id)].record.as_ref()?));
-        self.stragglers.iter_from(min).next().or_else(|| recent.find_map(in_ring))
+        if let Some(straggler) = self.stragglers.iter_from(min).next() {
+            return Some(straggler);
+        }
+
+        let oldest = self.end.saturating_sub(self.ring.len() as u32);
+        for id in min.max(oldest)..self.end {
+            if let Some(record) = &self.ring[self.index(id)].record {
+                return Some((id, record));
+            }
+        }
+        None
     }
 
     #[inline]

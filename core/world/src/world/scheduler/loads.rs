@@ -113,11 +113,17 @@ impl Assignments {
     pub fn remove(&mut self, task: TaskId, node: Option<NodeId>) -> Option<Assignment> {
         let bucket = self.bucket_of(task);
         let bucket = self.buckets.get_mut(bucket)?;
-        let index = bucket.iter().position(|assignment| {
-            assignment.task == task && node.is_none_or(|node| node == assignment.node)
-        })?;
-        self.len -= 1;
-        if index + 1 == bucket.len() { bucket.pop() } else { Some(bucket.swap_remove(index)) }
+        for index in 0..bucket.len() {
+            let assignment = &bucket[index];
+            if assignment.task != task || node.is_some_and(|node| node != assignment.node) {
+                continue;
+            }
+
+            self.len -= 1;
+            let is_last = index + 1 == bucket.len();
+            return if is_last { bucket.pop() } else { Some(bucket.swap_remove(index)) };
+        }
+        None
     }
 
     #[inline]

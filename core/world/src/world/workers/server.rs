@@ -292,7 +292,7 @@ impl Server {
     }
 
     /// Returns whether a task with `demand` fits on the server now.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn has_capacity(&self, demand: &Resources) -> bool {
         match self.processor_share {
             None => self.free.fits(demand),
