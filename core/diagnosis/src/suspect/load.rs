@@ -48,7 +48,8 @@ pub fn suspects(config: &RunConfig) -> Vec<Suspect> {
 
         // A goal about a class has no value without the requests of that class.
         let is_measured = goals.iter().any(|goal| goal.class() == Some(&source.class));
-        let is_late = Some(start) > earliest || starts_at_zero_rate(added) && has_others;
+        let ramps_up = starts_at_zero_rate(added) && has_busier_source(config, source, start);
+        let is_late = Some(start) > earliest || ramps_up;
         if is_late && source.tasks.is_empty() && !is_measured {
             let name = &["the start of {0} traffic at {1}", "{0} 的流量从 {1} 起涌入"];
             push(name, start, Removal::Source(index));
@@ -72,6 +73,16 @@ fn start(source: &Source, added: &SourceAdditions) -> Option<Time> {
 fn starts_at_zero_rate(added: &SourceAdditions) -> bool {
     let mut rows = added.arrivals.iter().flat_map(|table| &table.rows);
     rows.find(|row| row.rate > 0.0).is_some_and(|row| row.ramp)
+}
+
+/// Returns whether a source that has begun by the time `at` sends more than `source`. If none does,
+/// `source` is the load for which the system is designed, even if it ramps up.
+fn has_busier_source(config: &RunConfig, source: &Source, at: Time) -> bool {
+    // The rate of a closed loop or of listed tasks is unknown, so they count as the main load.
+    let rate = |source: &Source| source.arrivals.as_ref().map_or(f64::MAX, Arrivals::mean_rate);
+    config.sources().any(|(other, added)| {
+        start(other, added).is_some_and(|start| start <= at) && rate(other) > rate(source)
+    })
 }
 
 /// Returns the rate above which the row at `index` is a rise: that of the previous row, or the

@@ -141,6 +141,28 @@ expect: {requests.latency.p99: {max: 500ms}}
 }
 
 #[test]
+fn a_ramp_from_no_traffic_is_a_change_only_beside_a_busier_source() {
+    let verdict = |steady_rate: &str| {
+        let scenario = "
+version: 1
+until: 30s
+nodes: [{name: web, cpu: 2}]
+workload:
+  - {class: web, nodes: [web], arrivals: {poisson: {rate: 1}}, service: {fixed: 10ms}, timeout: 5s}
+  - {class: export, tier: web, service: {fixed: 200ms},
+     arrivals: {table: [{at: 0s, rate: 0}, {at: 5s, rate: 15, ramp: true}]}}
+expect: {requests.latency.p99: {max: 500ms}}
+";
+        let overrides = [("workload.0.arrivals.poisson.rate", steady_rate)];
+        let config = RunConfig::parse_with(scenario, &overrides).unwrap();
+        confirm_causes(&config, Budget::default()).remove(0)
+    };
+
+    assert_eq!(names(&verdict("40")), [["the start of export traffic at 0 s"]]);
+    assert_eq!(names(&verdict("1")), [[""; 0]], "the tier is too small for its main load");
+}
+
+#[test]
 fn an_autoscaler_that_scales_down_is_named() {
     let scaler = "{services: [{service: web, class: web, max: 4, metric: concurrency, target: 500,
         every: 5s, down: {window: 0s}}]}";
