@@ -52,9 +52,12 @@ fn print_verdict(verdict: &Verdict) {
     }
 }
 
-/// Returns whether the backlog of `layer` ends near its peak, so that a replay is worth its time.
+/// Returns whether a replay is worth its time: the backlog of `layer` ends near its peak, or more
+/// of its requests are unanswered than chance explains, as they are in a large pool of threads.
 fn may_have_growing_backlog(layer: &LayerView) -> bool {
-    layer.backlog.length > 1 && 2 * layer.backlog.length > layer.backlog.peak
+    let ends_near_peak = layer.backlog.length > 1 && 2 * layer.backlog.length > layer.backlog.peak;
+    let unanswered = layer.requests.saturating_sub(layer.answered + layer.failed);
+    ends_near_peak || unanswered > layer.requests.isqrt()
 }
 
 fn backlog_warning(config: &RunConfig) -> Option<String> {

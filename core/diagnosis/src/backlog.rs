@@ -3,6 +3,7 @@
 use crate::demand::{Period, index_of_max};
 use crate::goal::{Goal, GoalKind, IMPLIED_SLOWDOWN};
 use crate::trigger::SIGNIFICANCE;
+use switchyard_world::system::TierWindow;
 
 /// The number of windows in which a backlog must not have shrunk.
 const RECENT_WINDOWS: usize = 4;
@@ -14,7 +15,7 @@ impl Period<'_> {
     pub fn growing_backlog(&self) -> Option<usize> {
         index_of_max(self.window.tiers.len(), &|tier| {
             let age = self.window.tiers[tier].backlog_age.as_secs_f64();
-            if age > 0.0 && self.is_backlog_growing(tier) { age } else { 0.0 }
+            if age > 0.0 && self.is_growing(tier, |measured| measured.backlog) { age } else { 0.0 }
         })
     }
 
@@ -39,12 +40,20 @@ impl Period<'_> {
         })
     }
 
-    fn is_backlog_growing(&self, tier: usize) -> bool {
+    /// Returns whether ever more requests share the cores of an overloaded tier. They have threads,
+    /// so they are in no backlog.
+    pub fn has_growing_overload(&self) -> bool {
+        let waiting = |measured: &TierWindow| u64::from(measured.total.awaiting_core);
+        self.overloaded_tier().is_some_and(|tier| self.is_growing(tier, waiting))
+    }
+
+    /// Returns whether the number of requests that are `waiting` at `tier` keeps growing.
+    fn is_growing(&self, tier: usize, waiting: fn(&TierWindow) -> u64) -> bool {
         let windows = &self.history.windows[..self.range.end];
         let end = windows.len();
         // These closures take the number of windows that have ended, so 0 is the start of the run.
         let backlog = |count: usize| {
-            count.checked_sub(1).map_or(0.0, |last| windows[last].tiers[tier].backlog as f64)
+            count.checked_sub(1).map_or(0.0, |last| waiting(&windows[last].tiers[tier]) as f64)
         };
         let deviation = |count: usize| {
             let mut requests = 0;

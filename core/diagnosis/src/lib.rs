@@ -94,7 +94,10 @@ pub fn explain_miss(history: &SystemHistory, goal: &Goal) -> Option<Diagnosis> {
 pub fn explain_growing_backlog(history: &SystemHistory) -> Option<Diagnosis> {
     let last = history.windows.len().checked_sub(1)?;
     let now = Period::of_window(history, last);
-    Some(diagnose(history, &[now.backlog_goal(now.growing_backlog()?)], last))
+    if let Some(tier) = now.growing_backlog() {
+        return Some(diagnose(history, &[now.backlog_goal(tier)], last));
+    }
+    now.has_growing_overload().then(|| diagnose(history, &[], last))
 }
 
 impl Goal {

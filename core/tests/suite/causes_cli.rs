@@ -45,4 +45,10 @@ expect: {requests.latency.p99: {max: 100ms}}";
     let (code, _, error) = folder.run("run s.yaml");
     assert_eq!(code, 0);
     assert!(error.contains("the backlog of mail grows without bound"), "{error}");
+
+    // With enough threads, the requests pile up on the database's core and in no queue.
+    let threads = "--set workload.1.threads=1000 --set workload.2.threads=1000";
+    let error = folder.stderr(&format!("run s.yaml {threads} --set nodes.2.cpu=1"));
+    assert!(error.contains("growing backlog: db gets more work than it can do"), "{error}");
+    assert_eq!(folder.stderr(&format!("run s.yaml {threads}")), "");
 }
