@@ -53,7 +53,8 @@ fn greedy_is_fcfs(experiment: &mut Experiment) -> Verdict {
 
 /// Checks that the binding does not matter with one node. The exceptions are documented: each queue
 /// has its own random stream, only the central queue reclaims, and it boosts no running task. It
-/// also ignores context switches when it predicts how far a running task has come.
+/// also ignores context switches when it predicts how far a running task has come, and a worker
+/// cannot see its order when it chooses a processor.
 fn either_binding(experiment: &mut Experiment) -> Verdict {
     let rng = &mut experiment.rng;
     let mut early = Case::draw_on_one_node(rng);
@@ -62,7 +63,9 @@ fn either_binding(experiment: &mut Experiment) -> Verdict {
     });
     early.set_binding(Binding::Early);
     let discipline = early.policies.queue.build();
-    if discipline.preemptive() || discipline.watches() {
+    // Under `lpt`, the task that stopped last does not always rank last.
+    let ranks_choose_core = early.policies.queue.key() == "lpt" && early.nodes[0].cpu > 1.0;
+    if discipline.preemptive() || discipline.watches() || ranks_choose_core {
         early.context_switch = Duration::ZERO;
     }
 
