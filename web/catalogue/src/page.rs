@@ -75,6 +75,7 @@ mod pictures {
     pub mod ring;
     pub mod packing;
     pub mod job;
+    pub mod scheduler;
     pub mod autoscale;
     pub mod requests;
     pub mod system_charts;
@@ -129,6 +130,7 @@ const SECTIONS: &[Section] = &[
     pictures::ring::SECTION,
     pictures::packing::SECTION,
     pictures::job::SECTION,
+    pictures::scheduler::SECTION,
     pictures::autoscale::SECTION,
     pictures::requests::SECTION,
     pictures::system_charts::SECTION,

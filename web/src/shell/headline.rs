@@ -15,6 +15,7 @@ use switchyard_api::ids::Seq;
 use switchyard_api::scenario::Input;
 use switchyard_api::trace::Violation;
 use switchyard_api::view::{Health, WorkerView};
+use switchyard_view::follow::unfinished::has_available_worker;
 use switchyard_view::text::Text;
 use switchyard_view::wording::describe_violation;
 use switchyard_view::wording::headline::cluster_headline;
@@ -142,7 +143,9 @@ impl Headline {
         let has_failure_detector = frame.session().model().detect().is_some();
         if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {
             let message = lang.translate_with(
-                if has_failure_detector {
+                if !has_available_worker(&frame.view) {
+                    Text::OutcomeNoWorker
+                } else if has_failure_detector {
                     Text::HeadlineWorkerDown
                 } else {
                     Text::HeadlineWorkerDownUndetected

@@ -4,17 +4,20 @@
 //! run and need no place in a link. In a run without workers the user sends a write instead, which
 //! is followed until it is committed.
 
+pub mod unfinished;
+
 use crate::frame::{Frame, TaskStep};
 use crate::quorum::is_single_decree_paxos;
 use switchyard_api::clock::Duration;
 use switchyard_api::consensus::{DecisionKind, MessagePurpose};
 use switchyard_api::ids::{NodeId, Seq, TaskId};
-use switchyard_api::scenario::Input;
+use switchyard_api::scenario::{Input, Step};
 use switchyard_api::session::Session;
-use switchyard_api::trace::{Event, EventKind, MessageKind, Site, Trace};
+use switchyard_api::trace::{Event, EventKind, MessageKind, RequeueReason, Site, Trace};
 use switchyard_api::view::{
     ControlView, EntryKind, EntryView, Health, MAX_ITEMS_SHOWN, MessageView, View,
 };
+use unfinished::{detector_timer, is_stranded, stranded_tasks};
 
 /// The sandbox follows one in this many tasks until the user acts.
 pub(crate) const FOLLOW_EVERY: u64 = 6;
@@ -53,24 +56,61 @@ pub fn is_heartbeat(frame: &Frame, message: &MessageView) -> bool {
         || is_plain_reply && request_kind(&frame.trace(), message.id).is_some_and(is_beat)
 }
 
-/// Returns the task to follow at the time of `view`: the last one that the user sent alone or, in a
-/// sandbox where the user has acted on nothing but messages, one of the workload.
+/// Returns the task to follow at the time of `view`: the last one that the user sent alone. A
+/// sandbox otherwise follows a task that the user has since stranded or, while the user has acted
+/// on nothing but messages, one of the workload.
 pub(crate) fn followed_task(session: &Session, view: &View, is_sandbox: bool) -> Option<TaskId> {
     view.protocol?;
     let trace = session.trace();
-    let mut inputs = session.inputs().iter().rev().filter(|step| step.at <= view.now);
-    let task = if is_sandbox && inputs.clone().all(|step| step.input.target_message().is_some()) {
-        TaskId((view.tally.arrived.checked_sub(1)? / FOLLOW_EVERY * FOLLOW_EVERY) as u32)
-    } else {
-        let sent = inputs.find(|step| matches!(&step.input, Input::Submit(it) if it.count == 1))?;
-        let events = trace.since(trace.first_seq_at_or_after(sent.at));
-        let mut events = events.take_while(|event| event.at == sent.at);
-        events.find(|event| matches!(event.kind, EventKind::TaskArrived { .. }))?.kind.task()?
+    let is_current = |task: &TaskId| {
+        last_transition(trace, view, *task).is_some_and(|event| {
+            let has_ended = matches!(
+                event.kind,
+                EventKind::TaskCompleted { .. } | EventKind::TaskRejected { .. }
+            );
+            !has_ended || view.now.since(event.at) < LINGER
+        })
     };
-    let event = last_transition(trace, view, task)?;
-    let has_ended =
-        matches!(event.kind, EventKind::TaskCompleted { .. } | EventKind::TaskRejected { .. });
-    (!has_ended || view.now.since(event.at) < LINGER).then_some(task)
+    let inputs = || session.inputs().iter().rev().filter(|step| step.at <= view.now);
+    if is_sandbox && inputs().all(|step| step.input.target_message().is_some()) {
+        let number = view.tally.arrived.checked_sub(1)? / FOLLOW_EVERY * FOLLOW_EVERY;
+        return Some(TaskId(number as u32)).filter(is_current);
+    }
+
+    let sends_one = |step: &&Step| matches!(&step.input, Input::Submit(it) if it.count == 1);
+    let sent = inputs().find(sends_one).and_then(|step| sent_task(trace, step)).filter(is_current);
+    if sent.is_some() || !is_sandbox {
+        return sent;
+    }
+    let mut later = inputs().take_while(|step| !sends_one(step));
+    let fault = later.find(|step| silences_worker(view, &step.input))?;
+    lost_task(session, view, fault).filter(is_current)
+}
+
+/// Returns the task that arrived because of `step`.
+fn sent_task(trace: &Trace, step: &Step) -> Option<TaskId> {
+    let events = trace.since(trace.first_seq_at_or_after(step.at));
+    let mut events = events.take_while(|event| event.at == step.at);
+    events.find(|event| matches!(event.kind, EventKind::TaskArrived { .. }))?.kind.task()
+}
+
+fn silences_worker(view: &View, input: &Input) -> bool {
+    let (Input::Crash(name) | Input::Pause(name) | Input::Isolate(name)) = input else {
+        return false;
+    };
+    view.workers.iter().any(|worker| worker.name == *name)
+}
+
+/// Returns the oldest task that is stranded, or has been taken from its worker since `fault`.
+fn lost_task(session: &Session, view: &View, fault: &Step) -> Option<TaskId> {
+    let trace = session.trace();
+    let events = trace.since(trace.first_seq_at_or_after(fault.at)).take(EVENT_WINDOW);
+    let requeued = events.take_while(|event| event.seq < view.next).filter_map(|event| {
+        let EventKind::TaskRequeued { task, reason, .. } = event.kind else { return None };
+        matches!(reason, RequeueReason::NodeLost | RequeueReason::NodeRestarted).then_some(task)
+    });
+    let stranded = stranded_tasks(session.world(), view).first().map(|detail| detail.task.id);
+    requeued.chain(stranded).min()
 }
 
 /// Returns the letter of the user's last input, if that input is a write.
@@ -96,6 +136,11 @@ impl Frame {
         self.followed_step().is_some()
     }
 
+    /// Returns whether the followed task waits for the failure detector's timer.
+    pub(crate) fn awaits_detector(&self) -> bool {
+        matches!(self.followed_step(), Some(TaskStep::Stranded(_, Some(_))))
+    }
+
     /// Returns the current step of the followed task or write, if there is one.
     pub(crate) fn followed_step(&self) -> Option<TaskStep> {
         *self.step_cache.get_or_init(|| current_step(self))
@@ -105,6 +150,9 @@ impl Frame {
 /// Computes [`Frame::followed_step`].
 fn current_step(frame: &Frame) -> Option<TaskStep> {
     let Some(task) = frame.followed_task else { return write_step(frame) };
+    if let Some(step) = stranded_step(frame, task) {
+        return Some(step);
+    }
     let trace = frame.trace();
     let event = last_transition(&trace, &frame.view, task)?;
     let receiver = request_receiver(&frame.view, task);
@@ -137,6 +185,20 @@ fn current_step(frame: &Frame) -> Option<TaskStep> {
         (_, Site::Worker(node)) => worker_step(frame, task, node, frame.view.now.since(event.at))
             .unwrap_or(TaskStep::Interrupted(node)),
         _ => entry_step(EntryKind::Assign).unwrap_or(TaskStep::Unassigned),
+    })
+}
+
+/// Returns the step of `task` if it is stranded on a silent worker.
+fn stranded_step(frame: &Frame, task: TaskId) -> Option<TaskStep> {
+    let detail = frame.world().task_detail(task).filter(|it| is_stranded(&frame.view, it))?;
+    let worker = frame.worker(detail.node?)?;
+    let Some(leader) = frame.effective_leader() else { return Some(TaskStep::Stalled) };
+    let declares_dead =
+        |entry: &EntryView| entry.what == EntryKind::NodeDown && entry.node == Some(worker.id);
+    Some(if worker.suspected || uncommitted(leader).any(declares_dead) {
+        TaskStep::DeclaredDead(worker.id)
+    } else {
+        TaskStep::Stranded(worker.id, detector_timer(frame, worker))
     })
 }
 

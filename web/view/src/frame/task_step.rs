@@ -2,7 +2,7 @@
 
 use switchyard_api::clock::Duration;
 use switchyard_api::ids::NodeId;
-use switchyard_api::view::EntryView;
+use switchyard_api::view::{EntryView, TimerView};
 
 /// A step on the way of the followed task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,6 +31,10 @@ pub(crate) enum TaskStep {
     Running(NodeId, Duration),
     /// The task has done its own work and waits for its calls, this long after it started.
     Calling(NodeId, Duration),
+    /// The task is assigned to this silent worker, for which the detector's timer may be running.
+    Stranded(NodeId, Option<TimerView>),
+    /// The leader has declared the task's worker dead, and has yet to requeue the task.
+    DeclaredDead(NodeId),
     /// The task's worker has stopped or lost it.
     Interrupted(NodeId),
     /// This worker has finished the task, and the leader has no entry for that yet.

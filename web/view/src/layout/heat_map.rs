@@ -155,7 +155,7 @@ impl LoadLevel {
     pub fn from_worker(worker: &WorkerView) -> Self {
         // Resource 0 is the CPU.
         let waiting = worker.queue.length as f64 / worker.capacity[0].max(1.0);
-        if worker.health == Health::Crashed {
+        if matches!(worker.health, Health::Crashed | Health::Paused) {
             Self::Down
         } else if waiting >= 3.0 {
             Self::Hot

@@ -124,7 +124,8 @@ impl Player {
         let mut frame = Frame(Rc::new(FrameData { compared, protocol_frames, ..data }));
 
         // The pace depends on the finished frame, whose speed it then limits.
-        self.pace = Pace::for_frame(&frame, self.is_sandbox);
+        // The detector's countdown runs in real time, instead of waiting for other tasks' messages.
+        self.pace = Pace::for_frame(&frame, self.is_sandbox && !frame.awaits_detector());
         if let Some((pace, data)) = self.pace.zip(Rc::get_mut(&mut frame.0)) {
             data.speed = data.speed.min(pace.speed());
         }

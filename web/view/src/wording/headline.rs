@@ -3,15 +3,20 @@
 
 use super::fill_text;
 use super::message::message_name_from;
-use super::status::minority_names;
+use super::status::{describe_leadership, minority_names};
+use crate::follow::unfinished::{has_available_worker, is_cut_from_leader, is_silent};
 use crate::frame::Frame;
 use crate::numbers::format_trimmed;
-use crate::quorum::{can_elect, uses_lease_election};
+use crate::quorum::{
+    are_connected, can_elect, is_participating, reaches_majority, uses_lease_election,
+};
 use crate::text::{Lang, Text};
+use switchyard_api::clock::Duration;
+use switchyard_api::consensus::Role;
 use switchyard_api::ids::Seq;
 use switchyard_api::scenario::{FOLLOWER, Input, Intervention, LEADER, OTHER_CONTROL_NODES, Step};
-use switchyard_api::trace::{Event, EventKind};
-use switchyard_api::view::Health;
+use switchyard_api::trace::{Event, EventKind, Site};
+use switchyard_api::view::{ControlView, Health, View};
 use switchyard_text::remove_cjk_spaces;
 
 /// The maximum number of pending faults that are named.
@@ -63,6 +68,9 @@ fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
         (Input::Isolate(node), _) => fill(Text::YouCutOff, target_name(lang, node)),
         (Input::Partition(groups), _) => describe_partition(lang, groups),
         (Input::Heal(_), _) => fill(Text::YouHealed, ""),
+        (Input::Submit(submit), _) if submit.count > 1 => {
+            fill(Text::YouSentBurst, &submit.count.to_string())
+        }
         (Input::Submit(_), _) => fill(Text::YouSent, &frame.task_name(frame.followed_task?)),
         (Input::Write(character), _) => fill(Text::YouWrote, &character.to_string()),
         _ => return None,
@@ -95,23 +103,82 @@ fn describe_outcome(frame: &Frame, lang: Lang) -> String {
         };
         return lang.translate(text).to_owned();
     };
+    if let Some((text, subject)) = find_obstacle(view, leader) {
+        return lang.translate_with(text, &[&leader.name, subject]);
+    }
+
     let is_first_leader = view.control_tally.offices == u64::from(leader.serving);
-    let is_sending =
-        matches!(frame.last_input(), Some(Input::Submit(_))) && frame.followed_task.is_some();
-    let text = if is_sending {
+    let sent_count = match frame.last_input() {
+        Some(Input::Submit(submit)) => submit.count,
+        _ => 0,
+    };
+    let unnoticed = view.workers.iter().find(|it| is_silent(view, it) && !it.suspected);
+    let dead = view.workers.iter().find(|it| it.suspected && it.health != Health::Removed);
+    let text = if sent_count == 1 && frame.followed_task.is_some() {
         Text::OutcomeFollowTask
+    } else if sent_count > 1 && view.tally.waiting + view.tally.submitting > 1 {
+        Text::OutcomeWatchQueues
+    } else if unnoticed.is_some() && !has_minority {
+        Text::OutcomeUnnoticed
+    } else if dead.is_some() && !has_minority && is_first_leader {
+        Text::OutcomeDeclaredDead
     } else if uses_lease_election(view) {
         Text::StatusHoldsLease
     } else if has_minority {
         Text::OutcomeLeadsMajority
-    } else if is_first_leader {
+    } else if is_first_leader && is_settled(view, leader) {
         Text::OutcomeLeads
+    } else if is_first_leader {
+        return describe_leadership(frame, lang);
     } else if view.tally.arrived == 0 || view.tally.rejected > 0 || view.broken.is_some() {
         Text::HeadlineNewLeader
     } else {
         Text::HeadlineNewLeaderNoLoss
     };
-    lang.translate_with(text, &[&leader.name])
+    let worker = unnoticed.or(dead).map_or("", |worker| &worker.name);
+    lang.translate_with(text, &[&leader.name, worker])
+}
+
+/// Returns the sentence for what keeps `leader` from getting a new task done, and the name of the
+/// node that is to blame, if there is one.
+fn find_obstacle<'a>(view: &'a View, leader: &ControlView) -> Option<(Text, &'a str)> {
+    // A view service announces a later view without wanting to lead it.
+    let challenger = view.control.iter().find(|node| {
+        node.replica.current_term > leader.replica.current_term
+            && !uses_lease_election(view)
+            && (are_connected(view, leader, node) || reaches_majority(view, node))
+    });
+    if let Some(node) = challenger {
+        Some((Text::OutcomeChallenged, &node.name))
+    } else if view.classes.is_empty() {
+        None
+    } else if is_cut_from_leader(view, Site::Gateway) {
+        Some((Text::OutcomeGatewayCutOff, ""))
+    } else if !has_available_worker(view) {
+        Some((Text::OutcomeNoWorker, ""))
+    } else {
+        None
+    }
+}
+
+/// Returns whether `leader` serves, can record tasks, and is followed by every running node, none
+/// of which is about to time out.
+fn is_settled(view: &View, leader: &ControlView) -> bool {
+    // Half a period is allowed for the next heartbeat's way to the followers.
+    let next_heartbeat = leader
+        .heartbeat
+        .map_or(view.now, |timer| timer.due + Duration(timer.due.since(timer.set).0 / 2));
+    let follows = |node: &ControlView| {
+        are_connected(view, leader, node)
+            && node.replica.role == Role::Follower
+            && node.replica.leader == Some(leader.id)
+            && node.election.is_none_or(|timer| timer.due > next_heartbeat)
+    };
+    let mut running = view.control.iter().filter(|node| is_participating(node));
+    leader.serving
+        && view.broken.is_none()
+        && view.tally.rejected == 0
+        && running.all(|node| !node.disk_full && (node.id == leader.id || follows(node)))
 }
 
 fn describe_fault(lang: Lang, step: &Step) -> String {

@@ -96,7 +96,11 @@ pub(super) fn describe_worker_status(view: &View, lang: Lang) -> Option<String> 
     let down = || members().filter(|worker| worker.health == Health::Crashed);
     let total = members().count();
     let busy = members().filter(|worker| !worker.running.is_empty()).count();
+    let paused = members().filter(|worker| worker.health == Health::Paused).count();
     (total > 1).then(|| match (down().next(), down().count()) {
+        (_, count) if paused > 0 => {
+            fill_text(lang, Text::ControlStatusPaused, &[&(paused + count), &total])
+        }
         (None, _) => fill_text(lang, Text::ControlStatusBusy, &[&busy, &total]),
         (Some(worker), 1) => {
             fill_text(lang, Text::ControlStatusOneDown, &[&worker.name, &busy, &(total - 1)])

@@ -3,6 +3,7 @@
 use super::StageCaption;
 use super::status::describe_leadership;
 use crate::follow::followed_write;
+use crate::follow::unfinished::{format_countdown, has_available_worker};
 use crate::frame::{Frame, TaskStep};
 use crate::numbers::format_duration;
 use crate::quorum::uses_lease_election;
@@ -34,6 +35,9 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
             detail: describe_leadership(frame, lang),
         },
         TaskStep::Replicating(entry) => match (entry.what, entry.node) {
+            (EntryKind::Assign, Some(node)) if was_assigned_before(frame) => {
+                at_worker(Text::FollowReassigning, Text::FollowReassigningWhy, node)
+            }
             (EntryKind::Assign, Some(node)) => {
                 at_worker(Text::FollowAssigning, Text::FollowAssigningWhy, node)
             }
@@ -53,11 +57,24 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
             let [majority, voters] = [voters / 2 + 1, voters].map(|count| count.to_string());
             caption(Text::FollowConfirming, Text::FollowMajority, [&majority, &voters])
         }
+        TaskStep::Unassigned if !has_available_worker(&frame.view) => {
+            plain(Text::FollowUnassigned, Text::FollowNoWorker)
+        }
         TaskStep::Unassigned => plain(Text::FollowUnassigned, Text::FollowDurable),
         TaskStep::Ordered(node) => at_worker(Text::FollowOrdered, Text::FollowOrderedWhy, node),
         TaskStep::Queued(node, _) => at_worker(Text::FollowQueued, Text::FollowQueuedWhy, node),
         TaskStep::Calling(node, _) => at_worker(Text::FollowCalling, Text::FollowCallingWhy, node),
         TaskStep::Running(node, _) => at_worker(Text::FollowRunning, Text::FollowRunningWhy, node),
+        TaskStep::Stranded(node, Some(timer)) => {
+            let left = format_countdown(timer, frame.view.now);
+            caption(Text::FollowStranded, Text::FollowCountdown, [&frame.node_name(node), &left])
+        }
+        TaskStep::Stranded(node, None) => {
+            at_worker(Text::FollowStranded, Text::FollowInterruptedWhy, node)
+        }
+        TaskStep::DeclaredDead(node) => {
+            at_worker(Text::FollowDeclaredDead, Text::FollowInterruptedWhy, node)
+        }
         TaskStep::Interrupted(node) => {
             at_worker(Text::FollowInterrupted, Text::FollowInterruptedWhy, node)
         }
@@ -72,4 +89,10 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
             caption(Text::FollowWritten, Text::FollowDurable, [&entry.index.to_string(), ""])
         }
     }
+}
+
+/// Returns whether the followed task has had a worker already.
+fn was_assigned_before(frame: &Frame) -> bool {
+    let detail = frame.followed_task.and_then(|task| frame.world().task_detail(task));
+    detail.is_some_and(|detail| detail.task.attempt > 0)
 }

@@ -35,7 +35,7 @@ enum Appearance {
     Plain,
     /// The followed task, or a container that is ready.
     Solid,
-    /// A task that is blocked, or a container that is coming or going.
+    /// A task that is blocked or stranded, or a container that is coming or going.
     Dashed,
     /// A task that has waited long, or a container that fails.
     Alarming,
@@ -79,6 +79,17 @@ impl Chip {
 
     pub fn from_view(canvas: &Canvas, task: &TaskView, test_id: &'static str) -> Self {
         Self::task(canvas, task.id, task.class, task.name.clone(), test_id)
+    }
+
+    /// Returns the chip of a task that waits for its silent worker.
+    pub fn stranded(canvas: &Canvas, task: &TaskView) -> Self {
+        let mut chip = Self::from_view(canvas, task, "stranded");
+        chip.state = Some(Text::TaskStranded);
+        if chip.appearance == Appearance::Plain {
+            chip.colour = Colour::Bad;
+            chip.appearance = Appearance::Dashed;
+        }
+        chip
     }
 
     /// Returns chips for the first tasks that wait in `queue`, and then for those that do I/O.

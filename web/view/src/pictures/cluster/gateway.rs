@@ -1,5 +1,5 @@
 //! The gateway, which holds each task until the control plane has committed it, and the central
-//! queue, in which tasks and containers wait under late binding.
+//! queue, in which tasks and containers wait under late binding or while no worker can take them.
 
 use super::chips::{Chip, SLOTS_MAX, Slots};
 use super::{TOUCH_TARGET, hit_area_style};
@@ -7,6 +7,7 @@ use crate::drawing::{
     GAP, draw_card_background, draw_label, draw_label_in, draw_wrapped, fit_label, small_style,
     text_width, title_style,
 };
+use crate::follow::unfinished::{count_in_transit, has_central_queue};
 use crate::layout::card::cut_off_label;
 use crate::numbers::format_rate;
 use crate::pictures::canvas::{clickable, test_group};
@@ -23,6 +24,8 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The height below which a card has a single line.
 const STRIP_HEIGHT_MAX: f64 = 76.0;
+/// The height that the gateway keeps while tasks wait for a worker below it.
+const SHRUNK_HEIGHT: f64 = 40.0;
 /// The height of the card of a gateway without a backlog.
 const POLICIES_HEIGHT: f64 = 3.0 * FACT_HEIGHT + 16.0;
 /// The height of a policy or a rate with its name.
@@ -34,12 +37,25 @@ const FOOTER_LINE_HEIGHT: f64 = 15.0;
 pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let view = &canvas.frame.view;
     let has_backlog = !view.control.is_empty();
-    let has_central_queue = view.binding == Binding::Late;
-    let queue_count = if has_central_queue { 2.0 } else { 1.0 };
+    let has_central_queue = has_central_queue(view);
+    let is_late = view.binding == Binding::Late;
+    let queue_count = if is_late { 2.0 } else { 1.0 };
     let footer = has_backlog.then(|| PolicyFooter::new(canvas, area));
     let footer = footer.filter(|it| it.area.y - area.y >= queue_count * STRIP_HEIGHT_MAX);
-    let body = footer.as_ref().map_or(area, |it| Area { height: it.area.y - area.y, ..area });
-    let max_height = if has_backlog { body.height } else { POLICIES_HEIGHT };
+    let mut body = footer.as_ref().map_or(area, |it| Area { height: it.area.y - area.y, ..area });
+    let in_transit = if has_backlog { in_transit_label(canvas) } else { None };
+    if let Some(label) = &in_transit
+        && is_strip(area)
+    {
+        body.width -= text_width(note_style(), label);
+    }
+    let max_height = if has_central_queue && !is_late {
+        SHRUNK_HEIGHT
+    } else if has_backlog {
+        body.height
+    } else {
+        POLICIES_HEIGHT
+    };
     let (gateway, central) = if has_central_queue && is_strip(body) {
         body.split_left(0.42 * body.width, 0.0)
     } else {
@@ -75,6 +91,25 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         );
         svg.with_parent(overlay("central-queue"), |svg| draw_central_queue(svg, canvas, central));
     }
+    if let Some(label) = in_transit {
+        // A column has room in the row of headings above it.
+        let (x, y) = if is_strip(area) {
+            (area.right() - 7.0, area.middle().1 + 4.0)
+        } else {
+            (area.right(), area.y - 9.0)
+        };
+        svg.with_parent(overlay("in-transit"), |svg| svg.text(x, y, note_style(), &label));
+    }
+}
+
+/// Counts the tasks that no queue and no worker shows, if there are any.
+fn in_transit_label(canvas: &Canvas) -> Option<String> {
+    let count = count_in_transit(&canvas.frame.world(), &canvas.frame.view);
+    (count > 0).then(|| canvas.translate_with(Text::TasksInTransit, &[&count.to_string()]))
+}
+
+fn note_style() -> TextStyle {
+    TextStyle::new(11.0, Colour::MutedText).right_aligned()
 }
 
 /// The names of the policies, at the bottom of a card that has a backlog.
@@ -197,8 +232,12 @@ fn draw_central_queue(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let waiting = view.central.length + pending.clone().count();
     let mut chips = Chip::queue(canvas, &view.central);
     chips.extend(pending.take(SLOTS_MAX).map(Chip::container));
-    let list =
-        draw_title(svg, area, canvas.translate(Text::CentralQueueTitle), waiting, Colour::Text);
+    let (title, colour) = if view.binding == Binding::Late {
+        (Text::CentralQueueTitle, Colour::Text)
+    } else {
+        (Text::NoWorkerTitle, Colour::Bad)
+    };
+    let list = draw_title(svg, area, canvas.translate(title), waiting, colour);
     Slots::named(canvas, list, &chips).draw(
         svg,
         canvas,

@@ -6,6 +6,8 @@ mod grid;
 mod zoom_buttons;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod truth_tests;
 
 use crate::drawing::draw_card_background;
 use crate::layout::card::{workers_in_service, workers_on_page};

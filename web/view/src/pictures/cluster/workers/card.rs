@@ -1,20 +1,24 @@
-//! The card of one worker: its condition, its running and waiting tasks, its containers and its
-//! resources. A small card leaves out words first.
+//! The card of one worker: its condition, its running, waiting and stranded tasks, its containers
+//! and its resources. A small card leaves out words first.
 
 use crate::drawing::{
     FOLLOWED, draw_difference_mark, draw_label_in, draw_progress_bar, draw_with_emphasis,
     fit_label, small_style, text_width, title_style,
 };
+use crate::follow::unfinished::{
+    detector_timer, format_countdown, is_silent, may_hold, stranded_tasks,
+};
 use crate::layout::card::{cut_off_label, describe_worker, is_cut_off, worker_condition};
 use crate::numbers::format_percent;
 use crate::pictures::canvas::{clickable, test_group};
 use crate::pictures::cluster::chips::{Chip, SLOTS_MAX, Slots};
+use crate::pictures::cluster::progress;
 use crate::pictures::cluster::wires::draw_cut_mark;
 use crate::pictures::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard_api::scenario::Binding;
 use switchyard_api::trace::Site;
-use switchyard_api::view::{Health, WorkerView};
+use switchyard_api::view::{Health, TaskDetail, TimerView, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle};
 
 const HEIGHT_MAX: f64 = 124.0;
@@ -39,8 +43,10 @@ pub(super) fn draw_all(svg: &mut SvgBuilder, canvas: &Canvas, cards: &[(&WorkerV
     // All names get the same width, so that the bars line up.
     let name_width =
         cards.iter().map(|(worker, _)| text_width(title_style(), &worker.name)).fold(0.0, f64::max);
+    let stranded = stranded_tasks(&canvas.frame.world(), &canvas.frame.view);
     for (worker, area) in cards {
-        svg.with_parent(test_group("worker"), |svg| draw(svg, canvas, worker, *area, name_width));
+        let card = Card::new(canvas, worker, &stranded);
+        svg.with_parent(test_group("worker"), |svg| draw(svg, &card, *area, name_width));
     }
 }
 
@@ -61,19 +67,16 @@ pub(super) fn group(canvas: &Canvas, worker: &WorkerView) -> Element {
 
 /// Returns the word for what is wrong with `worker`, if anything is.
 pub(super) fn trouble(canvas: &Canvas, worker: &WorkerView) -> Option<Text> {
-    let (_, condition) = worker_condition(worker, &canvas.frame.view);
-    (condition != Text::Up).then_some(condition)
+    let view = &canvas.frame.view;
+    let (_, condition) = worker_condition(worker, view);
+    if condition != Text::Up {
+        return Some(condition);
+    }
+    is_silent(view, worker).then_some(Text::WorkerCutOff)
 }
 
-fn draw(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: Area, name_width: f64) {
-    let view = &canvas.frame.view;
-    let card = Card {
-        canvas,
-        worker,
-        trouble: trouble(canvas, worker),
-        has_queue: !view.classes.is_empty() && view.binding != Binding::Late,
-        has_containers: !view.services.is_empty(),
-    };
+fn draw(svg: &mut SvgBuilder, card: &Card, area: Area, name_width: f64) {
+    let Card { canvas, worker, .. } = *card;
     let parts = card.lay_out(area, name_width);
     svg.with_parent(group(canvas, worker), |svg| {
         card.draw_background(svg, area);
@@ -81,8 +84,11 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: Area, 
         draw_label_in(svg, parts.name, style, &worker.name);
         card.draw_status(svg, &parts);
         card.draw_meters(svg, parts.meters);
+        card.draw_countdown_bar(svg, &parts);
     });
-    card.draw_bars(svg, parts.bars);
+    if card.shows_progress(&parts) {
+        card.draw_bars(svg, parts.bars);
+    }
     card.draw_contents(svg, &parts);
     if is_cut_off(canvas.frame, Site::Worker(worker.id)) {
         svg.with_parent(test_group("cut"), |svg| {
@@ -109,6 +115,10 @@ struct Card<'a> {
     canvas: &'a Canvas<'a>,
     worker: &'a WorkerView,
     trouble: Option<Text>,
+    /// The stranded tasks of all workers.
+    stranded: &'a [TaskDetail],
+    /// The timer after which the failure detector declares the worker dead.
+    countdown: Option<TimerView>,
     has_queue: bool,
     has_containers: bool,
 }
@@ -126,7 +136,21 @@ struct Parts {
     meters: Area,
 }
 
-impl Card<'_> {
+impl<'a> Card<'a> {
+    fn new(canvas: &'a Canvas<'a>, worker: &'a WorkerView, stranded: &'a [TaskDetail]) -> Self {
+        let view = &canvas.frame.view;
+        Self {
+            canvas,
+            worker,
+            trouble: trouble(canvas, worker),
+            stranded,
+            countdown: detector_timer(canvas.frame, worker),
+            has_queue: !view.classes.is_empty()
+                && (view.binding != Binding::Late || is_silent(view, worker)),
+            has_containers: !view.services.is_empty(),
+        }
+    }
+
     fn lay_out(&self, area: Area, name_width: f64) -> Parts {
         let has_tasks = !self.canvas.frame.view.classes.is_empty();
         let has_contents = self.has_queue || self.has_containers;
@@ -184,20 +208,25 @@ impl Card<'_> {
         }
     }
 
+    fn is_stopped(&self) -> bool {
+        matches!(self.worker.health, Health::Crashed | Health::Paused)
+    }
+
+    /// Returns whether the running tasks are drawn as bars. Otherwise they are chips.
+    fn shows_progress(&self, parts: &Parts) -> bool {
+        parts.bars.width > 0.0 && !self.is_stopped()
+    }
+
     fn trouble_colour(&self) -> Colour {
         match self.trouble {
-            Some(Text::Spare | Text::Draining | Text::Paused) => Colour::MutedText,
+            Some(Text::Spare | Text::Draining) => Colour::MutedText,
             _ => Colour::Bad,
         }
     }
 
     fn draw_background(&self, svg: &mut SvgBuilder, area: Area) {
         let radius = (area.height / 4.0).min(10.0);
-        let fill = Style::fill(if self.worker.health == Health::Crashed {
-            Colour::BadTint
-        } else {
-            Colour::Panel
-        });
+        let fill = Style::fill(if self.is_stopped() { Colour::BadTint } else { Colour::Panel });
         let style = if self.canvas.is_selected(ClickAction::Worker(self.worker.id)) {
             fill.with_outline(Colour::Accent, 2.0)
         } else if self.trouble.is_some() {
@@ -218,7 +247,9 @@ impl Card<'_> {
         let area = parts.status;
         if let Some(trouble) = self.trouble {
             let style = TextStyle::new(12.0, self.trouble_colour()).bold();
-            return draw_label_in(svg, area, style, canvas.translate(trouble));
+            let word = canvas.translate(trouble);
+            draw_label_in(svg, area, style, word);
+            return self.draw_detection(svg, area.split_left(text_width(style, word), 5.0).1);
         }
 
         let running = &self.worker.running;
@@ -264,11 +295,64 @@ impl Card<'_> {
         }
     }
 
+    /// Draws, at the right end of `area`, the time until the failure detector notices the worker's
+    /// silence, or that it has noticed.
+    fn draw_detection(&self, svg: &mut SvgBuilder, area: Area) {
+        let canvas = self.canvas;
+        let labels = match self.countdown {
+            Some(timer) => {
+                let left = format_countdown(timer, canvas.frame.view.now);
+                vec![canvas.translate_with(Text::WorkerTimeout, &[&left]), left]
+            }
+            None if self.worker.suspected && self.is_stopped() => {
+                vec![canvas.translate(Text::WorkerDetected).to_owned()]
+            }
+            None => return,
+        };
+        let style = TextStyle::new(11.0, Colour::Text).right_aligned();
+        if let Some(label) = labels.iter().find(|label| text_width(style, label) <= area.width) {
+            svg.with_parent(test_group("detection"), |svg| {
+                svg.text(area.right(), area.middle().1 + 4.2, style, label);
+            });
+        }
+    }
+
+    /// Draws the detector's timer as a shrinking bar, where a working worker shows its progress.
+    fn draw_countdown_bar(&self, svg: &mut SvgBuilder, parts: &Parts) {
+        if let Some(timer) = self.countdown
+            && self.is_stopped()
+            && parts.bars.width > 0.0
+        {
+            let track = Area::centred_at(parts.bars.middle(), parts.bars.width, BAR_HEIGHT);
+            let passed = progress(timer.set, timer.due, self.canvas.frame.view.now);
+            draw_progress_bar(svg, track, Colour::Bad, 1.0 - passed);
+        }
+    }
+
+    /// Returns chips for the worker's tasks that are neither in its queue nor drawn as bars.
+    fn unqueued_chips(&self, parts: &Parts) -> Vec<Chip> {
+        let Self { canvas, worker, .. } = *self;
+        let mut chips = Vec::new();
+        if self.trouble.is_some() && !self.shows_progress(parts) {
+            for task in &worker.running {
+                chips.push(if self.is_stopped() {
+                    Chip::stranded(canvas, task)
+                } else {
+                    Chip::from_view(canvas, task, "run")
+                });
+            }
+        }
+        for TaskDetail { task, node, .. } in self.stranded {
+            let is_running = worker.running.iter().any(|running| running.id == task.id);
+            if *node == Some(worker.id) && !is_running && !may_hold(&worker.queue, task.id) {
+                chips.push(Chip::stranded(canvas, task));
+            }
+        }
+        chips
+    }
+
     /// Draws the progress of the running tasks, side by side.
     fn draw_bars(&self, svg: &mut SvgBuilder, area: Area) {
-        if area.width <= 0.0 {
-            return;
-        }
         let track = Area::centred_at(area.middle(), area.width, BAR_HEIGHT);
         let running = &self.worker.running;
         if running.is_empty() {
@@ -277,14 +361,9 @@ impl Card<'_> {
         let count = running.len().min(BARS_MAX).min((area.width / 8.0) as usize);
         for (position, task) in running[..count].iter().enumerate() {
             let chip = Chip::from_view(self.canvas, task, "run");
-            let progress = 1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64;
+            let done = 1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64;
             svg.with_parent(chip.group(self.canvas), |svg| {
-                draw_progress_bar(
-                    svg,
-                    track.cell(position, [count, 1], 2.0),
-                    chip.colour,
-                    progress,
-                );
+                draw_progress_bar(svg, track.cell(position, [count, 1], 2.0), chip.colour, done);
             });
         }
     }
@@ -295,6 +374,7 @@ impl Card<'_> {
             return;
         }
 
+        let mut chips = self.unqueued_chips(parts);
         if self.has_containers {
             let containers;
             (containers, area) =
@@ -303,17 +383,19 @@ impl Card<'_> {
         } else if self.has_queue && parts.is_full {
             let label;
             (label, area) = area.split_left(parts.name.width, 6.0);
+            let word = if chips.is_empty() { Text::WorkerQueue } else { Text::WorkerStranded };
             draw_label_in(
                 svg,
                 Area { height: 22.0, ..label },
                 small_style(),
-                self.canvas.translate(Text::WorkerQueue),
+                self.canvas.translate(word),
             );
         }
 
         if self.has_queue {
             let queue = &self.worker.queue;
-            let chips = Chip::queue(self.canvas, queue);
+            let total = chips.len() + queue.length + queue.blocked.len();
+            chips.append(&mut Chip::queue(self.canvas, queue));
             let has_names = area.height >= 16.0 && area.width >= 64.0;
             let mut slots = if has_names {
                 Slots::named(self.canvas, area, &chips)
@@ -321,7 +403,7 @@ impl Card<'_> {
                 Slots::small(area)
             };
             slots.outlined = queue.limit.map_or(slots.count, |limit| limit as usize);
-            slots.draw(svg, self.canvas, &chips, queue.length + queue.blocked.len());
+            slots.draw(svg, self.canvas, &chips, total);
         }
     }
 

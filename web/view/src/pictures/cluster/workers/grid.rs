@@ -118,7 +118,14 @@ fn draw_tile(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: A
 
     svg.with_parent(card::group(canvas, worker), |svg| {
         let ink = if level == LoadLevel::Hot { Colour::TextOnFill } else { Colour::Text };
-        if level == LoadLevel::Down {
+        if worker.health == Health::Paused {
+            svg.rect(area, radius, Style::line(Colour::Bad, 1.0).dash("3 2"));
+            let (x, y) = head.middle();
+            let arm = head.height / 5.0;
+            for x in [x - arm / 2.0, x + arm / 2.0] {
+                svg.line([x, y - arm, x, y + arm], Style::line(Colour::Bad, 1.5));
+            }
+        } else if level == LoadLevel::Down {
             svg.rect(area, radius, Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.0));
             draw_cross(svg, head.middle(), head.height / 5.0, 1.5);
         } else {
@@ -229,9 +236,9 @@ fn summary(canvas: &Canvas, workers: &[&WorkerView], page: &Range<usize>, total:
     {
         return describe_worker(worker, &canvas.frame.view, canvas.lang);
     }
-    let down = workers.iter().filter(|worker| worker.health == Health::Crashed).count();
-    let idle =
-        workers.iter().filter(|worker| LoadLevel::from_worker(worker) == LoadLevel::Idle).count();
+    let [down, idle] = [LoadLevel::Down, LoadLevel::Idle].map(|level| {
+        workers.iter().filter(|worker| LoadLevel::from_worker(worker) == level).count()
+    });
     let [first, last, all, busy, down] =
         [page.start + 1, page.end, total, workers.len() - idle - down, down]
             .map(|it| it.to_string());
