@@ -7,7 +7,7 @@
 pub mod unfinished;
 
 use crate::frame::{Frame, TaskStep};
-use crate::quorum::is_single_decree_paxos;
+use crate::quorum::{is_single_decree_paxos, uses_lease_election};
 use switchyard_api::clock::Duration;
 use switchyard_api::consensus::{DecisionKind, MessagePurpose};
 use switchyard_api::ids::{NodeId, Seq, TaskId};
@@ -243,7 +243,13 @@ fn replication_step(view: &View, leader: &ControlView, entry: &EntryView) -> Tas
     let is_first_entry = matches!(entry.what, EntryKind::Submit | EntryKind::Write);
     // Counting replies does not commit an entry of an earlier term.
     let is_current = entry.term == leader.replica.current_term;
-    if is_first_entry && is_current && holders.count() > voters.len() / 2 {
+    let has_enough_copies = if uses_lease_election(view) {
+        let mut backups = leader.replica.peers.iter().map(|peer| &view.control[peer.id.index()]);
+        backups.all(|backup| backup.log.contains(entry))
+    } else {
+        holders.count() > voters.len() / 2
+    };
+    if is_first_entry && is_current && has_enough_copies {
         TaskStep::Confirming
     } else {
         TaskStep::Replicating(*entry)

@@ -19,7 +19,7 @@ pub(crate) enum TaskStep {
     Replicating(EntryView),
     /// The task waits for a round of single-decree Paxos, whose logs hold only chosen entries.
     Proposing,
-    /// A majority has the task's first entry, and the leader waits for the replies.
+    /// Enough nodes have the task's first entry, and the leader waits for the replies.
     Confirming,
     /// The task is committed and has no worker.
     Unassigned,

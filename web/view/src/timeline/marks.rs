@@ -3,6 +3,7 @@
 use super::MarkKind::{self, Change, Crash, Down, Elected, Recovered};
 use crate::text::Text;
 use switchyard_api::clock::Time;
+use switchyard_api::consensus::raft::{TransferStep, Why};
 use switchyard_api::guard::Circuit;
 use switchyard_api::heal::Remedy;
 use switchyard_api::scenario::{Input, Intervention, Step};
@@ -27,6 +28,11 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
         // The disk starts to report writes as durable that are not.
         EventKind::DiskLies { writes: 1.. } => (Down, Text::MarkDiskLies),
         EventKind::TookOffice { .. } => (Elected, Text::MarkLeads),
+        EventKind::Consensus { note }
+            if matches!(**note, Why::Transfer { step: TransferStep::CatchingUp, .. }) =>
+        {
+            (Change, Text::MarkHandover)
+        }
         EventKind::NodeDown { .. } => (Down, Text::MarkDeclaredDead),
         EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => {
             (Recovered, Text::MarkRestarts)

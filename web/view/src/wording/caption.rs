@@ -15,7 +15,7 @@ use crate::quorum::{are_connected, is_participating, reaches_majority, uses_leas
 use crate::text::{Lang, Text};
 use crate::timeline::{MarkKind, affected_worker, timeline_mark_kind};
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::consensus::raft::{Campaign, Why};
+use switchyard_api::consensus::raft::{Campaign, TransferStep, Why};
 use switchyard_api::consensus::{DecisionKind, Role};
 use switchyard_api::ids::{ReplicaId, Seq};
 use switchyard_api::trace::{Event, EventKind, MessageKind, Site};
@@ -311,6 +311,14 @@ fn elected_caption(
     [granted, voters]: [u8; 2],
 ) -> StageCaption {
     let name = super::site_name(frame, lang, event.site);
+    if let Some(previous) = handed_over_by(frame, event) {
+        let previous = super::site_name(frame, lang, previous);
+        return StageCaption {
+            text: lang.translate_with(Text::CaptionLeadsAfterTransfer, &[&name, &previous]),
+            detail: lang.translate(Text::CaptionNoTimeoutPassed).to_owned(),
+        };
+    }
+
     let voters_for = format_voters(frame, lang, event);
     let text = if voters_for.is_empty() {
         lang.translate_with(Text::CaptionNodeLeads, &[&name])
@@ -320,6 +328,28 @@ fn elected_caption(
     let majority =
         lang.translate_with(Text::CaptionMajority, &[&granted.to_string(), &voters.to_string()]);
     StageCaption { text, detail: majority }
+}
+
+/// Returns the earlier leader, if the election that was won in `event` began with its handover.
+fn handed_over_by(frame: &Frame, event: &Event) -> Option<Site> {
+    let trace = frame.trace();
+    for earlier in trace.until(event.seq).rev().take(EVENT_WINDOW) {
+        let EventKind::Consensus { note: decision } = &earlier.kind else { continue };
+        match **decision {
+            Why::BecameCandidate { campaign, .. }
+                if earlier.site == event.site && campaign != Campaign::Transfer =>
+            {
+                return None;
+            }
+            Why::Transfer { to, step: TransferStep::TimeoutNowSent }
+                if Site::Control(to) == event.site =>
+            {
+                return Some(earlier.site);
+            }
+            _ => {}
+        }
+    }
+    None
 }
 
 /// Returns the caption for a candidate: the reason for its campaign and its progress.

@@ -2,13 +2,14 @@
 
 use super::StageCaption;
 use super::status::describe_leadership;
+use super::vocabulary::Vocabulary;
 use crate::follow::followed_write;
 use crate::follow::unfinished::{format_countdown, has_available_worker};
 use crate::frame::{Frame, TaskStep};
 use crate::numbers::format_duration;
-use crate::quorum::uses_lease_election;
 use crate::text::{Lang, Text};
-use switchyard_api::view::EntryKind;
+use switchyard_api::consensus::{Datum, Role};
+use switchyard_api::view::{EntryKind, EntryView, View};
 
 /// Returns the caption for `step` of the followed task or write.
 pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCaption {
@@ -16,14 +17,16 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
         .or_else(|| followed_write(frame).map(|character| format!("“{character}”")))
         .unwrap_or_default();
     let leader = frame.leader().map_or("", |leader| &leader.name);
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
+    let role = vocabulary.role_name(Role::Leader);
 
     let caption = |text, detail, [first, second]: [&str; 2]| {
-        let fill = |text: Text| lang.translate_with(text, &[&task, leader, first, second]);
+        let fill = |text: Text| lang.translate_with(text, &[&task, leader, first, second, role]);
         StageCaption { text: fill(text), detail: fill(detail) }
     };
     let plain = |text, detail| caption(text, detail, ["", ""]);
     let at_worker = |text, detail, node| caption(text, detail, [&frame.node_name(node), ""]);
-    let has_backups = uses_lease_election(&frame.view);
+    let words = ReplicationWords::new(&frame.view);
 
     match step {
         TaskStep::Arriving => plain(Text::FollowArriving, Text::FollowArrivingWhy),
@@ -43,19 +46,20 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
             }
             (EntryKind::Finish, _) => plain(Text::FollowFinishing, Text::FollowFinishingWhy),
             _ => {
-                let index = entry.index.to_string();
-                let detail =
-                    if has_backups { Text::FollowCopiedToBackups } else { Text::FollowAppendedWhy };
-                caption(Text::FollowAppended, detail, [&index, ""])
+                let position = zxid(frame, &entry).unwrap_or_else(|| entry.index.to_string());
+                let period = vocabulary.term_label(entry.term);
+                caption(words.appended, words.sending, [&position, &period])
             }
         },
-        TaskStep::Confirming if has_backups => {
-            plain(Text::FollowConfirming, Text::FollowAllBackups)
-        }
         TaskStep::Confirming => {
             let voters = frame.leader().map_or(0, |leader| leader.replica.membership.voters.len());
-            let [majority, voters] = [voters / 2 + 1, voters].map(|count| count.to_string());
-            caption(Text::FollowConfirming, Text::FollowMajority, [&majority, &voters])
+            // Viewstamped Replication counts only the backups' replies.
+            let needed = voters / 2 + usize::from(words.quorum != Text::FollowPrepareOks);
+            caption(
+                Text::FollowConfirming,
+                words.quorum,
+                [&needed.to_string(), &voters.to_string()],
+            )
         }
         TaskStep::Unassigned if !has_available_worker(&frame.view) => {
             plain(Text::FollowUnassigned, Text::FollowNoWorker)
@@ -89,6 +93,40 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
             caption(Text::FollowWritten, Text::FollowDurable, [&entry.index.to_string(), ""])
         }
     }
+}
+
+/// A protocol's sentences about the replication of an entry.
+struct ReplicationWords {
+    appended: Text,
+    sending: Text,
+    quorum: Text,
+}
+
+impl ReplicationWords {
+    fn new(view: &View) -> Self {
+        let [appended, sending, quorum] = match view.protocol.map_or("", |protocol| protocol.key) {
+            "multi_paxos" => [Text::FollowInInstance, Text::FollowAcceptNext, Text::FollowChosen],
+            "zab" => [Text::FollowWithZxid, Text::FollowProposalNext, Text::FollowAcks],
+            "vr" => [Text::FollowWithOpNumber, Text::FollowPrepareNext, Text::FollowPrepareOks],
+            "primary_backup" => {
+                [Text::FollowAppended, Text::FollowCopiedToBackups, Text::FollowAllBackups]
+            }
+            _ => [Text::FollowAppended, Text::FollowAppendedWhy, Text::FollowMajority],
+        };
+        Self { appended, sending, quorum }
+    }
+}
+
+/// Returns the zxid of an `entry` that Zab's leader has proposed, or `None` in other protocols.
+fn zxid(frame: &Frame, entry: &EntryView) -> Option<String> {
+    let leader = frame.leader()?;
+    let fields = &leader.details.as_ref()?.durable;
+    let (_, Datum::Text(last)) = fields.iter().find(|(name, _)| *name == "lastZxid")? else {
+        return None;
+    };
+    let (epoch, last_counter) = last.split_once('.')?;
+    let later_count = leader.replica.last_index.0 - entry.index.0;
+    Some(format!("{epoch}.{}", last_counter.parse::<u64>().ok()?.checked_sub(later_count)?))
 }
 
 /// Returns whether the followed task has had a worker already.

@@ -18,7 +18,7 @@ texts! {
     OutcomeNoWorker: "No worker is available, so new tasks wait.", "没有可用的工作节点，新任务只能等待。";
     OutcomeUnnoticed: "{0} has not noticed that {1} is silent.", "{0} 还没发现 {1} 已经失联。";
     OutcomeDeclaredDead: "{0} counts {1} as dead, and uses the others.", "{0} 已判定 {1} 宕机，改用其余节点。";
-    OutcomeWatchQueues: "Watch the queues drain.", "看队列如何逐渐清空。";
+    OutcomeWatchQueues: "Watch the queues fill and drain.", "看队列如何排满，再逐渐清空。";
     ControlStatusPaused: "Workers that are paused or down: {0} of {1}.", "{1} 个工作节点中有 {0} 个暂停或宕机。";
 
     // A lost task. The placeholders are the task, the leader, the worker and a time.
@@ -28,4 +28,31 @@ texts! {
     FollowReassigning: "{1} picks {2} for another attempt at {0}.", "{1} 改派 {2} 再次运行 {0}。";
     FollowReassigningWhy: "A late result of the earlier attempt will be refused.", "上一次尝试迟到的结果会被拒绝。";
     FollowNoWorker: "No worker is available.", "目前没有可用的工作节点。";
+
+    // Replication in each protocol. `{2}` is a position in the log, or the size of a quorum.
+    FollowInInstance: "{1} has {0} in its log as instance {2}.", "{1} 把 {0} 记为实例 {2}。";
+    FollowAcceptNext: "It sends Accept to the acceptors, with ballot {3}.", "接下来它用提案号 {3} 向接受者发送 Accept。";
+    FollowChosen: "It is chosen once {2} of {3} acceptors have accepted it.", "{3} 个接受者中有 {2} 个接受，它就被选定。";
+    FollowWithZxid: "{1} has {0} in its log with zxid {2}.", "{1} 把 {0} 记入日志，zxid 为 {2}。";
+    FollowProposalNext: "Each follower gets it as a proposal next.", "接下来它要把这个提议发给每个跟随者。";
+    FollowAcks: "Once {2} of {3} nodes have acknowledged the proposal, it sends Commit.", "{3} 个节点中有 {2} 个确认了提议，它就发送 Commit。";
+    FollowWithOpNumber: "{1} has {0} in its log with op-number {2}.", "{1} 把 {0} 记入日志，操作号为 {2}。";
+    FollowPrepareNext: "It sends Prepare to the backups of view {3}.", "接下来它要向视图 {3} 的备份节点发送 Prepare。";
+    FollowPrepareOks: "The primary needs PrepareOk from {2} {2|backup|backups}.", "主节点需要 {2} 个备份节点回复 PrepareOk。";
+
+    // A read in the picture of the cluster.
+    ReadAtNode: "Read at {0}", "向 {0} 读取";
+    ReadWaits: "no answer yet", "尚无答复";
+    ReadAnswered: "answered", "已答复";
+    ReadAnsweredStale: "stale answer", "答复已过时";
+    ReadRefused: "refused", "被拒绝";
+
+    // A transfer of leadership.
+    MarkHandover: "{0} hands over", "{0} 移交";
+    CaptionLeadsAfterTransfer: "{0} leads: {1} handed over to it.", "{0} 成为领导者：{1} 把领导权移交给了它。";
+    CaptionNoTimeoutPassed: "It asked for votes at once, so no election timeout had to pass.", "它立即请求投票，不必等到选举超时。";
+
+    // The gateway's card.
+    SendBurst: "Send {0} tasks at once", "一次发送 {0} 个任务";
+    PolicyAwaitsCommit: "{0} runs until the change is committed.", "更改提交之前，仍使用“{0}”。";
 }

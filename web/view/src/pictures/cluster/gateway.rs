@@ -1,6 +1,8 @@
 //! The gateway, which holds each task until the control plane has committed it, and the central
 //! queue, in which tasks and containers wait under late binding or while no worker can take them.
 
+mod read;
+
 use super::chips::{Chip, SLOTS_MAX, Slots};
 use super::{TOUCH_TARGET, hit_area_style};
 use crate::drawing::{
@@ -14,6 +16,7 @@ use crate::pictures::canvas::{clickable, test_group};
 use crate::pictures::{Canvas, ClickAction};
 use crate::quorum::reaches_majority;
 use crate::text::{Text, policy_name_by_key};
+use read::Read;
 use switchyard_api::balance::Balance;
 use switchyard_api::place::Place;
 use switchyard_api::queue::Queue;
@@ -33,8 +36,21 @@ const FACT_HEIGHT: f64 = 58.0;
 const FOOTER_FONT: Font = Font::plain(11.0);
 const FOOTER_LINE_HEIGHT: f64 = 15.0;
 
-/// Draws the gateway in `area`, with the central queue below or beside it.
+/// Draws the gateway in `area`, with the central queue and the latest read below or beside it.
 pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+    let Some(read) = Read::latest(canvas) else { return draw_card(svg, canvas, area) };
+    // A read goes straight to a control node, so its badge lies outside the gateway's card.
+    let [width, height] = read::SIZE;
+    let (card, badge) = if is_strip(area) {
+        area.split_left(area.width - width - 4.0, 4.0)
+    } else {
+        area.split_top(area.height - height - 4.0, 4.0)
+    };
+    draw_card(svg, canvas, card);
+    read.draw(svg, canvas, badge);
+}
+
+fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let view = &canvas.frame.view;
     let has_backlog = !view.control.is_empty();
     let has_central_queue = has_central_queue(view);
@@ -71,7 +87,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         }
         draw_card_background(svg, if has_backlog || has_central_queue { area } else { gateway });
         if let Some(footer) = &footer {
-            footer.draw(svg);
+            footer.draw(svg, canvas);
         } else if !has_backlog {
             draw_policies(svg, canvas, gateway);
         }
@@ -122,14 +138,22 @@ impl PolicyFooter {
     fn new(canvas: &Canvas, card: Area) -> Self {
         let mut lines = Vec::new();
         for name in policy_names(canvas) {
-            lines.append(&mut FOOTER_FONT.wrap(name, card.width - 2.0 * GAP, 2));
+            lines.append(&mut FOOTER_FONT.wrap(name, card.width - 2.0 * GAP - 10.0, 2));
         }
         let height = FOOTER_LINE_HEIGHT * lines.len() as f64 + 10.0;
         Self { lines, area: Area { y: card.bottom() - height, height, ..card } }
     }
 
-    fn draw(&self, svg: &mut SvgBuilder) {
+    fn draw(&self, svg: &mut SvgBuilder, canvas: &Canvas) {
         let Area { x, mut y, .. } = self.area;
+        if canvas.interaction.is_live {
+            // The page hides this arrow where the policies cannot be changed.
+            let (tip_x, tip_y) = (self.area.right() - GAP - 2.0, self.area.middle().1 + 2.0);
+            let arrow = [(tip_x - 4.0, tip_y - 4.0), (tip_x, tip_y), (tip_x + 4.0, tip_y - 4.0)];
+            svg.with_parent(test_group("policy-arrow"), |svg| {
+                svg.polyline(&arrow, Style::line(Colour::Accent, 1.8));
+            });
+        }
         svg.line([x, y, self.area.right(), y], Style::line(Colour::Line, 1.0));
         for line in &self.lines {
             y += FOOTER_LINE_HEIGHT;

@@ -1,21 +1,23 @@
 //! Tests that the gateway, the workers and the headline tell the truth under faults. The checks
 //! read the drawing and the sentences, and compare them with what a fork of the run goes on to do.
 
+use crate::follow::is_followed;
 use crate::frame::Frame;
 use crate::library::OPENING_KEY;
 use crate::pictures::Canvas;
 use crate::pictures::cluster::PICTURE;
 use crate::pictures::test_support::RenderedPicture;
 use crate::player::Player;
-use crate::text::Lang;
+use crate::text::{Lang, Text};
 use crate::wording::caption::caption;
+use crate::wording::card::message_card;
 use crate::wording::headline::cluster_headline;
 use switchyard_api::builtin;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::TaskId;
 use switchyard_api::rng::Rng;
 use switchyard_api::scenario::{All, Input, Scenario, Step, Submit};
-use switchyard_api::view::{Health, TaskStatus};
+use switchyard_api::view::{Health, MessageView, TaskStatus};
 use switchyard_diagram::svg::{Colour, Element, SvgBuilder};
 use switchyard_support::scope::quick_or_full;
 
@@ -100,6 +102,80 @@ fn a_lost_task_is_followed_through_the_countdown_to_its_next_worker() {
         let is_step = |text: &String| text.contains(step) && text.contains(task.as_str());
         assert!(shown.iter().any(is_step), "{step}: {shown:?}");
     }
+}
+
+#[test]
+fn each_protocol_narrates_a_task_in_its_own_terms() {
+    let replication: [&[&str]; 6] = [
+        &["Only the leader", "as entry", "3 of 5 nodes have it"],
+        &["Only the lock holder", "Prepare and Accept"],
+        &["Only the proposer", "as instance", "with ballot", "chosen once 3 of 5 acceptors"],
+        &["Only the leader", "with zxid 1.", "as a proposal", "sends Commit"],
+        &["Only the primary", "op-number", "Prepare to the backups of view", "from 2 backups"],
+        &["Only the primary", "Each backup", "every backup"],
+    ];
+    for ((protocol, params), steps) in PROTOCOLS.into_iter().zip(replication) {
+        let mut player = sandbox(protocol, params, 1);
+        player.set_playback_options(true, false, false);
+        player.apply_input(submit(1)).unwrap();
+        let mut shown = play_until(&mut player, "is done after");
+        shown.dedup();
+
+        let mut rest = &shown[..];
+        for step in [&["A client sends"], steps, &["goes to", "runs", "has finished"]].concat() {
+            let position = rest.iter().position(|text| text.contains(step));
+            rest = &rest[position.unwrap_or_else(|| panic!("{protocol}, {step}: {shown:#?}"))..];
+        }
+        let has_leader = shown.iter().any(|text| text.contains("leader"));
+        assert_eq!(has_leader, ["raft", "zab"].contains(&protocol), "{protocol}: {shown:#?}");
+    }
+}
+
+#[test]
+fn the_zxid_in_the_caption_is_that_of_the_proposal() {
+    let mut player = sandbox("zab", TIMERS, 1);
+    player.apply_input(Input::Crash("leader".into())).unwrap();
+    wait(&mut player, 10_000);
+    player.set_playback_options(true, false, false);
+    player.apply_input(submit(1)).unwrap();
+    play_until(&mut player, "zxid");
+
+    let frame = player.frame();
+    let is_proposal = |it: &&MessageView| it.what.protocol_name() == Some("Propose");
+    let mut proposals = frame.view.messages.iter().filter(is_proposal);
+    let proposal = proposals.find(|message| is_followed(&frame, message)).unwrap();
+    let fields = message_card(&frame, Lang::En, proposal).fields;
+    let (_, zxid) = fields.iter().find(|(name, _)| *name == "zxid").unwrap();
+    let text = caption(&frame, Lang::En).text;
+    assert!(text.ends_with(&format!("zxid {zxid}.")), "{text} for {fields:?}");
+}
+
+#[test]
+fn a_read_is_drawn_until_after_its_answer() {
+    let mut player = Player::new(builtin::scenario("reads-index").unwrap()).unwrap();
+    for (millis, expected) in [
+        (1_900, ""),
+        (2_500, "Read at n1, answered"),
+        (6_000, "Read at n1, no answer yet"),
+        (7_500, "Read at n1, refused"),
+    ] {
+        player.seek(Time(millis * 1_000));
+        for size in SIZES {
+            let picture = draw(&player.frame(), size);
+            let drawn: Vec<_> = find(&picture, "read").into_iter().flat_map(texts).collect();
+            assert_eq!(drawn.join(", "), expected, "at {millis} ms");
+        }
+    }
+}
+
+#[test]
+fn a_handover_has_a_mark_and_stays_in_the_caption() {
+    let mut player = Player::new(builtin::scenario("transfer").unwrap()).unwrap();
+    player.seek(Time(6_500_000));
+    let frame = player.frame();
+    assert_eq!(caption(&frame, Lang::En).text, "n2 leads: n1 handed over to it.");
+    let marks = frame.timeline.marks().iter().filter(|mark| mark.label == Text::MarkHandover);
+    assert_eq!(marks.map(|mark| mark.at).collect::<Vec<_>>(), [Time(5_000_000)]);
 }
 
 /// Returns the sandbox under another protocol, at a time when it has a leader and busy workers.

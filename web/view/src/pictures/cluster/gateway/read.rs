@@ -1,0 +1,85 @@
+//! The badge of a client's latest read, which says whether the control node has answered it.
+
+use crate::drawing::{draw_label, small_style};
+use crate::pictures::Canvas;
+use crate::pictures::canvas::test_group;
+use crate::text::Text;
+use switchyard_api::clock::Duration;
+use switchyard_api::scenario::{Input, LEADER};
+use switchyard_api::trace::{EventKind, Site};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
+
+/// The width and height that the badge needs.
+pub(super) const SIZE: [f64; 2] = [104.0, 36.0];
+/// The simulated time for which an answer stays in the picture.
+const LINGER: Duration = Duration::from_millis(2_000);
+/// The number of events after a read that are searched for its answer.
+const EVENT_WINDOW: usize = 10_000;
+
+/// A read that waits for its answer, or has just got it.
+pub(super) struct Read {
+    node: String,
+    state: Text,
+    colour: Colour,
+}
+
+impl Read {
+    /// Returns the latest read, unless its answer is old.
+    pub fn latest(canvas: &Canvas) -> Option<Self> {
+        let frame = canvas.frame;
+        let session = frame.session();
+        let inputs = session.inputs_of(frame.branch).unwrap_or_default();
+        let past = session.model().script().iter().chain(inputs);
+        let reads = past.filter_map(|step| match &step.input {
+            Input::Read(node) | Input::ReadAs { node, .. } if step.at <= frame.view.now => {
+                Some((step.at, node))
+            }
+            _ => None,
+        });
+        let (sent, target) = reads.max_by_key(|(at, _)| *at)?;
+
+        let trace = frame.trace();
+        let events = trace.since(trace.first_seq_at_or_after(sent));
+        for (count, event) in events.take_while(|it| it.seq < frame.view.next).enumerate() {
+            let (state, colour) = match event.kind {
+                EventKind::ReadAnswered { index, recorded } if index < recorded => {
+                    (Text::ReadAnsweredStale, Colour::Bad)
+                }
+                EventKind::ReadAnswered { .. } => (Text::ReadAnswered, Colour::Good),
+                EventKind::ReadRefused { .. } => (Text::ReadRefused, Colour::Text),
+                _ if count == EVENT_WINDOW => return None,
+                _ => continue,
+            };
+            let Site::Control(node) = event.site else { continue };
+            let node = frame.replica_name(node);
+            return (frame.view.now.since(event.at) < LINGER).then_some(Self {
+                node,
+                state,
+                colour,
+            });
+        }
+
+        // A script may name the node by its role.
+        let named = frame.view.control.iter().find(|node| node.name == *target);
+        let leader = if target == LEADER { frame.leader() } else { None };
+        let node = named.or(leader)?.name.clone();
+        Some(Self { node, state: Text::ReadWaits, colour: Colour::Text })
+    }
+
+    /// Draws the badge in `area`.
+    pub fn draw(&self, svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+        let outline = Style::fill(Colour::Panel).with_outline(self.colour, 1.2);
+        let outline = if self.state == Text::ReadWaits { outline.dash("4 3") } else { outline };
+        let inner = area.inset(8.0, 0.0);
+        let (_, middle) = area.middle();
+        let title = canvas.translate_with(Text::ReadAtNode, &[&self.node]);
+        let style = TextStyle::new(12.0, self.colour).bold();
+
+        svg.with_parent(test_group("read").with("pointer-events", "none"), |svg| {
+            svg.rect(area.inset(1.0, 1.0), 8.0, outline);
+            draw_label(svg, (inner.x, middle - 3.0), small_style(), inner.width, &title);
+            let state = canvas.translate(self.state);
+            draw_label(svg, (inner.x, middle + 11.0), style, inner.width, state);
+        });
+    }
+}
