@@ -27,6 +27,8 @@ use yew::{Component, Context, Html, html};
 const HOVER_MS: u32 = 350;
 /// Number of recent events searched for the last decision about a subject.
 const SEARCHED_EVENTS_MAX: usize = 6_000;
+/// The distance within which the pointer counts as not having moved, in pixels.
+const STILL_DISTANCE: f64 = 12.0;
 /// Approximate width of the card, in pixels.
 const CARD_WIDTH: f64 = 320.0;
 /// Approximate height of the card, in pixels.
@@ -36,6 +38,8 @@ const CARD_HEIGHT: f64 = 150.0;
 pub enum Msg {
     /// The pointer or the focus entered an element that has a tooltip.
     Over(HoverTarget),
+    /// The pointer was pressed at this position.
+    Pressed(f64, f64),
     /// The hover delay elapsed.
     HoverDelayElapsed,
     /// The pointer or the focus left, or other input dismissed the tooltip.
@@ -59,6 +63,8 @@ pub struct HoverTarget {
 pub struct Tooltip {
     target: Option<HoverTarget>,
     shown: bool,
+    /// The position of the last press, until the pointer enters an element elsewhere.
+    pressed_at: Option<(f64, f64)>,
     hover_timer: Option<Timeout>,
     _listeners: Vec<EventListener>,
 }
@@ -68,12 +74,30 @@ impl Component for Tooltip {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        Self { target: None, shown: false, hover_timer: None, _listeners: listeners(cx) }
+        Self {
+            target: None,
+            shown: false,
+            pressed_at: None,
+            hover_timer: None,
+            _listeners: listeners(cx),
+        }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
+            Msg::Pressed(x, y) => {
+                self.pressed_at = Some((x, y));
+                self.update(cx, Msg::Out)
+            }
             Msg::Over(target) => {
+                // A card that closes uncovers an element at which the user has not pointed.
+                let is_near = |(x, y): (f64, f64)| {
+                    (target.x - x).abs().max((target.y - y).abs()) < STILL_DISTANCE
+                };
+                if self.pressed_at.is_some_and(is_near) {
+                    return false;
+                }
+                self.pressed_at = None;
                 if self.target.as_ref().is_some_and(|current| {
                     (&current.content, current.side) == (&target.content, target.side)
                 }) {
@@ -247,11 +271,13 @@ fn listeners(cx: &Context<Tooltip>) -> Vec<EventListener> {
             ),
             _ => Msg::Out,
         }),
+        listen("pointerdown", |event| match event.dyn_ref::<PointerEvent>() {
+            Some(pointer) => Msg::Pressed(pointer.client_x().into(), pointer.client_y().into()),
+            None => Msg::Out,
+        }),
         listen("focusin", |event| hover_message(event, None)),
     ];
-    listeners.extend(
-        ["pointerdown", "keydown", "focusout", "wheel"].map(|name| listen(name, |_| Msg::Out)),
-    );
+    listeners.extend(["keydown", "focusout", "wheel"].map(|name| listen(name, |_| Msg::Out)));
     listeners
 }
 
