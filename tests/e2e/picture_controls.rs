@@ -1,6 +1,7 @@
 //! The cluster picture as the control of a run, by mouse, touch and keyboard.
 
 mod experiments;
+mod gateway;
 mod map_zoom;
 mod steadiness;
 mod visitor;

@@ -9,6 +9,7 @@ mod accessibility;
 mod card;
 mod card_position;
 pub mod focus;
+mod gateway_controls;
 mod hit_test;
 mod keys;
 pub mod painter;

@@ -254,7 +254,10 @@ impl App {
     }
 
     pub(super) fn apply_input(&mut self, cx: &Context<Self>, input: Input) {
-        self.close_card();
+        // The arrow keys choose each policy on their way through a list, so its card stays open.
+        if !input.sets_policy() {
+            self.close_card();
+        }
         let edited = effective::config_for_input(&self.player.session().borrow(), &input);
         // An exercise is graded on its own scenario, which must stay as it is.
         if let Some(config) = edited

@@ -111,6 +111,9 @@ fn contents(scene: &Scene, message_text: &MessageText) -> Option<(CardText, Html
             let speed = if health == Health::Slow { FULL_SPEED } else { SLOW };
             (summary_text(scene, part)?, node_buttons(scene, health, Some(speed)))
         }
+        Some(part @ ClickAction::Gateway) => {
+            (summary_text(scene, part)?, super::gateway_controls::controls(scene))
+        }
         Some(part) => (summary_text(scene, part)?, Html::default()),
     })
 }

@@ -36,6 +36,7 @@ struct Surroundings {
 pub(super) fn move_card(document: &Document, part: ClickAction) -> Option<()> {
     let card: HtmlElement = document.get_element_by_id("card")?.unchecked_into();
     let picture = card.parent_element()?;
+    let is_gateway = part == ClickAction::Gateway;
     let part = find_bounds(&picture, &selector_of(part))
         .or_else(|| find_bounds(&picture, GRID))
         .unwrap_or_else(|| Area::centred_at(bounds(&picture).middle(), 0.0, 0.0));
@@ -48,7 +49,13 @@ pub(super) fn move_card(document: &Document, part: ClickAction) -> Option<()> {
         side_parts: all_bounds(SIDE_PARTS),
         logs: find_bounds(&picture, "[data-part=logs]"),
     };
-    let area = surroundings.best_area(bounds(&card));
+    let size = bounds(&card);
+    let area = if is_gateway {
+        // The gateway's card covers the names of the policies that it changes, and no node.
+        surroundings.constrain(Area { x: part.right() - size.width, y: part.y, ..size })
+    } else {
+        surroundings.best_area(size)
+    };
     let (side, tail_length) = surroundings.tail(area).unwrap_or(("none", 0.0));
     let tail_y = part.middle().1 - area.y;
     for (name, pixels) in

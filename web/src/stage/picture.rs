@@ -133,6 +133,7 @@ impl Component for Container {
         let onfocusin = cx.link().callback(Event::from);
         html! {
             <div class="picture" id={side.element_id("yard")} data-testid="picture" data-subject={scene.ui.picture_kind(&scene.frame).key()}
+                data-policies={super::gateway_controls::offers_policies(scene).then_some("")}
                 {onkeydown} onfocusout={onfocusin.clone()} {onfocusin}>
                 <Stylesheet text={STYLESHEET} />
                 <svg ref={&self.drawing} id={side.element_id("drawing")} role="group" aria-label={scene.translate(Text::Picture)} font-family={FONT_FAMILY} />
