@@ -33,24 +33,30 @@ const SHRUNK_HEIGHT: f64 = 40.0;
 const POLICIES_HEIGHT: f64 = 3.0 * FACT_HEIGHT + 16.0;
 /// The height of a policy or a rate with its name.
 const FACT_HEIGHT: f64 = 58.0;
+/// The width that a strip keeps for the number of tasks in transit.
+const IN_TRANSIT_WIDTH: f64 = 60.0;
 const FOOTER_FONT: Font = Font::plain(11.0);
 const FOOTER_LINE_HEIGHT: f64 = 15.0;
 
 /// Draws the gateway in `area`, with the central queue and the latest read below or beside it.
 pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let Some(read) = Read::latest(canvas) else { return draw_card(svg, canvas, area) };
-    // A read goes straight to a control node, so its badge lies outside the gateway's card.
+    let Some(read) = Read::latest(canvas) else { return draw_card(svg, canvas, area, area) };
     let [width, height] = read::SIZE;
-    let (card, badge) = if is_strip(area) {
-        area.split_left(area.width - width - 4.0, 4.0)
+    let (queues, section) = if is_strip(area) {
+        area.split_left(area.width - width, 0.0)
     } else {
-        area.split_top(area.height - height - 4.0, 4.0)
+        area.split_top(area.height - height, 0.0)
     };
-    draw_card(svg, canvas, card);
-    read.draw(svg, canvas, badge);
+    draw_card(svg, canvas, area, queues);
+    svg.line(
+        [section.x, section.y, queues.right(), queues.bottom()],
+        Style::line(Colour::Line, 1.0),
+    );
+    read.draw(svg, canvas, section);
 }
 
-fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+/// Draws the gateway's card within `outline`, and its queues and policies in `area`.
+fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, outline: Area, area: Area) {
     let view = &canvas.frame.view;
     let has_backlog = !view.control.is_empty();
     let has_central_queue = has_central_queue(view);
@@ -60,10 +66,9 @@ fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let footer = footer.filter(|it| it.area.y - area.y >= queue_count * STRIP_HEIGHT_MAX);
     let mut body = footer.as_ref().map_or(area, |it| Area { height: it.area.y - area.y, ..area });
     let in_transit = if has_backlog { in_transit_label(canvas) } else { None };
-    if let Some(label) = &in_transit
-        && is_strip(area)
-    {
-        body.width -= text_width(note_style(), label);
+    // The backlog alone always leaves room for the label, so that its slots stay still.
+    if has_backlog && is_strip(area) && (in_transit.is_some() || !has_central_queue) {
+        body.width -= IN_TRANSIT_WIDTH;
     }
     let max_height = if has_central_queue && !is_late {
         SHRUNK_HEIGHT
@@ -85,7 +90,7 @@ fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         if canvas.interaction.is_live && area.height < TOUCH_TARGET {
             svg.rect(Area { height: TOUCH_TARGET, ..area }, 0.0, hit_area_style());
         }
-        draw_card_background(svg, if has_backlog || has_central_queue { area } else { gateway });
+        draw_card_background(svg, if has_backlog || has_central_queue { outline } else { gateway });
         if let Some(footer) = &footer {
             footer.draw(svg, canvas);
         } else if !has_backlog {
@@ -114,7 +119,8 @@ fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         } else {
             (area.right(), area.y - 9.0)
         };
-        svg.with_parent(overlay("in-transit"), |svg| svg.text(x, y, note_style(), &label));
+        let style = TextStyle::new(11.0, Colour::MutedText).right_aligned();
+        svg.with_parent(overlay("in-transit"), |svg| svg.text(x, y, style, &label));
     }
 }
 
@@ -122,10 +128,6 @@ fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 fn in_transit_label(canvas: &Canvas) -> Option<String> {
     let count = count_in_transit(&canvas.frame.world(), &canvas.frame.view);
     (count > 0).then(|| canvas.translate_with(Text::TasksInTransit, &[&count.to_string()]))
-}
-
-fn note_style() -> TextStyle {
-    TextStyle::new(11.0, Colour::MutedText).right_aligned()
 }
 
 /// The names of the policies, at the bottom of a card that has a backlog.

@@ -1,16 +1,16 @@
-//! The badge of a client's latest read, which says whether the control node has answered it.
+//! The section of the gateway's card that says whether a client's latest read was answered.
 
-use crate::drawing::{draw_label, small_style};
+use crate::drawing::{GAP, draw_label, small_style};
 use crate::pictures::Canvas;
 use crate::pictures::canvas::test_group;
 use crate::text::Text;
 use switchyard_api::clock::Duration;
 use switchyard_api::scenario::{Input, LEADER};
 use switchyard_api::trace::{EventKind, Site};
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
-/// The width and height that the badge needs.
-pub(super) const SIZE: [f64; 2] = [104.0, 36.0];
+/// The width and height that the section needs.
+pub(super) const SIZE: [f64; 2] = [106.0, 38.0];
 /// The simulated time for which an answer stays in the picture.
 const LINGER: Duration = Duration::from_millis(2_000);
 /// The number of events after a read that are searched for its answer.
@@ -63,20 +63,17 @@ impl Read {
         let named = frame.view.control.iter().find(|node| node.name == *target);
         let leader = if target == LEADER { frame.leader() } else { None };
         let node = named.or(leader)?.name.clone();
-        Some(Self { node, state: Text::ReadWaits, colour: Colour::Text })
+        Some(Self { node, state: Text::ReadWaits, colour: Colour::Accent })
     }
 
-    /// Draws the badge in `area`.
+    /// Draws the section in `area`.
     pub fn draw(&self, svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-        let outline = Style::fill(Colour::Panel).with_outline(self.colour, 1.2);
-        let outline = if self.state == Text::ReadWaits { outline.dash("4 3") } else { outline };
-        let inner = area.inset(8.0, 0.0);
+        let inner = area.inset(GAP, 0.0);
         let (_, middle) = area.middle();
         let title = canvas.translate_with(Text::ReadAtNode, &[&self.node]);
         let style = TextStyle::new(12.0, self.colour).bold();
 
         svg.with_parent(test_group("read").with("pointer-events", "none"), |svg| {
-            svg.rect(area.inset(1.0, 1.0), 8.0, outline);
             draw_label(svg, (inner.x, middle - 3.0), small_style(), inner.width, &title);
             let state = canvas.translate(self.state);
             draw_label(svg, (inner.x, middle + 11.0), style, inner.width, state);

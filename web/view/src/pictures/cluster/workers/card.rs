@@ -335,7 +335,8 @@ impl<'a> Card<'a> {
         let mut chips = Vec::new();
         if self.trouble.is_some() && !self.shows_progress(parts) {
             for task in &worker.running {
-                chips.push(if self.is_stopped() {
+                // A worker that was declared dead holds only outdated attempts.
+                chips.push(if self.is_stopped() && !worker.suspected {
                     Chip::stranded(canvas, task)
                 } else {
                     Chip::from_view(canvas, task, "run")
@@ -383,7 +384,8 @@ impl<'a> Card<'a> {
         } else if self.has_queue && parts.is_full {
             let label;
             (label, area) = area.split_left(parts.name.width, 6.0);
-            let word = if chips.is_empty() { Text::WorkerQueue } else { Text::WorkerStranded };
+            let has_stranded = self.stranded.iter().any(|it| it.node == Some(self.worker.id));
+            let word = if has_stranded { Text::WorkerStranded } else { Text::WorkerQueue };
             draw_label_in(
                 svg,
                 Area { height: 22.0, ..label },

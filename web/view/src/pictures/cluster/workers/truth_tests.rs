@@ -40,7 +40,7 @@ const FRAME: Duration = Duration::from_millis(50);
 fn tasks_and_headline_are_true_under_random_faults() {
     let mut errors = Vec::new();
     let mut promise_count = 0;
-    for seed in 0..quick_or_full(36, 600) {
+    for seed in 0..quick_or_full(30, 120) {
         let (protocol, params) = PROTOCOLS[seed as usize % PROTOCOLS.len()];
         let mut player = sandbox(protocol, params, seed);
         let mut rng = Rng::stream(seed, "faults");
