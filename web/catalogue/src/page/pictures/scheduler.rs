@@ -38,7 +38,7 @@ texts! {
     FollowAcks: "Once {2} of {3} nodes have acknowledged the proposal, it sends Commit.", "{3} 个节点中有 {2} 个确认了提议，它就发送 Commit。";
     FollowWithOpNumber: "{1} has {0} in its log with op-number {2}.", "{1} 把 {0} 记入日志，op-number 为 {2}。";
     FollowPrepareNext: "It sends Prepare to the backups of view {3}.", "接下来它要向视图 {3} 的备份节点发送 Prepare。";
-    FollowPrepareOks: "The primary needs PrepareOk from {2} {2|backup|backups}.", "主节点需要 {2} 个备份节点回复 PrepareOk。";
+    FollowPrepareOks: "The primary needs PrepareOk from {2} of its backups.", "主节点需要 {2} 个备份节点回复 PrepareOk。";
 
     // A read in the picture of the cluster.
     ReadAtNode: "Read at {0}", "向 {0} 读取";

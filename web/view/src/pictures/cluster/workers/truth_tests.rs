@@ -111,7 +111,7 @@ fn each_protocol_narrates_a_task_in_its_own_terms() {
         &["Only the lock holder", "Prepare and Accept"],
         &["Only the proposer", "as instance", "with ballot", "chosen once 3 of 5 acceptors"],
         &["Only the leader", "with zxid 1.", "as a proposal", "sends Commit"],
-        &["Only the primary", "op-number", "Prepare to the backups of view", "from 2 backups"],
+        &["Only the primary", "op-number", "Prepare to the backups of view", "2 of its backups"],
         &["Only the primary", "Each backup", "every backup"],
     ];
     for ((protocol, params), steps) in PROTOCOLS.into_iter().zip(replication) {
