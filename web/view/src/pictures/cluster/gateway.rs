@@ -1,5 +1,7 @@
 //! The gateway, which holds each task until the control plane has committed it, and the central
-//! queue, in which tasks and containers wait under late binding.
+//! queue, in which tasks and containers wait under late binding or while no worker can take them.
+
+mod read;
 
 use super::chips::{Chip, SLOTS_MAX, Slots};
 use super::{TOUCH_TARGET, hit_area_style};
@@ -7,12 +9,14 @@ use crate::drawing::{
     GAP, draw_card_background, draw_label, draw_label_in, draw_wrapped, fit_label, small_style,
     text_width, title_style,
 };
+use crate::follow::unfinished::{count_in_transit, has_central_queue};
 use crate::layout::card::cut_off_label;
 use crate::numbers::format_rate;
 use crate::pictures::canvas::{clickable, test_group};
 use crate::pictures::{Canvas, ClickAction};
 use crate::quorum::reaches_majority;
 use crate::text::{Text, policy_name_by_key};
+use read::Read;
 use switchyard_api::balance::Balance;
 use switchyard_api::place::Place;
 use switchyard_api::queue::Queue;
@@ -23,23 +27,56 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The height below which a card has a single line.
 const STRIP_HEIGHT_MAX: f64 = 76.0;
+/// The height that the gateway keeps while tasks wait for a worker below it.
+const SHRUNK_HEIGHT: f64 = 40.0;
 /// The height of the card of a gateway without a backlog.
 const POLICIES_HEIGHT: f64 = 3.0 * FACT_HEIGHT + 16.0;
 /// The height of a policy or a rate with its name.
 const FACT_HEIGHT: f64 = 58.0;
+/// The width that a strip keeps for the number of tasks in transit.
+const IN_TRANSIT_WIDTH: f64 = 60.0;
 const FOOTER_FONT: Font = Font::plain(11.0);
 const FOOTER_LINE_HEIGHT: f64 = 15.0;
 
-/// Draws the gateway in `area`, with the central queue below or beside it.
+/// Draws the gateway in `area`, with the central queue and the latest read below or beside it.
 pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+    let Some(read) = Read::latest(canvas) else { return draw_card(svg, canvas, area, area) };
+    let [width, height] = read::SIZE;
+    let (queues, section) = if is_strip(area) {
+        area.split_left(area.width - width, 0.0)
+    } else {
+        area.split_top(area.height - height, 0.0)
+    };
+    draw_card(svg, canvas, area, queues);
+    svg.line(
+        [section.x, section.y, queues.right(), queues.bottom()],
+        Style::line(Colour::Line, 1.0),
+    );
+    read.draw(svg, canvas, section);
+}
+
+/// Draws the gateway's card within `outline`, and its queues and policies in `area`.
+fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, outline: Area, area: Area) {
     let view = &canvas.frame.view;
     let has_backlog = !view.control.is_empty();
-    let has_central_queue = view.binding == Binding::Late;
-    let queue_count = if has_central_queue { 2.0 } else { 1.0 };
+    let has_central_queue = has_central_queue(view);
+    let is_late = view.binding == Binding::Late;
+    let queue_count = if is_late { 2.0 } else { 1.0 };
     let footer = has_backlog.then(|| PolicyFooter::new(canvas, area));
     let footer = footer.filter(|it| it.area.y - area.y >= queue_count * STRIP_HEIGHT_MAX);
-    let body = footer.as_ref().map_or(area, |it| Area { height: it.area.y - area.y, ..area });
-    let max_height = if has_backlog { body.height } else { POLICIES_HEIGHT };
+    let mut body = footer.as_ref().map_or(area, |it| Area { height: it.area.y - area.y, ..area });
+    let in_transit = if has_backlog { in_transit_label(canvas) } else { None };
+    // The backlog alone always leaves room for the label, so that its slots stay still.
+    if has_backlog && is_strip(area) && (in_transit.is_some() || !has_central_queue) {
+        body.width -= IN_TRANSIT_WIDTH;
+    }
+    let max_height = if has_central_queue && !is_late {
+        SHRUNK_HEIGHT
+    } else if has_backlog {
+        body.height
+    } else {
+        POLICIES_HEIGHT
+    };
     let (gateway, central) = if has_central_queue && is_strip(body) {
         body.split_left(0.42 * body.width, 0.0)
     } else {
@@ -53,9 +90,9 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         if canvas.interaction.is_live && area.height < TOUCH_TARGET {
             svg.rect(Area { height: TOUCH_TARGET, ..area }, 0.0, hit_area_style());
         }
-        draw_card_background(svg, if has_backlog || has_central_queue { area } else { gateway });
+        draw_card_background(svg, if has_backlog || has_central_queue { outline } else { gateway });
         if let Some(footer) = &footer {
-            footer.draw(svg);
+            footer.draw(svg, canvas);
         } else if !has_backlog {
             draw_policies(svg, canvas, gateway);
         }
@@ -75,6 +112,22 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         );
         svg.with_parent(overlay("central-queue"), |svg| draw_central_queue(svg, canvas, central));
     }
+    if let Some(label) = in_transit {
+        // A column has room in the row of headings above it.
+        let (x, y) = if is_strip(area) {
+            (area.right() - 7.0, area.middle().1 + 4.0)
+        } else {
+            (area.right(), area.y - 9.0)
+        };
+        let style = TextStyle::new(11.0, Colour::MutedText).right_aligned();
+        svg.with_parent(overlay("in-transit"), |svg| svg.text(x, y, style, &label));
+    }
+}
+
+/// Counts the tasks that no queue and no worker shows, if there are any.
+fn in_transit_label(canvas: &Canvas) -> Option<String> {
+    let count = count_in_transit(&canvas.frame.world(), &canvas.frame.view);
+    (count > 0).then(|| canvas.translate_with(Text::TasksInTransit, &[&count.to_string()]))
 }
 
 /// The names of the policies, at the bottom of a card that has a backlog.
@@ -87,14 +140,22 @@ impl PolicyFooter {
     fn new(canvas: &Canvas, card: Area) -> Self {
         let mut lines = Vec::new();
         for name in policy_names(canvas) {
-            lines.append(&mut FOOTER_FONT.wrap(name, card.width - 2.0 * GAP, 2));
+            lines.append(&mut FOOTER_FONT.wrap(name, card.width - 2.0 * GAP - 10.0, 2));
         }
         let height = FOOTER_LINE_HEIGHT * lines.len() as f64 + 10.0;
         Self { lines, area: Area { y: card.bottom() - height, height, ..card } }
     }
 
-    fn draw(&self, svg: &mut SvgBuilder) {
+    fn draw(&self, svg: &mut SvgBuilder, canvas: &Canvas) {
         let Area { x, mut y, .. } = self.area;
+        if canvas.interaction.is_live {
+            // The page hides this arrow where the policies cannot be changed.
+            let (tip_x, tip_y) = (self.area.right() - GAP - 2.0, self.area.middle().1 + 2.0);
+            let arrow = [(tip_x - 4.0, tip_y - 4.0), (tip_x, tip_y), (tip_x + 4.0, tip_y - 4.0)];
+            svg.with_parent(test_group("policy-arrow"), |svg| {
+                svg.polyline(&arrow, Style::line(Colour::Accent, 1.8));
+            });
+        }
         svg.line([x, y, self.area.right(), y], Style::line(Colour::Line, 1.0));
         for line in &self.lines {
             y += FOOTER_LINE_HEIGHT;
@@ -197,8 +258,12 @@ fn draw_central_queue(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let waiting = view.central.length + pending.clone().count();
     let mut chips = Chip::queue(canvas, &view.central);
     chips.extend(pending.take(SLOTS_MAX).map(Chip::container));
-    let list =
-        draw_title(svg, area, canvas.translate(Text::CentralQueueTitle), waiting, Colour::Text);
+    let (title, colour) = if view.binding == Binding::Late {
+        (Text::CentralQueueTitle, Colour::Text)
+    } else {
+        (Text::NoWorkerTitle, Colour::Bad)
+    };
+    let list = draw_title(svg, area, canvas.translate(title), waiting, colour);
     Slots::named(canvas, list, &chips).draw(
         svg,
         canvas,
