@@ -1,10 +1,10 @@
 //! Tests of the web page's colours, read from its style sheet: the colours of consensus terms and
-//! of task classes stay distinct under colour blindness, and text is legible.
+//! of task classes stay distinct under colour blindness and are never red, and text is legible.
 
 use std::collections::BTreeMap;
 
 use palette::{
-    IntoColor, Lab, LinSrgb, Srgb,
+    IntoColor, Lab, Lch, LinSrgb, Srgb,
     color_difference::{Ciede2000, Wcag21RelativeContrast},
 };
 
@@ -103,6 +103,23 @@ fn term_and_class_colours_are_distinct_with_any_kind_of_colour_vision() {
                     }
                 }
             }
+        }
+    }
+}
+
+#[test]
+fn no_term_or_class_has_the_red_of_a_fault() {
+    /// The chroma below which a colour is a grey or a brown, whatever its hue.
+    const VIVID_CHROMA: f32 = 35.0;
+    // The hues in CIELCh from pink to scarlet. Orange begins above them.
+    let is_red = |colour: Srgb<f32>| {
+        let Lch { chroma, hue, .. }: Lch = colour.into_linear::<f32>().into_color();
+        chroma >= VIVID_CHROMA && (-25.0..50.0).contains(&hue.into_degrees())
+    };
+    for (name, theme) in themes() {
+        assert!(is_red(colour(&theme, "bad")), "{name}");
+        for token in [numbered_tokens("term", 6), numbered_tokens("class", 8)].concat() {
+            assert!(!is_red(colour(&theme, &token)), "{name}: {token} is red");
         }
     }
 }

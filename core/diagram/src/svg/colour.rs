@@ -128,16 +128,16 @@ colours! {
     Tint "wash" "figure-wash" "#2f55d4" "#8ea6ff" "#ffffff";
     Good "good" "good" "#1f7a31" "#6fc982" "#000000";
     Blue "t0" "term-0" "#2a74d0" "#6c9dd5" "#4d4d4d";
-    Rose "t1" "term-1" "#c44760" "#e2617c" "#000000";
-    Green "t2" "term-2" "#325d18" "#5c9439" "#6e6e6e";
+    Rose "t1" "term-1" "#5b2f9e" "#ceb5ff" "#000000";
+    Green "t2" "term-2" "#28551a" "#5c9439" "#6e6e6e";
     Amber "t3" "term-3" "#817619" "#d3b547" "#262626";
-    Azure "t4" "term-4" "#0550a3" "#7acce0" "#5e5e5e";
-    Magenta "t5" "term-5" "#891863" "#f38eaf" "#3a3a3a";
+    Petrol "t4" "term-4" "#2b6b74" "#7ae0d1" "#5e5e5e";
+    Navy "t5" "term-5" "#232c44" "#a2a8b7" "#3a3a3a";
     TextOnTerm "on" "on-term-ink" "#ffffff" "#12151b" "#ffffff";
     TextOnFill "on-class" "on-class" "#ffffff" "#12151b" "#ffffff";
     Indigo "c0" "class-0" "#2139b6" "#6d7ae0" "#5a5a5a";
     Orange "c1" "class-1" "#bd5714" "#eab138" "#9a9a9a";
-    Crimson "c2" "class-2" "#8b023e" "#e782a6" "#111111";
+    Crimson "c2" "class-2" "#680c68" "#f7b7f8" "#111111";
     Teal "c3" "class-3" "#27837a" "#45c7c3" "#777777";
     Olive "c4" "class-4" "#5a4e06" "#c2c07f" "#333333";
     Violet "c5" "class-5" "#7d5cbb" "#ae9ae6" "#888888";
@@ -153,8 +153,8 @@ impl Colour {
             Colour::Rose,
             Colour::Green,
             Colour::Amber,
-            Colour::Azure,
-            Colour::Magenta,
+            Colour::Petrol,
+            Colour::Navy,
         ];
         match term {
             0 => Self::StrongLine,
