@@ -79,6 +79,41 @@ async fn hero_figure_plays_unless_motion_is_reduced() -> Result<()> {
 }
 
 #[tokio::test]
+async fn the_figure_is_usable_without_scrolling_and_links_to_the_experiment() -> Result<()> {
+    with_page("first_page_fold", async |page| {
+        let wait_until_visible = async |ids: &str| {
+            let script = format!(
+                "const figure = document.querySelector('switchyard-figure').getBoundingClientRect();
+                return {ids}.map((id) => {FIGURE_DOCUMENT}?.querySelector(`[data-testid=${{id}}]`)?.getBoundingClientRect())
+                    .every((box) => box?.height > 0 && figure.top + box.bottom <= Math.min(innerHeight, figure.bottom)) || null"
+            );
+            page.wait_for(ids, async || page.evaluate::<Option<bool>>(&script, Vec::new()).await).await
+        };
+        page.set_viewport(1366, 650).await?;
+        page.load("").await?;
+        wait_until_visible("['hint', 'narration', 'play']").await?;
+        page.set_viewport(390, 664).await?;
+        wait_until_visible("['gesture-hint', 'send-task', 'lead-do']").await?;
+
+        // A button is no gesture on the picture, so the hint stays.
+        let one = format!("const one = (id) => {FIGURE_DOCUMENT}.querySelector(`[data-testid=${{id}}]`);");
+        page.evaluate::<()>(&format!("{one} one('lead-do').click()"), Vec::new()).await?;
+        wait_in_figure(page, "[data-health=crashed]").await?;
+        wait_in_figure(page, ".gesture-hint:not(:empty)").await?;
+
+        // The middle button sends no click, and the browser does not wait for queued work.
+        let press = "one('outside').dispatchEvent(new PointerEvent('pointerdown', { button: 1, bubbles: true }))";
+        let address: String = page.evaluate(&format!("{one} {press}; return one('outside').href"), Vec::new()).await?;
+        ensure!(switchyard::link::decode(&address)?.inputs.len() == 1, "the crash is missing: {address}");
+
+        let click = "one('control-n2').dispatchEvent(new MouseEvent('click', { bubbles: true }))";
+        page.evaluate::<()>(&format!("{one} {click}"), Vec::new()).await?;
+        wait_in_figure(page, ".gesture-hint:empty").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn a_click_on_the_still_is_carried_out_when_the_figure_runs() -> Result<()> {
     with_page("first_page_click", async |page| {
         load_with_stalled_download(page, "").await?;

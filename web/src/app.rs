@@ -445,6 +445,7 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     let mut listeners = vec![on_keydown, on_visibility_change, on_hash_change, on_reload];
     if embedded {
         listeners.extend(embedding::host_command_listener(cx));
+        listeners.extend(embedding::playground_link_listeners(cx, &document));
     }
     if page_url::is_on_slide() {
         listeners.push(keyboard::forward_slide_keys(&document));

@@ -9,6 +9,7 @@ mod accessibility;
 mod card;
 mod card_position;
 pub mod focus;
+mod hint;
 mod hit_test;
 mod keys;
 pub mod painter;
@@ -30,6 +31,7 @@ pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
             if scene.ui.shows_system(&scene.frame) { { system::picture(scene) } } else { { picture::picture(scene) } }
+            { hint::row(scene) }
             if !scene.ui.shows_picture(&scene.frame) {
                 { metrics.resilience.as_ref().map(|view| resilience::dashboard(scene, view)) }
                 if metrics.elastic.is_some() { { elastic::dashboard(scene) } }

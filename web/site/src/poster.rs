@@ -18,16 +18,16 @@ use switchyard_view::text::Lang;
 
 /// The widths of the picture on common screens, each with its usual heights, in CSS pixels.
 const SIZES: [(u32, &[u32]); 17] = [
-    (296, &[260, 340]),
-    (336, &[330, 410, 470]),
-    (366, &[330, 436, 510, 610]),
-    (398, &[460, 510, 560, 690]),
-    (560, &[340, 480, 620]),
-    (740, &[330, 430, 560, 740, 880]),
+    (296, &[242, 322]),
+    (336, &[312, 392, 452]),
+    (366, &[312, 418, 492, 592]),
+    (398, &[442, 492, 542, 672]),
+    (560, &[322, 462, 602]),
+    (740, &[312, 412, 542, 722, 862]),
     (796, &[236]),
-    (890, &[250, 480, 600, 745]),
-    (976, &[400, 490, 560, 740, 1060]),
-    (1132, &[400, 470, 540, 620]),
+    (890, &[250, 462, 582, 727]),
+    (976, &[382, 472, 542, 722, 1042]),
+    (1132, &[382, 452, 522, 602]),
     (1232, &[380, 440, 514, 594, 700]),
     (1318, &[400, 444, 490, 562]),
     (1392, &[500, 545, 590, 640, 694]),
@@ -36,6 +36,8 @@ const SIZES: [(u32, &[u32]); 17] = [
     (1872, &[660, 705, 745, 800, 874]),
     (2512, &[1050, 1100]),
 ];
+/// The width below which the hint has a row under the picture, as in `static/styles/rows.css`.
+const HINT_WIDTH_MIN: f64 = 1_172.0;
 
 /// Returns the width and height of each of the playground's posters.
 pub fn sizes() -> impl Iterator<Item = [u32; 2]> {
@@ -71,7 +73,7 @@ pub fn draw(frame: &Frame, lang: Lang, container: [f64; 2]) -> String {
 fn draw_shapes(frame: &Frame, lang: Lang, container: [f64; 2]) -> (SvgBuilder, [f64; 2]) {
     let size = Canvas::size_within(container, Canvas::SIZE_MAX);
     let mut canvas = Canvas::new(frame, lang, size);
-    canvas.interaction.shows_hint = true;
+    canvas.interaction.shows_hint = container[0] >= HINT_WIDTH_MIN;
     let mut svg = SvgBuilder::with_palette(Colour::variable);
     (Picture::of_kind(frame.picture_kind).draw)(&mut svg, &canvas);
     (svg, size)

@@ -77,7 +77,6 @@ pub fn describe_command(command: &Command) -> String {
         | Command::ReadFailed(..)
         | Command::Reset
         | Command::SetStudent(_)
-        | Command::LinkToPlayground(_)
         | Command::LinkCopied(_)
         | Command::SwitchLanguage
         | Command::SetTheme(_)

@@ -197,10 +197,6 @@ impl App {
             Command::LinkCopied(false) => {
                 self.show_toast(cx, self.ui.lang.translate(Text::CopyFailed).to_owned())
             }
-            // The browser only rejects malformed attribute names, so this cannot fail.
-            Command::LinkToPlayground(link) => {
-                _ = link.set_attribute("href", &self.playground_url())
-            }
 
             Command::Cluster(dump) => self.set_cluster_view(cx, dump),
             Command::Build(request) => self.on_builder_request(cx, request),

@@ -23,11 +23,13 @@ use switchyard_view::player::Player;
 use switchyard_view::share::ViewRequest;
 use switchyard_view::text::{Lang, Text};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, MessageEvent};
-use yew::{Context, Html, MouseEvent, TargetCast, html};
+use web_sys::{Document, Element, Event, MessageEvent};
+use yew::{Context, Html, html};
 
 /// The part of a frame's height that its two borders take, in CSS pixels.
 const FRAME_BORDERS: u32 = 2;
+/// The element ID of the footer's link to the playground.
+const PLAYGROUND_LINK_ID: &str = "playground-link";
 
 /// The state of an embedded player.
 #[derive(Default)]
@@ -145,6 +147,23 @@ pub fn host_command_listener(cx: &Context<App>) -> Option<EventListener> {
             None => {}
         }
     }))
+}
+
+/// Returns the listeners that point the footer's link to the current run before any way of
+/// following or copying it. They bypass Yew's queue, which may deliver a message after the click.
+pub fn playground_link_listeners(cx: &Context<App>, document: &Document) -> [EventListener; 4] {
+    ["pointerdown", "focusin", "contextmenu", "click"].map(|name| {
+        let scope = cx.link().clone();
+        EventListener::new(document, name, move |event: &Event| {
+            if let Some(link) = event.target().and_then(|target| target.dyn_into::<Element>().ok())
+                && link.id() == PLAYGROUND_LINK_ID
+                && let Some(app) = scope.get_component()
+            {
+                // The call fails only for a malformed attribute name.
+                let _ = link.set_attribute("href", &app.playground_url());
+            }
+        })
+    })
 }
 
 impl App {
@@ -384,7 +403,7 @@ impl App {
     }
 
     /// Returns the URL that opens the current run in the full playground.
-    pub(super) fn playground_url(&self) -> String {
+    fn playground_url(&self) -> String {
         let run = share::fragment_of(&self.player, &self.ui);
         // The playground recognises a built-in exercise by its scenario. Any other exercise, and
         // the student ID, must be in the URL.
@@ -412,12 +431,6 @@ impl App {
 
 /// Renders the footer of an embedded player, with a reset button and a link to the playground.
 pub fn footer(scene: &Scene) -> Html {
-    let emit = scene.emit.clone();
-    let onclick = move |event: MouseEvent| {
-        if let Some(link) = event.target_dyn_into::<Element>() {
-            emit.emit(Command::LinkToPlayground(link));
-        }
-    };
     let lang: Lang = scene.ui.lang;
     let label = if scene.ui.is_system_figure(scene.frame.picture_kind) {
         Text::BuildAction
@@ -431,7 +444,7 @@ pub fn footer(scene: &Scene) -> Html {
                 { picture_controls(scene) }
             }
             if !page_url::site_root_url().is_empty() {
-                <a href={page_url::playground_url("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(label) }</a>
+                <a id={PLAYGROUND_LINK_ID} href={page_url::playground_url("")} target="_blank" rel="noopener" data-testid="outside">{ lang.translate(label) }</a>
             }
             if let Some(guide) = page_url::embed_guide_url(lang) {
                 <a href={guide} data-testid="guide">{ lang.translate(Text::EmbedGuide) }</a>

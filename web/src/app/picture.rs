@@ -15,6 +15,7 @@ impl App {
             // The message arrived between its last drawing and the click.
             PictureRequest::Open(ClickAction::Message(id)) if !self.is_in_flight(id) => {}
             PictureRequest::Open(part) => self.open_card(part),
+            PictureRequest::Use => self.ui_mut().picture.is_used = true,
             PictureRequest::Dismiss => {
                 let ui = self.ui_mut();
                 // Closing an inspector that only the selection keeps open would move the picture.

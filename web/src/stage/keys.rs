@@ -53,7 +53,15 @@ pub(super) fn on_key_down(scene: &Scene, event: &KeyboardEvent) {
 /// Sends the command of `part`, unless the part is disabled.
 pub(super) fn activate(scene: &Scene, part: ClickAction) {
     if let Some(command) = part_command(&scene.frame, &scene.ui, part) {
-        scene.send(command);
+        send_gesture(scene, command);
+    }
+}
+
+/// Sends the `command` of a gesture on the picture, and records that the picture has been used.
+pub(super) fn send_gesture(scene: &Scene, command: Command) {
+    scene.send(command);
+    if !scene.ui.picture.is_used {
+        scene.send(Command::Picture(PictureRequest::Use));
     }
 }
 

@@ -2,10 +2,11 @@
 
 use super::accessibility::TabStops;
 use super::card_position::move_card;
+use super::hint;
 use super::hit_test::{bounds, part_of};
 use crate::browser::{self, ResizeWatcher};
 use crate::state::Ui;
-use crate::state::action::{part_command, picture_offers};
+use crate::state::action::part_command;
 use crate::state::knob::KnobComparison;
 use crate::widgets::reconcile::{RenderedElement, reconcile_children};
 use switchyard_api::subject::PictureKind;
@@ -170,14 +171,11 @@ fn interaction(frame: &Frame, ui: &Ui) -> Interaction {
         return passive;
     }
     let state = ui.picture;
-    let is_untouched = state.last_opened.is_none() && frame.session().inputs().is_empty();
     Interaction {
         selected: ui.selected_part(),
         hovered: state.target,
         marked: state.marked,
-        shows_hint: is_untouched
-            && ui.presentation.is_none()
-            && picture_offers(frame, ui, "partition"),
+        shows_hint: !state.is_used && hint::applies(frame, ui),
         is_live: true,
         ..passive
     }

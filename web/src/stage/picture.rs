@@ -5,7 +5,7 @@ use super::card::{MessageText, card, marked_nodes};
 use super::hit_test::{
     self, GRID, ZOOMABLE, enclosing, event_part, is_touch, pointed_part, position,
 };
-use super::keys::{activate, on_key_down};
+use super::keys::{activate, on_key_down, send_gesture};
 use super::stroke::separated_nodes;
 use super::zoom_gesture::{ZoomGesture, is_zooming_wheel};
 use crate::browser;
@@ -63,6 +63,8 @@ struct Container {
     drawing: NodeRef,
     /// The latest press, until its click.
     press: Option<Press>,
+    /// The moving message on which a finger rests. Playback waits for it.
+    held_message: Option<ClickAction>,
     /// The path of a press that may partition the ring. It is a stroke from its second point on.
     path: Vec<Point>,
     zoom_gesture: ZoomGesture,
@@ -92,7 +94,10 @@ impl Component for Container {
             }
             ("pointermove", Some(pointer)) => self.on_move(scene, &drawing, pointer),
             ("pointerup", Some(_)) => self.on_release(scene, &drawing),
-            ("pointercancel", Some(_)) => self.path.clear(),
+            ("pointercancel", Some(_)) => {
+                self.path.clear();
+                self.release_message(scene);
+            }
             ("pointerleave", Some(pointer)) if !is_touch(pointer) => {
                 self.path.clear();
                 set_target(scene, None);
@@ -181,11 +186,17 @@ impl Container {
     fn on_press(&mut self, scene: &Scene, drawing: &Element, event: &PointerEvent) {
         let part = pointed_part(scene, drawing, event);
         let is_touch = is_touch(event);
-        // A moving message opens at once, because it may have arrived by the end of the click.
+        // A moving message may have arrived by the end of the click, so the mouse opens it at once.
+        // A finger may be about to scroll or draw, so it only holds the message until it is lifted.
         let caught =
             part.filter(|part| scene.frame.playing && matches!(part, ClickAction::Message(_)));
         if let Some(message) = caught {
-            activate(scene, message);
+            if is_touch {
+                self.held_message = caught;
+                set_target(scene, caught);
+            } else {
+                activate(scene, message);
+            }
         }
         self.press = Some(Press { part, is_touch, is_handled: caught.is_some() });
         self.path.clear();
@@ -224,10 +235,22 @@ impl Container {
     fn on_release(&mut self, scene: &Scene, drawing: &Element) {
         let path = std::mem::take(&mut self.path);
         if path.len() > 1 {
-            scene.send(match separated_nodes(&path, &hit_test::node_centres(drawing)) {
-                Some(side) => Command::ApplyInput(partition_input(&scene.frame, side)),
-                None => Command::ShowToast(scene.translate(Text::StrokeMissed)),
-            });
+            match separated_nodes(&path, &hit_test::node_centres(drawing)) {
+                Some(side) => {
+                    send_gesture(scene, Command::ApplyInput(partition_input(&scene.frame, side)));
+                }
+                None => scene.send(Command::ShowToast(scene.translate(Text::StrokeMissed))),
+            }
+        } else if let Some(message) = self.held_message {
+            activate(scene, message);
+        }
+        self.release_message(scene);
+    }
+
+    /// Lets playback continue after a finger has held a message, unless its card is open now.
+    fn release_message(&mut self, scene: &Scene) {
+        if self.held_message.take().is_some() {
+            scene.send(Command::Picture(PictureRequest::Target(None)));
         }
     }
 

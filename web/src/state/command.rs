@@ -23,7 +23,6 @@ use switchyard_api::session::BranchId;
 use switchyard_view::panel::Tab;
 use switchyard_view::speed::Speed;
 use switchyard_view::theme::Theme;
-use web_sys::Element;
 
 /// A request from a component to the root of the application.
 #[derive(Clone, PartialEq)]
@@ -129,9 +128,6 @@ pub enum Command {
     Reset,
     /// Restarts the exercise for the student with the given ID.
     SetStudent(String),
-    /// Points the given link element to the current run in the playground (the full, standalone
-    /// page).
-    LinkToPlayground(Element),
     /// Reports whether the link was copied to the clipboard.
     LinkCopied(bool),
     /// Switches to the next language.

@@ -19,6 +19,8 @@ pub struct PictureState {
     pub marked: ReplicaSet,
     /// The workers that the map of a large cluster shows.
     pub zoom: MapZoom,
+    /// Whether a part has been activated or a partition drawn, which ends the hint about them.
+    pub is_used: bool,
     /// Whether the interaction paused playback, which then continues when it ends.
     pub has_paused: bool,
 }
@@ -41,6 +43,8 @@ impl PictureState {
 pub enum PictureRequest {
     /// Opens the card of a part.
     Open(ClickAction),
+    /// Sets [`PictureState::is_used`].
+    Use,
     /// Closes the card and clears the marks.
     Dismiss,
     /// Sets [`PictureState::target`].

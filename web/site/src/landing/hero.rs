@@ -1,7 +1,7 @@
 //! The landing page's live sandbox, and the still that stands in for it until its program runs.
 //!
-//! The picture's layout depends on its width, so a scaled still would jump when it comes alive.
-//! The page therefore takes one of a few fixed widths, and contains a still for each.
+//! The picture's layout depends on its size, so a scaled still would jump when it comes alive.
+//! The figure therefore takes one of a few fixed sizes, and the page contains a still for each.
 
 use crate::learn::element::escape_xml;
 use crate::{book, poster};
@@ -16,19 +16,21 @@ use switchyard_view::library::OPENING_KEY;
 use switchyard_view::pictures::Picture;
 use switchyard_view::text::{Lang, Text, scenario_headline};
 
-/// The minimum width of the window and the width of the picture in it, in ascending order. The
-/// figure changes from the layout for phones at the same width as the window does.
-const WIDTHS: [(u32, u32); 10] = [
-    (0, 288),
-    (360, 328),
-    (388, 354),
-    (410, 376),
-    (540, 496),
-    (640, 592),
-    (760, 672),
-    (1000, 904),
-    (1220, 1128),
-    (1340, 1238),
+/// The minimum width and height of the window, and the size of the picture in it. The last that
+/// applies is chosen. The figure changes from the layout for phones at the same width as the window
+/// does. The heights leave room for the buttons on a phone and for the playback bar on a laptop.
+const SIZES: [([u32; 2], [u32; 2]); 11] = [
+    ([0, 0], [288, 410]),
+    ([360, 0], [328, 410]),
+    ([388, 0], [354, 410]),
+    ([410, 0], [376, 410]),
+    ([540, 0], [496, 426]),
+    ([640, 0], [592, 426]),
+    ([760, 0], [672, 426]),
+    ([1000, 0], [904, 380]),
+    ([1220, 0], [1128, 380]),
+    ([1340, 0], [1238, 398]),
+    ([1340, 740], [1238, HEADLINE_PICTURE_HEIGHT]),
 ];
 /// The step of the search for the first frame, which is shorter than the flight of any message.
 const SEARCH_STEP: Duration = Duration(10_000);
@@ -58,10 +60,8 @@ pub fn html(lang: Lang) -> Result<String> {
     for (name, text) in texts {
         html = html.replace(&format!("[[{name}]]"), &escape_xml(text));
     }
-    let stills = WIDTHS.map(|(_, width)| {
-        poster::draw(&frame, lang, [width, HEADLINE_PICTURE_HEIGHT].map(f64::from))
-    });
-    Ok(html.replace("[[widths]]", &width_rules()).replace("[[stills]]", &stills.concat()))
+    let stills = SIZES.map(|(_, size)| poster::draw(&frame, lang, size.map(f64::from)));
+    Ok(html.replace("[[sizes]]", &size_rules()).replace("[[stills]]", &stills.concat()))
 }
 
 /// Returns the first frame in which the entry of the followed task is halfway to a follower.
@@ -82,13 +82,13 @@ fn first_frame() -> Result<Frame> {
 }
 
 /// Returns the CSS that chooses the picture's size and its still.
-fn width_rules() -> String {
-    let rule = |(position, (window, width))| {
+fn size_rules() -> String {
+    let rule = |(position, ([min_width, min_height], [width, height]))| {
         format!(
-            "@media (min-width:{window}px){{\
-             body{{--picture-width:{width}px;--picture-height:{HEADLINE_PICTURE_HEIGHT}px}}\
+            "@media (min-width:{min_width}px) and (min-height:{min_height}px){{\
+             body{{--picture-width:{width}px;--picture-height:{height}px}}\
              .stills>:nth-child(n){{display:none}}.stills>:nth-child({position}){{display:block}}}}"
         )
     };
-    (1..).zip(WIDTHS).map(rule).collect()
+    (1..).zip(SIZES).map(rule).collect()
 }

@@ -4,7 +4,7 @@ texts! {
     RingClientsHeading: "Clients", "客户端";
     RingGatewayHeading: "Gateway", "网关";
     RingHeading: "Control nodes", "控制节点";
-    RingHintClick: "Click a node or a message.", "点击节点或消息。";
+    RingHintClick: "Click a node, message or wire.", "点击节点、消息或连线。";
     RingHintDraw: "Draw a line to split the ring.", "画一条线，制造网络分区。";
 
     // The words in and beside a node.
