@@ -31,6 +31,8 @@
   for (const figure of all("figure.live switchyard-figure")) {
     const below = figure.closest(".variant") ?? figure.nextElementSibling;
     const link = one(":scope > .open a", below);
+    // A lesson decides itself which figures play.
+    figure.setAttribute("autoplay", "false");
     // The page for printing has no links, so its figures stay pictures.
     if (link) figure.setAttribute("scenario", link.hash.slice(1));
     else figure.replaceWith(...figure.children);

@@ -44,7 +44,8 @@ iframe { display: block; box-sizing: border-box; width: 100%; border: 1px solid 
 button { font: 600 14px/1.4 system-ui, sans-serif; min-height: 44px; padding: 8px 18px; margin: 8px 0; border: 0; border-radius: 8px;
   background: #2f55d4; color: #fff; cursor: pointer; }
 button[disabled] { opacity: 0.6; cursor: default; }
-/* A picture may be higher than its slide. */
+/* A slide has no room below the picture. */
+.fitted:not([hidden]) { display: block; margin-inline: auto; }
 button.over { position: absolute; top: 0; right: 8px; }
 .coming { position: absolute; visibility: hidden; }
 button:focus-visible { outline: 3px solid #2f55d4; outline-offset: 2px; }
@@ -88,6 +89,8 @@ class SwitchyardFigure extends HTMLElement {
   #theme;
   #wanted;
   #watcher = new MutationObserver(() => this.#follow());
+  // A change of size within the observer's own callback would be reported as a loop.
+  #stillWatcher = new ResizeObserver(() => requestAnimationFrame(() => this.#fitStill()));
 
   connectedCallback() {
     const outside = this.getRootNode().host ?? this;
@@ -99,13 +102,15 @@ class SwitchyardFigure extends HTMLElement {
       const make = (name, fields = {}) => root.appendChild(Object.assign(document.createElement(name), fields));
       this.#parts = {
         still: make("slot", { onclick: (event) => this.#pressed(event) }),
-        start: make("button", { type: "button", part: "start", onclick: () => this.#try() }),
+        start: make("button", { type: "button", part: "start", onclick: () => this.#startAndPlay() }),
         reason: make("p", { part: "reason", hidden: true }),
       };
       this.#parts.reason.setAttribute("role", "status");
     }
     this.#parts.start.textContent = this.#invitation();
     this.#parts.start.classList.toggle("over", !!this.#slide());
+    this.#parts.still.classList.toggle("fitted", !!this.#slide());
+    if (this.#slide()) this.#stillWatcher.observe(this.#parts.still);
     addEventListener("message", this.#hear);
     document.addEventListener("securitypolicyviolation", this.#barred);
     // A page's dark switch sets an attribute of its root or its body.
@@ -123,6 +128,7 @@ class SwitchyardFigure extends HTMLElement {
     removeEventListener("message", this.#hear);
     document.removeEventListener("securitypolicyviolation", this.#barred);
     this.#watcher.disconnect();
+    this.#stillWatcher.disconnect();
     for (const [target, type] of changes) target.removeEventListener(type, this.#follow);
     this.#stop();
   }
@@ -143,8 +149,10 @@ class SwitchyardFigure extends HTMLElement {
   async #text(name) {
     const value = this.getAttribute(name) || "";
     if (!/^(https?:|\.{0,2}\/|[^\s:]+\.(ya?ml|json)$)/.test(value) || /#|[?&]exercise=/.test(value)) return value;
-    const answer = await fetch(new URL(value, document.baseURI));
-    if (!answer.ok) throw new Error(`${value}: ${answer.status}`);
+    // The error names the whole address, because a generator may have moved the page away from its files.
+    const address = new URL(value, document.baseURI);
+    const answer = await fetch(address).catch((error) => ({ status: error.message }));
+    if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
     return answer.text();
   }
 
@@ -153,12 +161,20 @@ class SwitchyardFigure extends HTMLElement {
     this.start().catch(() => {});
   }
 
+  // The reader has asked for the figure, and need not press play as well. An exercise waits until its task has been read,
+  // and a figure without controls could not be paused.
+  #startAndPlay() {
+    const waits = this.#isOff("autoplay") || this.#isOff("controls") || this.hasAttribute("exercise") || this.#isOfLaboratory();
+    if (waits || matchMedia("(prefers-reduced-motion: reduce)").matches) this.#try();
+    else this.play().catch(() => {});
+  }
+
   // Where the figure cannot run, and with a key that asks for another window, a picture's link leads where it says.
   #pressed(event) {
     const led = event.ctrlKey || event.metaKey || event.shiftKey || !this.#parts.reason.hidden;
     if (event.target.tagName !== "IMG" || led) return;
     event.preventDefault();
-    this.#try();
+    this.#startAndPlay();
   }
 
   /** Fetches the program and starts the figure. */
@@ -167,17 +183,19 @@ class SwitchyardFigure extends HTMLElement {
     this.#sight?.disconnect();
     const frame = document.createElement("iframe");
     this.#frame = frame;
-    this.#ready = new Promise((go, stop) => Object.assign(frame, { go, stop }));
-    this.#ready.catch(() => {});
+    const ready = new Promise((go, stop) => Object.assign(frame, { go, stop }));
+    this.#ready = ready;
+    ready.catch(() => {});
     try {
       frame.title = this.words.frame;
       frame.part = "frame";
       frame.allow = "clipboard-write";
       frame.src = await this.#address();
     } catch (error) {
-      return this.#fail(String(error.message || error));
+      if (this.#frame === frame) this.#fail(String(error.message || error));
     }
-    if (this.#frame !== frame) return;
+    // The figure has failed or was stopped, and the promise has the reason.
+    if (this.#frame !== frame) return ready;
     // The still picture stays until there is something better.
     frame.className = "coming";
     Object.assign(this.#parts.start, { disabled: true, textContent: this.words.starting });
@@ -191,7 +209,7 @@ class SwitchyardFigure extends HTMLElement {
     frame.onload = () => this.#origin ?? wait(() => this.#fail(this.words.late));
     this.shadowRoot.append(frame);
     this.#rise();
-    return this.#ready;
+    return ready;
   }
 
   play() { return this.#order("play"); }
@@ -240,15 +258,23 @@ class SwitchyardFigure extends HTMLElement {
   }
 
   // The height that the rest of its slide leaves. A slide is scaled to the window, and has no height while it is hidden.
-  #room() {
+  #room(part) {
     const slide = this.#slide();
-    if (!slide?.offsetHeight || !this.hasAttribute("running")) return Infinity;
+    if (!slide?.offsetHeight) return Infinity;
     const content = document.createRange();
     content.selectNodeContents(slide);
     const scale = slide.getBoundingClientRect().height / slide.offsetHeight;
-    const others = (content.getBoundingClientRect().height - this.#frame.getBoundingClientRect().height) / scale;
+    const others = (content.getBoundingClientRect().height - part.getBoundingClientRect().height) / scale;
     const { paddingTop, paddingBottom } = getComputedStyle(slide);
     return (slide.closest(".slides") ?? slide).clientHeight - parseFloat(paddingTop) - parseFloat(paddingBottom) - others - 24;
+  }
+
+  // A still that is too high for its slide gets narrower, because its markup belongs to the page.
+  #fitStill() {
+    const { still } = this.#parts;
+    still.style.maxWidth = "";
+    const share = Math.max(this.#room(still), 120) / still.offsetHeight;
+    if (share < 1 && (this.getRootNode().host ?? this).querySelector("img")) still.style.maxWidth = `${Math.floor(100 * share)}%`;
   }
 
   #follow = () => {
@@ -285,13 +311,18 @@ class SwitchyardFigure extends HTMLElement {
   }
 
   #is(name) {
-    return this.hasAttribute(name) && !["false", "0", "no"].includes(this.getAttribute(name));
+    return this.hasAttribute(name) && !this.#isOff(name);
+  }
+
+  #isOff(name) {
+    return ["false", "0", "no", "none"].includes(this.getAttribute(name));
   }
 
   #rise(wanted = this.#wanted ?? 480) {
     this.#wanted = wanted;
     const fixed = parseInt(this.getAttribute("height"), 10);
-    const height = `${Math.min(Math.max(fixed || Math.floor(Math.min(wanted, Math.max(this.#room(), 280))), 120), 4000)}px`;
+    const room = this.hasAttribute("running") ? this.#room(this.#frame) : Infinity;
+    const height = `${Math.min(Math.max(fixed || Math.floor(Math.min(wanted, Math.max(room, 280))), 120), 4000)}px`;
     if (height === this.#frame.style.height) return;
     this.#frame.style.height = height;
     // reveal.js centres a slide anew on this event.
@@ -350,6 +381,7 @@ class SwitchyardFigure extends HTMLElement {
   #stop() {
     clearTimeout(this.#patience);
     this.#sight?.disconnect();
+    this.#frame?.stop(new Error("the figure was stopped"));
     this.#frame?.remove();
     this.#frame = this.#origin = undefined;
     for (const { refused } of this.#asked.values()) refused(new Error("the figure was stopped"));

@@ -61,7 +61,7 @@ pub fn figure_element_html(page: &Page, attributes: &str) -> String {
 #[tokio::test]
 async fn cross_origin_page_shows_and_controls_a_figure_and_receives_its_events() -> Result<()> {
     with_page("a_page_of_another_origin_shows_a_figure", async |page| {
-        let host = ThirdPartySite::serve("element", "", &figure_element_html(page, "scenario=\"leader-crash\" views=\"stage,events\" at=\"1s\""))?;
+        let host = ThirdPartySite::serve("element", "", &figure_element_html(page, "scenario=\"leader-crash\" views=\"stage,events\" at=\"1s\" autoplay=\"false\""))?;
         page.client.goto(&host.server.address()).await?;
         page.wait_for("the element", async || Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))).await?;
         // No application code is fetched before the figure is started.
@@ -257,6 +257,25 @@ async fn figure_emits_events_during_playback() -> Result<()> {
         page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
         call_figure(page, "play()").await?;
         page.wait_for_js("events that no order asked for", "heard.event?.length > 100").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_still_fits_its_slide_and_a_missing_file_is_named() -> Result<()> {
+    with_page("a_still_on_a_slide", async |page| {
+        let image = "<img width=\"100%\" alt=\"\" src=\"data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 4 3'/%3E\">";
+        let figure = figure_element_html(page, "scenario=./mine.yaml").replace("<p id=\"still\">A still picture</p>", image);
+        let slide = format!("<div class=marpit><section style=\"width: 800px; height: 450px\"><h1>Title</h1>{figure}</section></div>");
+        let host = ThirdPartySite::serve("still", "", &slide)?;
+        page.client.goto(&host.server.address()).await?;
+        let fits = "one('img').height > 300 && one('img').getBoundingClientRect().bottom <= one('section').getBoundingClientRect().bottom";
+        page.wait_for_js("the still within its slide", fits).await?;
+
+        let result = call_figure(page, "state()").await?;
+        ensure!(result["error"] == json!(format!("Error: {}mine.yaml: 404", host.server.address())), "{result}");
+        // The browser's console error about the missing file is expected.
+        page.console_problems().await.map(drop)
     })
     .await
 }

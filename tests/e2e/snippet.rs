@@ -104,10 +104,12 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
         let before: Vec<String> = page.evaluate(loaded, vec![]).await?;
         ensure!(before == [format!("{}embed.js", page.address)], "{before:?}");
         ensure!(!page.evaluate::<bool>("return document.querySelector('details').checkVisibility()", vec![]).await?);
-        // A click on the picture starts the figure, and does not follow its link.
+        // A click on the picture plays the figure, and does not follow its link.
         page.client.find(Locator::Css("[data-switchyard] img")).await?.click().await?;
         let state = call_figure(page, "state()").await?["value"].take();
-        ensure!(state["fingerprint"] == json!(start_fingerprint) && state["playing"] == json!(false), "{state}");
+        ensure!(state["playing"] == json!(true), "{state}");
+        let state = call_figure(page, "reset()").await?["value"].take();
+        ensure!(state["fingerprint"] == json!(start_fingerprint), "{state}");
         let state = call_figure(page, "seek('7s')").await?["value"].take();
         ensure!(state["fingerprint"] == json!(later_fingerprint), "{state}");
         ensure!(!page.evaluate::<bool>("return document.querySelector('[data-switchyard] img').checkVisibility()", vec![]).await?);

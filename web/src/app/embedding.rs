@@ -85,6 +85,7 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &mut Player, options: &Emb
     *ui = Ui {
         builtin_index,
         scaled_workers,
+        keeps_speed: options.keeps_speed(player),
         lang: ui.lang,
         theme: options.theme.unwrap_or(ui.theme),
         banner: ui.banner.take(),

@@ -189,6 +189,7 @@ impl Component for EmbedDialog {
             starts_now: true,
             form: SnippetForm::Element,
             layout: EmbedLayout {
+                headline: compares_runs(scene),
                 // This picture is the scenario's topic-specific view, which the stage can show
                 // instead of the whole cluster.
                 starts_with_picture: scene.ui.shows_picture(&scene.frame),
@@ -239,6 +240,7 @@ impl Component for EmbedDialog {
             Msg::Form(form) => self.form = form,
             Msg::Stage(stage) => {
                 self.layout.stage = stage;
+                self.layout.headline = stage && compares_runs(cx.props());
                 // At least one of the stage and a panel must be shown.
                 if !stage && self.layout.panel.is_none() {
                     self.layout.panel = panels::available_tabs(cx.props()).first().copied();
@@ -308,6 +310,11 @@ impl Component for EmbedDialog {
             </Modal>
         }
     }
+}
+
+/// Returns whether the stage shows two runs. A figure shows both only below the headline.
+fn compares_runs(scene: &Scene) -> bool {
+    scene.frame.baseline.is_some() && scene.ui.shows_picture(&scene.frame)
 }
 
 /// Returns a listener for the previewed player's messages about its preferred height.

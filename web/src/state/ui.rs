@@ -166,6 +166,8 @@ pub struct Ui {
     /// The layout when embedded as a figure in another page, or `None` in the standalone
     /// playground.
     pub embed: Option<EmbedLayout>,
+    /// Whether this is an embedded figure that plays at a constant speed.
+    pub keeps_speed: bool,
     /// The view that fills the page.
     pub mode: Mode,
     /// The database that was opened last.
@@ -347,10 +349,9 @@ impl Ui {
         self.presentation.map_or(self.theme, Presentation::theme)
     }
 
-    /// Returns whether playback slows down automatically around elections. Embedded figures keep a
-    /// constant speed.
+    /// Returns whether playback slows down automatically around elections.
     pub fn has_auto_slowdown(&self) -> bool {
-        self.layout.auto_slowdown && self.embed.is_none()
+        self.layout.auto_slowdown && !self.keeps_speed
     }
 
     /// Shows the panel for `tab`, also on a phone. Closes the builder and, outside an exercise, the

@@ -1,6 +1,7 @@
 //! The knob, a control for a scenario's adjustable parameter: a slider for a quantity, or labelled
-//! segments for named alternatives.
+//! segments or a menu for named alternatives.
 
+use super::setting::select;
 use crate::state::{Command, Scene, filter_callback};
 use switchyard_view::frame::Frame;
 use switchyard_view::numbers::format_decimal;
@@ -29,12 +30,27 @@ fn control(scene: &Scene) -> Html {
     // `chosen` is the index of the user's choice, and `knob.chosen` that of the scenario's own
     // value.
     let Some((knob, chosen)) = scene.knob_comparison.knob() else { return html! {} };
-    // In embedded figures and presentations, the knob shares one line with other controls.
-    let is_compact = scene.ui.embed.is_some() || scene.ui.presentation.is_some();
-    if knob.is_numeric || is_compact {
+    // In presentations and in a figure's footer, the knob shares one line with other controls.
+    if knob.is_numeric || scene.ui.presentation.is_some() {
         slider(scene, knob, chosen)
+    } else if scene.ui.embed.is_some_and(|embed| !embed.headline) {
+        menu(scene, knob, chosen)
     } else {
         segments(scene, knob, chosen)
+    }
+}
+
+fn menu(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
+    let keys: Vec<_> = (0..knob.choices.len()).map(|index| index.to_string()).collect();
+    let options: Vec<_> =
+        keys.iter().zip(&knob.choices).map(|(key, choice)| (&**key, &*choice.label)).collect();
+    let on_change =
+        filter_callback(&scene.emit, |key: String| key.parse().ok().map(Command::SetKnob));
+    html! {
+        <label class="knob" title={scene.translate(Text::KnobReruns)}>
+            <span>{ &knob.label }</span>
+            { select("knob", &options, &chosen.to_string(), "", &on_change) }
+        </label>
     }
 }
 

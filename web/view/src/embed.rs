@@ -221,6 +221,12 @@ impl EmbedOptions {
         player.set_playing(self.autoplay);
     }
 
+    /// Returns whether the figure plays at a constant speed, given its newly opened `player`. Unless
+    /// its author named a speed or set an exercise, it is paced like the playground.
+    pub fn keeps_speed(&self, player: &Player) -> bool {
+        self.exercise.is_some() || player.speed_override().is_some()
+    }
+
     /// Returns whether the figure needs the script interpreter, for a coding exercise or a scripted
     /// policy.
     pub fn has_script(&self) -> bool {
@@ -387,6 +393,24 @@ mod tests {
             assert_eq!(player.speed_override().unwrap().label(), "1/20×");
             assert_eq!(options.query(), "speed=1%2F20");
         }
+    }
+
+    #[test]
+    fn an_election_is_slowed_unless_the_figure_names_a_speed() {
+        let frames_until_elected = |pairs: &[(&str, &str)]| {
+            let options = read(pairs).unwrap();
+            let (mut player, _) = options.open().unwrap();
+            player.set_playback_options(!options.keeps_speed(&player), false, false);
+            let mut frames = 0;
+            while player.frame().leader().is_none() {
+                player.advance(Duration::from_millis(100), || false);
+                frames += 1;
+            }
+            frames
+        };
+        let election = ("scenario", "first-election");
+        assert!(frames_until_elected(&[election]) >= 20);
+        assert!(frames_until_elected(&[election, ("speed", "1")]) <= 3);
     }
 
     #[test]
