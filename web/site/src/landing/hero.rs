@@ -83,7 +83,8 @@ fn first_frame() -> Result<Frame> {
 
 /// Returns the CSS that chooses the picture's size and its still.
 fn size_rules() -> String {
-    let rule = |(position, ([min_width, min_height], [width, height]))| {
+    let rule = |(position, size): (u32, ([u32; 2], [u32; 2]))| {
+        let ([min_width, min_height], [width, height]) = size;
         format!(
             "@media (min-width:{min_width}px) and (min-height:{min_height}px){{\
              body{{--picture-width:{width}px;--picture-height:{height}px}}\
