@@ -26,6 +26,10 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         for (discipline, waiting) in [("fcfs", "11.4"), ("sjf", "8.2"), ("srtf", "6.6"), ("rr", "14.6")] {
             page.expect_text(&format!("jobs-{discipline}"), &[waiting]).await?;
         }
+        // The chart on top names every slice of the chosen method.
+        page.click("jobs-choose-rr").await?;
+        let names = "[...one('[data-testid=jobs-gantt]').querySelectorAll('text')].map(it => it.textContent).filter(isNaN).join(' ')";
+        page.wait_for_js("the slices", &format!("{names} === 'P1 P2 P3 P4 P1 P5 P2 P3 P4 P1 P3'")).await?;
         // The selected discipline is shown above, with its formula.
         page.click("jobs-sjf").await?;
         page.expect_text("jobs-waiting", &["8.2"]).await?;

@@ -8,6 +8,7 @@ mod chart;
 mod explanation;
 mod grid;
 mod metrics;
+mod overview;
 mod settings;
 mod practice;
 
@@ -118,8 +119,8 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
 
     html! {
         <>
+            { overview::overview(scene, &set, &row_indices, &solutions, jobs.method) }
             <div class="jobs-given">
-                <h2>{ scene.translate(Text::JobsTitle) }</h2>
                 { grid::grid(scene, jobs) }
                 { settings::settings(scene, jobs, &set, &SchedulingMethod::ALL) }
                 { action_buttons(scene, jobs) }

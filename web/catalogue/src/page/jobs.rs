@@ -36,6 +36,8 @@ texts! {
     JobsHomework: "Make homework", "生成作业";
     JobsTimestamps: "Lamport and vector clocks", "逻辑时钟习题";
     JobsWatch: "Watch it run", "观看运行";
+    JobsMethod: "Scheduling method", "调度算法";
+    JobsGantt: "Gantt chart", "甘特图";
     JobsCompare: "The same jobs under each discipline", "同样的作业，不同的调度算法";
     JobsCompareHint: "averages; choose one to see it above", "均为平均值；点选后在上方显示";
     JobsWaiting: "Waiting", "等待时间";

@@ -4,18 +4,28 @@
 use super::metrics::Metric;
 use super::{setting_summary, short_and_full_name};
 use crate::state::Scene;
-use crate::widgets::drawing::drawing;
+use crate::widgets::drawing::{drawing, scrolling_drawing};
 use crate::widgets::glossary::glossary_term;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::jobs::table::format_micros;
 use switchyard_api::jobs::{GanttBar, JobSet, JobTimes, Schedule, SchedulingMethod, Solution};
-use switchyard_diagram::svg::{Area, Colour, Style, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 use switchyard_view::chart::Scale;
 use switchyard_view::chart::bars::{BarRenderer, bar_area, caption_bar};
-use switchyard_view::drawing::{draw_centred_label, small_style};
+use switchyard_view::drawing::{draw_centred_label, small_style, text_width};
 use switchyard_view::numbers::format_trimmed;
 use switchyard_view::text::Text;
 use yew::{Html, classes, html};
+
+/// The height of the labels below a strip.
+const STRIP_AXIS_HEIGHT: f64 = 20.0;
+/// The height of a strip at the top of the page, with its labels.
+const WIDE_STRIP_HEIGHT: f64 = 62.0;
+/// The width up to which such a strip grows to label all its bars.
+const WIDE_STRIP_WIDTH_MAX: f64 = 4_000.0;
+
+/// A bar of a strip: its times, and its job's colour and name.
+type Run = ((Time, Time), Colour, String);
 
 /// The time axis that all charts share.
 #[derive(Clone, Copy)]
@@ -248,6 +258,44 @@ pub(super) fn strip(
     bars: &[GanttBar],
     axis: &Axis,
 ) -> Html {
+    let runs = runs(job_set, row_indices, bars);
+    let axis = *axis;
+    drawing(None, Some(46.0), move |svg, area| draw_strip(svg, &runs, axis, area))
+}
+
+/// Draws a strip for each CPU that is wide enough to label every bar, and scrolls if necessary.
+pub(super) fn wide_strips(
+    scene: &Scene,
+    job_set: &JobSet,
+    row_indices: &[usize],
+    solution: &Solution,
+) -> Html {
+    let axis = Axis::new(job_set.first_arrival(), solution.schedule.end());
+    let cpus: Vec<_> =
+        solution.bars_by_cpu().iter().map(|bars| runs(job_set, row_indices, bars)).collect();
+
+    let mut width_min = 0.0_f64;
+    for ((start, end), _, name) in cpus.iter().flatten() {
+        let name_width = text_width(TextStyle::new(14.0, Colour::TextOnFill).bold(), name);
+        let label_width =
+            (name_width + 5.0).max(text_width(small_style(), &format_micros(end.0)) + 7.0);
+        let share = end.since(*start).0 as f64 / axis.end.since(axis.start).0 as f64;
+        width_min = width_min.max(label_width / share);
+    }
+
+    let label = scene.translate(Text::JobsGantt);
+    let height = WIDE_STRIP_HEIGHT * cpus.len() as f64;
+    scrolling_drawing(label, move |svg, area| {
+        let width = width_min.min(WIDE_STRIP_WIDTH_MAX).ceil().max(area.width);
+        for (index, runs) in cpus.iter().enumerate() {
+            let y = WIDE_STRIP_HEIGHT * index as f64;
+            draw_strip(svg, runs, axis, Area::new(0.0, y, width, WIDE_STRIP_HEIGHT));
+        }
+        [width, height]
+    })
+}
+
+fn runs(job_set: &JobSet, row_indices: &[usize], bars: &[GanttBar]) -> Vec<Run> {
     let run = |bar: &GanttBar| {
         (
             (bar.start, bar.end),
@@ -255,24 +303,21 @@ pub(super) fn strip(
             job_set.jobs[bar.job].name.clone(),
         )
     };
-    let runs = bars.iter().map(run).collect::<Vec<_>>();
-    let axis = *axis;
+    bars.iter().map(run).collect()
+}
 
-    drawing(None, Some(46.0), move |svg, area| {
-        let scale = axis.scale(Area { height: 26.0, ..area });
-        let mut bars = BarRenderer::default();
-        for (times, colour, name) in &runs {
-            let run = bar_area(scale, scale.area, *times);
-            bars.add(svg, run, Style::fill(*colour));
-            caption_bar(svg, run, Colour::TextOnFill, &[name]);
-        }
-        bars.finish(svg);
+fn draw_strip(svg: &mut SvgBuilder, runs: &[Run], axis: Axis, area: Area) {
+    let scale = axis.scale(Area { height: area.height - STRIP_AXIS_HEIGHT, ..area });
+    let mut bars = BarRenderer::default();
+    for (times, colour, name) in runs {
+        let run = bar_area(scale, scale.area, *times);
+        bars.add(svg, run, Style::fill(*colour));
+        caption_bar(svg, run, Colour::TextOnFill, &[name]);
+    }
+    bars.finish(svg);
 
-        let mut times: Vec<_> = runs.iter().flat_map(|((start, end), ..)| [*start, *end]).collect();
-        times.dedup_by(|next, previous| scale.x(*next) - scale.x(*previous) < 4.0);
-        scale.draw_axis(
-            svg,
-            &times.into_iter().map(|at| (at, format_micros(at.0))).collect::<Vec<_>>(),
-        );
-    })
+    let mut times: Vec<_> = runs.iter().flat_map(|((start, end), ..)| [*start, *end]).collect();
+    times.dedup_by(|next, previous| scale.x(*next) - scale.x(*previous) < 4.0);
+    scale
+        .draw_axis(svg, &times.into_iter().map(|at| (at, format_micros(at.0))).collect::<Vec<_>>());
 }
