@@ -157,25 +157,23 @@ fn titles(lang: Lang) -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// Returns the key and title of each scenario that has all words of the lower-case `query`. An
-/// exact key comes first, then matches in the title or key, then those in the group or headline.
+/// exact key comes first. Matches at the start of a word precede those within one, and within each
+/// kind the title or key precedes the headline, and that the group.
 fn search(lang: Lang, query: &str) -> Vec<(&'static str, &'static str)> {
-    let mut by_name = Vec::new();
-    let mut by_topic = Vec::new();
+    let mut found = Vec::new();
     for (key, title) in titles(lang) {
-        let matches =
-            |text: &str| rank(query, text, key).is_some_and(|rank| rank < SUBSEQUENCE_RANK);
-        let group = lang.translate(scenario_group(key));
         let headline = scenario_headline(lang, key).unwrap_or_default();
-        if key == query {
-            by_name.insert(0, (key, title));
-        } else if matches(title) {
-            by_name.push((key, title));
-        } else if matches(&[key, title, group, headline].join(" ")) {
-            by_topic.push((key, title));
+        let with_headline = [key, title, headline].join(" ");
+        let with_group = [&with_headline, lang.translate(scenario_group(key))].join(" ");
+        let orders = (0..).zip([title, &with_headline, &with_group]).filter_map(|(scope, text)| {
+            Some((key != query, rank(query, text, key).filter(|it| *it < SUBSEQUENCE_RANK)?, scope))
+        });
+        if let Some(order) = orders.min() {
+            let index = found.partition_point(|(other, _)| *other <= order);
+            found.insert(index, (order, (key, title)));
         }
     }
-    by_name.append(&mut by_topic);
-    by_name
+    found.into_iter().map(|(_, scenario)| scenario).collect()
 }
 
 #[cfg(test)]
@@ -197,6 +195,14 @@ mod tests {
     fn every_key_finds_its_own_scenario_first() {
         for (key, _) in library::builtins() {
             assert_eq!(keys(Lang::En, key)[0], key);
+        }
+    }
+
+    #[test]
+    fn a_whole_word_precedes_the_same_letters_inside_another() {
+        // "Linearizable" contains the query too.
+        for lang in [Lang::En, Lang::Zh] {
+            assert_eq!(keys(lang, "zab")[0], "protocols-crash");
         }
     }
 
