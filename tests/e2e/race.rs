@@ -21,6 +21,11 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         page.type_text("v").await?;
         page.find("lane-2").await?;
         ensure!(page.text("stage").await?.is_none(), "the race stands where the stage stood");
+        page.wait_for_js(
+            "the picture of the queue",
+            "one('[data-testid=lane-2] .drawing [data-key]')",
+        )
+        .await?;
         page.set_speed("+", "20×").await?;
         page.set_playing(true).await?;
         page.expect_text("race-verdict", &["B", "is ahead", "13 s", "27 s of lane A"]).await?;

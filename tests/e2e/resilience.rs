@@ -91,7 +91,7 @@ async fn six_lanes_show_which_cures_work() -> Result<()> {
         }
         for (lane, outage) in [(0, "19"), (1, "19"), (4, "1 s")] {
             let script = format!(
-                "return document.querySelector('[data-testid=lane-{lane}-clients_outage] dd')?.textContent ?? ''"
+                "return document.querySelector('[data-testid=lane-{lane}-clients_outage]')?.textContent ?? ''"
             );
             page.wait_for(outage, async || {
                 Ok(page.evaluate::<String>(&script, Vec::new()).await?.starts_with(outage).then_some(()))

@@ -15,11 +15,9 @@ pub use remedy::headline;
 
 use crate::state::Scene;
 use crate::widgets::glossary::glossary_term;
-use crate::widgets::plot::plot;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard_api::clock::Time;
-use switchyard_api::view::{Metrics, ResilienceView};
-use switchyard_view::chart::metrics::{MetricChart, requests_chart};
+use switchyard_api::view::ResilienceView;
 use switchyard_view::text::Text;
 use switchyard_view::ticks;
 use yew::{Html, html};
@@ -60,35 +58,6 @@ pub(crate) fn dashboard_content(scene: &Scene, view: &ResilienceView) -> Html {
             { view.availability.as_ref().map(|metrics| supervision::availability_section(scene, metrics)) }
         </>
     }
-}
-
-/// Renders the chart that a lane (one of several runs compared side by side) shows instead of its
-/// tasks. The request charts of `all_lanes` share one scale.
-pub fn lane_chart<'a>(
-    scene: &Scene,
-    lane: &Metrics,
-    all_lanes: impl Iterator<Item = &'a Metrics>,
-) -> Option<Html> {
-    let chart_for = |metrics: &Metrics| {
-        metrics.clients().map(|clients| requests_chart(&clients.trend, time_axis_end(scene)))
-    };
-    let max_value = all_lanes
-        .filter_map(chart_for)
-        .flat_map(|chart| chart.lines)
-        .flat_map(|line| line.values)
-        .fold(0.0, f64::max);
-    let chart = chart_for(lane).map(|chart| {
-        plot(scene, MetricChart { y_max: Some(ticks::axis_max(max_value)), ..chart }, None)
-    });
-    let chart = chart.or_else(|| {
-        lane.detector().map(|metrics| supervision::suspicion_chart(scene, &metrics.trend))
-    });
-    // The last resort is a table of the availability for each number of spare nodes.
-    let chart = chart.or_else(|| {
-        lane.availability()
-            .map(|metrics| supervision::availability_by_spare_count_table(scene, metrics))
-    })?;
-    Some(html! { <div class="racer-chart resilience">{ chart }</div> })
 }
 
 /// Returns the end of the charts' time axis, which grows in occasional large steps.

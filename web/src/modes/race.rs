@@ -1,10 +1,10 @@
-//! The race view, which runs the same tasks under several sets of policies (lanes). It shows the
-//! lanes stacked on one time axis, or a sweep of all lanes over increasing load.
+//! The race view, which runs the same tasks under several sets of policies (lanes). It shows each
+//! lane in the scenario's picture, above a table of their metrics, or a sweep of all lanes over
+//! increasing load.
 //!
 //! The view replaces the stage (the animated picture of a single run) and the panels. The normal
 //! playback controls move all lanes.
 
-mod bars;
 mod curves;
 mod metrics;
 mod frontier; // the Pareto frontier of cost against p99
@@ -16,15 +16,12 @@ use crate::browser;
 use crate::state::race::{LaneRequest, Race, RaceTab};
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
-use crate::widgets::{notes, plot};
+use crate::widgets::notes;
 use std::rc::Rc;
-use switchyard_api::clock::Time;
 use switchyard_api::race::{WorkCounts, shortfalls};
-use switchyard_view::chart::gantt::{Row, Window, rows};
-use switchyard_view::frame::Frame;
+use switchyard_api::subject::PictureKind;
 use switchyard_view::race::{LANES_MAX, LANES_MIN, LaneSnapshot};
 use switchyard_view::text::Text;
-use switchyard_view::ticks;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 /// Renders the race view from `scene`, the page's shared render state.
@@ -77,42 +74,17 @@ fn tab_button(scene: &Scene, active_tab: RaceTab, tab: RaceTab) -> Html {
     }
 }
 
-/// The axes shared by all lanes' Gantt charts: the visible time window, the workers' rows, and the
-/// maximum queue length.
-struct SharedAxes {
-    window: Window,
-    now: Time,
-    lanes: usize,
-    rows: Vec<Row>,
-    queue_max: f64,
-}
-
-impl SharedAxes {
-    fn new(frame: &Frame, lanes: &[LaneSnapshot]) -> Self {
-        let simulated_until =
-            lanes.iter().map(|lane| lane.session().simulated_until()).max().unwrap_or_default();
-        // A span is one bar of a Gantt chart.
-        let max_spans = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
-        let now = lanes.first().map_or(Time::ZERO, |lane| lane.view.now);
-        let window = Window::around(
-            now,
-            ticks::timeline_end(simulated_until).min(frame.timeline_end.max(simulated_until)),
-            max_spans,
-        );
-        let waiting = lanes.iter().flat_map(|lane| &lane.view.metrics.series.waiting);
-        let longest_queue = waiting.copied().fold(0.0, f32::max);
-        let spans: Vec<_> =
-            lanes.iter().flat_map(|lane| bars::running_spans(lane, window)).collect();
-        let workers =
-            lanes.iter().map(|lane| &lane.view.workers[..]).max_by_key(|workers| workers.len());
-        let rows = rows(workers.unwrap_or_default(), &spans.iter().collect::<Vec<_>>());
-        Self { window, now, lanes: lanes.len(), rows, queue_max: longest_queue.into() }
-    }
+/// Returns the number of lanes that stand side by side in a wide window.
+fn column_count(kind: PictureKind, lane_count: usize) -> usize {
+    // A narrow cluster or system stacks its parts, and four lanes would leave one alone in its row.
+    let needs_width = matches!(kind, PictureKind::Cluster | PictureKind::System);
+    if needs_width || lane_count == 2 || lane_count == 4 { 2 } else { 3 }
 }
 
 fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneSnapshot]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
-    let axes = SharedAxes::new(&scene.frame, &lanes);
+    let frames: Vec<_> = lanes.iter().map(|lane| lane.frame(&scene.frame)).collect();
+    let columns = column_count(scene.frame.picture_kind, lanes.len());
     // A lane has a shortfall if it is stuck or leaves far more work undone than another.
     let shortfalls = shortfalls(
         &lanes
@@ -131,19 +103,13 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
             } else {
                 <p class="verdict" data-testid="race-verdict">{ metrics::verdict(scene, &table, &shortfalls) }</p>
             }
-            <ol class="racers">
+            <ol class="racers" ~style={format!("--columns:{columns}")}>
                 { for (0..race.lane_choices.len()).map(|index| html! {
                     <li key={index} class="racer" data-testid={format!("lane-{index}")}>
                         { lane::header(scene, index, &race.lane_choices, is_removable) }
                         if let Some(lane_state) = lanes.get(index) {
-                            if let Some(chart) = resilience::lane_chart(scene, &lane_state.view.metrics, lanes.iter().map(|lane| &lane.view.metrics)) {
-                                { chart }
-                                { metrics::lane_metrics(scene, index, &table) }
-                            } else {
-                                { lane::chart(scene, index, lane_state, &axes) }
-                                { metrics::lane_metrics(scene, index, &table) }
-                                { lane::divergence(scene, index, &lanes) }
-                            }
+                            { lane::picture(scene, index, &frames, frames.len().div_ceil(columns)) }
+                            if scene.frame.view.metrics.resilience.is_none() { { lane::divergence(scene, index, &lanes) } }
                             if let Some(halted) = lane::halt_notice(scene, index, lane_state) { { halted } }
                             else if let Some(work) = shortfalls[index] { { lane::shortfall_note(scene, index, lane_state, work) } }
                             // Notes warn of settings that have no effect or are probably mistakes.
@@ -152,7 +118,7 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                     </li>
                 }) }
             </ol>
-            <div class="racers-axis">{ plot::axis(axes.window.from, axes.window.to, 8) }</div>
+            { metrics::table(scene, &race.lane_choices, &table) }
         </>
     }
 }

@@ -38,7 +38,7 @@ pub use canvas::{Canvas, ClickAction, Interaction};
 pub use cluster::geometry::{
     distance, distance_to_area, distance_to_segment, project_onto_segment,
 };
-pub use comparison::Comparison;
+pub use comparison::{Comparison, draw_raced};
 pub use contrast::Contrast;
 pub use knob::{Knob, KnobChoice};
 pub use outcome::{FinalMetrics, MetricChange};

@@ -20,7 +20,7 @@ mod notes;
 mod history;
 mod protocols;
 mod seeking;
-mod recording;
+pub(crate) mod recording;
 mod system;
 mod frames;
 

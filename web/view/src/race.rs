@@ -6,6 +6,9 @@
 //! shown at the same time; while they catch up, the last common state stays visible.
 
 use crate::effective;
+use crate::frame::{Frame, FrameData, StageSide, SystemFrame};
+use crate::player::recording::Recording;
+use crate::timeline::Timeline;
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 use switchyard_api::clock::Time;
@@ -14,6 +17,7 @@ use switchyard_api::race::{self, Difference, DivergenceDetector, RaceError, Sett
 use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Note, Policies, RunConfig, override_pairs};
 use switchyard_api::session::Session;
+use switchyard_api::subject::PictureKind;
 use switchyard_api::view::View;
 
 /// The maximum number of lanes in a race.
@@ -104,6 +108,9 @@ struct Lane {
     divergence: DivergenceDetector,
     /// Warnings about the lane's settings that have no effect.
     notes: Rc<[Note]>,
+    timeline: Timeline,
+    /// The history that the picture of a system of tiers reads. Other scenarios have none.
+    recording: Option<Recording>,
 }
 
 /// A snapshot of one lane.
@@ -116,10 +123,25 @@ pub struct LaneSnapshot {
     /// Warnings about the lane's settings that have no effect.
     pub notes: Rc<[Note]>,
     pub(crate) session: Rc<RefCell<Session>>,
+    timeline: Timeline,
+    system: Option<SystemFrame>,
 }
 
 impl LaneSnapshot {
-    /// Borrows the lane's session, for its Gantt bars and names.
+    /// Returns the lane as a frame of its own, so that the picture of `run` can draw it.
+    pub fn frame(&self, run: &FrameData) -> Frame {
+        let session = self.session();
+        Frame(Rc::new(FrameData {
+            branch: session.branch(),
+            revision: session.revision(),
+            simulated_until: session.simulated_until(),
+            system: self.system.clone(),
+            session: Rc::clone(&self.session),
+            ..run.for_side(StageSide::Current, self.view.clone(), self.timeline.clone())
+        }))
+    }
+
+    /// Borrows the lane's session.
     pub fn session(&self) -> Ref<'_, Session> {
         self.session.borrow()
     }
@@ -142,9 +164,15 @@ impl LaneSessions {
         let lane = |lane: race::LaneConfig| {
             let name = lane.setting.name;
             let notes = lane.config.notes().into();
+            let is_system =
+                PictureKind::from_model(&Model::new(&lane.config)) == PictureKind::System;
+            let recording =
+                if is_system { Recording::new(lane.config.clone(), None) } else { None };
             let session = Session::from_config_with_event_limit(lane.config, EVENTS_MAX)
                 .map_err(|problem| RaceError { lane: name, problem })?;
             Ok(Lane {
+                timeline: Timeline::new(session.revision()),
+                recording,
                 session: Rc::new(RefCell::new(session)),
                 next: Seq(0),
                 divergence: DivergenceDetector::default(),
@@ -164,6 +192,12 @@ impl LaneSessions {
     /// whether all arrived.
     pub fn seek(&mut self, to: Time, is_out_of_time: &mut impl FnMut() -> bool) -> bool {
         for index in 0..self.lanes.len() {
+            // The recording comes first, because `are_at` asks only the sessions.
+            if let Some(recording) = &mut self.lanes[index].recording
+                && !recording.catch_up(to, is_out_of_time)
+            {
+                return false;
+            }
             loop {
                 let arrived = self.lanes[index].session.borrow_mut().advance(to, BATCH_STEPS);
                 self.compare(index);
@@ -212,10 +246,13 @@ impl LaneSessions {
     }
 
     /// Feeds the new events of lane `index` to the divergence trackers. The first lane's events go
-    /// to the trackers of all other lanes; any other lane's go to its own.
+    /// to the trackers of all other lanes; any other lane's go to its own. They also go to the
+    /// lane's timeline.
     fn compare(&mut self, index: usize) {
         let session = Rc::clone(&self.lanes[index].session);
         let session = session.borrow();
+        let steps = [session.model().script(), session.inputs()];
+        self.lanes[index].timeline.catch_up(session.revision(), session.trace(), steps);
         let from = self.lanes[index].next;
         for event in session.trace().since(from) {
             self.lanes[index].next = Seq(event.seq.0 + 1);
@@ -230,13 +267,21 @@ impl LaneSessions {
     }
 
     fn update_snapshots(&mut self) {
-        let snapshot = |lane: &Lane| LaneSnapshot {
-            view: effective::view(lane.session.borrow().view(), lane.session.borrow().model()),
-            first_difference: lane.divergence.first_difference(),
-            notes: Rc::clone(&lane.notes),
-            session: Rc::clone(&lane.session),
+        let snapshot = |lane: &mut Lane| {
+            let session = lane.session.borrow();
+            let system = |recording: &mut Recording| {
+                recording.frame(session.now(), &lane.session, session.branch())
+            };
+            LaneSnapshot {
+                view: effective::view(session.view(), session.model()),
+                first_difference: lane.divergence.first_difference(),
+                notes: Rc::clone(&lane.notes),
+                session: Rc::clone(&lane.session),
+                timeline: lane.timeline.clone(),
+                system: lane.recording.as_mut().map(system),
+            }
         };
-        self.snapshots = self.lanes.iter().map(snapshot).collect();
+        self.snapshots = self.lanes.iter_mut().map(snapshot).collect();
     }
 }
 
@@ -244,9 +289,13 @@ impl LaneSessions {
 mod tests {
     use super::*;
     use crate::library;
+    use crate::pictures::{Canvas, Picture, draw_raced};
+    use crate::player::Player;
+    use crate::text::Lang;
     use switchyard_api::builtin;
     use switchyard_api::queue::QueuePolicy;
     use switchyard_api::scenario::Step;
+    use switchyard_diagram::svg::{Colour, SvgBuilder};
 
     fn convoy_lanes(queues: &[&str]) -> LaneSessions {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
@@ -279,6 +328,34 @@ mod tests {
             .map(|lane| lane.first_difference.map(|difference| difference.at))
             .collect();
         assert_eq!(divergence_times, [None, Some(Time::ZERO)]);
+    }
+
+    #[test]
+    fn a_lane_with_the_scenarios_policies_is_drawn_like_the_scenario() {
+        let drawn = |frame: &Frame| {
+            let mut svg = SvgBuilder::with_palette(Colour::variable);
+            let canvas = Canvas::new(frame, Lang::En, [650.0, 344.0]);
+            draw_raced(&mut svg, Picture::of_kind(frame.picture_kind), &canvas);
+            svg.take_elements()
+        };
+        for (key, seconds) in [
+            ("convoy-fcfs", 26),
+            ("circuit-breaker", 3),
+            ("sessions-ketama", 3),
+            ("gang-deadlock", 3),
+            ("mapreduce", 20),
+            ("detect-swim", 3),
+            ("connection-pool", 2),
+        ] {
+            let config = builtin::config(key).unwrap();
+            let choice = LaneChoice::from_model(&Model::new(&config));
+            let mut player = Player::new(config).unwrap();
+            player.begin_race(&[choice.clone(), choice]).unwrap();
+            player.seek(Time(seconds * 1_000_000));
+            let run = player.frame_after_catch_up();
+            let lane = run.race_lanes.as_ref().unwrap()[1].frame(&run);
+            assert!(drawn(&lane) == drawn(&run), "{key}");
+        }
     }
 
     #[test]

@@ -37,7 +37,7 @@ pub(super) fn detection_section(scene: &Scene, metrics: &DetectorMetrics) -> Htm
 /// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted
 /// where the worker was considered failed. `trend` has one line per worker, in time buckets of
 /// length `width`.
-pub(super) fn suspicion_chart(scene: &Scene, trend: &Trend) -> Html {
+fn suspicion_chart(scene: &Scene, trend: &Trend) -> Html {
     let end_time = time_axis_end(scene);
     let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, end_time));
     let area = |line: &[f32], min: f32| {
@@ -120,10 +120,7 @@ pub(super) fn availability_section(scene: &Scene, metrics: &AvailabilityMetrics)
 
 /// Renders a table of the availability (in nines), downtime and price for each number of spares
 /// (standby nodes).
-pub(super) fn availability_by_spare_count_table(
-    scene: &Scene,
-    metrics: &AvailabilityMetrics,
-) -> Html {
+fn availability_by_spare_count_table(scene: &Scene, metrics: &AvailabilityMetrics) -> Html {
     let row = |option: &SpareOption| {
         vec![
             option.spares.to_string(),

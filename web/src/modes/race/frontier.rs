@@ -83,8 +83,7 @@ pub(super) fn chart(
                 { for winners().map(|index| html! { <span class={letter_class(index)}>{ lane_letter(index) }</span> }) }
                 { scene.translate(verdict) }
             </p>
-            // The chart is hidden from screen readers, because the lanes' metrics hold the same
-            // data.
+            // The chart is hidden from screen readers, because the table holds the same data.
             <div class="frontier" data-testid="frontier" aria-hidden="true">
                 <small class="frontier-y"><span>{ format_seconds(p99_range[1]) }</span><span>{ scene.translate(Text::P99) }</span><span>{ format_seconds(p99_range[0]) }</span></small>
                 <div>

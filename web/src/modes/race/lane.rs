@@ -1,27 +1,36 @@
 //! One lane of a race, which runs a scenario under several policies side by side: the lane's policy
-//! selectors, its chart, and the point at which it diverges from the first lane.
+//! selectors, its picture, and the point at which it diverges from the first lane.
 
-use super::{SharedAxes, bars};
 use crate::browser;
 use crate::inspector::policies::PolicyChooser;
 use crate::inspector::resilience::ResilienceForm;
 use crate::state::race::LaneRequest;
 use crate::state::{Command, Scene, filter_callback};
+use crate::widgets::drawing::scrolling_drawing;
 use crate::widgets::icons::icon;
-use crate::widgets::plot::left_style;
-use switchyard_api::clock::Time;
 use switchyard_api::race::{TaskTransition, WorkCounts, WorkerAction};
 use switchyard_api::scenario::{Binding, Input};
 use switchyard_api::script::Role;
+use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::PolicyFamily;
 use switchyard_api::view::PolicyView;
+use switchyard_view::frame::Frame;
 use switchyard_view::numbers::{format_decimal, format_time};
+use switchyard_view::pictures::{Canvas, Interaction, Picture, draw_raced};
 use switchyard_view::race::{LaneChoice, LaneSnapshot, lane_letter};
 use switchyard_view::script::{describe_script_halt, scripted_role};
 use switchyard_view::text::Text;
 use switchyard_view::wording::policy::policy_name_of_input;
-use web_sys::Element;
-use yew::{Callback, Event, Html, MouseEvent, TargetCast, html};
+use yew::{Callback, Event, Html, html};
+
+/// The lowest picture that still has its charts, in CSS pixels.
+const PICTURE_HEIGHT_MIN: f64 = 340.0;
+/// The height at which two pictures fit on the screen of a phone.
+const PHONE_PICTURE_HEIGHT: f64 = 220.0;
+/// The lowest narrow picture of the cluster that still has its workers.
+const STACKED_CLUSTER_HEIGHT: f64 = 430.0;
+/// The part of the window's height that the bars, the verdict and the table take.
+const SURROUNDING_HEIGHT: f64 = 400.0;
 
 /// Renders the lane's letter and its policy selectors.
 pub(super) fn header(
@@ -58,21 +67,24 @@ pub(super) fn header(
     let lacks_script = scripted_policy_role
         .is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
 
+    let has_many_workers = scene.frame.view.workers.len() > 1;
+    let balancer = || chooser(PolicyFamily::Balance, PolicyView::from_policy(&policies.balance));
     let scheduling = html! {
         <>
             { chooser(PolicyFamily::Queue, PolicyView::from_policy(&policies.queue)) }
-            { chooser(PolicyFamily::Balance, PolicyView::from_policy(&policies.balance)) }
-            <label class="field">
-                <span>{ scene.translate(Text::BindingChoice) }</span>
-                <select data-testid={format!("{prefix}binding")} onchange={on_binding_change}>
-                    <option value="early" selected={!late}>{ scene.translate(Text::BindingEarlyShort) }</option>
-                    <option value="late" selected={late}>{ scene.translate(Text::BindingLateShort) }</option>
-                </select>
-            </label>
-            <details class="params"><summary>{ scene.translate(Text::More) }</summary>
+            if has_many_workers { { balancer() } }
+            <details class="params"><summary>{ scene.translate(Text::More) }</summary><div>
+                if !has_many_workers { { balancer() } }
+                <label class="field">
+                    <span>{ scene.translate(Text::BindingChoice) }</span>
+                    <select data-testid={format!("{prefix}binding")} onchange={on_binding_change}>
+                        <option value="early" selected={!late}>{ scene.translate(Text::BindingEarlyShort) }</option>
+                        <option value="late" selected={late}>{ scene.translate(Text::BindingLateShort) }</option>
+                    </select>
+                </label>
                 if late { { chooser(PolicyFamily::Place, PolicyView::from_policy(&policies.place)) } }
                 { chooser(PolicyFamily::Predict, PolicyView::from_policy(&policies.predict)) }
-            </details>
+            </div></details>
         </>
     };
 
@@ -81,10 +93,10 @@ pub(super) fn header(
             <span class={letter_class(index)} aria-hidden="true">{ lane_letter(index) }</span>
             if resilience.is_some() || scripted_policy_role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
                 <strong class="racer-name" data-testid={format!("{prefix}name")}>{ differing_policies(scene, index, choices) }</strong>
-                <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary>
+                <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary><div>
                     { resilience.map(|view| ResilienceForm { lang, prefix: &prefix, emit: emit.clone() }.render_controls(policies, view.availability.is_some())) }
                     { scheduling }
-                </details>
+                </div></details>
             } else {
                 { scheduling }
             }
@@ -104,43 +116,43 @@ pub(super) fn letter_class(index: usize) -> String {
     format!("letter r-{index}")
 }
 
-/// Renders the lane's schedule and queue length. Clicking seeks to the time under the pointer.
-pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
-    let task_counts = &lane.view.tally;
-    let counts =
-        [task_counts.completed, task_counts.running, task_counts.waiting + task_counts.submitting]
-            .map(|count| count.to_string());
+/// Renders the lane at `index` of `frames` in the scenario's picture. The lanes fill `row_count`
+/// rows of a wide window.
+pub(super) fn picture(scene: &Scene, index: usize, frames: &[Frame], row_count: usize) -> Html {
+    let frame = frames[index].clone();
+    // Every lane shares its scales with the first, which is drawn against the second.
+    let other = frames.get(usize::from(index == 0)).cloned();
+    let tally = &frame.view.tally;
+    let counts = [tally.completed, tally.running, tally.waiting + tally.submitting]
+        .map(|count| count.to_string());
     let label = scene.translate_with(
         Text::LaneChart,
         &[&lane_letter(index).to_string(), &counts[0], &counts[1], &counts[2]],
     );
 
-    let at = |at: Time| left_style(axes.window.percent(at));
-    let onclick = {
-        let emit = scene.emit.clone();
-        let window = axes.window;
-        Callback::from(move |event: MouseEvent| {
-            let chart = event
-                .target_dyn_into::<Element>()
-                .and_then(|target| target.closest(".racer-chart").ok().flatten());
-            let Some(chart) = chart else { return };
-            let rect = chart.get_bounding_client_rect();
-            let share =
-                ((f64::from(event.client_x()) - rect.x()) / rect.width().max(1.0)).clamp(0.0, 1.0);
-            let length = window.to.since(window.from).0 as f64;
-            emit.emit(Command::Seek(Time(window.from.0 + (share * length) as u64)));
-        })
+    let lang = scene.ui.lang;
+    let usual_height = if browser::is_narrow() {
+        PHONE_PICTURE_HEIGHT
+    } else {
+        let free_height = (browser::window_height() - SURROUNDING_HEIGHT) / row_count as f64;
+        free_height.floor().clamp(PICTURE_HEIGHT_MIN, Canvas::SIZE_MAX[1])
     };
-
-    html! {
-        <div class="racer-chart" role="img" aria-label={label} {onclick}>
-            { bars::chart(lane, axes) }
-            if let Some(difference) = lane.first_difference.filter(|difference| difference.at >= axes.window.from) {
-                <span class="parted-line" ~style={at(difference.at)} aria-hidden="true"></span>
-            }
-            <span class="racer-now" ~style={at(axes.now)} aria-hidden="true"></span>
-        </div>
-    }
+    let interaction = Interaction {
+        keeps_workers: true,
+        reduced_motion: browser::prefers_reduced_motion(),
+        ..Interaction::default()
+    };
+    scrolling_drawing(&label, move |svg, area| {
+        let is_stacked = frame.picture_kind == PictureKind::Cluster && area.width < 600.0;
+        let height = if is_stacked { STACKED_CLUSTER_HEIGHT } else { usual_height };
+        let canvas = Canvas {
+            other_run: other.as_ref(),
+            interaction,
+            ..Canvas::new(&frame, lang, [area.width, height])
+        };
+        let drawn_height = draw_raced(svg, Picture::of_kind(frame.picture_kind), &canvas);
+        [canvas.area.width, drawn_height.max(height)]
+    })
 }
 
 /// Renders a note on how much of the offered work the lane left unfinished.
@@ -215,7 +227,7 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneSnapshot]) ->
 
 /// Returns a label that lists the lane's overrides and the policies in which it differs from the
 /// first lane. For the first lane, lists the policies in which all other lanes differ from it.
-fn differing_policies(scene: &Scene, index: usize, choices: &[LaneChoice]) -> String {
+pub(super) fn differing_policies(scene: &Scene, index: usize, choices: &[LaneChoice]) -> String {
     let others = if index == 0 { &choices[1..] } else { &choices[..1] };
     let differing = choices[index]
         .policies

@@ -1,12 +1,12 @@
-//! The metrics of a race, which runs one scenario under several configurations (lanes): a small
-//! table for each lane, with the best values marked and each compared with the first lane.
+//! The metrics of a race, which runs one scenario under several configurations (lanes): a table
+//! with a row for each lane, with the best values marked and each compared with the first lane.
 
-use super::lane::letter_class;
+use super::lane::{differing_policies, letter_class};
 use crate::state::Scene;
 use crate::widgets::glossary::glossary_term;
 use switchyard_api::race::{self, BetterDirection, Estimate, RACE_METRICS, Unit, WorkCounts};
 use switchyard_view::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
-use switchyard_view::race::{LaneSnapshot, lane_letter};
+use switchyard_view::race::{LaneChoice, LaneSnapshot, lane_letter};
 use switchyard_view::text::Text;
 use switchyard_view::wording::metrics::{
     BATCH_METRICS, DEFAULT_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS,
@@ -133,30 +133,38 @@ fn has_deadlines(scene: &Scene) -> bool {
     })
 }
 
-/// Renders the metrics of the lane at `index`.
-pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> Html {
-    let has_long_labels = table.iter().any(|row| {
-        ["batch_", "elastic_", "disks_"].iter().any(|prefix| row.key.starts_with(prefix))
-    });
+/// Renders `metrics` as a table with a row for each of the lanes in `choices`.
+pub(super) fn table(scene: &Scene, choices: &[LaneChoice], metrics: &[MetricRow]) -> Html {
+    let row = |index: usize| {
+        html! {
+            <tr>
+                <th scope="row"><span class={letter_class(index)}>{ lane_letter(index) }</span>{ differing_policies(scene, index, choices) }</th>
+                { for metrics.iter().map(|metric| cell(scene, metric, index)) }
+            </tr>
+        }
+    };
     html! {
-        <dl class={classes!("racer-figures", has_long_labels.then_some("wordy"))}>
-            { for table.iter().map(|row| {
-                let best = row.best.get(index).copied().unwrap_or(false);
-                let is_disqualified = row.disqualified.get(index).copied().unwrap_or(false);
-                let all_equal = row.values.iter().all(|value| *value == row.values[0]);
-                html! {
-                    <div key={row.key} class={classes!(best.then_some("best"), is_disqualified.then_some("barred"), all_equal.then_some("alike"))} data-testid={format!("lane-{index}-{}", row.key)}>
-                        <dt>{ glossary_term(scene, row.label) }</dt>
-                        <dd>
-                            { row.values.get(index).copied().flatten().map_or(NO_VALUE.to_owned(), |value| format_value(row.unit, value)) }
-                            if best { <span class="unseen">{ scene.translate(Text::BestOfCompared) }</span> }
-                            if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }
-                            if let Some(change) = relative_change(row, index) { <small>{ change }</small> }
-                        </dd>
-                    </div>
-                }
-            }) }
-        </dl>
+        <table class="race-table" data-testid="race-table">
+            <thead><tr><td></td>{ for metrics.iter().map(|metric| html! { <th scope="col">{ glossary_term(scene, metric.label) }</th> }) }</tr></thead>
+            <tbody>{ for (0..choices.len()).map(row) }</tbody>
+        </table>
+    }
+}
+
+/// Renders the value of `metric` in the lane at `index`, which may have none while it catches up.
+fn cell(scene: &Scene, metric: &MetricRow, index: usize) -> Html {
+    let value = metric.values.get(index).copied().flatten();
+    let best = metric.best.get(index).copied().unwrap_or(false);
+    let is_disqualified = metric.disqualified.get(index).copied().unwrap_or(false);
+    let all_equal = metric.values.iter().all(|value| *value == metric.values[0]);
+    html! {
+        <td class={classes!(best.then_some("best"), is_disqualified.then_some("barred"), all_equal.then_some("alike"))}
+            data-label={scene.translate(metric.label)} data-testid={format!("lane-{index}-{}", metric.key)}>
+            { value.map_or(NO_VALUE.to_owned(), |value| format_value(metric.unit, value)) }
+            if best { <span class="unseen">{ scene.translate(Text::BestOfCompared) }</span> }
+            if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }
+            if let Some(change) = relative_change(metric, index) { <small>{ change }</small> }
+        </td>
     }
 }
 
@@ -236,7 +244,7 @@ fn first_verdict(
 /// factor.
 fn relative_change(row: &MetricRow, index: usize) -> Option<String> {
     let first = (*row.values.first()?)?;
-    let value = row.values[index]?;
+    let value = (*row.values.get(index)?)?;
     if index == 0 || first == 0.0 {
         return None;
     }

@@ -211,7 +211,7 @@ impl Gantt<'_> {
         has_outage
     }
 
-    pub fn draw_bars(&self, svg: &mut SvgBuilder, spans: &[&Span]) {
+    fn draw_bars(&self, svg: &mut SvgBuilder, spans: &[&Span]) {
         self.draw_part(svg, spans, (Time::ZERO, self.now));
         if self.now < self.scale.span.1 {
             svg.with_parent(future_group(), |svg| {

@@ -37,7 +37,7 @@ impl Comparison {
             ..Canvas::new(runs[index], canvas.lang, [cell.width, cell.height - HEADING_HEIGHT])
         };
         let canvases = [half(0, canvas.interaction), half(1, Interaction::default())];
-        let pair = RunPair { canvases, headings: self, is_stacked };
+        let pair = RunPair { canvases, headings: Some(self), is_stacked };
         match picture.draw_pair {
             Some(draw_pair) => draw_pair(svg, &pair),
             None => pair.draw(svg, &|svg, canvas, _| (picture.draw)(svg, canvas)),
@@ -71,11 +71,25 @@ impl Comparison {
     }
 }
 
+/// Draws one run of a race, on the scales that it shares with the canvas's other run, and returns
+/// its height.
+pub fn draw_raced(svg: &mut SvgBuilder, picture: Picture, canvas: &Canvas) -> f64 {
+    draw_passive(svg, |svg| match picture.draw_pair.zip(canvas.other_run) {
+        Some((draw_pair, other)) => {
+            let other = Canvas { frame: other, other_run: Some(canvas.frame), ..*canvas };
+            let canvases = [Canvas { ..*canvas }, other];
+            draw_pair(svg, &RunPair { canvases, headings: None, is_stacked: false })
+        }
+        None => (picture.draw)(svg, canvas),
+    })
+}
+
 /// The layout of the two runs of a comparison.
 pub(super) struct RunPair<'a> {
     /// The canvases of the two runs, which have the same size.
     pub canvases: [Canvas<'a>; 2],
-    headings: &'a Comparison,
+    /// The headings. Without them, only the first run is drawn.
+    headings: Option<&'a Comparison>,
     is_stacked: bool,
 }
 
@@ -87,6 +101,7 @@ impl RunPair<'_> {
         svg: &mut SvgBuilder,
         draw_run: &dyn Fn(&mut SvgBuilder, &Canvas, usize) -> f64,
     ) -> f64 {
+        let Some(headings) = self.headings else { return draw_run(svg, &self.canvases[0], 0) };
         let mut bottom = 0.0_f64;
         for (index, canvas) in self.canvases.iter().enumerate() {
             let is_baseline = index == 1;
@@ -97,7 +112,7 @@ impl RunPair<'_> {
             };
             let draw = |svg: &mut SvgBuilder| draw_run(svg, canvas, index);
             svg.transformed(left, top + HEADING_HEIGHT, 1.0, |svg| {
-                self.headings.draw_heading(svg, index, canvas.area.width);
+                headings.draw_heading(svg, index, canvas.area.width);
                 let height = if is_baseline { draw_passive(svg, draw) } else { draw(svg) };
                 bottom = bottom.max(top + HEADING_HEIGHT + height.max(canvas.area.height));
             });
