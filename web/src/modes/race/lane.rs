@@ -131,20 +131,13 @@ pub(super) fn picture(scene: &Scene, index: usize, frames: &[Frame], row_count: 
     );
 
     let lang = scene.ui.lang;
-    let usual_height = if browser::is_narrow() {
-        PHONE_PICTURE_HEIGHT
-    } else {
-        let free_height = (browser::window_height() - SURROUNDING_HEIGHT) / row_count as f64;
-        free_height.floor().clamp(PICTURE_HEIGHT_MIN, Canvas::SIZE_MAX[1])
-    };
     let interaction = Interaction {
         keeps_workers: true,
         reduced_motion: browser::prefers_reduced_motion(),
         ..Interaction::default()
     };
     scrolling_drawing(&label, move |svg, area| {
-        let is_stacked = frame.picture_kind == PictureKind::Cluster && area.width < 600.0;
-        let height = if is_stacked { STACKED_CLUSTER_HEIGHT } else { usual_height };
+        let height = picture_height(frame.picture_kind, area.width, row_count);
         let canvas = Canvas {
             other_run: other.as_ref(),
             interaction,
@@ -153,6 +146,18 @@ pub(super) fn picture(scene: &Scene, index: usize, frames: &[Frame], row_count: 
         let drawn_height = draw_raced(svg, Picture::of_kind(frame.picture_kind), &canvas);
         [canvas.area.width, drawn_height.max(height)]
     })
+}
+
+/// Returns the height of a lane's picture, if the lanes fill `row_count` rows of a wide window.
+fn picture_height(kind: PictureKind, width: f64, row_count: usize) -> f64 {
+    if kind == PictureKind::Cluster && width < 600.0 {
+        STACKED_CLUSTER_HEIGHT
+    } else if browser::is_narrow() {
+        PHONE_PICTURE_HEIGHT
+    } else {
+        let free_height = (browser::window_height() - SURROUNDING_HEIGHT) / row_count as f64;
+        free_height.floor().clamp(PICTURE_HEIGHT_MIN, Canvas::SIZE_MAX[1])
+    }
 }
 
 /// Renders a note on how much of the offered work the lane left unfinished.
