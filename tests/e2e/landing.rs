@@ -95,6 +95,19 @@ async fn the_figure_is_usable_without_scrolling_and_links_to_the_experiment() ->
         page.set_viewport(390, 664).await?;
         wait_until_visible("['gesture-hint', 'send-task', 'lead-do']").await?;
 
+        // A finger on a message holds it, and opens no card if it turns into a scroll.
+        let touch = |target: &str, name: &str| {
+            format!(
+                "return {FIGURE_DOCUMENT}.querySelector('{target}')?.dispatchEvent(
+                    new PointerEvent('{name}', {{ pointerType: 'touch', isPrimary: true, bubbles: true }})) ?? null"
+            )
+        };
+        let press = touch("[data-playing=true] [data-member=messages]", "pointerdown");
+        page.wait_for("a message", async || page.evaluate::<Option<bool>>(&press, Vec::new()).await).await?;
+        wait_in_figure(page, "[data-playing=false]").await?;
+        page.evaluate::<bool>(&touch("#drawing", "pointercancel"), Vec::new()).await?;
+        wait_in_figure(page, "[data-playing=true]:not(:has(.part-card))").await?;
+
         // A button is no gesture on the picture, so the hint stays.
         let one = format!("const one = (id) => {FIGURE_DOCUMENT}.querySelector(`[data-testid=${{id}}]`);");
         page.evaluate::<()>(&format!("{one} one('lead-do').click()"), Vec::new()).await?;

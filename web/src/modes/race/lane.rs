@@ -91,7 +91,7 @@ pub(super) fn header(
     html! {
         <div class="racer-head" role="group" aria-label={name}>
             <span class={letter_class(index)} aria-hidden="true">{ lane_letter(index) }</span>
-            if resilience.is_some() || scripted_policy_role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
+            if browser::is_narrow() || resilience.is_some() || scripted_policy_role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
                 <strong class="racer-name" data-testid={format!("{prefix}name")}>{ differing_policies(scene, index, choices) }</strong>
                 <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary><div>
                     { resilience.map(|view| ResilienceForm { lang, prefix: &prefix, emit: emit.clone() }.render_controls(policies, view.availability.is_some())) }
