@@ -99,7 +99,7 @@ async fn the_figure_is_usable_without_scrolling_and_links_to_the_experiment() ->
         let touch = |target: &str, name: &str| {
             format!(
                 "return {FIGURE_DOCUMENT}.querySelector('{target}')?.dispatchEvent(
-                    new PointerEvent('{name}', {{ pointerType: 'touch', isPrimary: true, bubbles: true }})) ?? null"
+                    new ({FIGURE_DOCUMENT}.defaultView.PointerEvent)('{name}', {{ pointerType: 'touch', isPrimary: true, bubbles: true }})) ?? null"
             )
         };
         let press = touch("[data-playing=true] [data-member=messages]", "pointerdown");
