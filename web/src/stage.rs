@@ -10,6 +10,7 @@ mod card;
 mod card_position;
 pub mod focus;
 mod gateway_controls;
+mod hint;
 mod hit_test;
 mod keys;
 pub mod painter;
@@ -31,6 +32,7 @@ pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
             if scene.ui.shows_system(&scene.frame) { { system::picture(scene) } } else { { picture::picture(scene) } }
+            { hint::row(scene) }
             if !scene.ui.shows_picture(&scene.frame) {
                 { metrics.resilience.as_ref().map(|view| resilience::dashboard(scene, view)) }
                 if metrics.elastic.is_some() { { elastic::dashboard(scene) } }
