@@ -7,8 +7,12 @@ use crate::goal::Goal;
 use crate::report::CauseKind;
 use crate::search::CRAWLING;
 use crate::trigger::{GROWTH_MIN, SIGNIFICANCE, has_risen, overload_trigger};
+use std::ops::Range;
 use std::sync::Arc;
 use switchyard_world::system::{SystemHistory, Window};
+
+/// The most windows for which a queue that grows by chance is taken to miss a goal.
+const CHANCE_WINDOWS_MAX: usize = 3;
 
 /// The number of requests that make a period's rates steady enough to judge.
 const SAMPLE_REQUESTS: u64 = 1_500;
@@ -59,7 +63,14 @@ impl Finding {
         } else {
             finding.phase != Phase::Backlog || finding.trigger.is_some()
         };
-        (is_explained && (is_plain || is_significant(history, goal, window))).then_some(finding)
+
+        // A queue that grows by chance delays many requests at once. So a short episode that
+        // nothing set off shows a flaw of the design only if the whole run so far does.
+        let may_be_chance = finding.trigger.is_none()
+            && window - onset < CHANCE_WINDOWS_MAX
+            && !exceeds_chance(history, goal, 0..window + 1);
+        let is_clear = is_plain || (is_significant(history, goal, window) && !may_be_chance);
+        (is_explained && is_clear).then_some(finding)
     }
 
     /// Returns the trigger if it is the cause, which it is not once retries have taken over.
@@ -222,9 +233,14 @@ fn sample(history: &SystemHistory, onset: usize, last: usize) -> Period<'_> {
 
 /// Returns whether the episode up to the window `last` misses the goal by more than chance.
 pub fn is_significant(history: &SystemHistory, goal: &Goal, last: usize) -> bool {
+    exceeds_chance(history, goal, goal.onset(history, last)..last + 1)
+}
+
+/// Returns whether the `windows` together miss the goal by more than chance.
+fn exceeds_chance(history: &SystemHistory, goal: &Goal, windows: Range<usize>) -> bool {
     let mut total = 0.0;
     let mut total_allowed = 0.0;
-    for window in goal.onset(history, last)..last + 1 {
+    for window in windows {
         let (amount, allowed) = goal.measure(history, window);
         total += amount;
         total_allowed += allowed;
