@@ -25,7 +25,7 @@ pub fn next_suggestion_button(scene: &Scene) -> Html {
             .step_by(step)
             .find(|index| ![selected_index, knob.chosen].contains(index) && !was_tried(index))?;
         Some((
-            scene.translate_with(Text::NextChoice, &[knob.choices[index].short_label()]),
+            scene.translate_with(Text::NextChoice, &[&knob.setting_label(index)]),
             Command::SetKnob(index),
         ))
     });

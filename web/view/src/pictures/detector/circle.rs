@@ -283,7 +283,7 @@ impl Circle<'_> {
         // The label shows what this member believes about the worker that the picture focuses on.
         // SWIM's `Confirm` means confirmed dead.
         let opinion = world.membership_opinion(id, focus.id)?;
-        let (short_label, state_style) =
+        let (belief, state_style) =
             match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method))
             {
                 (Some(count), state_style) if opinion.status() != Status::Confirm => (
@@ -293,19 +293,10 @@ impl Circle<'_> {
                 (_, state_style) => (canvas.translate(state_style.label).to_owned(), state_style),
             };
 
-        let long_label = canvas.translate_with(
-            Text::LabelAndValue,
-            &[&Font::bold(12.0).truncate(&focus.name, 30.0), &short_label],
-        );
-        Some((
-            if text_width(state_style.text_style(), &long_label) <= 3.4 * self.radius {
-                long_label
-            } else {
-                short_label
-            },
-            state_style,
-            opinion.timeout_fraction(),
-        ))
+        // Without the worker's name, a healthy member would seem to be dead itself.
+        let name = Font::bold(12.0).truncate(&focus.name, 30.0);
+        let label = canvas.translate_with(Text::LabelAndValue, &[&name, &belief]);
+        Some((label, state_style, opinion.timeout_fraction()))
     }
 
     fn draw_member(&mut self, svg: &mut SvgBuilder, index: usize) {

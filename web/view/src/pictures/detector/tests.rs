@@ -155,3 +155,10 @@ fn each_knob_changes_the_result() {
         assert!(knob.choices.iter().any(|choice| result(choice) != original), "{key}");
     }
 }
+
+#[test]
+fn on_a_phone_each_member_names_the_worker_that_it_thinks_dead() {
+    let frame = frame_at(&mut player("detect-swim"), 45_000);
+    let drawn = RenderedPicture::render(&frame, Lang::En, [358.0, 460.0]);
+    assert_eq!(drawn.texts_of("member-1"), ["w1", "w3: dead"]);
+}

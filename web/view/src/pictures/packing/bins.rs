@@ -263,7 +263,7 @@ impl Bin<'_> {
                 if task.attempt > 1 { format!("-{}", task.attempt) } else { String::new() };
             (
                 format!("task-{}{attempt_suffix}", task.id.0),
-                task.name.clone(),
+                self.model.translate_name(&task.name),
                 model.task_colour(task.id, task.class),
                 task.demand,
             )
@@ -382,7 +382,10 @@ impl Bin<'_> {
                         .dash("5 3"),
                 );
                 let texts = [
-                    &lang.translate_with(Text::PackingNoFit, &[&task.name]),
+                    &lang.translate_with(
+                        Text::PackingNoFit,
+                        &[&self.model.translate_name(&task.name)],
+                    ),
                     lang.translate(Text::PackingNoFitShort),
                     "×",
                 ];
@@ -484,7 +487,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
                 let needs = model
                     .lang
                     .translate_with(Text::PackingNeeds, &[&format_trimmed(task.demand[CPU], 1)]);
-                draw_name_and_note(svg, block, colour, [&task.name, &needs]);
+                draw_name_and_note(svg, block, colour, [&model.translate_name(&task.name), &needs]);
             },
         );
     }

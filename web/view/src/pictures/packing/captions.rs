@@ -285,7 +285,7 @@ fn describe_reservation(model: &Model) -> Option<String> {
                 .world
                 .job_task(task.id)
                 .map(|task| task.indices())
-                .map_or_else(|| task.name.clone(), |[job, ..]| model.job_name(job));
+                .map_or_else(|| model.translate_name(&task.name), |[job, ..]| model.job_name(job));
             lang.translate_with(
                 Text::PackingBackfilled,
                 &[&truncate_name(&backfilled_name), &name, &start],
@@ -354,7 +354,10 @@ fn describe_blocked_task(model: &Model) -> Option<String> {
             &[&needs, &format_trimmed(task.demand[MEMORY], 1)],
         );
     }
-    Some(lang.translate_with(Text::PackingFitsNowhere, &[&truncate_name(&task.name), &needs]))
+    Some(lang.translate_with(
+        Text::PackingFitsNowhere,
+        &[&truncate_name(&model.translate_name(&task.name)), &needs],
+    ))
 }
 
 fn describe_placement(model: &Model) -> String {
@@ -365,7 +368,7 @@ fn describe_placement(model: &Model) -> String {
             .translate_with(Text::PackingIdle, &[&format_trimmed(model.total_capacity(CPU), 1)]);
     };
     let values = [
-        truncate_name(&task.name),
+        truncate_name(&model.translate_name(&task.name)),
         truncate_name(&node.name),
         format_trimmed(model.free(node)[CPU], 1),
         format_trimmed(node.capacity[CPU], 1),

@@ -146,7 +146,8 @@ impl<'a> Model<'a> {
         let waiting = || self.frame.view.central.tasks.iter();
         let task_reservation = |(id, start)| {
             let task = waiting().find(|task| task.id == id)?;
-            Some(Reservation { name: task.name.clone(), task, processors: task.demand[CPU], start })
+            let name = self.translate_name(&task.name);
+            Some(Reservation { name, task, processors: task.demand[CPU], start })
         };
         let gang_reservation = |gang: &GangView| {
             let start = gang.reservation()?;

@@ -382,6 +382,11 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
             colour,
         )
         .bold();
-        draw_centred_label(svg, area, style, &[&model.world.task_name(bar.task)]);
+        draw_centred_label(
+            svg,
+            area,
+            style,
+            &[&model.translate_name(&model.world.task_name(bar.task))],
+        );
     }
 }

@@ -166,3 +166,14 @@ fn the_knob_changes_the_result() {
         assert!(knob.choices.iter().any(|choice| result(choice) != baseline), "{key}");
     }
 }
+
+#[test]
+fn a_job_that_is_named_after_its_class_has_one_name_in_chinese() {
+    for seconds in [2.5, 5.0, 12.0, 40.0] {
+        let frame = frame_at("easy-backfilling", seconds);
+        let drawn = RenderedPicture::render(&frame, Lang::Zh, DESKTOP_SIZE);
+        let mut texts: Vec<_> = drawn.texts.into_iter().map(|(text, ..)| text).collect();
+        texts.push((PICTURE.caption)(&frame, Lang::Zh).text);
+        assert!(!texts.concat().contains("first"), "{seconds} s: {texts:?}");
+    }
+}

@@ -319,8 +319,12 @@ impl<'a> Pipeline<'a> {
     /// Formats the total failure rate with its most frequent reason.
     fn loss_label(&self, reasons: &FailureRates) -> Option<String> {
         let [reason_label, _] = failure_label_and_explanation(reasons.most_frequent()?);
-        let reason = self.canvas.translate(reason_label);
-        Some(format!("{} {reason}", format_per_second(reasons.sum())))
+        let rate = format_per_second(reasons.sum());
+        // A rate directly before the words "rate limit" would read as the limit itself.
+        if reason_label == Text::FailRateLimited {
+            return Some(self.canvas.translate_with(Text::RequestsRefused, &[&rate]));
+        }
+        Some(format!("{rate} {}", self.canvas.translate(reason_label)))
     }
 
     /// Draws the retry path back to the clients, with a dot for each request that is backing off.

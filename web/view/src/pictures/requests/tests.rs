@@ -229,3 +229,13 @@ script: [{at: 1s, remove_node: w1}, {at: 2s, pause: w2}]";
     let caption = (PICTURE.caption)(&frame_at(&mut player(text), 5_000), Lang::En).text;
     assert!(caption.starts_with("w2 is paused"), "{caption}");
 }
+
+#[test]
+fn labels_say_what_their_numbers_count() {
+    let end = frame_at(&mut player("leaky-bucket"), 30_000);
+    assert_eq!(texts(&end, "lost-1"), "11 /s refused");
+
+    let end = frame_at(&mut player("metastable"), 40_000);
+    let detail = (PICTURE.caption)(&end, Lang::En).detail;
+    assert!(detail.ends_with("of answered requests only: 143 ms."), "{detail}");
+}
