@@ -35,6 +35,8 @@ pub enum PictureKind {
     Logs,
     /// A system of tiers, with the calls between them.
     System,
+    /// The kube-scheduler's filters and scores, for containers on nodes with taints.
+    Funnel,
 }
 
 /// Queue disciplines that divide the nodes' capacity among tasks.
@@ -87,6 +89,7 @@ impl PictureKind {
             Self::Paxos => "paxos",
             Self::Logs => "logs",
             Self::System => "system",
+            Self::Funnel => "funnel",
         }
     }
 }
@@ -149,13 +152,14 @@ fn kind_from_policies(model: &Model) -> PictureKind {
     let has_crash = model.script().iter().any(|step| matches!(step.input, Input::Crash(_)));
     let has_regions = model.nodes().iter().any(|node| node.region.is_some());
     let has_failing_containers = model.services().iter().any(|service| service.fails.is_some());
+    let has_taints = model.nodes().iter().any(|node| !node.taints.is_empty());
     let has_detector_policy = model.detector().is_some();
     let has_heartbeat_timeout = model.detect().is_some();
 
     if has_failing_containers {
         PictureKind::Autoscale
     } else if !model.services().is_empty() {
-        PictureKind::Cluster
+        if has_taints { PictureKind::Funnel } else { PictureKind::Cluster }
     } else if model.redundancy().is_some() || has_detector_policy {
         PictureKind::Detector
     } else if !model.has_sources()

@@ -74,6 +74,7 @@ mod pictures {
     pub mod balance;
     pub mod ring;
     pub mod packing;
+    pub mod funnel;
     pub mod job;
     pub mod autoscale;
     pub mod requests;
@@ -128,6 +129,7 @@ const SECTIONS: &[Section] = &[
     pictures::balance::SECTION,
     pictures::ring::SECTION,
     pictures::packing::SECTION,
+    pictures::funnel::SECTION,
     pictures::job::SECTION,
     pictures::autoscale::SECTION,
     pictures::requests::SECTION,

@@ -21,6 +21,7 @@ mod queue;
 mod balance;
 mod ring;
 mod packing;
+mod funnel;
 mod job;
 mod autoscale;
 mod requests;
@@ -111,6 +112,7 @@ impl Picture {
             PictureKind::Balance => balance::PICTURE,
             PictureKind::Ring => ring::PICTURE,
             PictureKind::Packing => packing::PICTURE,
+            PictureKind::Funnel => funnel::PICTURE,
             PictureKind::Job => job::PICTURE,
             PictureKind::Autoscale => autoscale::PICTURE,
             PictureKind::Requests => requests::PICTURE,

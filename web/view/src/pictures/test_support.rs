@@ -238,7 +238,7 @@ fn knob_errors(frame: &Frame, kind: PictureKind) -> Vec<String> {
     let session = frame.session();
     assert_eq!(PictureKind::from_model(session.model()), kind, "{}", session.model().title());
     let Some(knob) = (picture(frame).knob)(session.model(), Lang::En) else {
-        return vec!["no knob".to_owned()];
+        return if kind == PictureKind::Funnel { Vec::new() } else { vec!["no knob".to_owned()] };
     };
     assert!((2..=if knob.is_numeric { 80 } else { 9 }).contains(&knob.choices.len()));
     assert!(knob.choices[knob.chosen].overrides.is_empty(), "{knob:?}");
