@@ -10,7 +10,7 @@ use switchyard_view::frame::Frame;
 use switchyard_view::numbers::format_time;
 use switchyard_view::text::{Lang, Text};
 use switchyard_view::timeline::labels::{LabelRow, round_times, time_label};
-use switchyard_view::timeline::{MarkKind, TimelineMark};
+use switchyard_view::timeline::{MarkKind, TimelineMark, shown_marks};
 use switchyard_view::wording;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, PointerEvent, TargetCast, classes, html};
@@ -29,8 +29,7 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
     let latest_frame = frame.final_frame.as_ref().unwrap_or(frame);
     // The bands of the terms take the row above the rail, and show the elections.
     let above = frame.view.control.is_empty().then(|| LabelRow::new(width));
-    let mut marks = latest_frame.timeline.marks().to_vec();
-    marks.retain(|mark| mark.kind != MarkKind::Elected);
+    let marks = shown_marks(latest_frame);
     let mut labels =
         Labels { now: frame.view.now, window, width, above, below: LabelRow::new(width) };
     let merge_span = window.to.0 as f64 * MARK_PX / width;

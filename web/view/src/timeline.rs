@@ -1,14 +1,18 @@
-//! The timeline's data: event density over time, and marks for faults.
+//! The timeline's data: event density over time, and marks for faults and key events.
 //!
 //! The data is built incrementally: each call of [`Timeline::catch_up`] reads only new events.
 //! Events are counted in buckets of equal width, which doubles when the run outgrows them, so
 //! memory is bounded for runs of any length.
 
 pub mod labels;
+mod key_events;
 mod marks;
+
+pub use key_events::shown_marks;
 
 use crate::term_history::TermHistory;
 use crate::text::Text;
+use key_events::KeyEvents;
 use switchyard_api::clock::Time;
 use switchyard_api::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard_api::scenario::Step;
@@ -53,6 +57,7 @@ pub struct Timeline {
     counts: Vec<u32>,
     last_event_at: Time,
     marks: Vec<TimelineMark>,
+    key_events: KeyEvents,
     term_history: TermHistory,
     /// The task class and arrival time of each of the first tasks.
     arrivals: Vec<(ClassId, Time)>,
@@ -78,6 +83,11 @@ pub struct TimelineMark {
 }
 
 impl TimelineMark {
+    fn new(event: &Event, kind: MarkKind, label: Text) -> Self {
+        let Event { at, seq, site, .. } = *event;
+        Self { at, seq, kind, node: affected_worker(event), site, label }
+    }
+
     /// Returns whether the mark stands for a cache flush, which leaves no event.
     pub fn is_flush(&self) -> bool {
         self.label == Text::MarkFlush
@@ -85,7 +95,7 @@ impl TimelineMark {
 
     /// Returns the marked event, if `trace` has it.
     pub fn event<'a>(&self, trace: &'a Trace) -> Option<&'a Event> {
-        if self.is_flush() { None } else { trace.get(self.seq) }
+        if self.is_flush() || self.label == Text::MarkOverrun { None } else { trace.get(self.seq) }
     }
 }
 
@@ -99,6 +109,7 @@ impl Timeline {
             counts: Vec::new(),
             last_event_at: Time::ZERO,
             marks: Vec::new(),
+            key_events: KeyEvents::default(),
             term_history: TermHistory::default(),
             arrivals: Vec::new(),
             pending_flushes: Vec::new(),
@@ -117,6 +128,7 @@ impl Timeline {
         for event in trace.since(self.next_seq) {
             self.record_flushes_before(event);
             self.record_event(event);
+            self.key_events.record(event);
             self.term_history.record(event);
             self.next_seq = Seq(event.seq.0 + 1);
         }
@@ -125,6 +137,11 @@ impl Timeline {
     /// Returns the marks for faults and changes, in trace order.
     pub fn marks(&self) -> &[TimelineMark] {
         &self.marks
+    }
+
+    /// Returns the greatest length that the queue of the worker `node` has had.
+    pub fn longest_queue(&self, node: NodeId) -> usize {
+        self.key_events.longest_queues.get(node.index()).map_or(0, |length| *length as usize)
     }
 
     /// Returns the time of the latest event.
@@ -224,15 +241,7 @@ impl Timeline {
             && (name != Text::MarkViolation
                 || self.marks.iter().all(|earlier| earlier.label != name))
         {
-            let Event { at, seq, site, .. } = *event;
-            self.marks.push(TimelineMark {
-                at,
-                seq,
-                kind,
-                node: affected_worker(event),
-                site,
-                label: name,
-            });
+            self.marks.push(TimelineMark::new(event, kind, name));
         }
     }
 }

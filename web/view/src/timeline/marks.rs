@@ -7,7 +7,8 @@ use switchyard_api::guard::Circuit;
 use switchyard_api::heal::Remedy;
 use switchyard_api::scenario::{Input, Intervention, Step};
 use switchyard_api::trace::{
-    DiskEvent, EventKind, JobEvent, ResilienceEvent, RetirementReason, ScalingEvent,
+    DiskEvent, EventKind, JobEvent, ReconfiguredPart, ResilienceEvent, RetirementReason,
+    ScalingEvent,
 };
 
 /// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label
@@ -84,12 +85,26 @@ fn for_resilience_event(incident: &ResilienceEvent) -> Option<(MarkKind, Text)> 
         ResilienceEvent::TookOver { .. } => (Recovered, Text::MarkFailover),
         // The self-healing policy did nothing, because its budget is spent.
         ResilienceEvent::Healed { remedy: Remedy::Withheld { .. }, .. } => return None,
-        ResilienceEvent::Healed { .. } => (Change, Text::MarkHealing),
+        ResilienceEvent::Healed { remedy, .. } => (Change, remedy_label(remedy)),
+        ResilienceEvent::Reconfigured { part: ReconfiguredPart::Errors } => {
+            (Change, Text::MarkErrors)
+        }
         ResilienceEvent::Reconfigured { .. } => (Change, Text::MarkSetting),
         ResilienceEvent::Elastic(scaling_event) => return for_scaling_event(scaling_event),
         ResilienceEvent::Batch(job_event) => return for_job_event(job_event),
         _ => return None,
     })
+}
+
+fn remedy_label(remedy: &Remedy) -> Text {
+    match remedy {
+        Remedy::Eject { .. } => Text::MarkEjected,
+        Remedy::Migrate { .. } => Text::MarkMigration,
+        Remedy::Quarantine { .. } => Text::MarkQuarantine,
+        Remedy::Trial { .. } => Text::MarkCanary,
+        Remedy::RollBack { .. } => Text::MarkRollBack,
+        _ => Text::MarkHealing,
+    }
 }
 
 fn for_scaling_event(scaling_event: &ScalingEvent) -> Option<(MarkKind, Text)> {
