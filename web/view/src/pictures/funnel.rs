@@ -5,7 +5,7 @@ use super::canvas::{clickable_group, keyed_group};
 use super::{Canvas, ClickAction, Picture, cluster, recent_events};
 use crate::drawing::{
     GAP, draw_card_background, draw_centred_label, draw_label, draw_label_in, heading_style,
-    hit_area_style, name_style, pending_style, small_style, text_width,
+    hit_area_style, name_style, pending_style, text_width,
 };
 use crate::frame::Frame;
 use crate::numbers::format_duration;
@@ -293,7 +293,11 @@ fn draw_track(
 
     let y = area.middle().1;
     let x = |step| step_column(canvas, funnel, step, area).middle().0;
-    let end = x(passed + 1).min(step_column(canvas, funnel, funnel.stages.len(), area).right());
+    let end = if passed < funnel.stages.len() {
+        x(passed + 1)
+    } else {
+        step_column(canvas, funnel, passed, area).right()
+    };
     svg.line([x(0), y, end, y], Style::line(PASSING, 3.0));
     for step in 0..=passed {
         svg.circle(x(step), y, 6.0, Style::fill(PASSING));

@@ -82,7 +82,8 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 }
 
 fn draw_wide(svg: &mut SvgBuilder, model: &Model, area: Area, draw_schedule: DrawSchedule) {
-    let shows_bins_and_schedule = area.height >= TALL_HEIGHT_MIN && schedule::is_readable(model);
+    let shows_bins_and_schedule =
+        area.height >= TALL_HEIGHT_MIN && schedule::is_readable(model) && !model.is_drained();
     let row = if !shows_bins_and_schedule {
         area
     } else if model.is_schedule_main_part() {
@@ -96,13 +97,15 @@ fn draw_wide(svg: &mut SvgBuilder, model: &Model, area: Area, draw_schedule: Dra
     };
     let share = if model.is_multi_tenant() { 0.34 } else { 0.25 };
     let (main, side) = row.split_left(row.width - (share * row.width).max(200.0), GAP);
-    let as_schedule = !shows_bins_and_schedule && model.is_schedule_main_part();
+    let as_schedule =
+        !shows_bins_and_schedule && (model.is_schedule_main_part() || model.is_drained());
     draw_main(svg, model, main, as_schedule.then_some(draw_schedule));
     bars::draw(svg, &bars::build(model), side);
 }
 
 fn draw_narrow(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas, draw_schedule: DrawSchedule) {
-    let draw_schedule = model.is_schedule_main_part().then_some(draw_schedule);
+    let draw_schedule =
+        (model.is_schedule_main_part() || model.is_drained()).then_some(draw_schedule);
     let area = canvas.area;
     let bars = bars::build(model);
     if canvas.is_short() && !model.is_multi_tenant() {
@@ -115,9 +118,10 @@ fn draw_narrow(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas, draw_schedu
     bars::draw(svg, &bars, below);
 }
 
-/// Draws the queue next to either the schedule or the bins.
+/// Draws the queue next to either the schedule or the bins. A drained run has only its schedule.
 fn draw_main(svg: &mut SvgBuilder, model: &Model, area: Area, draw_schedule: Option<DrawSchedule>) {
     let draw_schedule = match draw_schedule {
+        Some(draw) if schedule::is_readable(model) && model.is_drained() => return draw(svg, area),
         Some(draw) if schedule::is_readable(model) => Some(draw),
         _ => None,
     };

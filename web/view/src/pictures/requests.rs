@@ -9,6 +9,7 @@ mod gauge;
 mod cards;
 mod pipeline_boxes;
 mod pipeline;
+mod admissions;
 mod charts;
 pub(super) mod captions;
 pub(super) mod knob;

@@ -27,6 +27,10 @@ texts! {
     BalanceMean: "mean {0}", "均值 {0}";
     BalanceTail: "p99 {0}", "p99 {0}";
     BalanceRecentPicks: "Who got the last tasks", "最近的任务给了谁";
+    BalanceAllPicks: "Who got all tasks", "全部任务给了谁";
+    BalanceCanaryPeriod: "orange: canary", "橙色：灰度期间";
+    BalanceFaultLegend: "red: down or slow", "红色：宕机或变慢";
+    BalanceLongestQueue: "max {0}", "最多 {0}";
     BalanceRecentBanditArms: "Who placed the last tasks", "最近的任务由哪个算法分配";
     BalanceFailed: "× failed", "× 失败";
     BalanceCanaryLegend: "tall: canary", "长条：灰度";

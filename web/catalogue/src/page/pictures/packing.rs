@@ -18,7 +18,8 @@ texts! {
     PackingNeeds: "needs {0}", "需要 {0}";
     PackingOverTime: "Processors over time", "处理器占用随时间的变化";
     PackingPlanLegend: "pale: predicted · dashed: reserved", "浅色：预测 · 虚线：预留";
-    PackingPreemptedLegend: "red edge: preempted", "红边：被抢占";
+    PackingPreemptedLegend: "◆ tasks preempted: {0}", "◆ 被抢占的任务：{0} 个";
+    PackingOverrunLegend: "red: {0} of the last {1} overran their prediction", "红色：最近 {1} 个中有 {0} 个超出预测";
     PackingReserved: "reserved", "预留";
     PackingNow: "now", "现在";
     PackingWaits: "Mean wait", "平均等待时间";

@@ -44,6 +44,11 @@ texts! {
     RequestsFail: "failing: {0}", "失败：{0}";
     RequestsChart: "Goodput: requests answered in time per second", "有效吞吐量：每秒按时答复的请求";
     RequestsQueueChart: "Queue length", "队列长度";
+    RequestsAdmissionsChart: "Each request, over {0}", "{0} 内的每个请求";
+    RequestsArrived: "arrived", "到达";
+    RequestsAdmittedRow: "admitted", "放行";
+    RequestsRefusedRow: "refused", "拒绝";
+    RequestsShortestGap: "shortest gap {0}", "最短间隔 {0}";
     RequestsAnswerChart: "Latency", "延迟";
     RequestsAlarmAbove: "now {0}; fires above {1}", "当前 {0}，高于 {1} 时触发";
     RequestsAlarmBelow: "now {0}; fires below {1}", "当前 {0}，低于 {1} 时触发";

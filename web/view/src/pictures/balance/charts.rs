@@ -4,16 +4,20 @@
 use super::columns::visible_workers;
 use super::reason::{bandit_arm_names, bandit_arm_of};
 use super::recent::{PICKS_MAX, Pick, RecentPicks};
+use crate::chart::Scale;
 use crate::drawing::{draw_label, heading_style, name_style, small_style, text_width};
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_seconds};
 use crate::pictures::canvas::{baseline_style, keyed_group};
-use crate::pictures::{Canvas, waiting_chart};
+use crate::pictures::{Canvas, recent_events, waiting_chart};
 use crate::text::Text;
 use std::fmt::Write as _;
 use switchyard_api::balance::Balance;
+use switchyard_api::clock::Time;
 use switchyard_api::policy::Family as _;
 use switchyard_api::scenario::{Binding, Input, Step};
+use switchyard_api::trace::EventKind;
+use switchyard_api::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
 
 /// The maximum number of histogram bars. The simulator has two buckets per doubling of the latency.
@@ -167,9 +171,10 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
 
     let stat = metrics.all.turnaround;
     let [mean, tail] = latency_labels(canvas);
-    for (key, value, text, colour, y) in
-        [("tail", stat.p99, tail, Colour::Bad, 12.0), ("mean", stat.mean, mean, Colour::Text, 28.0)]
-    {
+    for (key, value, text, colour, y) in [
+        ("tail", stat.p99, tail, Colour::Orange, 12.0),
+        ("mean", stat.mean, mean, Colour::Text, 28.0),
+    ] {
         let marker_x = x(value).clamp(chart.x, chart.right());
         let style = TextStyle::new(13.0, colour).bold();
         svg.line([marker_x, area.y + y - 10.0, marker_x, chart.bottom()], Style::line(colour, 1.5));
@@ -204,6 +209,13 @@ pub fn draw_decision_history(
 
     let arms = bandit_arm_names(frame, canvas.lang);
     let workers = visible_workers(frame, ((area.height - 20.0) / 7.0) as usize, |_| false);
+    // The latest picks may be long after the fault or the change that a finished run was about.
+    let is_subject_past = !frame.timeline.marks().is_empty()
+        && recent.count(|pick| pick.has_failed || pick.previous_node.is_some()) == 0;
+    if frame.view.over && is_subject_past && frame.trace().first_seq().0 == 0 {
+        return draw_all_picks(svg, canvas, &workers, area);
+    }
+
     let (title, names) = if arms.is_empty() {
         (Text::BalanceRecentPicks, workers.iter().map(|worker| worker.name.as_str()).collect())
     } else {
@@ -267,6 +279,68 @@ pub fn draw_decision_history(
             );
         }
     }
+}
+
+/// Draws a row for each worker with the tasks that it got in each part of the run, and its faults.
+fn draw_all_picks(svg: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView], area: Area) {
+    const PARTS: usize = 30;
+    let frame = canvas.frame;
+    let row_of = |node| workers.iter().position(|worker| worker.id == node);
+    let mut counts = vec![[0_u32; PARTS]; workers.len()];
+    let mut rows = Vec::new();
+    for event in frame.trace().until(frame.view.next) {
+        if let EventKind::TaskAssigned { node, .. } = event.kind {
+            rows.push(row_of(node));
+            if let Some(row) = row_of(node) {
+                let part = event.at.0 / (frame.view.now.0 / PARTS as u64 + 1);
+                counts[row][part as usize] += 1;
+            }
+        }
+    }
+
+    let faults = recent_events::faults(frame);
+    let has_faults = faults.iter().any(|fault| fault.node.is_some());
+    let mut marks = frame.timeline.marks().iter();
+    let canary_start = marks.find(|mark| mark.label == Text::MarkCanary).map(|mark| mark.at);
+    let note = match canary_start {
+        Some(_) => canvas.translate(Text::BalanceCanaryPeriod),
+        None if has_faults => canvas.translate(Text::BalanceFaultLegend),
+        None => "",
+    };
+    let area =
+        draw_title_row(svg, area, heading_style(), canvas.translate(Text::BalanceAllPicks), note);
+    let names: Vec<_> = workers.iter().map(|worker| worker.name.as_str()).collect();
+    let area = area.split_top(area.height - 20.0, 0.0).0;
+    let (track, _) = draw_history_rows(svg, canvas, area, &names, &rows);
+    let scale = Scale::new(track, (Time::ZERO, frame.view.now));
+    scale.draw_default_axis(svg);
+
+    if let Some(start) = canary_start {
+        let verdict = marks.find(|it| matches!(it.label, Text::MarkRollBack | Text::MarkHealing));
+        let [x, right] = [start, verdict.map_or(frame.view.now, |it| it.at)].map(|at| scale.x(at));
+        let band = Area { x, width: right - x, ..track };
+        svg.rect(band, 0.0, Style::fill(Colour::Orange).fill_opacity(0.2));
+    }
+    let row_area = |row| track.cell(row, [1, workers.len()], 0.0).inset(0.0, 1.0);
+    for fault in faults.iter().take(PICKS_MAX) {
+        let Some(row) = fault.node.and_then(row_of) else { continue };
+        let [x, right] = [fault.from, fault.to.unwrap_or(frame.view.now)].map(|at| scale.x(at));
+        let band = Area { x, width: right - x, ..row_area(row) };
+        svg.rect(band, 0.0, Style::fill(Colour::Bad).fill_opacity(0.3));
+    }
+
+    let max_count = counts.iter().flatten().copied().fold(1, u32::max);
+    let mut path = String::new();
+    for (row, counts) in counts.iter().enumerate() {
+        for (part, count) in counts.iter().enumerate() {
+            let cell = row_area(row).cell(part, [PARTS, 1], 0.0);
+            let height = cell.height * f64::from(*count) / f64::from(max_count);
+            let (x, y) = cell.middle();
+            let [x, top, height] = [x, y - height / 2.0, height].map(svg_number);
+            let _ = write!(path, "M{x} {top}v{height}");
+        }
+    }
+    svg.path(&path, Style::line(Colour::Indigo, 0.7 * track.width / PARTS as f64));
 }
 
 /// Draws a row for each name, with its share of the decisions. Returns the plot area and the row

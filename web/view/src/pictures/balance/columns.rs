@@ -56,6 +56,13 @@ pub fn visible_workers(
     present().filter(is_drawn).take(max_count).collect()
 }
 
+/// Returns the length of the longest queue that `worker` had, or 0 while the run goes on. A task
+/// passes through the queue even if it starts at once, so a length of 1 does not count.
+fn past_queue_length(frame: &Frame, worker: &WorkerView) -> usize {
+    let length = frame.timeline.longest_queue(worker.id);
+    if frame.view.over && length > 1 { length } else { 0 }
+}
+
 pub fn is_ejected(frame: &Frame, node: NodeId) -> bool {
     frame.view.metrics.resilience.as_ref().is_some_and(|it| it.ejected.contains(&node))
 }
@@ -142,7 +149,7 @@ pub fn draw(
         let x = cell(index).middle().0;
         let rank = labels.iter().position(|(node, _)| *node == worker.id);
         let top = columns_area.y + shape.queue_bottom
-            - shape.task_height * worker.queue.length as f64
+            - shape.task_height * worker.queue.length.max(past_queue_length(frame, worker)) as f64
             - LINE_HEIGHT
             - 4.0;
         if rank.is_some() {
@@ -169,6 +176,7 @@ pub fn draw(
                 ClickAction::Worker(worker.id),
                 &worker_label(frame, canvas.lang, worker),
                 |svg| {
+                    shape.draw_longest_queue(svg, canvas, worker);
                     shape.draw_queue(svg, worker);
                     shape.draw_worker(svg, canvas, worker);
                 },
@@ -367,8 +375,10 @@ impl ColumnLayout {
         let width = (column.width * 0.8).min(column.width - 5.0).min(84.0);
         let worker_height = (column.height * 0.3).min(width.max(24.0)).min(64.0);
         let queue_bottom = column.height - worker_height;
-        let workers = canvas.runs().flat_map(|run| &run.view.workers);
-        let longest = workers.map(|worker| worker.queue.length).max().unwrap_or(0);
+        let lengths = canvas.runs().flat_map(|run| {
+            run.view.workers.iter().map(|it| it.queue.length.max(past_queue_length(run, it)))
+        });
+        let longest = lengths.max().unwrap_or(0);
         // The scale changes in round steps, so that the blocks do not jitter.
         let step = ticks::axis_max(longest.max(5) as f64) / 5.0;
         let task_height = ((queue_bottom - LINE_HEIGHT - 3.0).max(1.0)
@@ -383,6 +393,27 @@ impl ColumnLayout {
         } else {
             Style::fill(Colour::for_class(task.class.0)).fill_opacity(0.5)
         }
+    }
+
+    /// Outlines the longest queue that `worker` had in a finished run.
+    fn draw_longest_queue(&self, svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView) {
+        let count = past_queue_length(canvas.frame, worker);
+        let height = self.task_height * count as f64;
+        let width = self.width * 0.82;
+        let current = self.task_height * worker.queue.length as f64;
+        // The outline would run through the label of a queue that is nearly as long.
+        if count == 0 || worker.queue.length > 0 && height < current + LINE_HEIGHT + 4.0 {
+            return;
+        }
+
+        let outline = Area::new(-width / 2.0, self.queue_bottom - height, width, height - 1.0);
+        svg.rect(outline, 2.0, pending_style());
+        svg.rect(outline, 2.0, Style::fill(Colour::Indigo).fill_opacity(0.1));
+        let count = count.to_string();
+        let label = Area::centred_at((0.0, outline.y - 9.0), self.width + 8.0, LINE_HEIGHT);
+        let text = canvas.translate_with(Text::BalanceLongestQueue, &[&count]);
+        let texts = [text.as_str(), &format!("≤{count}"), &count];
+        draw_centred_label(svg, label, TextStyle::new(11.0, Colour::MutedText), &texts);
     }
 
     /// Draws the queue length and a block for each waiting task, or a single bar if the blocks

@@ -149,3 +149,18 @@ fn every_kind_of_knob_changes_the_result() {
         assert_ne!(original, last, "{key}");
     }
 }
+
+#[test]
+fn the_last_frame_shows_a_queue_that_has_drained() {
+    let mut player = player("slow-node");
+    let mut longest = 0;
+    for_each_frame(&mut player, 30, |frame| {
+        longest = frame.view.workers.iter().map(|it| it.queue.length).fold(longest, usize::max);
+    });
+    let drawn = RenderedPicture::render(&frame_at("slow-node", 180), Lang::En, DESKTOP_SIZE);
+    let outlined =
+        drawn.texts.iter().filter_map(|(text, ..)| text.strip_prefix("max ")?.parse().ok());
+    let outlined: usize = outlined.max().unwrap();
+    assert!((longest..longest + 4).contains(&outlined), "{outlined}, {longest}");
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "red: down or slow"));
+}

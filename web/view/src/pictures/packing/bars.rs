@@ -35,10 +35,19 @@ pub struct Row {
 
 /// The maximum number of rows to build.
 const ROWS_MAX: usize = 64;
+/// The number of recent spans of execution that are searched for a task of a class.
+const SPANS_SEARCH_MAX: usize = 1_000;
 
 pub fn build(model: &Model) -> Bars {
     let lang = model.lang;
-    let (title, legend, mut rows) = match model.topic {
+    // Shares say nothing once no task is left to compete for them, but the waits still do.
+    let view = &model.frame.view;
+    let topic = match model.topic {
+        Topic::Tenants if view.over && view.tally.waiting == 0 => Topic::Placement,
+        Topic::Teams if model.is_drained() => Topic::Gangs,
+        topic => topic,
+    };
+    let (title, legend, mut rows) = match topic {
         Topic::Placement | Topic::Backfilling => (Text::PackingWaits, None, class_rows(model)),
         Topic::Gangs | Topic::GangHoldAndWait => (Text::PackingJobWaits, None, job_rows(model)),
         Topic::Tenants => (Text::PackingShares, Some(Text::PackingEqualMark), tenant_rows(model)),
@@ -79,12 +88,23 @@ fn class_rows(model: &Model) -> Vec<Row> {
             name,
             value,
             note,
-            colour: Colour::for_class(class.id.0),
+            colour: class_colour(model, class),
             fraction: wait.unwrap_or_default(),
             mark: None,
         }
     };
     model.frame.view.classes.iter().take(ROWS_MAX).map(row).collect()
+}
+
+/// Returns the colour of the tasks of `class`, which is that of their tenant if tenants compete.
+fn class_colour(model: &Model, class: &ClassView) -> Colour {
+    let mut spans = model.session.spans().iter().rev().take(SPANS_SEARCH_MAX);
+    if model.topic == Topic::Tenants
+        && let Some(span) = spans.find(|span| span.class == class.id)
+    {
+        return model.task_colour(span.task, class.id);
+    }
+    Colour::for_class(class.id.0)
 }
 
 /// Returns the mean wait in seconds of the waiting and running tasks of `class`. Used while the

@@ -376,9 +376,9 @@ impl Bin<'_> {
                 svg.rect(
                     block.inset(1.0, 1.0),
                     4.0,
-                    Style::fill(Colour::BadTint)
+                    Style::fill(Colour::Panel)
                         .fill_opacity(0.8)
-                        .with_outline(Colour::Bad, 2.0)
+                        .with_outline(Colour::Text, 2.0)
                         .dash("5 3"),
                 );
                 let texts = [
@@ -389,7 +389,7 @@ impl Bin<'_> {
                     lang.translate(Text::PackingNoFitShort),
                     "×",
                 ];
-                draw_centred_label(svg, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
+                draw_centred_label(svg, block, TextStyle::new(12.0, Colour::Text).bold(), &texts);
             });
         });
     }

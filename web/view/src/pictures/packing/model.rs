@@ -88,6 +88,12 @@ impl<'a> Model<'a> {
         matches!(self.topic, Topic::Backfilling | Topic::Gangs)
     }
 
+    /// Returns whether the run has ended with no task left, so that its bins and queue are empty.
+    pub fn is_drained(&self) -> bool {
+        let view = &self.frame.view;
+        view.over && view.tally.arrived > 0 && view.tally.running + view.tally.waiting == 0
+    }
+
     pub fn is_multi_tenant(&self) -> bool {
         matches!(self.topic, Topic::Tenants | Topic::Teams)
     }

@@ -8,7 +8,8 @@
 use super::model::{CPU, EPSILON, Model};
 use crate::chart::Scale;
 use crate::drawing::{
-    draw_card_background, draw_centred_label, draw_label, heading_style, small_style, text_width,
+    draw_card_background, draw_centred_label, draw_class_symbol, draw_label, heading_style,
+    small_style, text_width,
 };
 use crate::frame::StageSide;
 use crate::numbers::format_trimmed;
@@ -27,6 +28,8 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 /// advances.
 const SPAN_WINDOW_STEP: usize = 300;
 const PIECES_MAX: usize = 260;
+/// The task class whose symbol is a diamond.
+const DIAMOND: u16 = 2;
 
 pub struct Bar {
     pub task: TaskId,
@@ -41,6 +44,8 @@ pub struct Bar {
     /// The name of the task or job, if this bar is a reservation.
     pub reserved_for: Option<String>,
     was_preempted: bool,
+    /// The time from which the task ran longer than predicted, if it has.
+    pub overrun_from: Option<Time>,
 }
 
 /// A run's model with its bars, which both schedules of a comparison read.
@@ -120,18 +125,37 @@ pub fn draw(svg: &mut SvgBuilder, schedule: &Schedule, other: Option<&Schedule>,
         );
     }
 
-    let title = model.lang.translate(Text::PackingOverTime);
-    draw_label(svg, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
-    let legend = if model.is_schedule_main_part() {
-        model.lang.translate(Text::PackingPlanLegend)
-    } else if visible.iter().any(|bar| bar.was_preempted) {
-        model.lang.translate(Text::PackingPreemptedLegend)
+    draw_heading(svg, model, bars, inner);
+}
+
+/// Draws the title and the legend. A legend that reports overruns or preemptions replaces the title
+/// if both do not fit.
+fn draw_heading(svg: &mut SvgBuilder, model: &Model, bars: &[Bar], area: Area) {
+    let lang = model.lang;
+    let overruns = bars.iter().filter(|bar| bar.overrun_from.is_some()).count();
+    let (legend, style) = if overruns > 0 {
+        let started = bars.iter().filter(|bar| bar.reserved_for.is_none()).count();
+        let counts = [overruns, started].map(|count| count.to_string());
+        let text = lang.translate_with(Text::PackingOverrunLegend, &[&counts[0], &counts[1]]);
+        (text, TextStyle::new(13.0, Colour::Bad).bold())
+    } else if bars.iter().any(|bar| bar.was_preempted) {
+        let count = model.frame.view.tally.preempted.to_string();
+        let text = lang.translate_with(Text::PackingPreemptedLegend, &[&count]);
+        (text, TextStyle::new(13.0, Colour::Text).bold())
+    } else if model.is_schedule_main_part() && !model.is_drained() {
+        (lang.translate(Text::PackingPlanLegend).to_owned(), small_style())
     } else {
-        ""
+        (String::new(), small_style())
     };
-    if text_width(heading_style(), title) + text_width(small_style(), legend) + 12.0 < inner.width {
-        svg.text(inner.right(), inner.y + 12.0, small_style().right_aligned(), legend);
+
+    let title = lang.translate(Text::PackingOverTime);
+    let y = area.y + 12.0;
+    if text_width(heading_style(), title) + text_width(style, &legend) + 12.0 < area.width {
+        svg.text(area.right(), y, style.right_aligned(), &legend);
+    } else if style.bold {
+        return draw_label(svg, (area.x, y), style, area.width, &legend);
     }
+    draw_label(svg, (area.x, y), heading_style(), area.width, title);
 }
 
 /// Returns the laid-out bars: those of past and running tasks in order of start time, followed by
@@ -154,6 +178,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
             colour,
             reserved_for: None,
             was_preempted: false,
+            overrun_from: None,
         })
     };
 
@@ -197,6 +222,11 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         ));
     }
     bars.order_by_key(|bar| (bar.start, bar.task));
+    if view.predict_policy.key != "exact" {
+        for bar in &mut bars {
+            bar.overrun_from = overrun_start(model, bar);
+        }
+    }
 
     for reserved in model.reservations() {
         let task = reserved.task;
@@ -223,6 +253,14 @@ fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
         if model.frame.side == StageSide::Current { model.session.spans() } else { &[] };
     let next_event_seq = model.frame.view.next;
     &all_spans[..all_spans.partition_point(|span| span.started < next_event_seq)]
+}
+
+fn overrun_start(model: &Model, bar: &Bar) -> Option<Time> {
+    let detail = model.world.task_detail(bar.task)?;
+    let speed = model.frame.worker(detail.node?)?.nominal_speed.max(EPSILON);
+    let due = bar.start + Duration((detail.task.predicted.0 as f64 / speed) as u64);
+    (detail.task.work > detail.task.predicted && due < bar.end.min(model.frame.view.now))
+        .then_some(due)
 }
 
 fn predicted_end(task: &TaskView, from: Time, speed: f64) -> Time {
@@ -363,12 +401,13 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
         svg.rect(future, 2.0, Style::fill(bar.colour).fill_opacity(0.25));
     }
     svg.rect(past, 2.0, Style::fill(bar.colour));
+    if let Some(from) = bar.overrun_from {
+        svg.rect(between(from, bar.end.min(now)), 2.0, Style::fill(Colour::Bad));
+    }
     if bar.was_preempted {
-        svg.rect(
-            Area { x: past.right() - 4.0, width: 4.0, ..past },
-            0.0,
-            Style::fill(Colour::Bad).with_outline(Colour::Panel, 1.0),
-        );
+        let style = Style::fill(Colour::Text).with_outline(Colour::Panel, 1.5);
+        let size = past.height.clamp(6.0, 14.0);
+        draw_class_symbol(svg, DIAMOND, [past.right(), past.middle().1], size, style);
     }
 
     let (area, colour) = if past.width >= future.width {

@@ -10,7 +10,7 @@ use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::scenario;
 use switchyard_api::subject::PictureKind;
-use switchyard_api::view::Span;
+use switchyard_api::view::{Span, TaskView};
 
 fn frame_at(key: &str, seconds: f64) -> Frame {
     let mut player = test_support::player(key);
@@ -175,5 +175,27 @@ fn a_job_that_is_named_after_its_class_has_one_name_in_chinese() {
         let mut texts: Vec<_> = drawn.texts.into_iter().map(|(text, ..)| text).collect();
         texts.push((PICTURE.caption)(&frame, Lang::Zh).text);
         assert!(!texts.concat().contains("first"), "{seconds} s: {texts:?}");
+    }
+}
+
+#[test]
+fn the_last_frame_shows_preemptions_and_overruns() {
+    for size in [DESKTOP_SIZE, [358.0, 460.0]] {
+        let has_text = |frame: &Frame, wanted: &str| {
+            let drawn = RenderedPicture::render(frame, Lang::En, size);
+            drawn.texts.iter().any(|(text, ..)| text.contains(wanted))
+        };
+        let end = frame_at("share-taken-back", 240.0);
+        assert!(has_text(&end, "tasks preempted: 4"), "{size:?}");
+        assert!(!has_text(&end, "2 free"), "{size:?}");
+
+        let end = frame_at("nine-in-ten", 1_200.0);
+        let done = |task: &TaskView| task.work.saturating_sub(task.remaining);
+        let session = end.session();
+        let tasks = session.spans().iter().map(|span| session.task(span.task).unwrap());
+        let overruns = tasks.filter(|it| done(&it.task) > it.task.predicted).count();
+        let count = session.spans().len();
+        drop(session);
+        assert!(has_text(&end, &format!("{overruns} of the last {count}")), "{overruns}, {size:?}");
     }
 }

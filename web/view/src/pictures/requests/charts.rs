@@ -1,6 +1,7 @@
 //! The charts below the diagram of requests flowing from clients to servers: goodput over time with
-//! the faults, and next to it the alarms, the latencies or the queue length.
+//! the faults, and next to it the alarms, the admissions, the latencies or the queue length.
 
+use super::admissions;
 use super::model::Model;
 use crate::chart::Scale;
 use crate::chart::line::{LineChart, Series};
@@ -60,6 +61,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     if canvas.runs().any(hedges) && !has_second_chart(canvas) {
         return draw_latencies(svg, canvas, &tier.classes, tier.hedge, chart_area);
     }
+    // A rate limit acts within a second, which the goodput's steps cannot show.
+    if admissions::has_rate_limit(canvas.frame) && !has_second_chart(canvas) {
+        return admissions::draw(svg, canvas, chart_area);
+    }
     draw_goodput(svg, canvas, chart_area);
     if !has_second_chart(canvas) {
         return;
@@ -67,6 +72,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let chart_area = draw_card(svg, second);
     if has_alarms(canvas) {
         draw_alarm_rows(svg, canvas, chart_area)
+    } else if admissions::has_rate_limit(canvas.frame) {
+        admissions::draw(svg, canvas, chart_area)
     } else if tier.timeout.is_none() {
         draw_latencies(svg, canvas, &tier.classes, tier.hedge, chart_area)
     } else {
@@ -114,6 +121,8 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let scale =
         LineChart::new(title, &lines, span, top, |value| format_trimmed(value, 1)).draw(svg, area);
     draw_faults(svg, canvas, scale);
+    draw_reactions(svg, canvas, scale, [Text::MarkBreakerOpens, Text::MarkBreakerCloses]);
+    draw_reactions(svg, canvas, scale, [Text::MarkAlarm, Text::MarkAlarmEnds]);
     draw_now_line(svg, canvas, scale);
 }
 
@@ -147,6 +156,21 @@ fn draw_faults(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
             svg.haloed_text((from + 2.0, scale.area.y + 9.0), style, Colour::Panel, text.trim());
             next_label_x = from + text_width(style, &text) + 8.0;
         }
+    }
+}
+
+/// Draws a bar for each period from a timeline mark labelled `start` to one labelled `end`.
+fn draw_reactions(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale, [start, end]: [Text; 2]) {
+    let frame = canvas.frame;
+    let mut marks = frame.timeline.marks().iter().take_while(|mark| mark.seq < frame.view.next);
+    for _ in 0..FAULTS_MAX {
+        let Some(from) = marks.find(|mark| mark.label == start) else { return };
+        let to = marks.find(|mark| mark.label == end).map_or(frame.view.now, |mark| mark.at);
+        let left = scale.x(from.at);
+        let bar = Area::new(left, scale.area.y + 14.0, (scale.x(to) - left).max(1.5), 15.0);
+        svg.rect(bar, 3.0, Style::fill(Colour::Text).fill_opacity(0.75));
+        let style = TextStyle::new(11.0, Colour::Panel).bold();
+        draw_centred_label(svg, bar, style, &[canvas.translate(start)]);
     }
 }
 

@@ -239,3 +239,12 @@ fn labels_say_what_their_numbers_count() {
     let detail = (PICTURE.caption)(&end, Lang::En).detail;
     assert!(detail.ends_with("of answered requests only: 143 ms."), "{detail}");
 }
+
+#[test]
+fn the_chart_of_a_rate_limit_shows_the_gap_between_admissions() {
+    let end = frame_at(&mut player("leaky-bucket"), 30_000);
+    for size in [DESKTOP_SIZE, [358.0, 460.0]] {
+        let drawn = RenderedPicture::render(&end, Lang::En, size);
+        assert!(drawn.texts.iter().any(|(text, ..)| text == "shortest gap 125 ms"), "{size:?}");
+    }
+}
