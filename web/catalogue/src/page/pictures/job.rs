@@ -4,7 +4,7 @@
 texts! {
     JobCriticalPath: "critical path: {0} of work", "关键路径：工作量 {0}";
     JobCriticalPathSentence: "The critical path has {0} of work, in these tasks.", "关键路径的工作量为 {0}，由以下任务组成。";
-    JobLegendCritical: "red: on the critical path", "红色：关键路径上的任务";
+    JobLegendCritical: "orange: on the critical path", "橙色：关键路径上的任务";
     JobLegendFetch: "hatched: fetching input", "斜线：从其他节点读取输入";
     JobShuffle: "Shuffle", "Shuffle";
     JobBarrier: "Barrier", "屏障";

@@ -106,7 +106,7 @@ fn pool_cards(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<Card> {
         .min()
         .map(|due| lang.translate_with(Text::AutoscaleNextNodeJoins, &[&model.countdown(due)]));
     let unit = lang.translate_with(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
-    let pending = if tally.pending > 0 { Colour::Bad } else { Colour::Text };
+    let pending = if tally.pending > 0 { Colour::Orange } else { Colour::Text };
 
     vec![
         Card::new(lang.translate(Text::AutoscalePriceTitle), model.price_label(), Colour::Orange),
@@ -324,7 +324,7 @@ fn metric_label(lang: Lang, scaler: Scaler) -> (String, Colour) {
     match scaler.decision.map(|decision| decision.measured()) {
         Some((1.., value)) => (
             scaler.format_metric(lang, value),
-            if value > scaler.spec.target { Colour::Bad } else { Colour::Text },
+            if value > scaler.spec.target { Colour::Orange } else { Colour::Text },
         ),
         _ => (NO_VALUE.to_owned(), Colour::MutedText),
     }
@@ -348,7 +348,7 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
     let value = scaler.decision.map(|decision| decision.measured()).map_or(0.0, |(_, value)| value);
     let bar_width = |it: f64| gauge.width * (it / top).min(1.0);
     svg.rect(gauge, 3.0, Style::fill(Colour::Line));
-    svg.rect(Area { width: bar_width(value), ..gauge }, 3.0, Style::fill(Colour::Bad));
+    svg.rect(Area { width: bar_width(value), ..gauge }, 3.0, Style::fill(Colour::Text));
     svg.rect(
         Area { width: bar_width(value.min(target)), ..gauge },
         3.0,

@@ -185,7 +185,10 @@ fn node_note_and_style(
         (Health::Crashed, _) => Text::Crashed,
         (Health::Paused, _) => Text::Paused,
         (_, Some(RetirementReason::SpotNotice)) => Text::AutoscaleSpotNotice,
-        _ if node.cordoned || retiring.is_some() => Text::AutoscaleDraining,
+        _ if node.cordoned || retiring.is_some() => {
+            let style = Style::fill(Colour::Panel).with_outline(Colour::Orange, 1.5).dash("4 3");
+            return (model.lang.translate(Text::AutoscaleDraining).to_owned(), style);
+        }
         _ => {
             // Prices are shown only in runs that have `elastic`, the state of autoscaling and
             // billing.
@@ -329,7 +332,12 @@ fn appearance(
     let pale = Style::fill(version_colour).fill_opacity(0.15).with_outline(version_colour, 1.5);
     let bad = Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5);
     match container.status {
-        ContainerStatus::Pending => (Text::AutoscalePending, "?", bad.dash("4 3"), Colour::Bad),
+        ContainerStatus::Pending => (
+            Text::AutoscalePending,
+            "?",
+            pending_style().with_outline(Colour::Orange, 1.5),
+            Colour::Orange,
+        ),
         ContainerStatus::Placed | ContainerStatus::Pulling | ContainerStatus::Started => {
             (Text::AutoscaleStarting, "…", pale, Colour::Text)
         }

@@ -116,7 +116,7 @@ fn draw_heartbeats(
     let now = canvas.frame.view.now;
     let last = heartbeats.last().copied().unwrap_or(now);
     for at in heartbeats.into_iter().filter(|at| *at > scale.span.0) {
-        draw_heart(svg, (scale.x(at), y), Style::fill(Colour::Rose));
+        draw_heart(svg, (scale.x(at), y), Style::fill(Colour::Accent));
     }
     let missed = (1..40).map(|count| last + model.periods(count));
     for at in missed.take_while(|at| *at + Duration(model.period.0 / 2) < now && *at < scale.span.1)

@@ -29,7 +29,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: A
     let done = model
         .lang
         .translate_with(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
-    let area = draw_title(svg, area, &done, (&critical, Colour::Bad));
+    let area = draw_title(svg, area, &done, (&critical, Colour::Orange));
 
     let Some((layers, cell)) = fit_layout(vertices, area) else {
         return draw_level_summary(svg, vertices, area);
@@ -50,7 +50,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: A
             let is_critical = task_at(line.to).critical
                 && on_path.max_by_key(|dependency| task_at(*dependency).level) == Some(line.from);
             let style = if is_critical {
-                Style::line(Colour::Bad, 2.5)
+                Style::line(Colour::Orange, 2.5)
             } else {
                 Style::line(Colour::NetworkLink, 1.0)
             };
@@ -149,7 +149,7 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(LayeredLayout, Area)> 
 fn draw_task_box(svg: &mut SvgBuilder, model: &JobModel, vertex: &Vertex, area: Area) {
     let state = state(vertex);
     let (task, progress) = vertex;
-    let colour = state.draw(svg, area, if task.critical { Colour::Bad } else { Colour::Accent });
+    let colour = state.draw(svg, area, if task.critical { Colour::Orange } else { Colour::Accent });
     let name = Font::bold(14.0).truncate(&task.name, area.width - 4.0);
     let marked = if state == TileState::Done { format!("✓ {name}") } else { name.clone() };
     if area.height < 32.0 {

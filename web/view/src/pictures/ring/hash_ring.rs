@@ -80,7 +80,7 @@ pub fn draw(
         recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     let hot = hot_key(canvas, owners);
     for (item, style) in [
-        (hot, Style::fill(Colour::Bad).with_outline(Colour::Panel, 2.0)),
+        (hot, Style::fill(Colour::Text).with_outline(Colour::Panel, 2.0)),
         (last_requested, Style::line(Colour::Text, 2.0)),
     ] {
         if let Some(at) = item.map(|item| ring.point_at(item.position, ring.radius)) {
@@ -109,8 +109,8 @@ pub fn draw(
     {
         let text =
             canvas.translate_with(Text::RingHotKey, &[&Key::Numbered(hot.number).to_string()]);
-        svg.circle(area.x + 6.0, area.y + 8.0, 6.0, Style::fill(Colour::Bad));
-        svg.text(area.x + 16.0, area.y + 12.0, TextStyle::new(12.0, Colour::Bad).bold(), &text);
+        svg.circle(area.x + 6.0, area.y + 8.0, 6.0, Style::fill(Colour::Text));
+        svg.text(area.x + 16.0, area.y + 12.0, TextStyle::new(12.0, Colour::Text).bold(), &text);
     }
 }
 

@@ -57,7 +57,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
             draw_stack(svg, canvas, owners, worker, [width, task_height])
         });
         if let Some(y) = bounds[index].map(|bound| floor - 3.0 - task_height * bound as f64) {
-            svg.line([column.x, y, column.right(), y], Style::line(Colour::Bad, 1.5).dash("5 3"));
+            svg.line([column.x, y, column.right(), y], Style::line(Colour::Text, 1.5).dash("5 3"));
         }
     }
 
@@ -65,7 +65,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         // A node may hold more than the bound, which falls as tasks end.
         let above =
             workers.iter().rev().take(3).map(|worker| load(worker)).fold(*bound, usize::max);
-        let style = TextStyle::new(11.0, Colour::Bad).bold().right_aligned();
+        let style = TextStyle::new(11.0, Colour::Text).bold().right_aligned();
         let y = floor - 7.0 - task_height * above as f64;
         if y > area.y + 6.0 {
             svg.text(
