@@ -131,6 +131,22 @@ async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()
 
 #[tokio::test]
 #[ignore = "with --all"]
+async fn nodes_and_messages_open_cards_in_the_picture_of_a_subject() -> Result<()> {
+    with_page("subject_cards", async |page| {
+        page.simulate_first_visit().await?;
+        page.open_at("paxos-duel", Time(300_000)).await?;
+        wait_for_picture(page, "paxos").await?;
+        page.client.find(Locator::Css("[data-touch^=message]")).await?.click().await?;
+        page.find("card-drop").await?;
+        page.press(&[Key::Escape]).await?;
+        page.client.find(Locator::Css("[data-touch=replica-2]")).await?.click().await?;
+        page.expect_text("card", &["n3", "Crash"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
 async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster_view() -> Result<()>
 {
     with_page("a_picture_is_touched", async |page| {
@@ -142,10 +158,7 @@ async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster
             .await?
             .send_keys(&Key::Enter)
             .await?;
-        ensure!(
-            page.expect_focus("subject").await?.name == "w3",
-            "the inspector shows another worker"
-        );
+        page.expect_text("card", &["w3", "Crash"]).await?;
         page.press(&[Key::Escape]).await?;
         page.click("switch-stage").await?;
         page.find("gateway").await?;

@@ -1,4 +1,4 @@
-//! The card of a part of the cluster picture, with its state and its actions. On a phone it is a
+//! The card of a part of a picture, with its state and its actions. On a phone it is a
 //! sheet below the picture.
 
 use crate::state::action::{ActionContext, input_command, partition_input, picture_offers};

@@ -316,9 +316,10 @@ impl Ui {
         self.embed.is_none() || self.exercise.is_some()
     }
 
-    /// Returns whether the parts of the picture of `frame` open cards.
+    /// Returns whether the parts of the picture of `frame` open cards. A system has no nodes or
+    /// messages, but tiers, which are selected.
     pub fn has_cards(&self, frame: &Frame) -> bool {
-        frame.side == StageSide::Current && self.picture_kind(frame) == PictureKind::Cluster
+        frame.side == StageSide::Current && self.picture_kind(frame) != PictureKind::System
     }
 
     /// Returns whether selecting an item opens the inspector.

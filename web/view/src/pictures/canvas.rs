@@ -5,6 +5,7 @@ use crate::chart::line::Series;
 use crate::frame::Frame;
 use crate::layout::map_zoom::{MapZoom, ZoomStep};
 use crate::text::{Lang, Text};
+use crate::wording::message::describe_route;
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::ReplicaSet;
 use switchyard_api::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
@@ -228,6 +229,25 @@ pub(super) fn clickable_group(
     draw: impl FnOnce(&mut SvgBuilder),
 ) {
     svg.with_parent(clickable(action, label), draw);
+}
+
+/// Wraps the output of `draw` in a group that opens the card of the message `id`, as long as the
+/// message is in flight.
+pub(super) fn message_group(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    id: Seq,
+    draw: impl FnOnce(&mut SvgBuilder),
+) {
+    let first = svg.element_count();
+    draw(svg);
+    let frame = canvas.frame;
+    if canvas.interaction.is_live
+        && let Some(message) = frame.view.messages.iter().find(|message| message.id == id)
+    {
+        let route = describe_route(frame, canvas.lang, message);
+        svg.group_from(first, clickable(ClickAction::Message(id), &route));
+    }
 }
 
 /// Wraps the output of `draw` in a group translated to a point, with a `key` that must be unique in

@@ -79,7 +79,7 @@ pub(super) fn sent_message_name(
 }
 
 /// Names the sender and the receiver of `message`.
-pub(super) fn describe_route(frame: &Frame, lang: Lang, message: &MessageView) -> String {
+pub(crate) fn describe_route(frame: &Frame, lang: Lang, message: &MessageView) -> String {
     let [from, to] = [message.from, message.to].map(|site| site_name(frame, lang, site));
     lang.translate_with(Text::MessageRoute, &[&from, &to])
 }

@@ -6,9 +6,10 @@ use super::model::{DetectionMethod, DetectorModel, is_down};
 use super::timelines::{ALIVE, StateStyle};
 use super::traffic::{self, Member, Message};
 use crate::drawing::{
-    Point, draw_centred_label, draw_cross, draw_label, lerp, small_style, text_width,
+    Point, draw_centred_label, draw_cross, draw_label, hit_area_style, lerp, small_style,
+    text_width,
 };
-use crate::pictures::canvas::{clickable_group, keyed_group};
+use crate::pictures::canvas::{clickable_group, keyed_group, message_group};
 use crate::pictures::{Canvas, ClickAction};
 use crate::text::Text;
 use std::f64::consts::TAU;
@@ -158,10 +159,14 @@ impl Circle<'_> {
                     to,
                     now.since(message.sent).0 as f64 / message.due.since(message.sent).0 as f64,
                 );
-                match method {
-                    DetectionMethod::Heartbeats => draw_heart(svg, at, Style::fill(Colour::Rose)),
-                    _ => svg.circle(at.0, at.1, 4.5, Style::fill(Colour::Accent)),
-                }
+                message_group(svg, self.canvas, message.seq, |svg| {
+                    svg.circle(at.0, at.1, 12.0, hit_area_style());
+                    let style = Style::fill(Colour::Accent);
+                    match method {
+                        DetectionMethod::Heartbeats => draw_heart(svg, at, style),
+                        _ => svg.circle(at.0, at.1, 4.5, style),
+                    }
+                });
             }
         }
     }

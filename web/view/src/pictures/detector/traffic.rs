@@ -19,7 +19,7 @@ pub type Member = Option<NodeId>;
 
 pub struct Message {
     /// The sequence number of the event that sent the message.
-    seq: Seq,
+    pub seq: Seq,
     /// The message whose delivery caused this one.
     cause: Option<Seq>,
     kind: MessageKind,

@@ -8,10 +8,10 @@ use crate::chart::Scale;
 use crate::chart::bars::{BarRenderer, caption_bar};
 use crate::drawing::{
     draw_card_background, draw_centred_label, draw_headline_metric, draw_label, heading_style,
-    small_style, text_width,
+    hit_area_style, small_style, text_width,
 };
 use crate::numbers::format_trimmed;
-use crate::pictures::canvas::{Canvas, keyed_group};
+use crate::pictures::canvas::{Canvas, ClickAction, clickable_group, keyed_group};
 use crate::pictures::gantt_helpers::{
     RecentBars, axis_ticks, draw_metric_line, draw_time_labels, duration_label, seconds_label,
     shared_window,
@@ -100,13 +100,12 @@ pub fn draw(svg: &mut SvgBuilder, chart: &Chart, other: Option<&Chart>, area: Ar
         let colour =
             if matches!(worker.health, Health::Up) { Colour::MutedText } else { Colour::Bad };
         let text_style = TextStyle::new((bottom - top).clamp(11.0, 13.0), colour).bold();
-        draw_label(
-            svg,
-            (body.x, (top + bottom) / 2.0 + 4.0),
-            text_style,
-            left - 6.0,
-            if bottom - top >= 10.0 { name } else { "" },
-        );
+        if bottom - top >= 10.0 {
+            clickable_group(svg, ClickAction::Worker(worker.id), &worker.name, |svg| {
+                svg.rect([body.x, top, left - 6.0, bottom - top], 0.0, hit_area_style());
+                draw_label(svg, (body.x, (top + bottom) / 2.0 + 4.0), text_style, left - 6.0, name);
+            });
+        }
     }
 
     draw_bars(svg, model, recent, scale, row_area);
@@ -340,7 +339,10 @@ fn bar_colour_and_labels(model: &JobModel, bar: &Span) -> (Colour, [String; 2]) 
     }
 
     if let Some(vertex) = model.vertex(bar.task) {
-        return (if vertex.critical { Colour::Bad } else { Colour::Accent }, [name, String::new()]);
+        return (
+            if vertex.critical { Colour::Orange } else { Colour::Accent },
+            [name, String::new()],
+        );
     }
 
     let work = session.task(bar.task).map(|detail| detail.task.work).unwrap_or_default();

@@ -8,8 +8,9 @@ use crate::drawing::{
     Point, draw_centred_label, draw_label, heading_style, small_style, text_width,
 };
 use crate::pictures::Canvas;
+use crate::pictures::canvas::{ClickAction, clickable, message_group};
 use crate::text::Text;
-use switchyard_api::ids::ReplicaId;
+use switchyard_api::ids::{ReplicaId, Seq};
 use switchyard_api::trace::{MessageKind, Site};
 use switchyard_api::view::MessageView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -58,10 +59,16 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area:
     }
 
     for (index, layout) in layouts.iter().enumerate() {
-        nodes::draw_proposer(svg, canvas, decree, proposers.get(index).copied(), layout.area);
+        let attempt = proposers.get(index).copied();
+        let first = svg.element_count();
+        nodes::draw_proposer(svg, canvas, decree, attempt, layout.area);
+        if let Some(attempt) = attempt {
+            let name = canvas.frame.replica_name(attempt.proposer);
+            svg.group_from(first, clickable(ClickAction::Replica(attempt.proposer), &name));
+        }
     }
     for label in &labels {
-        label.draw(svg, &mut occupied);
+        message_group(svg, canvas, label.message, |svg| label.draw(svg, &mut occupied));
     }
 }
 
@@ -223,6 +230,7 @@ fn draw_links(svg: &mut SvgBuilder, canvas: &Canvas, layout: &ProposerLayout, pr
 
 /// The label of a message in flight.
 struct Label {
+    message: Seq,
     segment: [Point; 2],
     /// The fraction of its way that the message has travelled.
     progress: f64,
@@ -270,6 +278,7 @@ fn draw_arrow(
         name.name(),
     );
     Some(Label {
+        message: message.id,
         segment,
         progress: progress.min(1.0),
         label_area: layout.label_area,

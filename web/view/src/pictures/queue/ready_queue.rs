@@ -384,16 +384,15 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         Some(Health::Paused) => Some(Text::Paused),
         _ => Some(Text::Crashed),
     };
-    svg.rect(
-        area,
-        10.0,
-        Style::fill(Colour::Panel)
-            .with_outline(if fault.is_some() { Colour::Bad } else { Colour::Text }, 2.0),
-    );
+    let outline = if fault.is_some() { Colour::Bad } else { Colour::Text };
 
     let pad = (0.1 * area.height).min(14.0);
     let (top, mut body) = area.inset(pad.max(8.0), pad).split_top(14.0, 0.6 * pad);
-    svg.text(top.x, top.y + 12.0, name_style(), "CPU");
+    let name = canvas.frame.node_name(DRAWN_NODE);
+    clickable_group(svg, ClickAction::Worker(DRAWN_NODE), &name, |svg| {
+        svg.rect(area, 10.0, Style::fill(Colour::Panel).with_outline(outline, 2.0));
+        svg.text(top.x, top.y + 12.0, name_style(), "CPU");
+    });
     let note =
         fault.map_or_else(|| cpu_note(canvas, model), |fault| canvas.translate(fault).to_owned());
     if text_width(small_style(), &note) <= top.width - 40.0 {
