@@ -1,5 +1,5 @@
-//! The gallery: every built-in scenario and experiment by topic, with a thumbnail, a sentence, its
-//! lesson and its reference page.
+//! The gallery: the built-in scenarios and experiments by topic, each with a thumbnail, a sentence,
+//! its lesson and its reference page.
 //!
 //! Only the filter needs JavaScript. JSON files next to the page hold its search data, and the
 //! related links, headlines and featured cards that the interactive pages show.
@@ -146,6 +146,7 @@ fn topic_html(Topic { id, title, cards }: &Topic, lang: Lang) -> String {
     const TITLES_SHOWN: usize = 4;
     let thumbnails =
         format!("[[root]]{}/{}/", SiteSection::Scenarios.folder(), language_folder(lang));
+    let cards: Vec<_> = cards.iter().filter(|card| card.is_listed()).collect();
     let titles: Vec<_> = cards.iter().take(TITLES_SHOWN).map(|card| card.title.as_str()).collect();
     format!(
         "<details id=\"{id}\"><summary>{}<h2>{}</h2> <small>{}</small> <span>{}</span></summary>\

@@ -13,6 +13,22 @@ use switchyard_view::text::{
     Lang, SCENARIO_GROUPS, scenario_group, scenario_headline, scenario_summary, scenario_title,
 };
 
+/// The scenarios that the gallery does not list, because another one shows their subject better.
+/// The search still finds them, and their links work.
+const UNLISTED: [&str; 7] = [
+    // Nothing happens until the visitor stalls the server, which `metastable` does by itself.
+    "retry-storm",
+    // These runs look like those of `retry-budget` and `widths-generalized-assignment`.
+    "retries-in-flight",
+    "widths-linear-relaxation",
+    // No task waits in these runs, unlike in `convoy-fcfs`, `round-robin-quantum` and `starvation`.
+    "three-nodes-fcfs",
+    "three-nodes-round-robin",
+    "dispatcher",
+    // `easy-backfilling` shows a blocked head of the queue on one node instead of ten.
+    "random-cluster",
+];
+
 /// A group of cards, matching a group in the scenario selector of the playground or the laboratory.
 pub struct Topic {
     /// The topic's HTML anchor, which is the same in both languages.
@@ -100,6 +116,11 @@ impl Card {
             summary: String::new(),
             related: Vec::new(),
         }
+    }
+
+    /// Returns whether the gallery's page shows this card.
+    pub fn is_listed(&self) -> bool {
+        self.section != SiteSection::Playground || !UNLISTED.contains(&self.key)
     }
 
     /// Returns the URL that opens this card, relative to the site root.
