@@ -5,6 +5,7 @@
 
 use super::MarkKind::{self, Change, Down, Recovered};
 use super::TimelineMark;
+use crate::cue::is_textbook_exercise;
 use crate::frame::Frame;
 use crate::text::Text;
 use switchyard_api::clock::{Duration, Time};
@@ -51,7 +52,7 @@ struct Extreme {
 }
 
 /// Returns the marks that the timeline of `frame` shows, in order of time: faults, changes, and the
-/// key events that suit its picture. A run without any of these gets a mark at its worst point.
+/// key events that suit its picture, such as the worst point of the run.
 pub fn shown_marks(frame: &Frame) -> Vec<TimelineMark> {
     let picture = frame.picture_kind;
     let events = &frame.timeline.key_events;
@@ -59,16 +60,33 @@ pub fn shown_marks(frame: &Frame) -> Vec<TimelineMark> {
     marks.retain(|mark| mark.kind != MarkKind::Elected);
 
     let overrun = if picture == PictureKind::Packing { first_overrun(frame) } else { None };
-    for mark in events.firsts.iter().filter(|mark| suits(mark.label, picture)).chain(&overrun) {
-        // Of simultaneous marks the first names them all, and the key event says most.
-        marks.insert(marks.partition_point(|other| other.at < mark.at), *mark);
-    }
+    let firsts = events.firsts.iter().filter(|mark| suits(mark.label, picture));
+    let mut key_marks: Vec<_> = firsts.copied().chain(overrun).collect();
 
-    if marks.is_empty() && !matches!(picture, PictureKind::Cluster | PictureKind::Logs) {
-        let failure = events.firsts.iter().find(|mark| mark.label == Text::MarkFailure).copied();
-        let has_long_queue = events.longest_queue.value > 1 && picture != PictureKind::Job;
-        let extreme = if has_long_queue { &events.longest_queue } else { &events.slowest_task };
-        marks.extend(failure.or(extreme.mark));
+    let is_steady = marks.is_empty() && key_marks.is_empty();
+    if is_steady {
+        key_marks.extend(events.firsts.iter().find(|mark| mark.label == Text::MarkFailure));
+    }
+    let has_long_queue = events.longest_queue.value > 1;
+    key_marks.extend(match picture {
+        PictureKind::Cluster | PictureKind::Logs => None,
+        PictureKind::Balance | PictureKind::Requests | PictureKind::System if has_long_queue => {
+            events.longest_queue.mark
+        }
+        PictureKind::Packing | PictureKind::Ring if is_steady && has_long_queue => {
+            events.longest_queue.mark
+        }
+        // The task that a queue discipline treats worst shows its drawback.
+        PictureKind::Queue if !is_textbook_exercise(frame.session().model()) => {
+            events.slowest_task.mark
+        }
+        _ if is_steady => events.slowest_task.mark,
+        _ => None,
+    });
+
+    for mark in key_marks {
+        // Of simultaneous marks the first names them all, and the key event says most.
+        marks.insert(marks.partition_point(|other| other.at < mark.at), mark);
     }
     marks
 }
