@@ -192,7 +192,7 @@ fn step_column(canvas: &Canvas, funnel: &FunnelView, step: usize, area: Area) ->
     Area { width, ..area }.cell(step, [funnel.stages.len() + 1, 1], 4.0)
 }
 
-/// Draws the number of nodes that are left after each filter, over a bar of that height.
+/// Draws the number of nodes that are left after each filter, over a bar of that length.
 fn draw_stages(svg: &mut SvgBuilder, canvas: &Canvas, funnel: &FunnelView, area: Area) {
     let filters =
         funnel.stages.iter().map(|FunnelStage { filter, left, .. }| (filter_text(*filter), *left));
@@ -201,7 +201,7 @@ fn draw_stages(svg: &mut SvgBuilder, canvas: &Canvas, funnel: &FunnelView, area:
         let column = step_column(canvas, funnel, step, area);
         let share = f64::from(left) / f64::from(funnel.looked_at.max(1));
         svg.rect(column, 4.0, Style::line(Colour::Line, 1.0));
-        let bar = column.inset(0.0, column.height * (1.0 - share) / 2.0);
+        let bar = Area { width: column.width * share, ..column };
         svg.rect(bar, 4.0, Style::fill(PASSING).fill_opacity(0.18));
 
         let text = canvas

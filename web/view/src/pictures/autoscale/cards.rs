@@ -164,7 +164,7 @@ fn rollout_cards(model: &AutoscaleModel, service: &ServiceView) -> Vec<Card> {
 
 fn service_card(lang: Lang, service: &ServiceView) -> Card {
     let colour = if service.ready < service.desired {
-        Colour::Bad
+        Colour::Orange
     } else {
         service_version_colour(service.id, service.version)
     };

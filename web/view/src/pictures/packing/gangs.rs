@@ -146,7 +146,7 @@ fn draw_card(
     let (status, style) = if gang.is_waiting {
         (
             lang.translate(Text::PackingBlocked).to_owned(),
-            TextStyle::new(12.0, Colour::Bad).bold().right_aligned(),
+            TextStyle::new(12.0, colour_of_blocked(model)).bold().right_aligned(),
         )
     } else {
         (
@@ -230,13 +230,7 @@ fn draw_shortfall(
         &lang.translate_with(Text::PackingMembersHeld, &[&gang.held.to_string()]),
     );
     let missing_label = lang.translate_with(Text::PackingMembersMissing, &[&missing.to_string()]);
-    draw_label(
-        svg,
-        (area.right(), y),
-        TextStyle { colour: Colour::Bad, ..style.right_aligned() },
-        area.width / 2.0,
-        &missing_label,
-    );
+    draw_label(svg, (area.right(), y), style.right_aligned(), area.width / 2.0, &missing_label);
 
     let height = gang.processors * height_per_processor;
     let blocks = missing.min(6);
@@ -258,4 +252,9 @@ fn draw_shortfall(
             ],
         );
     }
+}
+
+/// Returns the colour of the word "blocked". Waiting is a fault only if no running task can end it.
+fn colour_of_blocked(model: &Model) -> Colour {
+    if model.frame.view.tally.running == 0 { Colour::Bad } else { Colour::MutedText }
 }

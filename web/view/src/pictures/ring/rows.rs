@@ -3,7 +3,7 @@
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED_COLOUR, Owners, node_colour};
-use crate::drawing::{draw_centred_label, heading_style, name_style, small_style};
+use crate::drawing::{draw_centred_label, heading_style, name_style, pending_style, small_style};
 use crate::pictures::balance::charts::draw_title_row;
 use crate::pictures::balance::columns::{unavailable_reason, visible_workers, worker_label};
 use crate::pictures::canvas::{clickable_group, keyed_group};
@@ -134,6 +134,7 @@ fn draw_row_labels(
                     (row.height - 1.5).min(22.0),
                 );
                 let (style, text_colour) = match unavailable {
+                    Some(Text::Removed) => (pending_style(), Colour::MutedText),
                     Some(_) => (
                         Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.0).dash("3 2"),
                         Colour::Bad,
@@ -148,7 +149,7 @@ fn draw_row_labels(
                     &[&Font::bold(11.0).truncate(&worker.name, left_width - 5.0)],
                 );
                 if has_state && let Some(state) = unavailable {
-                    svg.text(0.0, 17.0, TextStyle::new(11.0, Colour::Bad), canvas.translate(state));
+                    svg.text(0.0, 17.0, TextStyle::new(11.0, text_colour), canvas.translate(state));
                 }
             },
         );
