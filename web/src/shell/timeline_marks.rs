@@ -39,14 +39,14 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
     if labels.above.is_some() {
         moments.extend(times.by_ref().map(|at| labels.time(at)));
     }
-    if let Some(final_frame) = &frame.final_frame {
-        // The result stands once nothing more happens, which may be long before the run ends.
-        let last = final_frame.timeline.last_event_at();
-        let at = if window.to.since(last).0 as f64 > merge_span { last } else { window.to };
-        // Below the rail, the total length takes the room at the end.
-        if at < window.to || labels.above.is_some() {
-            moments.push(labels.event(at, "result", scene.translate(Text::MarkResult), None));
-        }
+    // The result stands once nothing more happens, which may be long before the run ends. Its
+    // label then yields to those of the events that led to it.
+    let last_event_at = frame.final_frame.as_ref().map(|end| end.timeline.last_event_at());
+    let early_result = last_event_at.filter(|at| window.to.since(*at).0 as f64 > merge_span);
+    let result = scene.translate(Text::MarkResult);
+    // Below the rail, the total length takes the room at the end.
+    if last_event_at.is_some() && early_result.is_none() && labels.above.is_some() {
+        moments.push(labels.event(window.to, "result", result, None));
     }
     for group in group_marks(&marks, merge_span) {
         let mark = most_severe(group);
@@ -54,6 +54,7 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
         let name = name(latest_frame, scene.ui.lang, mark);
         moments.push(labels.event(mark.at, class, &name, Some(tooltip_callback(scene, group))));
     }
+    moments.extend(early_result.map(|at| labels.event(at, "result", result, None)));
     moments.extend(times.map(|at| labels.time(at)));
     html! { <div class="landmarks" data-testid="marks" aria-hidden="true">{ for moments }</div> }
 }

@@ -4,8 +4,8 @@
 use super::canvas::{clickable_group, keyed_group};
 use super::{Canvas, ClickAction, Picture, cluster, recent_events};
 use crate::drawing::{
-    GAP, draw_card_background, draw_centred_label, draw_label, draw_label_in, heading_style,
-    hit_area_style, name_style, pending_style, text_width,
+    GAP, draw_card_background, draw_centred_label, draw_label, draw_label_in, draw_wrapped,
+    fit_label, heading_style, hit_area_style, name_style, pending_style, text_width,
 };
 use crate::frame::Frame;
 use crate::numbers::format_duration;
@@ -305,7 +305,14 @@ fn draw_track(
     svg.circle(end, y, 11.0, Style::fill(colour));
     let disc = Area::centred_at((end, y), 22.0, 22.0);
     draw_centred_label(svg, disc, TextStyle::new(12.0, Colour::TextOnFill).bold(), &[sign]);
-    draw_label_in(svg, area.split_left(end - area.x, 18.0).1, style, &verdict);
+
+    let label = area.split_left(end - area.x, 18.0).1;
+    if fit_label(style, label.width, &verdict).is_some() {
+        draw_label_in(svg, label, style, &verdict);
+    } else {
+        let lines = Area::centred_at(label.middle(), label.width, 30.0);
+        draw_wrapped(svg, lines, TextStyle::new(12.0, colour), &verdict);
+    }
 }
 
 fn describe(frame: &Frame, lang: Lang) -> Vec<String> {

@@ -115,7 +115,12 @@ impl KeyEvents {
         };
         let is_new = self.firsts.iter().all(|mark| mark.label != label);
         if (is_new || label == Text::MarkHandover) && self.firsts.len() < FIRSTS_MAX {
-            self.firsts.push(TimelineMark::new(event, kind, label));
+            let mut mark = TimelineMark::new(event, kind, label);
+            // A suspicion occurs at one node, but is about another.
+            if let Some(ResilienceEvent::NodeSuspected { node }) = event.kind.resilience_event() {
+                mark.node = Some(node);
+            }
+            self.firsts.push(mark);
         }
     }
 
@@ -290,6 +295,13 @@ mod tests {
             let mark = final_marks(key).into_iter().find(|mark| mark.label == label);
             assert_eq!(mark.map(|mark| mark.at.0 / 1_000_000), Some(seconds), "{key}");
         }
+    }
+
+    #[test]
+    fn the_mark_of_a_suspicion_names_the_suspect() {
+        let marks = final_marks("detect-swim");
+        let node = |label| marks.iter().find(|mark| mark.label == label).unwrap().node;
+        assert_eq!(node(Text::MarkSuspected), node(Text::MarkCrashes));
     }
 
     #[test]

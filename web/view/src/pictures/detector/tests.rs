@@ -2,18 +2,20 @@
 use super::PICTURE;
 use super::model::DetectorModel;
 use crate::frame::Frame;
-use crate::pictures::KnobChoice;
 use crate::pictures::test_support::{
     DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
 };
+use crate::pictures::{Canvas, ClickAction, KnobChoice};
 use crate::player::Player;
 use crate::text::Lang;
+use crate::wording::card::message_card;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::ids::NodeId;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::view::Health;
+use switchyard_diagram::svg::{Colour, SvgBuilder};
 
 const MANY_MEMBERS: &str = "version: 1
 title: Many members
@@ -161,4 +163,21 @@ fn on_a_phone_each_member_names_the_worker_that_it_thinks_dead() {
     let frame = frame_at(&mut player("detect-swim"), 45_000);
     let drawn = RenderedPicture::render(&frame, Lang::En, [358.0, 460.0]);
     assert_eq!(drawn.texts_of("member-1"), ["w1", "w3: dead"]);
+}
+
+#[test]
+fn a_message_in_flight_has_a_card() {
+    let frame = frame_at(&mut player("detect-swim"), 1_480);
+    let mut canvas = Canvas::new(&frame, Lang::En, DESKTOP_SIZE);
+    canvas.interaction.is_live = true;
+    let mut svg = SvgBuilder::with_palette(Colour::variable);
+    (PICTURE.draw)(&mut svg, &canvas);
+    let elements = svg.take_elements();
+
+    assert!(!frame.view.messages.is_empty());
+    for message in &frame.view.messages {
+        let token = ClickAction::Message(message.id).token();
+        assert!(elements.iter().any(|it| it.attribute("data-touch") == Some(&token)), "{token}");
+        assert!(!message_card(&frame, Lang::En, message).title.is_empty(), "{token}");
+    }
 }
