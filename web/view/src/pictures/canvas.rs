@@ -231,8 +231,8 @@ pub(super) fn clickable_group(
     svg.with_parent(clickable(action, label), draw);
 }
 
-/// Wraps the output of `draw` in a group that opens the card of the message `id`, as long as the
-/// message is in flight.
+/// Wraps the output of `draw` in a group that opens the card of the message `id`, if the
+/// view lists it. The view leaves out the messages of SWIM and gossip.
 pub(super) fn message_group(
     svg: &mut SvgBuilder,
     canvas: &Canvas,

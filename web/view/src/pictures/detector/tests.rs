@@ -166,8 +166,8 @@ fn on_a_phone_each_member_names_the_worker_that_it_thinks_dead() {
 }
 
 #[test]
-fn a_message_in_flight_has_a_card() {
-    let frame = frame_at(&mut player("detect-swim"), 1_480);
+fn a_heartbeat_in_flight_has_a_card() {
+    let frame = frame_at(&mut player("detect-phi"), 10_500);
     let mut canvas = Canvas::new(&frame, Lang::En, DESKTOP_SIZE);
     canvas.interaction.is_live = true;
     let mut svg = SvgBuilder::with_palette(Colour::variable);
