@@ -74,6 +74,7 @@ mod pictures {
     pub mod balance;
     pub mod ring;
     pub mod packing;
+    pub mod funnel;
     pub mod job;
     pub mod scheduler;
     pub mod autoscale;
@@ -129,6 +130,7 @@ const SECTIONS: &[Section] = &[
     pictures::balance::SECTION,
     pictures::ring::SECTION,
     pictures::packing::SECTION,
+    pictures::funnel::SECTION,
     pictures::job::SECTION,
     pictures::scheduler::SECTION,
     pictures::autoscale::SECTION,

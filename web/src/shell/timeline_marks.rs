@@ -10,7 +10,7 @@ use switchyard_view::frame::Frame;
 use switchyard_view::numbers::format_time;
 use switchyard_view::text::{Lang, Text};
 use switchyard_view::timeline::labels::{LabelRow, round_times, time_label};
-use switchyard_view::timeline::{MarkKind, TimelineMark};
+use switchyard_view::timeline::{MarkKind, TimelineMark, shown_marks};
 use switchyard_view::wording;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, PointerEvent, TargetCast, classes, html};
@@ -29,8 +29,7 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
     let latest_frame = frame.final_frame.as_ref().unwrap_or(frame);
     // The bands of the terms take the row above the rail, and show the elections.
     let above = frame.view.control.is_empty().then(|| LabelRow::new(width));
-    let mut marks = latest_frame.timeline.marks().to_vec();
-    marks.retain(|mark| mark.kind != MarkKind::Elected);
+    let marks = shown_marks(latest_frame);
     let mut labels =
         Labels { now: frame.view.now, window, width, above, below: LabelRow::new(width) };
     let merge_span = window.to.0 as f64 * MARK_PX / width;
@@ -40,14 +39,14 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
     if labels.above.is_some() {
         moments.extend(times.by_ref().map(|at| labels.time(at)));
     }
-    if let Some(final_frame) = &frame.final_frame {
-        // The result stands once nothing more happens, which may be long before the run ends.
-        let last = final_frame.timeline.last_event_at();
-        let at = if window.to.since(last).0 as f64 > merge_span { last } else { window.to };
-        // Below the rail, the total length takes the room at the end.
-        if at < window.to || labels.above.is_some() {
-            moments.push(labels.event(at, "result", scene.translate(Text::MarkResult), None));
-        }
+    // The result stands once nothing more happens, which may be long before the run ends. Its
+    // label then yields to those of the events that led to it.
+    let last_event_at = frame.final_frame.as_ref().map(|end| end.timeline.last_event_at());
+    let early_result = last_event_at.filter(|at| window.to.since(*at).0 as f64 > merge_span);
+    let result = scene.translate(Text::MarkResult);
+    // Below the rail, the total length takes the room at the end.
+    if last_event_at.is_some() && early_result.is_none() && labels.above.is_some() {
+        moments.push(labels.event(window.to, "result", result, None));
     }
     for group in group_marks(&marks, merge_span) {
         let mark = most_severe(group);
@@ -55,6 +54,7 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
         let name = name(latest_frame, scene.ui.lang, mark);
         moments.push(labels.event(mark.at, class, &name, Some(tooltip_callback(scene, group))));
     }
+    moments.extend(early_result.map(|at| labels.event(at, "result", result, None)));
     moments.extend(times.map(|at| labels.time(at)));
     html! { <div class="landmarks" data-testid="marks" aria-hidden="true">{ for moments }</div> }
 }

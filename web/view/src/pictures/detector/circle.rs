@@ -6,9 +6,10 @@ use super::model::{DetectionMethod, DetectorModel, is_down};
 use super::timelines::{ALIVE, StateStyle};
 use super::traffic::{self, Member, Message};
 use crate::drawing::{
-    Point, draw_centred_label, draw_cross, draw_label, lerp, small_style, text_width,
+    Point, draw_centred_label, draw_cross, draw_label, hit_area_style, lerp, small_style,
+    text_width,
 };
-use crate::pictures::canvas::{clickable_group, keyed_group};
+use crate::pictures::canvas::{clickable_group, keyed_group, message_group};
 use crate::pictures::{Canvas, ClickAction};
 use crate::text::Text;
 use std::f64::consts::TAU;
@@ -158,10 +159,14 @@ impl Circle<'_> {
                     to,
                     now.since(message.sent).0 as f64 / message.due.since(message.sent).0 as f64,
                 );
-                match method {
-                    DetectionMethod::Heartbeats => draw_heart(svg, at, Style::fill(Colour::Rose)),
-                    _ => svg.circle(at.0, at.1, 4.5, Style::fill(Colour::Accent)),
-                }
+                message_group(svg, self.canvas, message.seq, |svg| {
+                    svg.circle(at.0, at.1, 12.0, hit_area_style());
+                    let style = Style::fill(Colour::Accent);
+                    match method {
+                        DetectionMethod::Heartbeats => draw_heart(svg, at, style),
+                        _ => svg.circle(at.0, at.1, 4.5, style),
+                    }
+                });
             }
         }
     }
@@ -283,7 +288,7 @@ impl Circle<'_> {
         // The label shows what this member believes about the worker that the picture focuses on.
         // SWIM's `Confirm` means confirmed dead.
         let opinion = world.membership_opinion(id, focus.id)?;
-        let (short_label, state_style) =
+        let (belief, state_style) =
             match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method))
             {
                 (Some(count), state_style) if opinion.status() != Status::Confirm => (
@@ -293,19 +298,10 @@ impl Circle<'_> {
                 (_, state_style) => (canvas.translate(state_style.label).to_owned(), state_style),
             };
 
-        let long_label = canvas.translate_with(
-            Text::LabelAndValue,
-            &[&Font::bold(12.0).truncate(&focus.name, 30.0), &short_label],
-        );
-        Some((
-            if text_width(state_style.text_style(), &long_label) <= 3.4 * self.radius {
-                long_label
-            } else {
-                short_label
-            },
-            state_style,
-            opinion.timeout_fraction(),
-        ))
+        // Without the worker's name, a healthy member would seem to be dead itself.
+        let name = Font::bold(12.0).truncate(&focus.name, 30.0);
+        let label = canvas.translate_with(Text::LabelAndValue, &[&name, &belief]);
+        Some((label, state_style, opinion.timeout_fraction()))
     }
 
     fn draw_member(&mut self, svg: &mut SvgBuilder, index: usize) {

@@ -263,7 +263,7 @@ impl Bin<'_> {
                 if task.attempt > 1 { format!("-{}", task.attempt) } else { String::new() };
             (
                 format!("task-{}{attempt_suffix}", task.id.0),
-                task.name.clone(),
+                self.model.translate_name(&task.name),
                 model.task_colour(task.id, task.class),
                 task.demand,
             )
@@ -376,17 +376,20 @@ impl Bin<'_> {
                 svg.rect(
                     block.inset(1.0, 1.0),
                     4.0,
-                    Style::fill(Colour::BadTint)
+                    Style::fill(Colour::Panel)
                         .fill_opacity(0.8)
-                        .with_outline(Colour::Bad, 2.0)
+                        .with_outline(Colour::Text, 2.0)
                         .dash("5 3"),
                 );
                 let texts = [
-                    &lang.translate_with(Text::PackingNoFit, &[&task.name]),
+                    &lang.translate_with(
+                        Text::PackingNoFit,
+                        &[&self.model.translate_name(&task.name)],
+                    ),
                     lang.translate(Text::PackingNoFitShort),
                     "×",
                 ];
-                draw_centred_label(svg, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
+                draw_centred_label(svg, block, TextStyle::new(12.0, Colour::Text).bold(), &texts);
             });
         });
     }
@@ -484,7 +487,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
                 let needs = model
                     .lang
                     .translate_with(Text::PackingNeeds, &[&format_trimmed(task.demand[CPU], 1)]);
-                draw_name_and_note(svg, block, colour, [&task.name, &needs]);
+                draw_name_and_note(svg, block, colour, [&model.translate_name(&task.name), &needs]);
             },
         );
     }

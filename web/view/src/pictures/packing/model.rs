@@ -88,6 +88,12 @@ impl<'a> Model<'a> {
         matches!(self.topic, Topic::Backfilling | Topic::Gangs)
     }
 
+    /// Returns whether the run has ended with no task left, so that its bins and queue are empty.
+    pub fn is_drained(&self) -> bool {
+        let view = &self.frame.view;
+        view.over && view.tally.arrived > 0 && view.tally.running + view.tally.waiting == 0
+    }
+
     pub fn is_multi_tenant(&self) -> bool {
         matches!(self.topic, Topic::Tenants | Topic::Teams)
     }
@@ -146,7 +152,8 @@ impl<'a> Model<'a> {
         let waiting = || self.frame.view.central.tasks.iter();
         let task_reservation = |(id, start)| {
             let task = waiting().find(|task| task.id == id)?;
-            Some(Reservation { name: task.name.clone(), task, processors: task.demand[CPU], start })
+            let name = self.translate_name(&task.name);
+            Some(Reservation { name, task, processors: task.demand[CPU], start })
         };
         let gang_reservation = |gang: &GangView| {
             let start = gang.reservation()?;
