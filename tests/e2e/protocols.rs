@@ -4,7 +4,18 @@
 use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, clock::Time, link};
 
-use crate::harness::{Page, with_page};
+use crate::harness::{Page, sample_evenly, with_page};
+use crate::landing::{FIGURE_DOCUMENT, wait_in_figure};
+
+/// The key and the name of each protocol, and the label of the button that crashes its leader.
+const PROTOCOLS: [(&str, &str, &str); 6] = [
+    ("paxos", "Paxos", "Crash the lock holder"),
+    ("multi_paxos", "Multi-Paxos", "Crash the leader"),
+    ("zab", "Zab", "Crash the leader"),
+    ("vr", "Viewstamped Replication", "Crash the primary"),
+    ("primary_backup", "Primary-backup", "Crash the primary"),
+    ("raft", "Raft", "Crash the leader"),
+];
 
 /// Returns the numbers in the row `label` of the comparison table.
 async fn row(page: &Page, label: &str) -> Result<Vec<f64>> {
@@ -16,6 +27,66 @@ async fn row(page: &Page, label: &str) -> Result<Vec<f64>> {
 async fn count(page: &Page, selector: &str) -> Result<usize> {
     page.evaluate("return document.querySelectorAll(arguments[0]).length", vec![selector.into()])
         .await
+}
+
+/// Ticks exactly the protocols with these `keys` in the dialog, and runs them side by side.
+async fn compare(page: &Page, keys: [&str; 2]) -> Result<()> {
+    page.click("other-protocols").await?;
+    for (key, ..) in PROTOCOLS {
+        let id = format!("choose-{key}");
+        if page.find(&id).await?.is_selected().await? != keys.contains(&key) {
+            page.click(&id).await?;
+        }
+    }
+    page.click("run-protocols").await
+}
+
+#[tokio::test]
+async fn each_protocol_and_each_pair_is_reached_from_the_landing_page() -> Result<()> {
+    with_page("protocols_from_the_landing_page", async |page| {
+        page.load("").await?;
+        wait_in_figure(page, "[data-testid=outside]").await?;
+        // The link opens a new tab, so the test follows its address instead.
+        let link = format!("const link = {FIGURE_DOCUMENT}.querySelector('[data-testid=outside]');
+            return link.checkVisibility() ? link.href : null");
+        let address: Option<String> = page.evaluate(&link, Vec::new()).await?;
+        page.client.goto(&address.context("the link to the playground is visible")?).await?;
+
+        for (key, name, crash) in sample_evenly(1, PROTOCOLS) {
+            page.click_all(&["other-protocols", &format!("run-{key}")]).await?;
+            page.expect_text("scenario", &[&format!("{name} sandbox")]).await?;
+            page.expect_text("other-protocols", &[name]).await?;
+            page.expect_text("send-task", &["Send a task"]).await?;
+            page.expect_text("lead-do", &[crash]).await?;
+            page.wait_for_js("a named message", "one('[data-testid=message][data-named]')").await?;
+        }
+
+        let later = |index: usize| PROTOCOLS[index + 1..].iter().map(move |it| [PROTOCOLS[index], *it]);
+        for [(first, first_name, _), (second, second_name, _)] in
+            sample_evenly(1, (0..PROTOCOLS.len()).flat_map(later))
+        {
+            compare(page, [first, second]).await?;
+            page.expect_text("scenario", &[first_name, second_name, " and "]).await?;
+            page.set_playing(false).await?;
+            page.click_timeline(0.8).await?;
+            for lane in ["protocol-0", "protocol-1"] {
+                page.expect_text(lane, &["✓ answers"]).await?;
+            }
+            ensure!(row(page, "Total outage").await? == [0.0; 2], "{first} and {second}");
+        }
+
+        page.set_viewport(390, 664).await?;
+        let fits = "[...document.querySelectorAll('.protocol')].every(lane => {
+            const [box, view] = [lane, one('.protocols')].map(it => it.getBoundingClientRect());
+            return box.right <= view.right && box.bottom <= view.bottom })";
+        page.wait_for_js("both lanes on a phone", fits).await?;
+        page.dispatch_click("[data-testid=protocol-1] [data-testid=control-n2]").await?;
+        page.wait_for_js("a card in that lane", "one('[data-testid=protocol-1] #card')").await?;
+        page.click("card-crash").await?;
+        let crashed = "document.querySelectorAll('[data-testid=control-n2][data-health=crashed]').length === 2";
+        page.wait_for_js("n2 down in both lanes", crashed).await
+    })
+    .await
 }
 
 #[tokio::test]
@@ -121,7 +192,8 @@ async fn an_embedded_comparison_has_all_its_lanes() -> Result<()> {
         let address = page.client.current_url().await?.join("../embed/?scenario=protocols-order&at=900ms")?;
         page.client.goto(address.as_str()).await?;
         let read_logs =
-            "return [...document.querySelectorAll('.log-end')].map(log => log.textContent.replace(/[^A-Z]/g, ''))";
+            "return [...document.querySelectorAll('.protocols tr')].filter(row => row.cells[0].textContent == 'End of the latest log')
+                .flatMap(row => [...row.querySelectorAll('td')]).map(log => log.textContent.replace(/[^A-Z]/g, ''))";
         page.wait_for("three logs", async || {
             Ok((page.evaluate::<Vec<String>>(read_logs, Vec::new()).await? == ["CBD", "CD", "CD"]).then_some(()))
         })

@@ -75,6 +75,9 @@ const PHRASES: &[(&str, &str)] = &[
     ("view service", "视图服务"),
     ("spare", "备机"),
     ("no lease", "没有租约"),
+    // The fields that label a message.
+    ("candidate", "候选人"),
+    ("promised", "已承诺"),
     // The phases of a leader failover.
     ("pre-votes", "预投票"),
     ("votes", "投票"),

@@ -32,6 +32,16 @@ impl HtmlNode {
         Self { text, ..Self::new(tag, attributes, Vec::new()) }
     }
 
+    /// Turns the links to the current place into plain labels.
+    pub fn unlink_current(&mut self) {
+        if self.attributes.iter().any(|(name, value)| *name == "aria-current" && value == "true") {
+            self.attributes.retain(|(name, _)| *name != "href");
+        }
+        for child in &mut self.children {
+            child.unlink_current();
+        }
+    }
+
     /// Converts the tree to Yew's virtual DOM.
     #[cfg(feature = "yew")]
     pub fn into_yew_html(self) -> yew::Html {

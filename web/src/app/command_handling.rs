@@ -87,6 +87,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         player.set_playing(false);
     }
     (ui.builtin_index, ui.scaled_workers) = identify_builtin(&player);
+    ui.is_sandbox = player.is_unscripted_sandbox();
     panic_report::remember_seed(player.session().borrow().model().seed());
     player
 }
@@ -129,6 +130,7 @@ fn apply_loaded_link(ui: &mut Ui, loaded: LoadedLink) -> Player {
     .map(Rc::new);
     let Ui { lang, theme, layout, .. } = *ui;
     *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, ..loaded.ui };
+    ui.is_sandbox = loaded.player.is_unscripted_sandbox();
     ui.choose_mode_for(loaded.player.session().borrow().config());
     panic_report::remember_seed(loaded.player.session().borrow().model().seed());
     loaded.player
@@ -444,7 +446,9 @@ impl App {
     /// run.
     pub(super) fn on_run_replaced(&mut self) {
         let (builtin_index, scaled_workers) = identify_builtin(&self.player);
+        let is_sandbox = self.player.is_unscripted_sandbox();
         let ui = self.ui_mut();
+        ui.is_sandbox = is_sandbox;
         ui.builtin_index = builtin_index;
         ui.scaled_workers = scaled_workers;
         ui.knob = None;

@@ -82,6 +82,7 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &mut Player, options: &Emb
     let (builtin_index, scaled_workers) = identify_builtin(player);
     *ui = Ui {
         builtin_index,
+        is_sandbox: player.is_unscripted_sandbox(),
         scaled_workers,
         lang: ui.lang,
         theme: options.theme.unwrap_or(ui.theme),

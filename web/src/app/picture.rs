@@ -7,6 +7,7 @@ use crate::state::SelectedItem;
 use crate::state::picture::{PictureRequest, worker_of};
 use switchyard_api::consensus::ReplicaSet;
 use switchyard_api::ids::Seq;
+use switchyard_view::frame::Frame;
 use switchyard_view::pictures::ClickAction;
 
 impl App {
@@ -15,6 +16,13 @@ impl App {
             // The message arrived between its last drawing and the click.
             PictureRequest::Open(ClickAction::Message(id)) if !self.is_in_flight(id) => {}
             PictureRequest::Open(part) => self.open_card(part),
+            PictureRequest::EnterLane(lane) => {
+                let state = &mut self.ui_mut().picture;
+                if state.lane != lane {
+                    state.card = None;
+                }
+                state.lane = lane;
+            }
             PictureRequest::Dismiss => {
                 let ui = self.ui_mut();
                 // Closing an inspector that only the selection keeps open would move the picture.
@@ -64,8 +72,9 @@ impl App {
     /// Continues playback after an interaction that paused it.
     pub(super) fn settle_picture(&mut self) {
         let state = self.ui.picture;
-        let is_hidden =
-            !self.ui.has_cards(&self.frame) || self.ui.race.is_some() || !self.ui.mode.shows_run();
+        let is_hidden = !self.ui.has_cards(self.card_lane().unwrap_or(&self.frame))
+            || self.ui.race.is_some()
+            || !self.ui.mode.shows_run();
         if state.needs_pause() && (is_hidden || self.player.is_playing()) {
             self.close_card();
             self.ui_mut().picture.target = None;
@@ -87,7 +96,18 @@ impl App {
         self.next_focus = browser::focus_matches(".picture :focus").then_some(id);
     }
 
+    /// Returns the frame of the compared protocol that has the card, if protocols are compared.
+    fn card_lane(&self) -> Option<&Frame> {
+        if !self.ui.shows_protocols(&self.frame) {
+            return None;
+        }
+        self.frame.protocol_frames.get(self.ui.picture.lane)
+    }
+
     fn is_in_flight(&self, id: Seq) -> bool {
+        if let Some(lane) = self.card_lane() {
+            return lane.world().messages().any(|message| message.id == id);
+        }
         self.player.session().borrow().world().messages().any(|message| message.id == id)
     }
 

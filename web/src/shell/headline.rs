@@ -18,6 +18,7 @@ use switchyard_api::view::{Health, WorkerView};
 use switchyard_view::text::Text;
 use switchyard_view::wording::describe_violation;
 use switchyard_view::wording::headline::cluster_headline;
+use switchyard_view::wording::sandbox::crash_leader_label;
 use switchyard_view::wording::vocabulary::injected_bug_description;
 use yew::Html;
 
@@ -121,7 +122,7 @@ impl Headline {
                 Some(Input::Restart(node.name.clone())),
             ),
             (leader, _) => (
-                lang.translate(Text::CrashLeaderButton).to_owned(),
+                lang.translate(crash_leader_label(&frame.view)).to_owned(),
                 leader.map(|leader| Input::Crash(leader.name.clone())),
             ),
         };

@@ -3,9 +3,10 @@
 use super::files;
 use crate::browser;
 use crate::dialogs::menu;
-use crate::state::{Command, Dialog, Scene};
+use crate::state::{Command, Dialog, Mode, Scene};
 use crate::widgets::icons::icon;
 use switchyard_navigation::{Place, header};
+use switchyard_view::library::opening_index;
 use switchyard_view::text::Text;
 use yew::{Event, Html, html};
 
@@ -20,6 +21,12 @@ pub fn top_bar(scene: &Scene) -> Html {
     } else {
         Place::Play
     };
+    let mut navigation = header::playground_navigation("../", lang, current);
+    // "Play" leads to the opening, so there it would lead nowhere.
+    if scene.ui.builtin_index == Some(opening_index()) && matches!(scene.ui.mode, Mode::Run) {
+        navigation.unlink_current();
+    }
+
     html! {
         <header class="top">
             <a class="skip" href="#stage" onclick={|event: yew::MouseEvent| {
@@ -29,7 +36,7 @@ pub fn top_bar(scene: &Scene) -> Html {
                 crate::stage::focus::focus_part_soon(None);
             }}>{ scene.translate(Text::SkipToStage) }</a>
             <h1 class="unseen">{ "Switchyard" }</h1>
-            { header::playground_navigation("../", lang, current).into_yew_html() }
+            { navigation.into_yew_html() }
             { chooser_button(scene) }
             { header::search_button(lang).into_yew_html() }
             <button class="plain" data-testid="share" title={scene.translate(Text::ShareHint)} aria-label={scene.translate(Text::Share)} onclick={scene.command_callback(Command::Share)}>

@@ -12,6 +12,7 @@ use switchyard_api::consensus::Role;
 use switchyard_api::scenario::{Input, Intervention};
 use switchyard_api::view::{Health, MessageView};
 use switchyard_view::actions::find_action;
+use switchyard_view::frame::StageSide;
 use switchyard_view::pictures::ClickAction;
 use switchyard_view::text::Text;
 use switchyard_view::wording::card::{CardText, message_card, node_card};
@@ -61,6 +62,9 @@ impl MessageText {
 
 /// Renders the open card, or else the offer to partition the marked nodes.
 pub(super) fn card(scene: &Scene, message_text: &MessageText) -> Html {
+    if !scene.ui.picture.has_card_on(scene.frame.side) {
+        return Html::default();
+    }
     let Some((text, buttons)) = contents(scene, message_text) else { return Html::default() };
     let part = scene.ui.picture.card;
     let field = |(name, value): (&'static str, String)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> };
@@ -136,6 +140,10 @@ fn node_buttons(scene: &Scene, health: Health, extra: Option<Button>) -> Html {
 }
 
 fn message_buttons(scene: &Scene, message: &MessageView) -> Html {
+    // An input goes to all compared protocols, and the others do not have this message.
+    if scene.frame.side != StageSide::Current {
+        return Html::default();
+    }
     let id = message.id.0;
     let delay = Intervention::DelayMessage { message: id, by: Duration::SECOND };
     html! {
@@ -163,7 +171,8 @@ fn action_button(scene: &Scene, button: Button, command: Result<Command, String>
 
 /// Renders the button that opens the inspector on `part`, if the page has an inspector.
 fn details_button(scene: &Scene, part: ClickAction) -> Option<Html> {
-    if !scene.ui.has_inspector() || scene.frame.compared.is_some() {
+    let is_alone = scene.frame.side == StageSide::Current && scene.frame.compared.is_none();
+    if !scene.ui.has_inspector() || !is_alone {
         return None;
     }
 

@@ -18,8 +18,6 @@ use yew::Callback;
 /// The counterpart of `Canvas::SIZE_MAX` in presentation mode, which magnifies more for the back of
 /// a lecture hall.
 const PRESENTED_SIZE_MAX: [f64; 2] = [940.0, 380.0];
-/// The counterpart of `Canvas::SIZE_MAX` for the ring of a compared protocol.
-const LANE_SIZE_MAX: [f64; 2] = [280.0, 220.0];
 /// The counterparts of `PRESENTED_SIZE_MAX` for the cluster and for one of three protocols. Their
 /// smallest text becomes 20 pixels high on a screen of 1280 × 720.
 const PRESENTED_CLUSTER_SIZE_MAX: [f64; 2] = [682.0, 290.0];
@@ -100,6 +98,12 @@ impl Drawing {
     fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, knob: &KnobComparison) {
         let (picture, mut canvas) = self.picture_and_canvas(frame, ui);
         canvas.interaction = interaction(frame, ui);
+        if let StageSide::Protocol(_) = frame.side {
+            canvas.interaction.shows_hint = false;
+            if !ui.picture.has_card_on(frame.side) {
+                canvas.interaction.selected = None;
+            }
+        }
         let comparison = if ui.picture_kind(frame) == PictureKind::Cluster {
             None
         } else {
@@ -143,8 +147,12 @@ impl Drawing {
         let size_within = |max| Canvas::size_within([self.bounds.width, self.bounds.height], max);
         let is_presented = ui.presentation.is_some();
         if let StageSide::Protocol(_) = frame.side {
-            let size_max = if is_presented { PRESENTED_LANE_SIZE_MAX } else { LANE_SIZE_MAX };
-            return (Picture::RING_ONLY, Canvas::exact(frame, ui.lang, size_within(size_max)));
+            let (picture, size_max) = if is_presented {
+                (Picture::RING_ONLY, PRESENTED_LANE_SIZE_MAX)
+            } else {
+                (Picture::of_kind(PictureKind::Cluster).main_only_if(true), Canvas::SIZE_MAX)
+            };
+            return (picture, Canvas::exact(frame, ui.lang, size_within(size_max)));
         }
         let kind = ui.picture_kind(frame);
         let size_max = match kind {

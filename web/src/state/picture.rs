@@ -3,6 +3,7 @@
 use super::selection::SelectedItem;
 use switchyard_api::consensus::ReplicaSet;
 use switchyard_api::ids::{NodeId, ReplicaId};
+use switchyard_view::frame::StageSide;
 use switchyard_view::layout::map_zoom::{MapZoom, ZoomStep};
 use switchyard_view::pictures::ClickAction;
 
@@ -11,6 +12,8 @@ use switchyard_view::pictures::ClickAction;
 pub struct PictureState {
     /// The part whose card is open.
     pub card: Option<ClickAction>,
+    /// The index of the compared protocol whose picture has the card.
+    pub lane: usize,
     /// The part whose card was opened last. Shortcuts still act on it after the card has closed.
     pub last_opened: Option<ClickAction>,
     /// The wire, message or tile of a worker that the next click or Enter activates.
@@ -30,6 +33,11 @@ impl PictureState {
         self.card.is_some() || matches!(self.target, Some(ClickAction::Message(_)))
     }
 
+    /// Returns whether the card belongs in the picture on this `side`.
+    pub fn has_card_on(self, side: StageSide) -> bool {
+        !matches!(side, StageSide::Protocol(index) if usize::from(index) != self.lane)
+    }
+
     /// Returns whether there is a card to close or there are marks to clear.
     pub fn is_dismissible(self) -> bool {
         self.card.is_some() || !self.marked.is_empty()
@@ -41,6 +49,8 @@ impl PictureState {
 pub enum PictureRequest {
     /// Opens the card of a part.
     Open(ClickAction),
+    /// Moves the cards to the compared protocol with this index.
+    EnterLane(usize),
     /// Closes the card and clears the marks.
     Dismiss,
     /// Sets [`PictureState::target`].

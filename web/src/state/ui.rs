@@ -152,6 +152,8 @@ pub struct Ui {
     pub toast: Option<String>,
     /// Index of the running built-in scenario, or `None` for a custom one.
     pub builtin_index: Option<usize>,
+    /// Whether the run is the sandbox without a script, under any protocols.
+    pub is_sandbox: bool,
     /// Number of workers if the default scenario is running, at its original or another size.
     pub scaled_workers: Option<u16>,
     /// Whether the user chose the scenario's picture over the whole cluster, or `None` if they have
@@ -213,7 +215,7 @@ impl Ui {
     /// script either, so its timeline grows in every view.
     pub fn has_growing_timeline(&self) -> bool {
         self.is_intro_scenario()
-            && (self.builtin_index == Some(library::opening_index())
+            && (self.is_sandbox
                 || self.embed.is_none() && !self.shows_details() && self.presentation.is_none())
     }
 
@@ -233,7 +235,8 @@ impl Ui {
 
     /// Returns whether an introductory scenario is shown, outside the builder.
     fn is_intro_scenario(&self) -> bool {
-        self.builtin_index.is_some_and(library::is_introduction) && self.mode.builder().is_none()
+        (self.is_sandbox || self.builtin_index.is_some_and(library::is_introduction))
+            && self.mode.builder().is_none()
     }
 
     /// Returns the index of the running built-in scenario, even if its knob has been changed.
@@ -318,7 +321,7 @@ impl Ui {
 
     /// Returns whether the parts of the picture of `frame` open cards.
     pub fn has_cards(&self, frame: &Frame) -> bool {
-        frame.side == StageSide::Current && self.picture_kind(frame) == PictureKind::Cluster
+        frame.side != StageSide::Compared && self.picture_kind(frame) == PictureKind::Cluster
     }
 
     /// Returns whether selecting an item opens the inspector.

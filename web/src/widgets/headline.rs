@@ -1,9 +1,12 @@
 //! The parts of a headline: the summary of a scenario, and a line with its buttons.
 
+use super::icons::icon;
 use super::knob::{has_manual_policy_change, parameter_knob};
 use crate::state::action::ActionContext;
-use crate::state::{Command, Scene};
+use crate::state::{Command, Dialog, Scene};
+use switchyard_view::protocol_choice::protocol_name;
 use switchyard_view::text::{Lang, Text, scenario_headline, scenario_summary};
+use switchyard_view::wording::sandbox;
 use switchyard_view::{actions, library};
 use yew::{Callback, Html, html};
 
@@ -95,7 +98,25 @@ pub fn action_buttons(scene: &Scene, suggested_action: Option<(String, Option<Co
         <div class="lead-actions">
             { styled_button(scene, "lead-do", "send-task", send) }
             { suggested_action.map(|action| styled_button(scene, "lead-do secondary", "lead-do", action)) }
+            if scene.ui.is_sandbox { { protocol_button(scene) } }
         </div>
+    }
+}
+
+/// Renders the button that names the protocol and opens the dialog for choosing or comparing.
+pub fn protocol_button(scene: &Scene) -> Html {
+    if scene.ui.embed.is_some() || scene.ui.exercise.is_some() {
+        return Html::default();
+    }
+    let name = match (scene.frame.protocol_frames.len(), scene.frame.session().model().control()) {
+        (0, Some(control)) => protocol_name(control, scene.ui.lang).to_owned(),
+        (count, _) => scene.translate_with(Text::ProtocolsCompared, &[&count.to_string()]),
+    };
+    html! {
+        <button class="lead-do secondary protocol-choice" data-testid="other-protocols" aria-haspopup="dialog" title={scene.translate(Text::ProtocolsAction)}
+            onclick={scene.command_callback(Command::ToggleDialog(Dialog::Protocols))}>
+            <span><small>{ scene.translate(Text::ProtocolLabel) }</small>{ " " }<b>{ name }</b></span>{ icon("down") }
+        </button>
     }
 }
 
@@ -145,6 +166,8 @@ pub fn scenario_headline_text(scene: &Scene) -> String {
     let title = scene.frame.session().model().title().to_owned();
     if !text.is_empty() {
         first_sentence(scene.ui.lang, &text).to_owned()
+    } else if scene.ui.is_sandbox {
+        scene.translate(sandbox::headline(&scene.frame)).to_owned()
     } else if !title.is_empty() {
         title
     } else {

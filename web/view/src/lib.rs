@@ -15,7 +15,8 @@
 //! | [`theme`], [`actions`], [`library`], [`policy_table`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the policies of a family; the YAML field at the caret |
 //! | [`effective`] | the policies that are in effect, and the overrides that change them |
 //! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
-//! | [`frame`], [`scan`], [`follow`], [`player`] | an immutable snapshot of a run; searches in its trace; the task that is followed; playback of the session, which produces frames |
+//! | [`frame`], [`scan`], [`follow`], `periodic`, [`player`] | an immutable snapshot of a run; searches in its trace; the task that is followed; routine messages; playback of the session, which produces frames |
+//! | [`protocol_choice`] | the scenario under the consensus protocols that the user has chosen |
 //! | [`wording`] | events and states as sentences |
 //! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
 //! | [`drawing`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
@@ -44,7 +45,9 @@ pub mod race;
 pub mod frame;
 pub mod scan;
 pub mod follow;
+mod periodic;
 pub mod player;
+pub mod protocol_choice;
 pub mod wording;
 pub mod script;
 pub mod drawing;

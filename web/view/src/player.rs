@@ -24,6 +24,8 @@ mod recording;
 mod system;
 mod frames;
 
+pub(crate) use sandbox::is_sandbox;
+
 use crate::cue::Cues;
 use crate::race::{LaneChoice, LaneSessions};
 use crate::speed::{Speed, TimeRemainder};
@@ -120,10 +122,10 @@ impl Player {
 
     /// Creates a player that is playing `session`.
     pub fn from_session(session: Session) -> Self {
-        let is_sandbox = sandbox::is_sandbox(&session.config().scenario);
+        let is_sandbox = is_sandbox(&session.config().scenario);
         let speed = initial_speed(session.model(), is_sandbox);
         let timeline = Timeline::new(session.revision());
-        let picture_kind = PictureKind::from_model(session.model());
+        let picture_kind = sandbox::picture_kind(session.model(), is_sandbox);
         let session = Rc::new(RefCell::new(session));
 
         Self {

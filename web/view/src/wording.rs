@@ -15,6 +15,7 @@ pub mod entry;
 pub mod message;
 mod verdict;
 pub mod card;
+pub mod sandbox;
 pub mod headline;
 pub mod cluster;
 pub mod caption;

@@ -5,10 +5,22 @@
 texts! {
     Protocols: "Protocols", "共识协议";
     ProtocolsAction: "Choose or compare protocols", "选择或比较共识协议";
-    ProtocolsHint: "Choose one protocol for the control plane, or several to run side by side under the same faults.", "选一个协议作为控制平面；选多个，则在同样的故障下并排运行。";
+    ProtocolsHint: "Run one protocol, or tick several to compare them under the same faults.", "运行一个协议，或者勾选多个，在同样的故障下比较它们。";
     ProtocolsRun: "Run", "运行";
     ProtocolsCompare: "Run {0} side by side", "并排运行 {0} 个";
-    ProtocolsOther: "Other protocols", "更换协议";
+    ProtocolLabel: "Protocol", "协议";
+    ProtocolsCompared: "{0} compared", "比较 {0} 个";
+    ProtocolsRunAlone: "Run {0} alone", "单独运行 {0}";
+    SandboxTitle: "{0} sandbox", "{0} 沙盒";
+    SandboxRaft: "The nodes keep one log with Raft. A task runs only after a majority has stored it.", "这些节点用 Raft 维护同一份日志：多数节点保存之后，任务才会运行。";
+    SandboxPaxos: "Paxos chooses each value in two phases. A task runs only after both.", "Paxos 分两个阶段选定每个值：两个阶段都完成，任务才会运行。";
+    SandboxMultiPaxos: "Multi-Paxos asks for promises only once. A task runs after a majority has accepted it.", "Multi-Paxos 只需请求一次承诺：此后多数节点接受，任务就能运行。";
+    SandboxZab: "Zab broadcasts changes in order. A task runs only after a majority has acknowledged it.", "Zab 按顺序广播变更：多数节点确认之后，任务才会运行。";
+    SandboxVr: "The nodes take turns as primary. A task runs only after a majority has it in memory.", "节点轮流担任主节点：多数节点把任务记入内存之后，它才会运行。";
+    SandboxPrimaryBackup: "A view service names the primary. A task runs only after every backup has stored it.", "视图服务指定主节点：所有备份都保存之后，任务才会运行。";
+    SandboxCompared: "The same writes on the same network. Crash the leader: which protocol answers first?", "同样的写入，同样的网络。让领导者宕机，哪个协议先恢复服务？";
+    CrashLockHolder: "Crash the lock holder", "让持锁者宕机";
+    CrashPrimary: "Crash the primary", "让主节点宕机";
     BreakRule: "Break a rule", "违反一条规则";
     ShowBugEffect: "Show what goes wrong", "看看后果";
     RuleBroken: "A rule is broken on purpose.", "本次运行故意违反了一条规则。";
@@ -30,7 +42,7 @@ texts! {
     WhatItCosts: "What it costs", "代价";
     MoreRows: "More differences", "更多差别";
     JustNow: "just now", "刚刚";
-    LogOf: "Log of {0}", "{0} 的日志";
+    Failover: "Since the leader’s fault", "领导者故障之后";
     LeadersLog: "End of the latest log", "最新日志的末尾";
     LongestOutage: "Longest outage", "最长中断";
     AllOutages: "Total outage", "中断合计";

@@ -8,10 +8,10 @@ use switchyard_api::consensus::{
     BrokenRule, Consensus, ControlPlaneConfig, ControlPolicy, MISTAKE_PARAM_KEY, profile,
 };
 use switchyard_api::policy::{Entry, Family as _, Value};
-use switchyard_api::scenario::Scenario;
+use switchyard_view::protocol_choice::with_protocols;
 use switchyard_view::race::LANES_MAX;
-use switchyard_view::text::{Lang, Text, policy_name, policy_summary, translate_protocol_phrase};
-use yew::{Component, Context, Html, html};
+use switchyard_view::text::{Text, policy_name, policy_summary, translate_protocol_phrase};
+use yew::{Callback, Component, Context, Html, MouseEvent, html};
 
 /// The protocol selection dialog.
 pub struct ProtocolChooser {
@@ -71,14 +71,8 @@ impl Component for ProtocolChooser {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let frame = scene.frame.clone();
         let lang = scene.ui.lang;
-        let chosen = self.chosen.clone();
-        let run = scene.emit.reform(move |_| {
-            let scenario = frame.session().config().scenario.with_protocols(&chosen);
-            let scenario = Scenario { title: title(&chosen, lang), ..scenario };
-            Command::StartScenario(Box::new(frame.session().config().with_scenario(scenario)), None)
-        });
+        let run = run_callback(scene, self.chosen.clone());
         // A comparison runs each protocol in its own lane, so `LANES_MAX` limits the choice.
         let count = self.chosen.len();
         html! {
@@ -108,6 +102,9 @@ impl ProtocolChooser {
         let selected = self.chosen.iter().find(|control| control.key() == key);
         let mistake = selected.and_then(ControlPolicy::injected_bug);
 
+        let name = policy_name::<Consensus>(lang, entry);
+        let run_alone = run_callback(scene, vec![selected.cloned().or(ControlPolicy::new(key))?]);
+
         let rule = |(number, rule): (usize, &'static BrokenRule)| {
             let checked = mistake == Some(rule.key);
             let onchange =
@@ -125,8 +122,10 @@ impl ProtocolChooser {
             <li>
                 <label>
                     <input type="checkbox" data-testid={format!("choose-{key}")} checked={selected.is_some()} onchange={cx.link().callback(move |_| Toggle::Protocol(key))} />
-                    <span><b>{ policy_name::<Consensus>(lang, entry) }</b>{ " " }{ policy_summary::<Consensus>(lang, entry) }</span>
+                    <span><b>{ name }</b>{ " " }{ policy_summary::<Consensus>(lang, entry) }</span>
                 </label>
+                <button class="plain boxed" data-testid={format!("run-{key}")} aria-label={scene.translate_with(Text::ProtocolsRunAlone, &[name])} onclick={run_alone}>
+                    { scene.translate(Text::ProtocolsRun) }</button>
                 if !rules.is_empty() {
                     <details>
                         <summary data-testid={format!("rules-{key}")}>{ scene.translate(Text::BreakRule) }if mistake.is_some() { { " ✓" } }</summary>
@@ -138,11 +137,13 @@ impl ProtocolChooser {
     }
 }
 
-fn title(chosen: &[ControlPolicy], lang: Lang) -> String {
-    lang.join_with_and(
-        &chosen
-            .iter()
-            .map(|control| policy_name::<Consensus>(lang, control.entry()).to_owned())
-            .collect::<Vec<_>>(),
-    )
+/// Returns the callback that starts the current scenario under the `chosen` protocols.
+fn run_callback(scene: &Scene, chosen: Vec<ControlPolicy>) -> Callback<MouseEvent> {
+    let frame = scene.frame.clone();
+    let lang = scene.ui.lang;
+    scene.emit.reform(move |_| {
+        let session = frame.session();
+        let scenario = with_protocols(&session.config().scenario, &chosen, lang);
+        Command::StartScenario(Box::new(session.config().with_scenario(scenario)), None)
+    })
 }

@@ -1,16 +1,15 @@
-//! One protocol's lane (column) in the comparison of consensus protocols: its ring of replicas, its
-//! failover phases, and the tail of its log.
+//! One protocol's lane (column) in the comparison of consensus protocols: its picture and the phases
+//! of its failover.
 
 use crate::stage::picture::picture;
+use crate::state::picture::PictureRequest;
 use crate::state::{Command, Scene};
-use switchyard_api::view::{ControlView, EntryView};
 use switchyard_view::frame::Frame;
 use switchyard_view::layout::protocols::{self, FailoverPhase};
 use switchyard_view::numbers::format_decimal;
-use switchyard_view::text::{Lang, Text};
-use switchyard_view::theme::term_css_class;
-use switchyard_view::wording::vocabulary::{Vocabulary, injected_bug_description};
-use yew::{Html, classes, html};
+use switchyard_view::text::Text;
+use switchyard_view::wording::vocabulary::injected_bug_description;
+use yew::{Callback, Html, classes, html};
 
 pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> Html {
     let lang = scene.ui.lang;
@@ -22,20 +21,31 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
     };
     html! {
         <article class={classes!("protocol", status.is_bad.then_some("bad"))} data-testid={format!("protocol-{index}")}
-            data-lane={index.to_string()}>
+            data-lane={index.to_string()} data-current={(scene.ui.picture.lane == index).then_some("")}>
             <header>
                 <h2>if scene.ui.embed.is_some() { { &name } } else {
                     <button class="link" title={scene.translate_with(Text::OpenLaneAlone, &[&name])} onclick={open}>{ &name }</button>
                 }</h2>
                 <p data-testid="status">{ status.text }</p>
             </header>
-            { picture(&Scene { frame: lane.clone(), ..scene.clone() }) }
+            { picture(&Scene { frame: lane.clone(), emit: lane_callback(scene, index), ..scene.clone() }) }
             { failover(scene, lane) }
             if let Some(question) = injected_bug_description(&lane.view, lang) {
                 <p class="breach" data-testid="mistake"><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>
             }
         </article>
     }
+}
+
+/// Returns the callback for the picture of the lane at `index`, which opens its cards in that lane.
+fn lane_callback(scene: &Scene, index: usize) -> Callback<Command> {
+    let emit = scene.emit.clone();
+    Callback::from(move |command| {
+        if let Command::Picture(PictureRequest::Open(_) | PictureRequest::ToggleMark(_)) = command {
+            emit.emit(Command::Picture(PictureRequest::EnterLane(index)));
+        }
+        emit.emit(command);
+    })
 }
 
 /// Returns the command that opens `lane` alone at its current time. The comparison's probe requests
@@ -53,7 +63,7 @@ pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
 }
 
 /// Renders the phases from the leader's failure to the next reply, on a scale that all lanes share.
-fn failover(scene: &Scene, lane: &Frame) -> Html {
+pub(super) fn failover(scene: &Scene, lane: &Frame) -> Html {
     let intervals = protocols::failover_phases(lane, scene.ui.lang);
     let scale = protocols::failover_axis_length(&scene.frame.protocol_frames);
     let bar = |interval: &FailoverPhase| {
@@ -72,20 +82,4 @@ fn failover(scene: &Scene, lane: &Frame) -> Html {
             <ol>{ for intervals.iter().map(legend_item) }</ol>
         </div>
     }
-}
-
-/// Renders the last entries of a node's log as a table cell.
-pub(super) fn log(lane: &Frame, lang: Lang, node: Option<&ControlView>) -> Html {
-    let Some(node) = node else { return html! { <td></td> } };
-    // The protocol's own words and notation, such as ballot or view for a term.
-    let vocabulary = Vocabulary::from_view(&lane.view, lang);
-    let entry = |entry: &EntryView| {
-        let uncommitted_class = (entry.index > node.replica.commit_index).then_some("open");
-        html! {
-            <li class={classes!(term_css_class(vocabulary.term_ordinal(entry.term)), uncommitted_class)}>
-                if let Some(sign) = protocols::entry_letter(entry) { <b>{ sign }</b>{ " " } }{ vocabulary.term_label(entry.term) }
-            </li>
-        }
-    };
-    html! { <td><ol class="log-end" data-testid="entries">{ for protocols::last_entries(node).iter().map(entry) }</ol></td> }
 }

@@ -10,7 +10,7 @@ use crate::wording::vocabulary::{Vocabulary, protocol_profile};
 use switchyard_api::clock::Duration;
 use switchyard_api::consensus::{COMPARISON_ROWS, Consensus, DecisionKind, Role};
 use switchyard_api::policy::{Family as _, Value};
-use switchyard_api::view::{ControlView, EntryKind, EntryView, Failover, Health, ProbeMetrics};
+use switchyard_api::view::{ControlView, Failover, Health, ProbeMetrics};
 
 // Row indexes of `COMPARISON_ROWS`, the table of what each protocol calls the same concept.
 const TERM_ROW: usize = 0;
@@ -209,21 +209,21 @@ pub fn failover_axis_length(lanes: &[Frame]) -> Duration {
     )
 }
 
-/// Returns the leader, or else the live node with the highest term and the longest log.
-pub fn most_up_to_date_node(lane: &Frame) -> Option<&ControlView> {
-    let up = lane.view.control.iter().filter(|node| node.health != Health::Crashed);
-    lane.leader().or(up.max_by_key(|node| (node.replica.current_term, node.replica.last_index)))
-}
-
-/// Returns the last six entries of the node's log.
-pub fn last_entries(node: &ControlView) -> &[EntryView] {
-    &node.log[node.log.len().saturating_sub(6)..]
-}
-
-/// Returns the letter that the scenario's script wrote in `entry`, or a dash for a no-op.
-pub fn entry_letter(entry: &EntryView) -> Option<char> {
-    // `letter` is the one-character name of a scripted write.
-    entry.letter.or((entry.what == EntryKind::Noop).then_some('–'))
+/// Returns the row of the letters that a script wrote, as each lane's latest log has them, or
+/// `None` if no log has any.
+fn letters_row(lanes: &[Frame], lang: Lang) -> Option<Row> {
+    const LETTERS_MAX: usize = 6;
+    let cell = |lane: &Frame| {
+        let up = lane.view.control.iter().filter(|node| node.health != Health::Crashed);
+        let latest = up.max_by_key(|node| (node.replica.current_term, node.replica.last_index));
+        let log = lane.leader().or(latest).map_or(&[][..], |node| &node.log);
+        let end = &log[log.len().saturating_sub(LETTERS_MAX)..];
+        let letters: Vec<_> = end.iter().filter_map(|it| it.letter).map(String::from).collect();
+        text_cell(letters.join(" "))
+    };
+    let cells: Vec<_> = lanes.iter().map(cell).collect();
+    let has_letters = cells.iter().any(|cell| !cell.text.is_empty());
+    has_letters.then(|| Row { label: lang.translate(Text::LeadersLog), cells })
 }
 
 /// Returns the index of the `COMPARISON_ROWS` row that describes the lane's latest activity.
@@ -288,12 +288,11 @@ pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
             .map(|(lane, current)| cell(lane, row, *current == Some(row)))
             .collect()
     };
-    LIVE_ROWS
-        .map(|row| Row {
-            label: translate_protocol_phrase(lang, COMPARISON_ROWS[row]),
-            cells: cells(row),
-        })
-        .into()
+    let rows = LIVE_ROWS.map(|row| Row {
+        label: translate_protocol_phrase(lang, COMPARISON_ROWS[row]),
+        cells: cells(row),
+    });
+    rows.into_iter().chain(letters_row(lanes, lang)).collect()
 }
 
 /// Returns the costs that the probe client measured, with the values that the protocols predict.

@@ -37,9 +37,9 @@ impl Player {
         }
         let view = effective::view(session.view(), session.model());
         match &self.protocols {
-            Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
             // The sandbox has its own pace.
-            None if self.is_sandbox => self.slow_motion.stop(),
+            _ if self.is_sandbox => self.slow_motion.stop(),
+            Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
             None => self.slow_motion.observe(&view, &self.timeline),
         }
 

@@ -25,7 +25,7 @@ impl Player {
         self.baseline = None;
         self.recordings.clear();
 
-        self.is_sandbox = sandbox::is_sandbox(&self.session.borrow().config().scenario);
+        self.is_sandbox = super::is_sandbox(&self.session.borrow().config().scenario);
         self.set_auto_speed();
         self.stop_hit = None;
         self.seek_target = None;
@@ -36,7 +36,7 @@ impl Player {
 
         // Drop stop conditions that use names which the new scenario lacks.
         let session = self.session.borrow();
-        self.picture_kind = switchyard_api::subject::PictureKind::from_model(session.model());
+        self.picture_kind = sandbox::picture_kind(session.model(), self.is_sandbox);
         let names = session.names();
         let remaining = self
             .stop_conditions

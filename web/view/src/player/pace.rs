@@ -3,10 +3,11 @@
 
 use crate::follow::{LINGER, has_fresh_write, is_followed, is_heartbeat};
 use crate::frame::{Frame, TaskStep};
+use crate::periodic::is_periodic;
 use crate::quorum::can_elect;
 use crate::speed::Speed;
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::consensus::MessagePurpose;
+use switchyard_api::consensus::{MessagePurpose, Role};
 use switchyard_api::ids::TaskId;
 use switchyard_api::trace::{Event, EventKind, MessageKind, Site};
 use switchyard_api::view::{EntryKind, MessageView};
@@ -32,8 +33,13 @@ pub(super) struct Pace {
 
 impl Pace {
     /// Returns the pace for `frame`, or `None` outside the sandbox if nothing is followed, and
-    /// wherever the speed is not automatic.
+    /// wherever the speed is not automatic. Compared sandboxes go at the pace of the slowest.
     pub fn for_frame(frame: &Frame, is_sandbox: bool) -> Option<Self> {
+        if is_sandbox && !frame.protocol_frames.is_empty() {
+            let paces = frame.protocol_frames.iter().filter_map(|lane| Self::for_frame(lane, true));
+            return paces.min_by_key(|pace| pace.rate);
+        }
+
         let step = frame.followed_step();
         let awaits_write = step.is_none() && has_fresh_write(frame);
         if !frame.is_speed_auto || step.is_none() && !is_sandbox && !awaits_write {
@@ -121,8 +127,12 @@ fn followed_time(frame: &Frame, step: TaskStep, message: &MessageView) -> Option
 fn sandbox_time(frame: &Frame, message: &MessageView) -> Option<Duration> {
     let purpose = message.what.purpose()?;
     let Some(leader) = frame.effective_leader() else {
-        let is_vote = matches!(purpose, MessagePurpose::Ask | MessagePurpose::Vote);
-        return (is_vote && can_elect(&frame.view)).then_some(CAPTION_TIME);
+        let time = match purpose {
+            MessagePurpose::Ask | MessagePurpose::Vote => CAPTION_TIME,
+            _ if is_takeover(frame, message) => MESSAGE_TIME,
+            _ => return None,
+        };
+        return can_elect(&frame.view).then_some(time);
     };
     let deposes_receiver = message.from == Site::Control(leader.id)
         && frame.view.control.iter().any(|node| node.stale && Site::Control(node.id) == message.to);
@@ -131,8 +141,18 @@ fn sandbox_time(frame: &Frame, message: &MessageView) -> Option<Duration> {
     } else {
         // The result of an election is read while the new leader commits its first entry.
         let time = if leader.serving { BACKGROUND_TIME } else { MESSAGE_TIME };
-        (!is_heartbeat(frame, message)).then_some(time)
+        (!is_periodic(frame, message)).then_some(time)
     }
+}
+
+/// Returns whether `message` is a step of a change of leader other than a vote, such as the
+/// transfer of a log. A leader that has lost its majority has no part in one.
+fn is_takeover(frame: &Frame, message: &MessageView) -> bool {
+    let leads = |site| match site {
+        Site::Control(id) => frame.replica(id).is_some_and(|it| it.replica.role == Role::Leader),
+        _ => false,
+    };
+    !is_periodic(frame, message) && !leads(message.from) && !leads(message.to)
 }
 
 /// Returns the simulated time per real second at which `length` takes the real time `playback`.

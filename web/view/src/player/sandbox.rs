@@ -6,21 +6,39 @@ use crate::library::OPENING_KEY;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::scenario::Scenario;
+use switchyard_api::scenario::model::Model;
+use switchyard_api::subject::PictureKind;
 
 /// The maximum number of steps that are simulated in search of the opening.
 const OPENING_STEPS_MAX: u32 = 10_000;
 
-/// Returns whether `scenario` is the sandbox or a variant of it, such as one with another protocol.
-/// A variant keeps the title, and the workload and network for which the pace is designed.
-pub(super) fn is_sandbox(scenario: &Scenario) -> bool {
-    builtin::ALL_TITLES.iter().any(|(key, title)| *key == OPENING_KEY && *title == scenario.title)
-        && scenario.is_replicated()
+/// Returns whether `scenario` is the sandbox or a variant of it, such as one with other protocols.
+/// A variant keeps the workload and the network for which the pace is designed. In a comparison,
+/// the probe client may replace the workload.
+pub(crate) fn is_sandbox(scenario: &Scenario) -> bool {
+    let has_only_probe = scenario.workload.is_empty() && scenario.compare.is_some();
+    scenario.is_replicated()
         && builtin::scenario(OPENING_KEY).is_some_and(|sandbox| {
-            sandbox.workload == scenario.workload && sandbox.network == scenario.network
+            sandbox.network == scenario.network
+                && (has_only_probe || sandbox.workload == scenario.workload)
         })
 }
 
+/// Returns the kind of picture for `model`. The sandbox shows the cluster under every protocol.
+pub(super) fn picture_kind(model: &Model, is_sandbox: bool) -> PictureKind {
+    match PictureKind::from_model(model) {
+        PictureKind::Paxos if is_sandbox => PictureKind::Cluster,
+        kind => kind,
+    }
+}
+
 impl Player {
+    /// Returns whether the run is a sandbox in which no script acts after the start.
+    pub fn is_unscripted_sandbox(&self) -> bool {
+        let session = self.session.borrow();
+        self.is_sandbox && session.model().script().iter().all(|step| step.at == Time::ZERO)
+    }
+
     /// Moves a new sandbox to the arrival of its second followed task, when there is a leader to
     /// crash and the logs have entries. Other runs, and a sandbox with a script, stay at the start.
     pub(super) fn seek_opening(&mut self) {
@@ -40,6 +58,67 @@ impl Player {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::protocol_choice::tests::{KEYS, sandbox_with};
+    use switchyard_api::clock::Duration;
+    use switchyard_api::ids::Seq;
+    use switchyard_api::scenario::Input;
+
+    const FRAME: Duration = Duration::from_millis(100);
+
+    #[test]
+    fn no_other_built_in_scenario_is_a_sandbox() {
+        let keys = builtin::ALL_TITLES.iter().map(|(key, _)| *key);
+        let sandboxes = keys.filter(|key| builtin::scenario(key).is_some_and(|it| is_sandbox(&it)));
+        assert_eq!(sandboxes.collect::<Vec<_>>(), [OPENING_KEY]);
+    }
+
+    #[test]
+    fn every_protocol_opens_with_a_leader_a_log_and_a_followed_task() {
+        for key in KEYS {
+            let frame = Player::new(sandbox_with(&[key])).unwrap().frame();
+            assert_eq!(frame.picture_kind, PictureKind::Cluster, "{key}");
+            assert!(frame.effective_leader().is_some_and(|it| it.log.len() > 5), "{key}");
+            assert!(frame.is_following(), "{key}");
+        }
+    }
+
+    #[test]
+    fn every_message_of_a_change_of_leader_can_be_read() {
+        let choices = KEYS.iter().map(std::slice::from_ref).chain([&["raft", "zab"][..]]);
+        for keys in choices {
+            let mut player = Player::new(sandbox_with(keys)).unwrap();
+            player.seek(Time(15_000_000));
+            player.apply_input(Input::Crash("leader".to_owned())).unwrap();
+
+            // Each message between control nodes, and the real time for which it was shown.
+            let mut shown: Vec<(Seq, &str, Duration)> = Vec::new();
+            let mut elapsed = Duration::ZERO;
+            loop {
+                let run = player.frame_after_catch_up();
+                let frame = run.protocol_frames.last().unwrap_or(&run);
+                if frame.effective_leader().is_some_and(|leader| leader.serving) {
+                    shown.retain(|(id, ..)| frame.view.messages.iter().all(|it| it.id != *id));
+                    break;
+                }
+                for message in &frame.view.messages {
+                    let Some(name) = message.what.protocol_name() else { continue };
+                    match shown.iter_mut().find(|(id, ..)| *id == message.id) {
+                        Some((.., time)) => *time += FRAME,
+                        None if crate::periodic::is_periodic(frame, message) => {}
+                        None if message.sent < Time(16_000_000) => {}
+                        None => shown.push((message.id, name, FRAME)),
+                    }
+                }
+                player.advance(FRAME, || false);
+                elapsed += FRAME;
+                assert!(elapsed < Duration::from_secs(60), "{keys:?}: no leader yet");
+            }
+
+            assert!(shown.len() > 1, "{keys:?}");
+            shown.retain(|(.., time)| *time < Duration::from_millis(400));
+            assert_eq!(shown, [], "{keys:?}");
+        }
+    }
 
     #[test]
     fn the_title_alone_does_not_make_a_sandbox() {

@@ -6,7 +6,7 @@ use super::text_fit::{truncate, wrap};
 use crate::frame::Frame;
 use crate::layout::protocols::{self, Cell, Row};
 use crate::pictures::{Canvas, Picture};
-use crate::text::{Lang, Text};
+use crate::text::Lang;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 24.0;
@@ -97,23 +97,7 @@ pub fn describe(frames: &[Frame], lang: Lang) -> Vec<String> {
 }
 
 fn rows(frames: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
-    let log_cell = |frame| {
-        let entries =
-            protocols::most_up_to_date_node(frame).map_or(&[][..], protocols::last_entries);
-        // A write from the scenario's script is named by a letter.
-        let values: Vec<_> =
-            entries.iter().filter_map(|entry| entry.letter).map(String::from).collect();
-        Cell { text: values.join(" "), ..Cell::default() }
-    };
-    let log = Row {
-        label: lang.translate(Text::LeadersLog),
-        cells: frames.iter().map(log_cell).collect(),
-    };
-    let log = Some(log).filter(|log| log.cells.iter().any(|cell| !cell.text.is_empty()));
-    protocols::live_rows(frames, lang)
-        .into_iter()
-        .chain(log)
-        .chain(protocols::cost_rows(frames, lang))
+    protocols::live_rows(frames, lang).into_iter().chain(protocols::cost_rows(frames, lang))
 }
 
 fn cell_text(cell: &Cell) -> String {

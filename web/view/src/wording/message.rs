@@ -4,7 +4,7 @@ use super::entry::entry_label;
 use super::vocabulary::format_datum;
 use super::{fill_text, message_name, site_name};
 use crate::frame::Frame;
-use crate::text::{Lang, Text};
+use crate::text::{Lang, Text, translate_protocol_phrase};
 use switchyard_api::consensus::{MessagePurpose, VIEW_LOG_TERMS_MAX};
 use switchyard_api::ids::Seq;
 use switchyard_api::trace::{MessageKind, Site};
@@ -43,7 +43,7 @@ pub fn message_label(frame: &Frame, lang: Lang, message: &MessageView) -> Messag
     );
     let (content, brief) = carried_entries(frame, lang, message)
         .or_else(|| acknowledged_position(frame, lang, message))
-        .unwrap_or((String::new(), task));
+        .unwrap_or_else(|| (main_field(frame, lang, message).unwrap_or_default(), task));
     MessageLabel { name, content, brief }
 }
 
@@ -53,6 +53,18 @@ pub fn describe_message(frame: &Frame, lang: Lang, message: &MessageView) -> Str
     let parts = [name, describe_route(frame, lang, message), content];
     let parts: Vec<_> = parts.into_iter().filter(|part| !part.is_empty()).collect();
     parts.join(lang.translate(Text::ListComma))
+}
+
+/// Returns the value of the field of `message` that has this `name`.
+pub(super) fn field(
+    frame: &Frame,
+    lang: Lang,
+    message: &MessageView,
+    name: &str,
+) -> Option<String> {
+    let fields = frame.world().message_fields(message.id);
+    let (_, value) = fields.iter().find(|(key, _)| *key == name)?;
+    Some(format_datum(frame, lang, value))
 }
 
 /// Returns whether a message of this `kind` is a call from one replica to another.
@@ -104,6 +116,16 @@ pub(super) fn carried_entries(
             (fill_text(lang, Text::MessageEntriesFrom, &[&first]), format!("{first}+"))
         }
         _ => (fill_text(lang, Text::MessageEntries, &[&first, &last]), format!("{first}–{last}")),
+    })
+}
+
+/// Returns the field that says most about a message of a protocol other than Raft, with its name.
+fn main_field(frame: &Frame, lang: Lang, message: &MessageView) -> Option<String> {
+    const NAMES: [&str; 7] =
+        ["candidate", "primary", "promised", "ballot", "epoch", "view", "zxid"];
+    NAMES.into_iter().find_map(|name| {
+        let value = field(frame, lang, message, name)?;
+        Some(format!("{} {value}", translate_protocol_phrase(lang, name)))
     })
 }
 

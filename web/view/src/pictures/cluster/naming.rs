@@ -6,8 +6,9 @@
 use super::geometry::Obstacles;
 use super::routes::Routes;
 use super::slots::{self, Form, Slot};
-use crate::follow::{is_followed, is_heartbeat};
+use crate::follow::is_followed;
 use crate::frame::Frame;
+use crate::periodic::is_periodic;
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::{MessagePurpose, ReplicaSet};
 use switchyard_api::ids::ReplicaId;
@@ -37,7 +38,7 @@ impl Priority {
     pub const LABELLED: [Self; 3] = [Self::Election, Self::FollowedTask, Self::Routine];
 
     pub fn of(frame: &Frame, message: &MessageView) -> Self {
-        if message.what == MessageKind::Announce || is_heartbeat(frame, message) {
+        if message.what == MessageKind::Announce || is_periodic(frame, message) {
             Self::Background
         } else if matches!(message.what.purpose(), Some(MessagePurpose::Ask | MessagePurpose::Vote))
         {
