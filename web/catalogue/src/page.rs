@@ -60,6 +60,7 @@ mod settings;
 mod script;
 mod presentation;
 mod protocols;
+mod protocol_verdicts;
 mod resilience;
 // Autoscalers, costs and sharded data.
 mod elastic;
@@ -117,6 +118,7 @@ const SECTIONS: &[Section] = &[
     script::SECTION,
     presentation::SECTION,
     protocols::SECTION,
+    protocol_verdicts::SECTION,
     resilience::SECTION,
     elastic::SECTION,
     batch::SECTION,

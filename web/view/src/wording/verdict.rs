@@ -1,5 +1,7 @@
 //! The prediction for a message in words: what its receiver will decide, and why.
 
+mod protocols;
+
 use super::message::is_call;
 use super::raft::vote_reason;
 use super::{drop_text, event_headline, message_name, site_name};
@@ -35,6 +37,7 @@ impl Verdict {
     ) -> Self {
         match prediction.delivery {
             Delivery::Handled => raft_verdict(frame, lang, prediction)
+                .or_else(|| protocols::verdict(frame, lang, message, prediction))
                 .or_else(|| state_verdict(message, prediction))
                 .unwrap_or_else(|| reply_verdict(lang, message, prediction)),
             Delivery::Dropped(reason) => Self::new(Text::WillNotArrive, Some(false))

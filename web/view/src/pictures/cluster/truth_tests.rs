@@ -13,6 +13,7 @@ macro_rules! ensure {
 
 mod drawn_state;
 mod predictions;
+mod protocol_messages;
 
 use crate::frame::Frame;
 use crate::pictures::Canvas;

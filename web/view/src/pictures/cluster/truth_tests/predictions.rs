@@ -5,7 +5,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use crate::wording::message_name;
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::consensus::{Index, Role};
+use switchyard_api::consensus::{Datum, Index, Role};
 use switchyard_api::trace::{EventKind, MessageKind, Site};
 use switchyard_api::view::{ControlView, Health, MessageView, View};
 
@@ -170,6 +170,78 @@ impl Outcome {
                     && leads[0] == leads[1]
                     && before.commit_index == after.commit_index
             }
+            _ => self.is_true_in_own_terms(verdict, [earlier, node]),
+        }
+    }
+
+    /// Checks a decision that only the protocols other than Raft make.
+    fn is_true_in_own_terms(&self, verdict: &str, [earlier, node]: [&ControlView; 2]) -> bool {
+        let (before, after) = (&earlier.replica, &node.replica);
+        let value = verdict.trim_end_matches('.').rsplit(' ').next().unwrap();
+        let sends = |names: &[&str]| {
+            self.sent().any(|it| it.what.protocol_name().is_some_and(|name| names.contains(&name)))
+        };
+        let sends_to_value = |it: &MessageView| match it.to {
+            Site::Control(id) => self.views[1].control[id.index()].name == value,
+            _ => false,
+        };
+        let details = node.details.as_ref().unwrap();
+        let holds = |name: &str| {
+            let mut fields = details.durable.iter().chain(&details.volatile);
+            fields.any(|field| *field == (name, Datum::Text(value.to_owned())))
+        };
+        // Single-decree Paxos shows only the acceptor of its first open decree.
+        let has_promised = holds("promised") || self.views[1].protocol.unwrap().key == "paxos";
+        let is_unmoved = self.sent().all(|it| it.what.purpose().is_none())
+            && (before.role, before.current_term) == (after.role, after.current_term)
+            && (before.last_index, before.commit_index) == (after.last_index, after.commit_index);
+
+        match decision(verdict) {
+            "get the lock" | "serve as the primary" => {
+                before.role != Role::Leader && after.role == Role::Leader
+            }
+            "promise ballot" => sends(&["Promise"]) && has_promised,
+            "accept the value of ballot" => sends(&["Accepted"]) && has_promised,
+            "ask the acceptors to accept a value" => sends(&["Accept"]),
+            "know the chosen values up to" => {
+                after.commit_index.to_string() == value && before.commit_index < after.commit_index
+            }
+            "answer with the chosen values" => sends(&["Values"]),
+            "give up ballot" => before.role == Role::Candidate && after.role == Role::Follower,
+            "look for a leader again" => details.part == "looking",
+            "ask to follow" => sends(&["FollowerInfo"]),
+            "vote for" => {
+                let voted = self.views[1].control.iter().find(|it| it.name == value).unwrap();
+                sends(&["Vote"]) && details.volatile.contains(&("vote", voted.id.into()))
+            }
+            "send its own vote" => sends(&["Vote"]),
+            "offer to lead" => sends(&["Leading", "NewEpoch", "CommitLeader"]),
+            "propose epoch" => sends(&["NewEpoch"]) && holds("acceptedEpoch"),
+            "promise epoch" => sends(&["AckEpoch"]) && holds("acceptedEpoch"),
+            "pick the history of" => sends(&["NewLeader"]),
+            "adopt the log of" => sends(&["AckNewLeader", "Synced"]),
+            "move to view" => holds("view") || holds("view-number"),
+            "send its log to" => {
+                sends(&["NewLeader", "NewState", "Sync", "DoViewChange"])
+                    && self.sent().any(sends_to_value)
+            }
+            "ask for what it has missed" => sends(&["Learn", "GetState", "Stale"]),
+            "help" => sends(&["RecoveryResponse"]),
+            "finish its recovery" => {
+                earlier.details.as_ref().unwrap().part == "recovering"
+                    && details.part != "recovering"
+            }
+            "answer with the current view" => sends(&["View"]),
+            "confirm what it already has" => {
+                self.reply().is_some_and(|it| it.granted == Some(true))
+                    && before.last_index == after.last_index
+            }
+            "keep serving" | "count" => is_unmoved && after.role == Role::Leader,
+            "keep the value for later"
+            | "remember the promised ballot"
+            | "deliver nothing new"
+            | "stay in its view"
+            | "take no new step" => is_unmoved,
             _ => false,
         }
     }
