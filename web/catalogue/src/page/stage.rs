@@ -62,6 +62,7 @@ texts! {
     CaptionElectionLost: "{0} asked for votes and was not elected.", "{0} 请求了投票，但没有当选。";
     CaptionMajorityUnreachable: "It needs {0} votes, and cannot reach that many nodes.", "它需要 {0} 票，却联系不上这么多节点。";
     CaptionVotesNeeded: "It needs {0} votes, its own among them.", "它需要 {0} 票，包括它自己的一票。";
+    CaptionOwnVoteSuffices: "It needs only its own vote.", "它只需要自己的一票。";
     CaptionVotesGranted: "{0} said yes. It needs {1} votes, its own among them.", "{0} 同意。它需要 {1} 票，包括它自己的一票。";
     CaptionLeads: "{0} leads: {1} voted for it.", "{0} 成为领导者：{1} 投票给它。";
     CaptionNodeLeads: "{0} leads.", "{0} 成为领导者。";

@@ -347,6 +347,7 @@ fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Even
     let detail =
         match latest_vote_refusal(past().take_while(|later| later.seq > event.seq), node.id) {
             Some(refusal) => event_headline(frame, lang, refusal),
+            None if needed == "1" => lang.translate(Text::CaptionOwnVoteSuffices).to_owned(),
             None if !reaches_majority(&frame.view, node) => {
                 lang.translate_with(Text::CaptionMajorityUnreachable, &[&needed])
             }
