@@ -38,7 +38,6 @@ pub use mode::{Mode, Overlay};
 pub use scene::{Scene, filter_callback};
 // `data-about` is the HTML attribute that lists the entities that an element concerns.
 pub use selection::{
-    SelectedItem, Selection, data_about_for_event, data_about_for_log_entry, data_about_token,
-    parse_data_about_token,
+    SelectedItem, Selection, data_about_for_event, data_about_token, parse_data_about_token,
 };
 pub use ui::{Banner, Dialog, Pane, Ui};

@@ -7,7 +7,6 @@
 
 use switchyard_api::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use switchyard_api::trace::{Event, Site};
-use switchyard_api::view::EntryView;
 use switchyard_view::timeline;
 use switchyard_view::wording::container::service_of;
 
@@ -29,8 +28,8 @@ impl Selection {
     /// Returns the CSS rules that highlight every element related to the selection.
     pub fn style(&self) -> String {
         const OUTLINED: [&str; 6] = [".chip", ".first", ".crate", ".pod", ".cell", ".reign"];
-        const HIGHLIGHTED: [&str; 6] =
-            [".event", "tr", ".who", ".term-row", ".gantt-names span", ".spacetime-names span"];
+        const HIGHLIGHTED: [&str; 5] =
+            [".event", "tr", ".term-row", ".gantt-names span", ".spacetime-names span"];
         let mut style = String::new();
         for token in self.tokens() {
             let selector_list = |selectors: &[&str]| {
@@ -118,17 +117,6 @@ pub fn data_about_for_event(event: &Event) -> String {
     let mut tokens = vec![format!("event-{}", event.seq.0)];
     tokens.extend(subjects.into_iter().flatten().filter_map(subject_token));
     tokens.join(" ")
-}
-
-/// Returns the `data-about` value that lists a log entry's subjects, most relevant first.
-pub fn data_about_for_log_entry(entry: &EntryView) -> String {
-    let subjects = [
-        entry.task.map(SelectedItem::Task),
-        entry.container.map(SelectedItem::Container),
-        entry.service.map(SelectedItem::Service),
-        entry.node.map(SelectedItem::Worker),
-    ];
-    subjects.into_iter().flatten().filter_map(subject_token).collect::<Vec<_>>().join(" ")
 }
 
 /// An item that the inspector can show.

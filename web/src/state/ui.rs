@@ -318,7 +318,8 @@ impl Ui {
 
     /// Returns whether the parts of the picture of `frame` open cards.
     pub fn has_cards(&self, frame: &Frame) -> bool {
-        frame.side == StageSide::Current && self.picture_kind(frame) == PictureKind::Cluster
+        frame.side == StageSide::Current
+            && matches!(self.picture_kind(frame), PictureKind::Cluster | PictureKind::Logs)
     }
 
     /// Returns whether selecting an item opens the inspector.

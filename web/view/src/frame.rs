@@ -128,7 +128,8 @@ pub struct FrameData {
 
 impl FrameData {
     /// Returns frame data at the same time for another stage, which has no controls of its own.
-    pub(crate) fn for_side(&self, side: StageSide, view: View, timeline: Timeline) -> Self {
+    pub(crate) fn for_side(&self, side: StageSide, mut view: View, timeline: Timeline) -> Self {
+        timeline.term_history().mark_deposed_leaders(&mut view);
         Self {
             side,
             view,

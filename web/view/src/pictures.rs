@@ -38,9 +38,11 @@ pub use canvas::{Canvas, ClickAction, Interaction};
 pub use cluster::geometry::{
     distance, distance_to_area, distance_to_segment, project_onto_segment,
 };
+pub use cluster::{draw_logs, logs_height, state as cluster_state};
 pub use comparison::Comparison;
 pub use contrast::Contrast;
 pub use knob::{Knob, KnobChoice};
+pub use logs::captions::describe as describe_logs;
 pub use outcome::{FinalMetrics, MetricChange};
 pub use results::WrittenResults;
 pub use ring::ring_items;

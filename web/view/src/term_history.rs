@@ -5,11 +5,13 @@
 //! the future that is already simulated. Its size is bounded: events after the limit is reached are
 //! ignored.
 
+use crate::quorum::is_single_decree_paxos;
 use std::collections::BTreeMap;
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::{DecisionKind, Role, Term};
 use switchyard_api::ids::{ReplicaId, Seq};
 use switchyard_api::trace::{Event, EventKind, Site};
+use switchyard_api::view::{Health, View};
 
 /// The maximum number of spans that are recorded.
 const SPANS_MAX: usize = 3_000;
@@ -68,6 +70,25 @@ impl TermHistory {
                 term_ordinal,
                 role,
             });
+        }
+    }
+
+    /// Marks each leader in `view` as stale if a later one has ever been elected. The simulation
+    /// compares only the leaders that are up, so it would restore a deposed leader when its
+    /// successor crashes.
+    pub(crate) fn mark_deposed_leaders(&self, view: &mut View) {
+        let past = self.0.iter().take_while(|span| span.seq < view.next);
+        let elected = past.filter(|span| span.role == Some(Role::Leader)).map(|span| span.term);
+        let mut newest = elected.max().unwrap_or_default();
+        // Beyond the history's limit the logs tell, because only a leader creates entries.
+        if self.0.len() >= SPANS_MAX && !is_single_decree_paxos(view) {
+            let last_terms = view.control.iter().filter_map(|node| node.replica.log_terms.last());
+            newest = last_terms.copied().fold(newest, Term::max);
+        }
+
+        for node in &mut view.control {
+            let leads = node.replica.role == Role::Leader && node.health != Health::Crashed;
+            node.stale |= leads && node.replica.current_term < newest;
         }
     }
 

@@ -49,7 +49,6 @@ texts! {
     SpaceTimeZoomIn: "Shorter time range", "缩短时间范围";
     SpaceTimeZoomOut: "Longer time range", "加长时间范围";
     NoLog: "The control plane of this run is one node: there is no replicated log.", "本次运行的控制平面只有一个节点：没有需要复制的日志。";
-    LogLegend: "Colour: term. Dashed: not known to be committed. Line: applied. ● the leader knows that the logs agree up to here. ↑ what it sends next. Hatched: in the snapshot.", "颜色：任期。虚线：尚未确认提交。横线：已应用。● 领导者确认日志到此一致。↑ 下一个要发送的条目。斜纹：已在快照中。";
     TermsLegend: "Colour: term. Solid: leader. Striped: candidate. Thin: follower. Dotted: down. A click goes to where it began.", "颜色：任期。实心：领导者。条纹：候选人。细线：跟随者。点线：宕机。点击可跳到其开始处。";
 
     // The ring diagram of the control nodes, and their roles.

@@ -40,7 +40,6 @@ texts! {
     SameNetworkNote: "In every lane a message takes {0} on average, with the same delays and losses.", "各协议的消息平均耗时 {0}，遇到的延迟和丢包完全相同。";
     ProbeNote: "A client writes every {0}; an answer later than {1} counts as none. Measured costs include heartbeats and elections.", "客户端每 {0} 写入一次，超过 {1} 未得到答复即算中断。实测的代价包含心跳和选举。";
     Timers: "Timers and disks: {0}.", "计时器与磁盘：{0}。";
-    LogLegendPlain: "Colour: term. Dashed: not known to be committed. Line: applied. ○ a hole. Hatched: in the snapshot.", "颜色：任期。虚线：尚未确认提交。横线：已应用。○ 空洞。斜纹：已在快照中。";
     Lease: "lease left", "租约剩余";
     CaptionCrashedOther: "It was not the leader.", "它不是领导者。";
     InvariantTermOrder: "term order", "任期顺序";

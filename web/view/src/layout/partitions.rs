@@ -8,14 +8,17 @@ use switchyard_api::view::View;
 /// connected unless both directions between them are cut.
 pub fn connected_components(view: &View) -> Vec<usize> {
     let nodes = &view.control;
-    let are_separated = |a: usize, b: usize| {
+    components_by(nodes.len(), &|a, b| {
         let (a, b) = (Site::Control(nodes[a].id), Site::Control(nodes[b].id));
         is_cut(view, a, b) && is_cut(view, b, a)
-    };
+    })
+}
 
-    let mut groups: Vec<usize> = (0..nodes.len()).collect();
-    for a in 0..nodes.len() {
-        for b in a + 1..nodes.len() {
+/// Returns, for each of `count` nodes, the lowest index in its connected component.
+pub fn components_by(count: usize, are_separated: &dyn Fn(usize, usize) -> bool) -> Vec<usize> {
+    let mut groups: Vec<usize> = (0..count).collect();
+    for a in 0..count {
+        for b in a + 1..count {
             if !are_separated(a, b) {
                 let target_group = groups[a].min(groups[b]);
                 let merged_group = groups[a].max(groups[b]);

@@ -12,6 +12,8 @@ use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, svg_numb
 
 /// The width and height of the smallest layout.
 pub(super) const SIZE_MIN: [f64; 2] = [288.0, 220.0];
+/// The width below which a canvas is as narrow as a phone.
+pub(super) const NARROW_WIDTH: f64 = 600.0;
 
 /// The inputs for drawing a picture.
 pub struct Canvas<'a> {
@@ -77,7 +79,7 @@ impl<'a> Canvas<'a> {
 
     /// Returns whether the canvas is as narrow as a phone, so that parts are stacked vertically.
     pub(super) fn is_narrow(&self) -> bool {
-        self.area.width < 600.0
+        self.area.width < NARROW_WIDTH
     }
 
     /// Returns whether the canvas is as short as a figure embedded in another page, so that only

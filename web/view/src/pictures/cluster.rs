@@ -4,9 +4,16 @@
 //! The layout gives each part an area. Within the ring's area, the nodes have fixed positions, and
 //! each later layer takes the space that the earlier ones leave: the button that heals a partition,
 //! the wires, the nodes' labels, the hint, and the messages' labels.
+//!
+//! The ring, its messages and the logs are drawn from the plain data of [`state`].
 
 pub(crate) mod geometry;
 mod layout;
+
+pub mod state;
+mod from_frame;
+mod surroundings;
+mod standalone;
 
 mod ring;
 mod nodes;
@@ -23,7 +30,7 @@ mod chips;
 mod clients;
 mod gateway;
 mod workers;
-pub(crate) mod logs;
+mod logs;
 
 #[cfg(test)]
 mod layout_tests;
@@ -41,14 +48,16 @@ use layout::Layout;
 use partition::{HealButton, Partition};
 use ring::Ring;
 use routes::Routes;
+use state::StateCanvas;
+use surroundings::{RunSurroundings, Surroundings};
 use switchyard_api::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder};
 use wires::Wires;
 
 pub(super) const PICTURE: Picture = Picture {
-    draw: |svg, canvas| draw(svg, canvas, &Layout::all_parts(canvas)),
+    draw: |svg, canvas| draw(svg, canvas, &Layout::all_parts(canvas), false),
     draw_pair: None,
-    draw_main_part: |svg, canvas| draw(svg, canvas, &Layout::ring_and_logs(canvas)),
+    draw_main_part: |svg, canvas| draw(svg, canvas, &Layout::ring_and_logs(canvas), false),
     main_height: DEFAULT_MAIN_HEIGHT,
     caption: wording::caption::caption,
     describe: wording::cluster::describe_cluster,
@@ -66,11 +75,34 @@ const HEADING_HEIGHT: f64 = 24.0;
 const HEADING_BASELINE: f64 = 15.0;
 const POINTER_PATH: &str = "M1 6v15l4 -3.5l3 6l2.5 -1.2l-3 -5.8h5.5z";
 
-fn draw_ring_only(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    draw(svg, canvas, &Layout::ring_only(canvas.area))
+/// Returns the height that [`draw_logs`] needs at this `width` to give each node a row.
+pub fn logs_height(node_count: usize, width: f64) -> f64 {
+    logs::height_for_rows(node_count, width)
 }
 
-fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout) -> f64 {
+/// Draws the logs alone in `area`. If the canvas is live, each name and entry has its subject in
+/// the attribute `data-about`.
+pub fn draw_logs(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+    let mut state = from_frame::ring(canvas.frame, canvas.lang);
+    from_frame::add_logs(&mut state, canvas, false);
+    logs::draw_alone(svg, &StateCanvas { state: &state, interaction: canvas.interaction }, area);
+}
+
+/// Draws a run that is about its logs: they have notes, and in a small canvas the ring gives way.
+pub(super) fn draw_about_logs(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+    let layout = Layout::about_logs(canvas.area, canvas.frame.view.control.len());
+    if layout.logs.is_some() {
+        return draw(svg, canvas, &layout, true);
+    }
+    draw_logs(svg, canvas, canvas.area);
+    canvas.area.height
+}
+
+fn draw_ring_only(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+    draw(svg, canvas, &Layout::ring_only(canvas.area), false)
+}
+
+fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout, has_log_notes: bool) -> f64 {
     let view = &canvas.frame.view;
     let ring = layout.arrange_ring(view.control.len());
     let workers =
@@ -98,39 +130,48 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout) -> f64 {
     if let Some(workers) = &workers {
         svg.with_parent(part("workers"), |svg| workers.draw(svg, canvas));
     }
+
+    let routes = Routes::new(layout, &ring, workers.as_ref());
+    let mut state = from_frame::ring(canvas.frame, canvas.lang);
+    let surroundings = RunSurroundings::new(canvas, &routes, &mut state.messages);
+    if layout.logs.is_some() {
+        from_frame::add_logs(&mut state, canvas, has_log_notes);
+    }
+    let state_canvas = StateCanvas { state: &state, interaction: canvas.interaction };
     if let Some(area) = layout.logs {
-        svg.with_parent(part("logs"), |svg| logs::draw(svg, canvas, area));
+        svg.with_parent(part("logs"), |svg| logs::draw(svg, &state_canvas, area));
     }
 
     // The control plane comes last, so that Tab leads from any node to the messages and wires.
-    let routes = Routes::new(layout, &ring, workers.as_ref());
     let test_id = if view.control.is_empty() { "control-plane" } else { "ring" };
-    svg.with_parent(test_group(test_id), |svg| draw_control_plane(svg, canvas, &routes));
+    svg.with_parent(test_group(test_id), |svg| draw_ring(svg, &state_canvas, &ring, &surroundings));
     canvas.area.height
 }
 
 /// Draws everything in the ring's area, from the bottom layer to the top.
-fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
-    let (view, ring) = (&canvas.frame.view, routes.ring);
-    let partition = Partition::new(view, ring);
+fn draw_ring(
+    svg: &mut SvgBuilder,
+    canvas: &StateCanvas,
+    ring: &Ring,
+    surroundings: &dyn Surroundings,
+) {
+    let state = canvas.state;
+    let partition = Partition::new(state, ring);
     let wires = Wires::new(canvas, ring, &partition);
     let mut obstacles = ring.obstacles();
-    let leaders = view.control.iter().filter(|node| nodes::wears_crown(node));
+    let leaders = state.nodes.iter().filter(|node| node.wears_crown());
     obstacles.boxes.extend(leaders.map(|node| ring.crown(node.id)));
     // The button ignores the task wires, so that it stays in place when the leader changes.
     let heal_button = HealButton::place(canvas, &partition, &mut obstacles);
 
-    if canvas.interaction.is_live && view.control.len() > 1 {
+    if canvas.interaction.is_live && state.nodes.len() > 1 {
         svg.with_parent(test_group("ring-area").with("data-ring", ""), |svg| {
             svg.rect(ring.area, 0.0, hit_area_style());
         });
     }
     svg.with_parent(part("background").with("pointer-events", "none"), |svg| {
         ring.draw_background(svg);
-        if routes.layout.has_columns {
-            draw_ring_heading(svg, canvas, &mut obstacles);
-        }
-        obstacles.lines.extend(routes.draw(svg, canvas.frame));
+        surroundings.draw_background(svg, &mut obstacles);
         partition.draw(svg);
         wires.draw(svg);
     });
@@ -138,20 +179,21 @@ fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
     obstacles.lines.extend(partition.lines.iter().cloned());
     svg.with_parent(part("labels").with("pointer-events", "none"), |svg| {
         node_labels::draw(svg, canvas, ring, &mut obstacles);
-        if view.control.len() > 1 {
+        if state.nodes.len() > 1 {
             draw_hint(svg, canvas, ring, &mut obstacles);
         }
     });
     svg.with_parent(part("nodes"), |svg| {
-        if view.control.is_empty() {
-            nodes::draw_ledger(svg, canvas, ring, &mut obstacles);
+        if state.nodes.is_empty() {
+            surroundings.draw_substitute(svg, &mut obstacles);
         } else {
             nodes::draw(svg, canvas, ring);
         }
     });
 
     svg.with_parent(part("messages"), |svg| {
-        messages::draw(svg, canvas, routes, &partition, &obstacles)
+        let placements = surroundings.place_messages(svg, &obstacles);
+        messages::draw(svg, canvas, &placements, &partition, &obstacles);
     });
     svg.with_parent(part("wires"), |svg| {
         wires.draw_buttons(svg);
@@ -162,20 +204,9 @@ fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
     wires.draw_highlight(svg, &obstacles);
 }
 
-fn draw_ring_heading(svg: &mut SvgBuilder, canvas: &Canvas, obstacles: &mut Obstacles) {
-    let is_replicated = !canvas.frame.view.control.is_empty();
-    let heading =
-        canvas.translate(if is_replicated { Text::RingHeading } else { Text::ControlPlane });
-    let area =
-        Area::new(obstacles.bounds.x + 30.0, 2.0, text_width(heading_style(), heading), 16.0);
-    if obstacles.claim(&[area]).is_some() {
-        svg.text(area.x, HEADING_BASELINE, heading_style(), heading);
-    }
-}
-
 /// Draws the hint to the right of the ring, if it fits there. Its space is taken even when it is
 /// hidden, so that no message moves when the first click hides it.
-fn draw_hint(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles: &mut Obstacles) {
+fn draw_hint(svg: &mut SvgBuilder, canvas: &StateCanvas, ring: &Ring, obstacles: &mut Obstacles) {
     let lines = [Text::RingHintClick, Text::RingHintDraw].map(|text| canvas.translate(text));
     let width = 22.0 + text_width(small_style(), lines[0]).max(text_width(small_style(), lines[1]));
     let x = ring.area.right() - width - 12.0;

@@ -1,27 +1,22 @@
-//! The picture of replicated logs: a row for each control node with its memory and its disk, and a
-//! column for each relevant log index.
+//! The picture of runs that are about the replicated logs: the ring and the logs of the cluster
+//! picture, with captions and a knob of their own.
 
 pub(super) mod model;
-pub(super) mod columns;
-mod grid;
-mod table;
-mod row;
-mod cell;
-mod captions;
+pub(super) mod captions;
 #[cfg(test)]
 mod tests;
 
 use super::metric_reader::control_plane_outcome;
-use super::{Knob, KnobChoice, Picture};
+use super::{Knob, KnobChoice, Picture, cluster};
 use crate::text::{Lang, Text};
 use switchyard_api::consensus::{AnyParams, ControlPlaneConfig, ControlPolicy};
 use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{ChecksumPolicy, Input};
 
 pub const PICTURE: Picture = Picture {
-    draw: table::draw,
+    draw: cluster::draw_about_logs,
     draw_pair: None,
-    draw_main_part: table::draw,
+    draw_main_part: cluster::draw_about_logs,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,

@@ -35,7 +35,8 @@ impl Player {
         if let Some(cues) = &mut self.cues {
             cues.update(session.revision(), session.trace());
         }
-        let view = effective::view(session.view(), session.model());
+        let mut view = effective::view(session.view(), session.model());
+        self.timeline.term_history().mark_deposed_leaders(&mut view);
         match &self.protocols {
             Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
             // The sandbox has its own pace.

@@ -1,8 +1,7 @@
 //! Draws the logs of the cluster picture alone, with a row for every control node.
 
 use crate::frame::Frame;
-use crate::pictures::Canvas;
-use crate::pictures::cluster::logs;
+use crate::pictures::{Canvas, draw_logs, logs_height};
 use crate::text::{Lang, Text};
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
@@ -16,12 +15,8 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
         return 3.0 * MARGIN;
     }
     let card_width = width - 2.0 * MARGIN;
-    let area = Area::new(
-        MARGIN,
-        MARGIN,
-        card_width,
-        logs::height_for_rows(frame.view.control.len(), card_width),
-    );
-    logs::draw(svg, &Canvas::exact(frame, lang, [width, area.bottom()]), area);
+    let area =
+        Area::new(MARGIN, MARGIN, card_width, logs_height(frame.view.control.len(), card_width));
+    draw_logs(svg, &Canvas::exact(frame, lang, [width, area.bottom()]), area);
     area.bottom()
 }

@@ -8,10 +8,10 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text, fill_template, reason_template, translate_protocol_phrase};
 use std::borrow::Cow;
 use switchyard_api::consensus::{
-    self, AnyNote, Datum, Numbering, Profile, Reason as _, Role, Term,
+    self, AnyNote, Datum, Details, Numbering, Profile, Reason as _, ReplicaView, Role, Term,
 };
 use switchyard_api::ids::ReplicaId;
-use switchyard_api::view::{ControlView, View};
+use switchyard_api::view::{ControlView, ProtocolView, View};
 
 /// The terminology of one protocol in one language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,9 +42,15 @@ impl Vocabulary {
     /// Returns the vocabulary of the run's protocol in `lang`.
     pub fn from_view(view: &View, lang: Lang) -> Self {
         let has_own_terminology = view.control.first().is_some_and(|node| node.details.is_some());
+        Self::new(view.protocol, has_own_terminology, lang)
+    }
+
+    /// Returns the vocabulary of `protocol` in `lang`. A protocol has its own terminology if its
+    /// replicas have [`Details`].
+    pub fn new(protocol: Option<ProtocolView>, has_own_terminology: bool, lang: Lang) -> Self {
         // `rosetta` is the protocol's column in a comparison table. It begins with the words for a
         // term, a leader and a follower.
-        let terminology = match protocol_profile(view) {
+        let terminology = match protocol.and_then(|protocol| consensus::profile(protocol.key)) {
             Some(profile) if has_own_terminology => Some(&profile.rosetta),
             _ => None,
         };
@@ -52,7 +58,7 @@ impl Vocabulary {
         let roles = terminology.map(|&[_, leader, follower, ..]| [leader, follower]);
         Self {
             lang,
-            numbering: view.protocol.map(|protocol| protocol.numbering).unwrap_or_default(),
+            numbering: protocol.map(|protocol| protocol.numbering).unwrap_or_default(),
             term_word: period,
             role_names: roles,
             log_words: terminology.map(|&[_, _, _, index, _, _, _, _, commit, ..]| [index, commit]),
@@ -119,15 +125,25 @@ impl Vocabulary {
     /// Returns the label for the current role or phase (`details.part`) of the control-plane
     /// replica `node`.
     pub fn role_label(self, node: &ControlView) -> &'static str {
-        match &node.details {
-            Some(details) if node.stale && details.part == "primary" => {
+        self.replica_role_label(&node.replica, node.details.as_ref(), node.stale)
+    }
+
+    /// Returns the label for the role or phase of `replica`, which may be a `stale` leader.
+    pub fn replica_role_label(
+        self,
+        replica: &ReplicaView,
+        details: Option<&Details>,
+        stale: bool,
+    ) -> &'static str {
+        match details {
+            Some(details) if stale && details.part == "primary" => {
                 self.lang.translate(Text::StalePrimary)
             }
-            _ if node.stale => self.lang.translate(Text::StaleLeader),
+            _ if stale => self.lang.translate(Text::StaleLeader),
             Some(details) => translate_protocol_phrase(self.lang, details.part),
             None => self.lang.translate(role_text(
-                node.replica.role,
-                node.replica.membership.learners.contains(node.id),
+                replica.role,
+                replica.membership.learners.contains(replica.id),
             )),
         }
     }

@@ -8,7 +8,7 @@ texts! {
     LogsMajorityRule: "A {0} commits a new entry once it knows that {1} of {2} have it.", "{0}得知 {2} 个节点中有 {1} 个存下新条目即提交。";
     LogsBackupRule: "A primary commits a new entry once every backup has it.", "所有备份节点都存下新条目后，主节点才提交它。";
     LogsCommitted: "committed", "已提交";
-    LogsUncommitted: "not committed", "未提交";
+    LogsUncommitted: "not known to be committed", "尚不知是否已提交";
     LogsMatchMark: "match", "已匹配";
     LogsNextMark: "next", "下一条";
     LogsAcknowledgedMark: "acknowledged", "已确认";

@@ -2,18 +2,14 @@
 //! the scenario parameters that the user can adjust, and their values.
 
 texts! {
-    LogsHint: "Each cell is a log entry; a number is its term.", "每格是一个日志条目，数字是它的任期。";
     LogsIndex: "index", "索引";
-    LogsTerm: "term", "任期";
-    LogsMemory: "memory", "内存";
-    LogsDisk: "disk", "磁盘";
-    LogsCopies: "copies", "副本数";
     LogsCommit: "commit index {0}", "提交索引 {0}";
-    LogsNext: "next index {0}", "下一索引 {0}";
     LogsSnapshot: "snapshot", "快照";
-    LogsSnapshotTo: "snapshot up to {0}", "快照（至 {0}）";
-    LogsMemoryLost: "down: nothing in memory", "已宕机：内存已清空";
-    LogsPartition: "partition", "网络分区";
+    LogsIgnored: "a repeat, which is ignored", "重复的条目，会被忽略";
+    LogsEntryIgnored: "{0}: repeat, ignored", "{0}：重复，已忽略";
+    LogsCellCached: "cached", "仅在缓存";
+    LogsCellLost: "lost", "已丢失";
+    LogsCellCorrupt: "corrupt", "已损坏";
     LogsRange: "{0} to {1}", "{0} 至 {1}";
     LogsCommitsLost: "{0}: committed, then lost", "{0}：已提交却丢失";
     LogsViolated: "{0}: safety violated", "{0}：安全性被违反";

@@ -82,7 +82,7 @@ impl Track {
 }
 
 /// The parts of an area that are taken.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Obstacles {
     pub bounds: Area,
     pub disc_centres: Vec<Point>,

@@ -4,7 +4,7 @@
 use super::ring::Ring;
 use super::{HEADING_HEIGHT, logs, workers};
 use crate::drawing::GAP;
-use crate::pictures::Canvas;
+use crate::pictures::canvas::{Canvas, NARROW_WIDTH};
 use switchyard_diagram::svg::Area;
 
 /// The space between the ring's area and the workers, in which their wires branch.
@@ -33,6 +33,12 @@ const LEDGER_CLIENTS_FROM_WIDTH: f64 = 860.0;
 const SINGLE_ROW_WIDTH_MIN: f64 = 960.0;
 /// The share of the width that the logs get beside the stacked parts.
 const LOGS_SHARE_BESIDE_ROWS: f64 = 0.48;
+/// The share of the width that the logs get beside a ring that is alone.
+pub const LOGS_SHARE_BESIDE_RING: f64 = 0.45;
+/// The counterpart of `LOGS_SHARE_BESIDE_RING` in a picture that is about the logs.
+const LOGS_SHARE_AS_SUBJECT: f64 = 0.58;
+/// The height beyond which a ring gives way to logs that are the subject.
+const RING_AMPLE_HEIGHT: f64 = 220.0;
 /// The share of the height that a strip of workers gets at least, if the ring above it allows.
 const WORKER_STRIP_SHARE_MIN: f64 = 0.22;
 
@@ -60,6 +66,7 @@ impl Layout {
             return Self::ring_and_logs(canvas);
         }
 
+        let count = view.control.len();
         let keeps_workers = canvas.interaction.keeps_workers;
         let rows_height =
             GATEWAY_STRIP_HEIGHT + RING_SIZE_MIN[1] + BUS_GAP + WORKER_STRIP_HEIGHT_MIN;
@@ -69,21 +76,20 @@ impl Layout {
             |(rest, logs)| Self { logs: Some(logs), ..Self::rows(canvas, rest, RING_SIZE_MIN) };
 
         if area.width >= COLUMNS_WIDTH_MIN
-            && let Some(areas) = logs_below(canvas, COLUMNS_HEIGHT_MIN)
+            && let Some(areas) = logs_below(area, count, COLUMNS_HEIGHT_MIN)
         {
             columns(areas)
         } else if area.width >= SINGLE_ROW_WIDTH_MIN {
-            columns(logs_beside(canvas, 0.31))
-        } else if let Some(areas) = logs_below(canvas, rows_height) {
+            columns(logs_beside(area, count, 0.31))
+        } else if let Some(areas) = logs_below(area, count, rows_height) {
             rows(areas)
         } else if canvas.is_narrow() {
             Self::ring_and_logs(canvas)
-        } else if area.height >= rows_height
-            && (keeps_workers || !canvas.is_short() || view.control.len() <= 3)
+        } else if area.height >= rows_height && (keeps_workers || !canvas.is_short() || count <= 3)
         {
-            rows(logs_beside(canvas, LOGS_SHARE_BESIDE_ROWS))
+            rows(logs_beside(area, count, LOGS_SHARE_BESIDE_ROWS))
         } else if keeps_workers {
-            let (rest, logs) = logs_beside(canvas, LOGS_SHARE_BESIDE_ROWS);
+            let (rest, logs) = logs_beside(area, count, LOGS_SHARE_BESIDE_ROWS);
             Self { logs: Some(logs), ..Self::ring_above_workers(canvas, rest, RING_SIZE_MIN) }
         } else {
             Self::ring_and_logs(canvas)
@@ -95,13 +101,35 @@ impl Layout {
         if canvas.frame.view.control.is_empty() {
             return Self::all_parts(canvas);
         }
-        let areas = if canvas.is_narrow() {
-            logs_below(canvas, RING_SIZE_MIN[1])
+        Self::ring_with_logs(canvas.area, canvas.frame.view.control.len(), LOGS_SHARE_BESIDE_RING)
+    }
+
+    /// Lays out a ring of `count` nodes and, if they fit, their logs: below the ring, or else beside
+    /// it with this `share` of the width.
+    pub fn ring_with_logs(area: Area, count: usize, share: f64) -> Self {
+        let areas = if area.width < NARROW_WIDTH {
+            logs_below(area, count, RING_SIZE_MIN[1])
         } else {
-            logs_below(canvas, COLUMNS_HEIGHT_MIN).or_else(|| Some(logs_beside(canvas, 0.45)))
+            logs_below(area, count, COLUMNS_HEIGHT_MIN)
+                .or_else(|| Some(logs_beside(area, count, share)))
         };
         let (ring, logs) = areas.unzip();
-        Self { logs, ..Self::ring_only(ring.unwrap_or(canvas.area)) }
+        Self { logs, ..Self::ring_only(ring.unwrap_or(area)) }
+    }
+
+    /// Lays out a ring of `count` nodes with logs that are the subject, and so get the spare space.
+    pub fn about_logs(area: Area, count: usize) -> Self {
+        let mut layout = Self::ring_with_logs(area, count, LOGS_SHARE_AS_SUBJECT);
+        if let Some(logs) = &mut layout.logs
+            && logs.y >= layout.ring.bottom()
+        {
+            let spare = (layout.ring.height - RING_AMPLE_HEIGHT).min(0.35 * logs.height);
+            let growth = spare.max(0.0).floor();
+            layout.ring.height -= growth;
+            logs.y -= growth;
+            logs.height += growth;
+        }
+        layout
     }
 
     pub fn ring_only(ring: Area) -> Self {
@@ -159,12 +187,11 @@ impl Layout {
     }
 }
 
-/// Splits the canvas into an upper part of at least `height_min` and the logs, which may shrink by
-/// a fifth. Returns `None` if the canvas is too short for that.
-fn logs_below(canvas: &Canvas, height_min: f64) -> Option<(Area, Area)> {
-    let area = canvas.area;
-    let gap = if canvas.is_narrow() { 8.0 } else { GAP };
-    let wanted = logs::height(canvas.frame, area.width);
+/// Splits `area` into an upper part of at least `height_min` and the logs, which may shrink by
+/// a fifth. Returns `None` if `area` is too short for that.
+fn logs_below(area: Area, count: usize, height_min: f64) -> Option<(Area, Area)> {
+    let gap = if area.width < NARROW_WIDTH { 8.0 } else { GAP };
+    let wanted = logs::height(count, area.width);
     let shared = area.height - gap;
     let height = (shared - height_min - RING_SPARE_HEIGHT)
         .min(wanted)
@@ -173,10 +200,9 @@ fn logs_below(canvas: &Canvas, height_min: f64) -> Option<(Area, Area)> {
     (height >= 0.8 * wanted).then(|| area.split_top((shared - height).floor(), gap))
 }
 
-/// Splits the canvas into a left part and the logs, which get this `share` of the width.
-fn logs_beside(canvas: &Canvas, share: f64) -> (Area, Area) {
-    let (rest, column) =
-        canvas.area.split_left(((1.0 - share) * canvas.area.width - GAP).floor(), GAP);
-    let height = (1.3 * logs::height(canvas.frame, column.width)).min(column.height);
+/// Splits `area` into a left part and the logs, which get this `share` of the width.
+fn logs_beside(area: Area, count: usize, share: f64) -> (Area, Area) {
+    let (rest, column) = area.split_left(((1.0 - share) * area.width - GAP).floor(), GAP);
+    let height = (1.3 * logs::height(count, column.width)).min(column.height);
     (rest, Area::centred_at(column.middle(), column.width, height))
 }

@@ -275,7 +275,7 @@ fn dividing_lines_cross_every_cut_wire_and_no_node() {
         for size in [LAPTOP, PHONE] {
             let ring =
                 Layout::all_parts(&Canvas::exact(&frame, Lang::En, size)).arrange_ring(count);
-            let lines = Partition::new(&frame.view, &ring).lines;
+            let lines = Partition::new(&from_frame::ring(&frame, Lang::En), &ring).lines;
             assert_eq!(lines.len(), line_count, "{groups}");
 
             for cut in &frame.view.cuts {

@@ -23,10 +23,13 @@ const READABLE_SECONDS: f64 = 0.2;
 const BROADCAST_EVENTS_MAX: usize = 96;
 
 /// The claim of a message to a label.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Priority {
+    /// A request for a vote, or its answer.
     Election,
+    /// A message about the followed task.
     FollowedTask,
+    /// Any other message that may have a label.
     Routine,
     /// A heartbeat or another periodic message, which never has a label.
     Background,
@@ -36,7 +39,7 @@ impl Priority {
     /// The priorities that get labels, highest first.
     pub const LABELLED: [Self; 3] = [Self::Election, Self::FollowedTask, Self::Routine];
 
-    pub fn of(frame: &Frame, message: &MessageView) -> Self {
+    pub(super) fn of(frame: &Frame, message: &MessageView) -> Self {
         if message.what == MessageKind::Announce || is_heartbeat(frame, message) {
             Self::Background
         } else if matches!(message.what.purpose(), Some(MessagePurpose::Ask | MessagePurpose::Vote))

@@ -2,18 +2,18 @@
 //! most. A label that finds no space loses its lower lines.
 
 use super::geometry::Obstacles;
-use super::nodes::{fit_term, is_down, named_term, rim_timer, term_colour};
+use super::messages::draw_refusal;
+use super::nodes::{fit_term, named_term};
 use super::ring::Ring;
-use crate::drawing::{Point, aligned_left, draw_cross, small_style, text_width};
+use super::state::{Node, StateCanvas};
+use crate::drawing::{Point, aligned_left, small_style, text_width};
 use crate::layout::card::health_names;
 use crate::numbers::format_decimal;
-use crate::pictures::canvas::{Canvas, test_group};
-use crate::quorum::{reaches_majority, uses_lease_election};
+use crate::pictures::canvas::test_group;
 use crate::text::Text;
-use crate::wording::vocabulary::Vocabulary;
 use switchyard_api::clock::Duration;
 use switchyard_api::consensus::{Role, Votes};
-use switchyard_api::view::{ControlView, Health};
+use switchyard_api::view::Health;
 use switchyard_diagram::svg::{Anchor, Area, Colour, Style, SvgBuilder, TextStyle};
 
 const LINE_HEIGHT: f64 = 16.0;
@@ -30,13 +30,12 @@ enum Line {
 }
 
 /// Draws the labels that fit, and adds them to `obstacles`.
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles: &mut Obstacles) {
-    let nodes = &canvas.frame.view.control;
-    let vocabulary = Vocabulary::from_view(&canvas.frame.view, canvas.lang);
+pub fn draw(svg: &mut SvgBuilder, canvas: &StateCanvas, ring: &Ring, obstacles: &mut Obstacles) {
+    let nodes = &canvas.state.nodes;
     // Healthy followers choose last, and have no label in a crowded ring.
     let notable = nodes.iter().filter(|node| is_notable(node));
     for node in notable.chain(nodes.iter().filter(|node| !is_notable(node) && !ring.is_crowded())) {
-        let mut lines = lines(canvas, vocabulary, ring, node);
+        let mut lines = lines(canvas, ring, node);
         while !lines.is_empty() {
             let width = lines.iter().map(Line::width).fold(0.0, f64::max);
             let size = [width, LINE_HEIGHT * lines.len() as f64];
@@ -54,17 +53,17 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles: &mut 
     }
 }
 
-fn is_notable(node: &ControlView) -> bool {
+fn is_notable(node: &Node) -> bool {
     node.replica.role != Role::Follower || node.health != Health::Up
 }
 
-fn lines(canvas: &Canvas, vocabulary: Vocabulary, ring: &Ring, node: &ControlView) -> Vec<Line> {
-    let role = vocabulary.role_label(node);
+fn lines(canvas: &StateCanvas, ring: &Ring, node: &Node) -> Vec<Line> {
+    let role = node.role_label;
     let title = |text, colour| Line::Title(text, TextStyle::new(13.0, colour).bold());
     if node.health != Health::Up {
         let colour = if node.health == Health::Crashed { Colour::Bad } else { Colour::Text };
         let mut lines = vec![title(canvas.translate(health_names(node.health).1), colour)];
-        let detail = if is_down(node) {
+        let detail = if node.is_down() {
             node.repairing.then(|| canvas.translate(Text::Repairing))
         } else {
             Some(role)
@@ -77,7 +76,7 @@ fn lines(canvas: &Canvas, vocabulary: Vocabulary, ring: &Ring, node: &ControlVie
         return vec![Line::Title(role, small_style())];
     }
 
-    let colour = term_colour(&canvas.frame.view, node);
+    let colour = canvas.state.term_colour(node.replica.current_term);
     let mut lines = vec![if is_notable(node) {
         title(role, colour)
     } else {
@@ -91,26 +90,20 @@ fn lines(canvas: &Canvas, vocabulary: Vocabulary, ring: &Ring, node: &ControlVie
         if !ring.is_crowded() {
             lines.push(Line::Votes(votes, colour));
         }
-        // Only Raft, which needs no `details`, calls the answers votes.
-        let text =
-            if node.details.is_none() { Text::RingVoteCount } else { Text::RingSupportCount };
+        let text = if canvas.state.is_raft { Text::RingVoteCount } else { Text::RingSupportCount };
         let (granted, all) = (votes.granted.len().to_string(), voter_count(votes).to_string());
         lines.push(Line::Detail(canvas.translate_with(text, &[&granted, &all])));
     } else {
-        lines.extend(detail(canvas, vocabulary, ring, node).map(Line::Detail));
+        lines.extend(detail(canvas, ring, node).map(Line::Detail));
     }
     lines
 }
 
 /// Returns the most important fact about a healthy node, apart from its role.
-fn detail(
-    canvas: &Canvas,
-    vocabulary: Vocabulary,
-    ring: &Ring,
-    node: &ControlView,
-) -> Option<String> {
-    let (view, replica) = (&canvas.frame.view, &node.replica);
-    let newest_term = view.control.iter().map(|other| other.replica.current_term).max()?;
+fn detail(canvas: &StateCanvas, ring: &Ring, node: &Node) -> Option<String> {
+    let (state, replica) = (canvas.state, &node.replica);
+    let vocabulary = state.vocabulary;
+    let newest_term = state.nodes.iter().map(|other| other.replica.current_term).max()?;
     let open_vote = replica.voted_for.filter(|id| *id != node.id && replica.leader.is_none());
 
     Some(if node.stale && newest_term > replica.current_term {
@@ -119,14 +112,11 @@ fn detail(
         canvas.translate(Text::RingDiskFull).to_owned()
     } else if !replica.membership.all_members().contains(node.id) {
         canvas.translate(Text::RingNotAMember).to_owned()
-    } else if replica.role == Role::Leader
-        && !reaches_majority(view, node)
-        && !uses_lease_election(view)
-    {
+    } else if node.lacks_majority {
         canvas.translate(Text::RingWithoutMajority).to_owned()
     } else if let Some(candidate) = open_vote {
-        canvas.translate_with(Text::RingVotedFor, &[&canvas.frame.replica_name(candidate)])
-    } else if replica.role == Role::Leader && node.lease.is_none() {
+        canvas.translate_with(Text::RingVotedFor, &[&state.nodes.get(candidate.index())?.name])
+    } else if replica.role == Role::Leader && !node.has_lease {
         // The disc shows only a number if the protocol's word for a term does not fit.
         let term = named_term(vocabulary, node);
         if fit_term(ring, &term).is_some() {
@@ -134,10 +124,10 @@ fn detail(
         }
         term
     } else {
-        let timer = rim_timer(node)?;
-        let digits = if timer.due.since(timer.set) < Duration::SECOND { 2 } else { 1 };
-        let seconds = format_decimal(timer.due.since(view.now).as_secs_f64(), digits);
-        let text = if node.lease.is_some() { Text::RingLeaseLeft } else { Text::RingTimeoutIn };
+        let timer = node.timer?;
+        let digits = if timer.total < Duration::SECOND { 2 } else { 1 };
+        let seconds = format_decimal(timer.left.as_secs_f64(), digits);
+        let text = if node.has_lease { Text::RingLeaseLeft } else { Text::RingTimeoutIn };
         canvas.translate_with(text, &[&seconds])
     })
 }
@@ -201,14 +191,14 @@ impl Line {
     }
 }
 
-/// Draws a dot for each granted vote, a cross for each refusal and a circle for each open request.
+/// Draws a dot for each granted vote, a bar for each refusal and a circle for each open request.
 fn draw_votes(svg: &mut SvgBuilder, (left, y): Point, votes: Votes, colour: Colour) {
     for index in 0..voter_count(votes) {
         let x = left + VOTE_PITCH * index as f64;
         if index < votes.granted.len() {
             svg.circle(x, y, 5.0, Style::fill(colour));
         } else if index < votes.granted.len() + votes.refused.len() {
-            draw_cross(svg, (x, y), 3.5, 1.8);
+            draw_refusal(svg, (x, y), 3.8);
         } else {
             svg.circle(x, y, 4.4, Style::line(Colour::MutedText, 1.2));
         }

@@ -6,6 +6,7 @@
 
 use super::geometry::Obstacles;
 use super::ring::Ring;
+use super::state::{Node, StateCanvas};
 use super::{TOUCH_TARGET, hit_area_style, selection_style};
 use crate::drawing::{
     Point, draw_crown, draw_difference_mark, draw_label, fit_label, small_style, text_width,
@@ -13,23 +14,22 @@ use crate::drawing::{
 use crate::layout::card::health_names;
 use crate::pictures::canvas::{Canvas, ClickAction, clickable};
 use crate::text::Text;
-use crate::wording::vocabulary::{Vocabulary, term_ordinal};
+use crate::wording::vocabulary::Vocabulary;
 use std::f64::consts::TAU;
-use switchyard_api::clock::Time;
 use switchyard_api::consensus::Role;
 use switchyard_api::ids::ReplicaId;
-use switchyard_api::view::{ControlView, Health, TimerView, View};
+use switchyard_api::view::Health;
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle, svg_number};
 
 /// The radius of the smallest target that a finger hits reliably.
 const TOUCH_RADIUS: f64 = TOUCH_TARGET / 2.0;
 
 /// Draws all control nodes.
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring) {
-    let view = &canvas.frame.view;
-    let vocabulary = Vocabulary::from_view(view, canvas.lang);
-    for node in &view.control {
-        let disc = Disc { canvas, ring, node, vocabulary, colour: term_colour(view, node) };
+pub fn draw(svg: &mut SvgBuilder, canvas: &StateCanvas, ring: &Ring) {
+    let state = canvas.state;
+    for node in &state.nodes {
+        let colour = state.term_colour(node.replica.current_term);
+        let disc = Disc { canvas, ring, node, vocabulary: state.vocabulary, colour };
         svg.with_parent(Element::new("g"), |svg| disc.draw_surroundings(svg));
         svg.with_parent(disc.group(), |svg| {
             disc.draw_body(svg);
@@ -77,27 +77,8 @@ pub fn draw_ledger(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles
     }
 }
 
-pub fn term_colour(view: &View, node: &ControlView) -> Colour {
-    Colour::for_term(term_ordinal(view, node.replica.current_term))
-}
-
-pub fn is_down(node: &ControlView) -> bool {
-    matches!(node.health, Health::Crashed | Health::Removed)
-}
-
-/// Returns whether `node` believes that it leads.
-pub fn wears_crown(node: &ControlView) -> bool {
-    node.replica.role == Role::Leader && !is_down(node)
-}
-
-/// Returns the timer that the rim of `node` counts down: its lease, or else its election timer.
-pub fn rim_timer(node: &ControlView) -> Option<TimerView> {
-    let election = if node.replica.role == Role::Leader { None } else { node.election };
-    node.lease.or(election).filter(|timer| timer.due != Time::NEVER && !is_down(node))
-}
-
 /// Returns the term of `node` in its protocol's words, such as "ballot 2.1".
-pub fn named_term(vocabulary: Vocabulary, node: &ControlView) -> String {
+pub fn named_term(vocabulary: Vocabulary, node: &Node) -> String {
     vocabulary.fill(Text::RingTerm, &[&vocabulary.term_label(node.replica.current_term)])
 }
 
@@ -108,20 +89,16 @@ pub fn fit_term<'a>(ring: &Ring, term: &'a str) -> Option<(&'a str, f64)> {
 }
 
 struct Disc<'a> {
-    canvas: &'a Canvas<'a>,
+    canvas: &'a StateCanvas<'a>,
     ring: &'a Ring,
-    node: &'a ControlView,
+    node: &'a Node,
     vocabulary: Vocabulary,
     colour: Colour,
 }
 
 impl Disc<'_> {
-    fn differs(&self) -> bool {
-        self.canvas.frame.branch_differences.control.contains(&self.node.id)
-    }
-
     fn is_solid(&self) -> bool {
-        wears_crown(self.node) && !self.node.stale
+        self.node.wears_crown() && !self.node.stale
     }
 
     fn is_voter(&self) -> bool {
@@ -141,9 +118,8 @@ impl Disc<'_> {
         };
         let (health, health_text) = health_names(node.health);
         // The page appends the visible name and term to the label.
-        let mut label =
-            format!("{}, {},", vocabulary.role_label(node), canvas.translate(health_text));
-        if self.differs() {
+        let mut label = format!("{}, {},", node.role_label, canvas.translate(health_text));
+        if node.differs {
             label += &format!(" {},", canvas.translate(Text::Differs));
         }
         let group = clickable(ClickAction::Replica(node.id), &label)
@@ -151,7 +127,7 @@ impl Disc<'_> {
             .with("data-role", role)
             .with("data-health", health)
             .with("data-term", vocabulary.term_label(node.replica.current_term));
-        if self.differs() { group.with("data-differs", "") } else { group }
+        if node.differs { group.with("data-differs", "") } else { group }
     }
 
     /// Draws the halo, the crown and the mark of a difference. They stay out of the clickable
@@ -168,10 +144,10 @@ impl Disc<'_> {
                 selection_style().dash(if is_marked { "5 4" } else { "" }),
             );
         }
-        if self.differs() {
+        if node.differs {
             draw_difference_mark(svg, ring.disc(node.id), ring.radius);
         }
-        if wears_crown(node) {
+        if node.wears_crown() {
             let crown = ring.crown(node.id);
             let fill = if node.stale { Colour::Panel } else { colour };
             draw_crown(
@@ -184,11 +160,11 @@ impl Disc<'_> {
     }
 
     fn draw_body(&self, svg: &mut SvgBuilder) {
-        let Self { canvas, ring, node, colour, .. } = *self;
+        let Self { ring, node, colour, .. } = *self;
         let (x, y) = ring.centre(node.id);
         let rim_width = (0.11 * ring.radius).max(2.0);
         let rim_radius = ring.radius - rim_width / 2.0;
-        if is_down(node) {
+        if node.is_down() {
             let (fill, line) = match node.health {
                 Health::Crashed => (Colour::BadTint, Colour::Bad),
                 _ => (Colour::StageBackground, Colour::StrongLine),
@@ -202,7 +178,7 @@ impl Disc<'_> {
         }
 
         svg.circle(x, y, ring.radius, Style::fill(Colour::Panel));
-        let timer = rim_timer(node);
+        let timer = node.timer;
         if node.replica.role != Role::Follower {
             let opacity = match node.replica.role {
                 _ if self.is_solid() => 1.0,
@@ -219,7 +195,7 @@ impl Disc<'_> {
         };
         let rim = Style::line(colour, rim_width).dash(dash);
         svg.circle(x, y, rim_radius, rim.opacity(0.2));
-        let left = 1.0 - super::progress(timer.set, timer.due, canvas.frame.view.now);
+        let left = (timer.left.0 as f64 / timer.total.0.max(1) as f64).min(1.0);
         svg.with_parent(Element::new("g").with("data-timer", svg_number(left)), |svg| {
             svg.path(&arc_path((x, y), rim_radius, left), rim);
         });
@@ -231,7 +207,7 @@ impl Disc<'_> {
         let ((x, y), radius) = (ring.centre(node.id), ring.radius);
         let [name_colour, detail_colour] = match node.replica.role {
             _ if self.is_solid() => [Colour::TextOnTerm; 2],
-            _ if is_down(node) => [Colour::MutedText; 2],
+            _ if node.is_down() => [Colour::MutedText; 2],
             Role::Follower => [Colour::Text, Colour::MutedText],
             _ => [Colour::Text; 2],
         };

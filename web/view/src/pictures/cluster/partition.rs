@@ -2,12 +2,11 @@
 
 use super::geometry::{Obstacles, Track, clamp_point, curve, towards};
 use super::ring::Ring;
+use super::state::{ClusterState, StateCanvas};
 use crate::drawing::{Point, draw_centred_label, lerp, text_width};
-use crate::layout::partitions::connected_components;
-use crate::pictures::canvas::{Canvas, ClickAction, clickable, test_group};
+use crate::pictures::canvas::{ClickAction, clickable, test_group};
 use crate::text::Text;
 use switchyard_api::ids::ReplicaId;
-use switchyard_api::view::View;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const BUTTON_HEIGHT: f64 = 28.0;
@@ -23,8 +22,8 @@ pub struct Partition {
 }
 
 impl Partition {
-    pub fn new(view: &View, ring: &Ring) -> Self {
-        let groups = connected_components(view);
+    pub fn new(state: &ClusterState, ring: &Ring) -> Self {
+        let groups = state.sides();
         let count = groups.len();
         let size = |group: &&usize| groups.iter().filter(|other| other == group).count();
         let largest = groups.iter().max_by_key(size);
@@ -71,11 +70,11 @@ impl HealButton {
     /// Places the button if the user can heal anything: at the end of a dividing line if there is
     /// space, and otherwise at the edge or in the middle of the ring's area.
     pub fn place(
-        canvas: &Canvas,
+        canvas: &StateCanvas,
         partition: &Partition,
         obstacles: &mut Obstacles,
     ) -> Option<Self> {
-        if !canvas.interaction.is_live || canvas.frame.view.cuts.is_empty() {
+        if !canvas.interaction.is_live || !canvas.state.can_heal {
             return None;
         }
 

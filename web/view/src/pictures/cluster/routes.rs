@@ -14,9 +14,10 @@ use crate::layout::card::workers_in_service;
 use crate::pictures::canvas::test_group;
 use crate::quorum::is_cut;
 use std::cell::OnceCell;
-use switchyard_api::consensus::REPLICAS_MAX;
+use switchyard_api::consensus::{REPLICAS_MAX, Role};
 use switchyard_api::ids::{NodeId, ReplicaId};
 use switchyard_api::trace::Site;
+use switchyard_api::view::{ControlView, Health};
 use switchyard_diagram::svg::{Style, SvgBuilder};
 
 /// The distance from the discs at which a route counts as clear.
@@ -70,7 +71,11 @@ impl<'a> Routes<'a> {
         let ledger = view.control.is_empty().then_some(ReplicaId(0));
         let leader = frame.leader().map(|leader| leader.id).or(ledger);
         // The gateway keeps sending to a stale leader until it learns better.
-        let leads = |id: &ReplicaId| frame.replica(*id).is_some_and(super::nodes::wears_crown);
+        let leads = |id: &ReplicaId| {
+            frame
+                .replica(*id)
+                .is_some_and(|node| node.replica.role == Role::Leader && !is_down(node))
+        };
         let addressed = view.gateway_leader.filter(leads).or(leader);
 
         let group = |test_id, node: Option<ReplicaId>| {
@@ -91,7 +96,7 @@ impl<'a> Routes<'a> {
 
         if self.layout.has_columns {
             // Messages keep travelling to and from a node that has just crashed.
-            for node in view.control.iter().filter(|node| super::nodes::is_down(node)) {
+            for node in view.control.iter().filter(|node| is_down(node)) {
                 tracks.extend([self.gateway_track(node.id), Track::rounded(self.trunk(node.id))]);
             }
         }
@@ -246,6 +251,10 @@ impl<'a> Routes<'a> {
     fn orient(&self, (x, y): Point) -> Point {
         if self.layout.has_columns { (x, y) } else { (y, x) }
     }
+}
+
+pub fn is_down(node: &ControlView) -> bool {
+    matches!(node.health, Health::Crashed | Health::Removed)
 }
 
 /// Returns the style of a wire that carries nothing.

@@ -5,8 +5,8 @@
 //! so a label never has to dodge another.
 
 use super::geometry::{Obstacles, Track, union};
-use super::nodes::is_down;
-use super::routes::Routes;
+use super::ring::Ring;
+use super::routes::{Routes, is_down};
 use crate::frame::Frame;
 use crate::quorum::is_cut;
 use switchyard_api::ids::{NodeId, ReplicaId};
@@ -34,6 +34,16 @@ pub enum Form {
 }
 
 impl Form {
+    /// All forms, the largest first.
+    const BY_SIZE: [Self; 3] = [Self::Full, Self::Name, Self::Brief];
+
+    /// Returns whether a message on the wire to `site` may have this form. Only messages between
+    /// control nodes have a content line.
+    fn suits(self, ring: &Ring, site: Site) -> bool {
+        self != Self::Full
+            || ring.radius >= FULL_FORM_FROM_RADIUS && matches!(site, Site::Control(_))
+    }
+
     /// Returns the greatest width and height of a label.
     pub fn size(self) -> [f64; 2] {
         match self {
@@ -76,12 +86,10 @@ pub fn reserve(frame: &Frame, routes: &Routes, obstacles: &Obstacles, hub: Repli
     let mut wires: Vec<_> =
         sites.filter_map(|site| Some((site, routes.track(hub, site)?))).collect();
 
-    let is_spacious = routes.ring.radius >= FULL_FORM_FROM_RADIUS;
-    for form in [Form::Full, Form::Name, Form::Brief] {
-        // Only messages between control nodes have a content line.
-        let suits =
-            |site: Site| form != Form::Full || is_spacious && matches!(site, Site::Control(_));
-        wires.retain(|(site, track)| !(suits(*site) && star.add(*site, track, form)));
+    for form in Form::BY_SIZE {
+        wires.retain(|(site, track)| {
+            !(form.suits(routes.ring, *site) && star.add(*site, track, form))
+        });
     }
 
     // The slots grow in turns, so that each gets a share of the free space.
@@ -95,6 +103,20 @@ pub fn reserve(frame: &Frame, routes: &Routes, obstacles: &Obstacles, hub: Repli
         }
     }
     star.slots
+}
+
+/// Reserves a slot in which one label stands still on the `track` to `site`, if there is space.
+pub fn reserve_fixed(
+    ring: &Ring,
+    obstacles: &Obstacles,
+    site: Site,
+    track: &Track,
+) -> Option<Slot> {
+    let mut star = Star { obstacles, slots: Vec::new() };
+    Form::BY_SIZE
+        .into_iter()
+        .find(|form| form.suits(ring, site) && star.add(site, track, *form))?;
+    star.slots.pop()
 }
 
 /// Returns the length of `track` that is hidden between the centre of a label of this size at

@@ -12,6 +12,7 @@ macro_rules! ensure {
 }
 
 mod drawn_state;
+mod permanence;
 mod predictions;
 
 use crate::frame::Frame;

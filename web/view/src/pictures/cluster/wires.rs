@@ -6,13 +6,11 @@
 use super::geometry::{Obstacles, Track, distance, towards};
 use super::partition::Partition;
 use super::ring::Ring;
-use crate::drawing::{Point, draw_centred_label, draw_cross, text_width};
-use crate::pictures::canvas::{Canvas, ClickAction, clickable, test_group};
-use crate::quorum::is_cut;
+use super::state::{Node, StateCanvas};
+use crate::drawing::{Point, draw_centred_label, text_width};
+use crate::pictures::canvas::{ClickAction, clickable, test_group};
 use crate::text::Text;
 use switchyard_api::consensus::Role;
-use switchyard_api::trace::Site;
-use switchyard_api::view::ControlView;
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 /// The [`Wire::cuts`] of a wire that works in both directions.
@@ -23,14 +21,14 @@ const SCISSORS_PATH: &str =
 
 /// The wires of one frame.
 pub struct Wires<'a> {
-    canvas: &'a Canvas<'a>,
+    canvas: &'a StateCanvas<'a>,
     ring: &'a Ring,
     partition: &'a Partition,
     wires: Vec<Wire<'a>>,
 }
 
 struct Wire<'a> {
-    ends: [&'a ControlView; 2],
+    ends: [&'a Node; 2],
     track: Track,
     /// Whether the wire is cut from its first end to its second, and the other way.
     cuts: [bool; 2],
@@ -38,13 +36,12 @@ struct Wire<'a> {
 }
 
 impl<'a> Wires<'a> {
-    pub fn new(canvas: &'a Canvas<'a>, ring: &'a Ring, partition: &'a Partition) -> Self {
-        let view = &canvas.frame.view;
+    pub fn new(canvas: &'a StateCanvas<'a>, ring: &'a Ring, partition: &'a Partition) -> Self {
+        let state = canvas.state;
         let mut wires = Vec::new();
-        for (index, a) in view.control.iter().enumerate() {
-            for b in &view.control[index + 1..] {
-                let (first, second) = (Site::Control(a.id), Site::Control(b.id));
-                let cuts = [is_cut(view, first, second), is_cut(view, second, first)];
+        for (index, a) in state.nodes.iter().enumerate() {
+            for b in &state.nodes[index + 1..] {
+                let cuts = [state.is_cut(a.id, b.id), state.is_cut(b.id, a.id)];
                 // A dividing line already stands for the idle wires that it cuts.
                 let is_shown = uses_its_wires(a)
                     || uses_its_wires(b)
@@ -60,7 +57,7 @@ impl<'a> Wires<'a> {
     /// Draws the lines and the marks on their cuts.
     pub fn draw(&self, svg: &mut SvgBuilder) {
         // Without any wire in use, the faint mesh shows that the nodes are still connected.
-        let shows_mesh = !self.canvas.frame.view.control.iter().any(uses_its_wires);
+        let shows_mesh = !self.canvas.state.nodes.iter().any(uses_its_wires);
         for wire in self.wires.iter().filter(|wire| wire.is_shown || shows_mesh) {
             let dash = if wire.cuts == INTACT { "" } else { "3 4" };
             let opacity = if wire.is_shown { 1.0 } else { 0.3 };
@@ -129,7 +126,7 @@ impl<'a> Wires<'a> {
         );
     }
 
-    /// Draws a cross on a cut wire, and an arrowhead in a direction that still works. Cuts that are
+    /// Draws the mark on a cut wire, and an arrowhead in a direction that still works. Cuts that are
     /// close together share one of the `marks`.
     fn draw_cut(
         &self,
@@ -148,7 +145,7 @@ impl<'a> Wires<'a> {
         }
         marks.push(point);
         if self.ring.is_crowded() {
-            draw_cross(svg, point, 3.0, 1.5);
+            draw_break(svg, point);
         } else {
             draw_cut_mark(svg, point);
         }
@@ -163,11 +160,11 @@ impl Wire<'_> {
 
 /// Returns whether `node` sends to all other nodes, as leaders, candidates and the grantors of
 /// leases do.
-fn uses_its_wires(node: &ControlView) -> bool {
-    (node.replica.role != Role::Follower || node.lease.is_some()) && !super::nodes::is_down(node)
+fn uses_its_wires(node: &Node) -> bool {
+    (node.replica.role != Role::Follower || node.has_lease) && !node.is_down()
 }
 
-/// Draws the circled cross on a cut wire.
+/// Draws the circled break on a cut wire.
 pub fn draw_cut_mark(svg: &mut SvgBuilder, (x, y): Point) {
     svg.circle(
         x,
@@ -175,7 +172,14 @@ pub fn draw_cut_mark(svg: &mut SvgBuilder, (x, y): Point) {
         CUT_MARK_RADIUS,
         Style::fill(Colour::StageBackground).with_outline(Colour::Bad, 1.5),
     );
-    draw_cross(svg, (x, y), 3.0, 1.5);
+    draw_break(svg, (x, y));
+}
+
+/// Draws two slashes, the sign of a break in a line. A cross would mean a lost message.
+fn draw_break(svg: &mut SvgBuilder, (x, y): Point) {
+    for x in [x - 2.0, x + 2.0] {
+        svg.line([x - 1.6, y + 4.0, x + 1.6, y - 4.0], Style::line(Colour::Bad, 1.6));
+    }
 }
 
 /// Draws an arrow along the first `length` pixels of `track`.

@@ -18,6 +18,8 @@ use switchyard_diagram::svg::Colour;
 /// The number of entries by which a follower may lag under a workload without being reported as
 /// behind.
 const NORMAL_LAG: u64 = 8;
+/// The time for which the caption mentions a crash.
+const CRASH_NEWS_AGE: Duration = Duration::from_millis(45);
 
 /// Returns the caption for the stage (the animated picture of the run).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -74,9 +76,11 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         None if commit == 0 => lang.translate(Text::LogsCaptionStart).to_owned(),
         None => lang.translate_with(Text::LogsCaptionLeaderless, &[&counts[2]]),
     });
+    // A more important event may have taken the first line just before a crash.
+    let crash = recent_crash(frame, lang).filter(|crash| *crash != summary);
     StageCaption {
         text: summary,
-        detail: detail.unwrap_or_else(|| {
+        detail: first_note_in(Colour::Bad).or(crash).or(detail).unwrap_or_else(|| {
             with_counts(if commit == 0 {
                 Text::LogsLeaderOverwritesRule
             } else {
@@ -86,6 +90,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
 }
 
+/// Describes each log in a sentence, for a screen reader.
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let world = frame.world();
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
@@ -169,6 +174,16 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
     Some(event_headline(frame, lang, event))
 }
 
+/// Describes a crash that has just happened.
+fn recent_crash(frame: &Frame, lang: Lang) -> Option<String> {
+    let trace = frame.trace();
+    let view = &frame.view;
+    let past = trace.until(view.next).rev().take(RECENT_EVENTS_MAX);
+    let mut recent = past.take_while(|event| view.now.since(event.at) <= CRASH_NEWS_AGE);
+    let crash = recent.find(|event| matches!(event.kind, EventKind::ReplicaCrashed { .. }))?;
+    Some(event_headline(frame, lang, crash))
+}
+
 /// Returns the importance of `event` for the caption: 0 if it does not concern logs, 1 if a
 /// workload causes it constantly, and more for rarer events.
 fn caption_priority(event: &Event) -> u8 {
@@ -199,7 +214,7 @@ fn caption_priority(event: &Event) -> u8 {
     }
 }
 
-pub fn role_label(vocabulary: Vocabulary, row: &Row) -> &'static str {
+fn role_label(vocabulary: Vocabulary, row: &Row) -> &'static str {
     match row.node.health {
         Health::Crashed => vocabulary.lang.translate(Text::Crashed),
         Health::Paused => vocabulary.lang.translate(Text::Paused),

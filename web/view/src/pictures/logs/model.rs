@@ -13,15 +13,13 @@ use switchyard_api::world::{ReplicaLog, World};
 /// The maximum number of recent events that are read.
 pub const RECENT_EVENTS_MAX: usize = 8_000;
 /// The maximum number of entries that are compared between two logs.
-pub const COMPARED_MAX: usize = 256;
+const COMPARED_MAX: usize = 256;
 
 /// The logs of all control nodes.
 pub struct Logs<'a> {
     pub rows: Vec<Row<'a>>,
     /// The row of the leader.
     leader: Option<usize>,
-    /// The highest index in any log.
-    pub last_index: u64,
     /// The first and last index affected by the first safety violation.
     pub violation_range: Option<(u64, u64)>,
     /// Whether the entries in `violation_range` were committed and a leader was then elected
@@ -65,11 +63,6 @@ impl<'a> Logs<'a> {
         // `broken` is the run's first safety violation, if any.
         let mut logs = Self {
             leader: frame.leader().map(|leader| leader.id.index()),
-            last_index: rows
-                .iter()
-                .map(|row| row.last_index.max(row.reported_durable))
-                .max()
-                .unwrap_or(0),
             violation_range: violation_range(frame),
             has_lost_commits: view
                 .broken
@@ -108,15 +101,6 @@ impl<'a> Logs<'a> {
     /// Returns the leader's replication state for the node of `row`.
     pub fn peer(&self, row: &Row) -> Option<&'a PeerView> {
         self.leader_of(row)?.node.replica.peers.iter().find(|peer| peer.id == row.node.id)
-    }
-
-    /// Returns the most common term at `index`, and the number of logs that have it or a snapshot
-    /// that covers it.
-    pub fn copies(&self, index: u64) -> Option<(Term, usize)> {
-        let terms: Vec<_> = self.rows.iter().filter_map(|row| row.term(index)).collect();
-        let count = |term: &Term| (*term, terms.iter().filter(|other| *other == term).count());
-        let (term, count) = terms.iter().map(count).max_by_key(|(term, count)| (*count, *term))?;
-        Some((term, count + self.rows.iter().filter(|row| index <= row.snapshot_index).count()))
     }
 
     fn conflict(&self, row_index: usize) -> Option<u64> {
@@ -207,12 +191,6 @@ impl<'a> Row<'a> {
             Some(log) => log.entry(Index(index)),
             None => self.node.log.iter().find(|entry| entry.index.0 == index).copied(),
         }
-    }
-
-    pub fn term_on_disk(&self, index: u64) -> Option<Term> {
-        let Some(log) = &self.log else { return self.term(index) };
-        log.term_on_disk(Index(index))
-            .filter(|term| *term != Term(0) && index > self.snapshot_index)
     }
 }
 

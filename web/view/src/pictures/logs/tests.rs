@@ -1,6 +1,4 @@
-use super::cell::{EntryState, StorageKind};
-use super::model::Logs;
-use super::{PICTURE, columns};
+use super::PICTURE;
 use crate::frame::Frame;
 use crate::pictures::test_support::{self, DESKTOP_SIZE, RenderedPicture};
 use crate::player::Player;
@@ -32,15 +30,14 @@ fn caption_text(frame: &Frame) -> String {
     (PICTURE.caption)(frame, Lang::En).text
 }
 
-/// Returns the log indexes at which the disk cell of `node` satisfies `predicate`.
-fn disk_indexes_where(frame: &Frame, node: usize, predicate: fn(EntryState) -> bool) -> Vec<u64> {
-    let world = frame.world();
-    let logs = Logs::new(frame, &world);
-    (1..=logs.last_index)
-        .filter(|index| {
-            EntryState::at(&logs.rows[node], StorageKind::Disk, *index).is_some_and(predicate)
-        })
-        .collect()
+/// Returns the texts of the picture at the size of a laptop.
+fn texts(frame: &Frame) -> Vec<String> {
+    let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
+    drawn.texts.into_iter().map(|(text, ..)| text).collect()
+}
+
+fn shows(frame: &Frame, text: &str) -> bool {
+    texts(frame).iter().any(|drawn| drawn == text)
 }
 
 #[test]
@@ -60,58 +57,14 @@ fn picture_is_legible_under_every_protocol_with_a_log() {
 }
 
 #[test]
-fn cells_and_commit_marks_match_the_view() {
-    for key in ["log-repair", "snapshot"] {
-        test_support::for_each_frame(&mut test_support::player(key), 7, |frame| {
-            let world = frame.world();
-            let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
-            let logs = Logs::new(frame, &world);
-            // Each column is the first and last log index that it covers.
-            let columns = columns::choose(&logs, 9);
-            assert!(columns.len() <= 9);
-            assert!(columns[0].0 == 1);
-            assert!(columns.windows(2).all(|pair| pair[0].1 + 1 == pair[1].0));
-
-            for row in logs.rows.iter().filter(|row| !row.is_down()) {
-                for entry in &row.node.log {
-                    assert_eq!(
-                        EntryState::at(row, StorageKind::Memory, entry.index.0),
-                        Some(EntryState::InMemory(entry.term))
-                    );
-                }
-
-                let (commit, key) =
-                    (row.node.replica.commit_index, format!("commit-{}", row.node.id.0));
-                assert_eq!(drawn.texts_of(&key), [format!("commit index {commit}")]);
-                let column_heading = drawn
-                    .texts
-                    .iter()
-                    .find(|(text, area, _)| area.y < 30.0 && *text == commit.to_string());
-                let (_, (x, _)) = drawn.items_with_prefix(&key)[0];
-                assert!(
-                    column_heading
-                        .is_none_or(|(_, area, _)| (0.0..100.0).contains(&(x - area.right()))),
-                    "{key} at {x}"
-                );
-            }
-        });
-    }
-}
-
-#[test]
 fn new_leader_lacks_the_entries_that_its_disk_only_cached() {
-    let lost: Vec<_> = (112..=175).collect();
-    assert_eq!(
-        disk_indexes_where(&frame_at("lying-disk", 5_999), 1, |cell| matches!(
-            cell,
-            EntryState::Cached(_)
-        )),
-        lost
-    );
-    assert_eq!(
-        disk_indexes_where(&frame_at("lying-disk", 6_050), 1, |cell| cell == EntryState::Forgotten),
-        lost
-    );
+    let before = frame_at("lying-disk", 5_999);
+    for text in ["112", "cached", "Its disk says “stored”, but has 112 to 175 only in its cache."]
+    {
+        assert!(shows(&before, text), "{text}");
+    }
+    assert!(shows(&frame_at("lying-disk", 6_050), "lost"));
+
     let frame = frame_at("lying-disk", 6_304);
     assert_eq!(
         caption_text(&frame),
@@ -123,21 +76,34 @@ fn new_leader_lacks_the_entries_that_its_disk_only_cached() {
 
 #[test]
 fn damage_and_conflicts_are_drawn_until_they_are_repaired() {
-    assert_eq!(
-        disk_indexes_where(&frame_at("corrupt-disk", 7_000), 1, |cell| cell == EntryState::Corrupt),
-        [51]
-    );
+    let corrupt = frame_at("corrupt-disk", 7_000);
+    assert!(shows(&corrupt, "51"));
+    assert!(shows(&corrupt, "corrupt"));
     let repaired = frame_at("corrupt-disk", 8_200);
-    assert_eq!(disk_indexes_where(&repaired, 1, |cell| cell == EntryState::Corrupt), [0; 0]);
+    assert!(!shows(&repaired, "corrupt"));
     assert_eq!(caption_text(&repaired), "n2 repairs entry 51 with the copy of n1.");
-    let conflicts = |millis| {
-        disk_indexes_where(&frame_at("log-repair", millis), 6, |cell| {
-            matches!(cell, EntryState::Conflicting(_))
-        })
-    };
-    assert_eq!(conflicts(35), (4..=11).collect::<Vec<_>>());
-    assert!(conflicts(500).is_empty());
-    assert!(caption_text(&frame_at("figure-8", 75)).starts_with("n1 does not commit entry 2"));
+
+    let conflict = "From index 4 on it conflicts with the leader's log.";
+    assert!(shows(&frame_at("log-repair", 35), conflict));
+    assert!(!shows(&frame_at("log-repair", 500), conflict));
+}
+
+#[test]
+fn a_phone_shows_old_damage_and_the_whole_of_short_logs() {
+    let drawn = RenderedPicture::render(&frame_at("corrupt-disk", 7_000), Lang::En, [358.0, 460.0]);
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "corrupt"));
+
+    let drawn = RenderedPicture::render(&frame_at("log-repair", 35), Lang::En, [358.0, 460.0]);
+    for index in ["9", "10", "11", "12", "13"] {
+        assert!(drawn.texts.iter().any(|(text, ..)| text == index), "{index}");
+    }
+}
+
+#[test]
+fn figure_8_narrates_the_held_commit_and_the_crash() {
+    let caption = (PICTURE.caption)(&frame_at("figure-8", 75), Lang::En);
+    assert!(caption.text.starts_with("n1 does not commit entry 2"));
+    assert_eq!(caption.detail, "n1 crashes; what is on its disk is kept.");
 }
 
 #[test]

@@ -1,15 +1,13 @@
 //! The part of one log that falls into one column.
 
-use super::Table;
-use crate::drawing::{FOLLOWED, draw_centred_label, draw_with_emphasis, small_style, text_width};
-use crate::layout::log::{accepted_term, is_committed};
+use super::{Table, overlap};
+use crate::drawing::{
+    FOLLOWED, draw_centred_label, draw_cross, draw_with_emphasis, small_style, text_width,
+};
 use crate::pictures::ClickAction;
-use crate::pictures::logs::columns::Column;
-use crate::pictures::logs::model::Row;
+use crate::pictures::cluster::state::{DiskMark, Entry, IndexRange, Node};
 use crate::text::Text;
-use crate::wording::entry::entry_label;
 use switchyard_api::consensus::Term;
-use switchyard_api::view::{EntryKind, EntryView};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 pub(super) const RADIUS: f64 = 4.0;
@@ -17,18 +15,16 @@ const SMALL_FONT: Font = Font::plain(11.0);
 
 /// The content of a cell.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Cell {
+pub(super) enum Cell<'a> {
     /// Indexes after the end of the log.
     Empty,
     /// An index without an entry, before the end of the log.
     Hole,
     /// Indexes that the snapshot covers.
     Snapshot,
-    Entry {
-        entry: EntryView,
-        term: Term,
-        is_committed: bool,
-    },
+    Entry(&'a Entry),
+    /// Indexes that a faulty disk has harmed, with the label that says how.
+    Damaged(Text),
     /// `count` indexes after the snapshot, with the terms of the first and the last.
     Folded {
         count: u64,
@@ -46,28 +42,37 @@ pub(super) struct Marks {
     pub has_next: bool,
 }
 
-impl Cell {
-    pub fn new(row: &Row, (first, last): Column) -> Self {
-        let start = first.max(row.snapshot_index + 1);
-        let end = last.min(row.last_index);
-        let term =
-            |index| accepted_term(row.node, index).or_else(|| row.term(index)).unwrap_or_default();
+impl<'a> Cell<'a> {
+    pub fn new(node: &'a Node, (first, last): IndexRange) -> Self {
+        for (range, mark) in
+            node.disk_marks.iter().filter(|(range, _)| overlap(*range, (first, last)))
+        {
+            match mark {
+                DiskMark::Cached if first >= range.0 => {
+                    return Self::Damaged(Text::LogsCellCached);
+                }
+                DiskMark::Lost if first > node.last_index() => {
+                    return Self::Damaged(Text::LogsCellLost);
+                }
+                DiskMark::Corrupt if first == last => return Self::Damaged(Text::LogsCellCorrupt),
+                _ => {}
+            }
+        }
+
+        let start = first.max(node.snapshot_index() + 1);
+        let end = last.min(node.last_index());
+        let term = |index| node.entry(index).map(|entry| entry.term).unwrap_or_default();
         if first > end {
             Self::Empty
         } else if start > end {
             Self::Snapshot
         } else if first == last {
-            let is_committed = is_committed(row.node, first);
-            row.entry(first).map_or(Self::Hole, |entry| Self::Entry {
-                entry,
-                term: term(first),
-                is_committed,
-            })
+            node.entry(first).map_or(Self::Hole, Self::Entry)
         } else {
             Self::Folded {
                 count: end + 1 - start,
                 terms: [term(start), term(end)],
-                committed: (end.min(row.commit_index) + 1).saturating_sub(start),
+                committed: (end.min(node.replica.commit_index.0) + 1).saturating_sub(start),
                 follows_snapshot: start > first,
             }
         }
@@ -88,6 +93,13 @@ impl Cell {
         marks: Marks,
     ) {
         let area = self.draw_background(svg, table, area, is_earlier);
+        if let Self::Entry(entry) = self
+            && entry.conflicts
+        {
+            let colour = table.state.term_colour(entry.term);
+            svg.hatch(area.inset(1.0, 1.0), 6.0, Style::line(colour, 1.2).opacity(0.35));
+        }
+
         let indent = if area.width < 90.0 { 5.0 } else { 8.0 };
         let mut free = area.inset(1.5, 0.0);
         if marks.has_match {
@@ -107,8 +119,15 @@ impl Cell {
                 small_style(),
                 &[table.canvas.translate(Text::LogsHole)],
             ),
-            Self::Entry { entry, term, .. } => {
-                self.draw_entry(svg, table, &entry, term, [area, free])
+            Self::Entry(entry) => self.draw_entry(svg, table, entry, [area, free]),
+            Self::Damaged(text) => {
+                let style = TextStyle::new(12.0, Colour::Bad).bold();
+                let label = table.canvas.translate(text);
+                if text_width(style, label) + 4.0 <= free.width {
+                    draw_centred_label(svg, free, style, &[label]);
+                } else {
+                    draw_cross(svg, free.middle(), 3.5, 1.8);
+                }
             }
             Self::Snapshot | Self::Folded { .. } => {
                 let [long, short] = self.summaries(table, is_earlier);
@@ -133,10 +152,14 @@ impl Cell {
                 svg.rect(area, RADIUS, Style::fill(Colour::Text).fill_opacity(0.035));
                 return area;
             }
-            Self::Snapshot => Colour::Slate,
-            Self::Entry { term, .. } | Self::Folded { terms: [_, term], .. } => {
-                Colour::for_term(table.vocabulary.term_ordinal(term))
+            Self::Damaged(_) => {
+                let style = Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.0);
+                svg.rect(area.inset(0.5, 0.5), RADIUS, style);
+                return area;
             }
+            Self::Snapshot => Colour::Slate,
+            Self::Entry(entry) => table.state.term_colour(entry.term),
+            Self::Folded { terms: [_, term], .. } => table.state.term_colour(term),
         };
 
         let (stack, area) = area.split_left(if is_earlier { 9.0 } else { 0.0 }, 0.0);
@@ -162,9 +185,9 @@ impl Cell {
 
     fn is_solid(self) -> bool {
         match self {
-            Self::Empty | Self::Hole => false,
+            Self::Empty | Self::Hole | Self::Damaged(_) => false,
             Self::Snapshot => true,
-            Self::Entry { is_committed, .. } => is_committed,
+            Self::Entry(entry) => entry.is_committed,
             Self::Folded { count, committed, .. } => committed == count,
         }
     }
@@ -200,18 +223,16 @@ impl Cell {
         self,
         svg: &mut SvgBuilder,
         table: &Table,
-        entry: &EntryView,
-        term: Term,
+        entry: &Entry,
         [area, mut free]: [Area; 2],
     ) {
-        let frame = table.canvas.frame;
         let label = fitting_label(table, entry, free.width);
         let (middle, y) = area.middle();
         let small = TextStyle::new(SMALL_FONT.size, self.ink());
-        let term = table.vocabulary.term_label(term);
+        let term = table.vocabulary.term_label(entry.term);
         let after_term = free.split_left(text_width(small.bold(), &term), 9.0).1;
         // The label of a no-op names its term already.
-        let needs_term = table.has_several_terms && entry.what != EntryKind::Noop;
+        let needs_term = table.has_several_terms && !entry.is_noop && label != term;
         if needs_term && text_width(small, &label) + 2.0 <= after_term.width {
             svg.text(free.x + 3.5, y + 4.2, small.bold(), &term);
             free = after_term;
@@ -226,39 +247,45 @@ impl Cell {
         let width = text_width(style, &label);
         let x = (middle - width / 2.0).min(free.right() - width).max(free.x);
 
-        let followed = entry.task.filter(|task| frame.followed_task == Some(*task));
-        let name = followed.map(|task| frame.task_name(task)).unwrap_or_default();
+        let name = if entry.is_followed { table.state.followed_name.as_str() } else { "" };
         let colour = if self.is_solid() { style.colour } else { FOLLOWED };
         draw_with_emphasis(
             svg,
             (x, y + 4.2),
             style,
             &label,
-            &name,
+            name,
             TextStyle { colour, ..style.bold() },
         );
+        if entry.is_ignored {
+            draw_strike(svg, (x, y), width, style.colour);
+        }
 
-        if entry.task.is_some_and(|task| table.canvas.is_selected(ClickAction::Task(task))) {
+        // The page outlines the selected subject of a cell that names it.
+        if let Some(task @ ClickAction::Task(_)) = entry.subject
+            && table.canvas.is_selected(task)
+            && !table.names_subjects
+        {
             svg.rect(area.inset(-1.0, -1.0), RADIUS + 1.0, Style::line(Colour::Text, 2.0));
         }
     }
 }
 
-/// Returns the label of `entry` or, if that is wider than `max_width`, the name of its task or
-/// container. A label that ends in the middle of a number would name another task.
-fn fitting_label(table: &Table, entry: &EntryView, max_width: f64) -> String {
-    let frame = table.canvas.frame;
-    let label = entry_label(frame, table.canvas.lang, entry);
-    let shorter = match (entry.task, entry.container) {
-        _ if SMALL_FONT.width(&label) <= max_width => return label,
-        (Some(task), _) => frame.task_name(task),
-        (_, Some(container)) => frame.container_name(container),
-        _ if entry.what == EntryKind::Noop => {
-            table.vocabulary.fill(Text::RingTerm, &[&table.vocabulary.term_label(entry.term)])
-        }
-        _ => label,
-    };
-    SMALL_FONT.truncate(&shorter, max_width)
+/// Returns the longest label of `entry` that is no wider than `max_width`. A label that ends in the
+/// middle of a number would name another task.
+fn fitting_label(table: &Table, entry: &Entry, max_width: f64) -> String {
+    if SMALL_FONT.width(&entry.label) <= max_width {
+        entry.label.clone()
+    } else if entry.subject.is_none() && SMALL_FONT.width(&entry.short_label) > max_width {
+        SMALL_FONT.truncate(&table.vocabulary.term_label(entry.term), max_width)
+    } else {
+        SMALL_FONT.truncate(&entry.short_label, max_width)
+    }
+}
+
+/// Strikes out a label of this `width` that begins at a point, to show that its entry is ignored.
+pub(super) fn draw_strike(svg: &mut SvgBuilder, (x, y): (f64, f64), width: f64, colour: Colour) {
+    svg.line([x - 1.0, y + 0.5, x + width + 1.0, y + 0.5], Style::line(colour, 1.0));
 }
 
 /// Draws the box of an entry: solid if it is committed, and dashed if not.

@@ -5,20 +5,18 @@ use super::{Table, format_range, strong_style};
 use crate::drawing::{
     draw_centred_label, draw_cross, draw_crown, draw_label, draw_label_in, small_style, text_width,
 };
-use crate::layout::partitions::connected_components;
 use crate::pictures::ClickAction;
 use crate::pictures::canvas::test_group;
-use crate::pictures::cluster::nodes::{term_colour, wears_crown};
-use crate::pictures::logs::model::Row;
+use crate::pictures::cluster::state::{DiskMark, Node};
 use crate::text::Text;
 use switchyard_api::consensus::Role;
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle};
 
 /// The logs that share a row.
 struct Group<'a> {
     /// Invariant: there is at least one member.
-    members: Vec<&'a Row<'a>>,
-    cells: Vec<Cell>,
+    members: Vec<&'a Node>,
+    cells: Vec<Cell<'a>>,
     /// The side of a partition that the members are on.
     side: usize,
     /// Whether the only member is selected or leads, so that it is neither shared nor left out.
@@ -46,31 +44,31 @@ pub(super) fn draw(svg: &mut SvgBuilder, table: &Table) {
 
 /// Returns a group for each log or, if there are too few rows, for each set of equal logs.
 fn group_logs<'a>(table: &Table<'a>) -> Vec<Group<'a>> {
-    let must_share = table.row_count < table.logs.rows.len();
+    let must_share = table.row_count < table.state.nodes.len();
     let mut groups: Vec<Group> = Vec::new();
-    for (row, side) in table.logs.rows.iter().zip(connected_components(&table.canvas.frame.view)) {
+    for (node, side) in table.state.nodes.iter().zip(table.state.sides()) {
         let cells: Vec<Cell> =
-            table.columns.iter().map(|(column, _)| Cell::new(row, *column)).collect();
+            table.columns.iter().map(|(column, _)| Cell::new(node, *column)).collect();
         let is_prominent =
-            wears_crown(row.node) || table.canvas.is_selected(ClickAction::Replica(row.node.id));
+            node.wears_crown() || table.canvas.is_selected(ClickAction::Replica(node.id));
         let equal = groups.iter_mut().find(|group| {
             must_share
                 && !is_prominent
                 && !group.is_prominent
                 && group.side == side
-                && group.members[0].is_down() == row.is_down()
+                && group.members[0].is_down() == node.is_down()
                 && group.cells == cells
         });
         match equal {
-            Some(group) => group.members.push(row),
-            None => groups.push(Group { members: vec![row], cells, side, is_prominent }),
+            Some(group) => group.members.push(node),
+            None => groups.push(Group { members: vec![node], cells, side, is_prominent }),
         }
     }
     groups
 }
 
 /// Removes the groups that do not fit, leaving a row to name their members, and returns these.
-fn leave_out<'a>(groups: &mut Vec<Group<'a>>, row_count: usize) -> Vec<&'a Row<'a>> {
+fn leave_out<'a>(groups: &mut Vec<Group<'a>>, row_count: usize) -> Vec<&'a Node> {
     let mut left_out = Vec::new();
     while groups.len() + usize::from(!left_out.is_empty()) > row_count {
         let position = groups.iter().rposition(|group| !group.is_prominent).unwrap_or(0);
@@ -81,23 +79,23 @@ fn leave_out<'a>(groups: &mut Vec<Group<'a>>, row_count: usize) -> Vec<&'a Row<'
     left_out
 }
 
-fn names(rows: &[&Row]) -> String {
-    rows.iter().map(|row| row.node.name.as_str()).collect::<Vec<_>>().join(" ")
+fn names(nodes: &[&Node]) -> String {
+    nodes.iter().map(|node| node.name.as_str()).collect::<Vec<_>>().join(" ")
 }
 
 impl Group<'_> {
     fn draw(&self, svg: &mut SvgBuilder, table: &Table, area: Area) {
-        if table.canvas.is_selected(ClickAction::Replica(self.members[0].node.id)) {
+        if table.canvas.is_selected(ClickAction::Replica(self.members[0].id)) {
             let style =
                 Style::fill(Colour::Accent).fill_opacity(0.08).with_outline(Colour::Accent, 1.0);
             svg.rect(area.inset(-3.0, 0.0), 6.0, style);
         }
 
-        let is_member = |id| self.members.iter().any(|row| row.node.id == id);
-        let known = table.logs.leader().map_or(&[][..], |leader| &leader.node.replica.peers);
+        let is_member = |id| self.members.iter().any(|node| node.id == id);
+        let known = table.state.leader().map_or(&[][..], |leader| &leader.replica.peers);
         let peers = || known.iter().filter(|peer| is_member(peer.id));
         let matched: Vec<u64> = peers().map(|peer| peer.match_index.0).collect();
-        let next: Vec<u64> = if table.is_raft {
+        let next: Vec<u64> = if table.state.is_raft {
             peers().map(|peer| peer.next_index.0).collect()
         } else {
             Vec::new()
@@ -111,21 +109,38 @@ impl Group<'_> {
                 !is_earlier && indexes.iter().any(|it| (first..=last).contains(it))
             };
             // The band behind the followed task would muddy the tint of its cell.
-            if let Cell::Entry { entry, .. } = cell
-                && entry.task.is_some()
-                && entry.task == table.canvas.frame.followed_task
-            {
+            let entry = if let Cell::Entry(entry) = cell { Some(*entry) } else { None };
+            if entry.is_some_and(|entry| entry.is_followed) {
                 svg.rect(area, RADIUS, Style::fill(Colour::Panel));
             }
+
             let marks = Marks { has_match: is_marked(&matched), has_next: is_marked(&next) };
-            svg.with_parent(test_group("log-cell"), |svg| {
-                cell.draw(svg, table, area, is_earlier, marks)
-            });
+            let mut group = test_group("log-cell");
+            if table.names_subjects
+                && let Some(subject) = entry.and_then(|entry| entry.subject)
+            {
+                group = group.with("class", "cell").with("data-about", subject.token());
+            }
+            svg.with_parent(group, |svg| cell.draw(svg, table, area, is_earlier, marks));
+            if self.members[0].disk_marks.contains(&((first, last), DiskMark::Repaired)) {
+                svg.rect(area.inset(-1.0, -1.0), RADIUS + 1.0, Style::line(Colour::Good, 2.5));
+            }
         }
 
+        let first = svg.element_count();
         self.draw_name(svg, table, Area { width: table.cells.x - area.x, ..area });
+        if table.names_subjects {
+            let subject = format!("control-{}", self.members[0].id.0);
+            svg.group_from(first, Element::new("g").with("data-about", subject));
+        }
+
+        let area = area.split_left(table.cells.right() - area.x, 0.0).1;
+        if table.has_notes
+            && let Some((colour, note)) = &self.members[0].log_note
+        {
+            draw_label_in(svg, area.split_left(10.0, 0.0).1, TextStyle::new(12.0, *colour), note);
+        }
         if table.has_progress {
-            let area = area.split_left(table.cells.right() - area.x, 0.0).1;
             svg.with_parent(test_group("log-progress"), |svg| {
                 self.draw_progress(svg, table, [&matched, &next], area)
             });
@@ -134,10 +149,9 @@ impl Group<'_> {
 
     /// Draws the members' names, and a crown for a leader or a cross for nodes that are down.
     fn draw_name(&self, svg: &mut SvgBuilder, table: &Table, area: Area) {
-        let row = self.members[0];
-        let style = if row.is_down() { small_style().bold() } else { strong_style() };
-        let max_width =
-            area.width - if row.is_down() || wears_crown(row.node) { 22.0 } else { 4.0 };
+        let node = self.members[0];
+        let style = if node.is_down() { small_style().bold() } else { strong_style() };
+        let max_width = area.width - if node.is_down() || node.wears_crown() { 22.0 } else { 4.0 };
         let mut label = names(&self.members);
         for count in (1..self.members.len()).rev() {
             if text_width(style, &label) > max_width {
@@ -148,18 +162,18 @@ impl Group<'_> {
         let y = area.middle().1;
         draw_label(svg, (area.x + 2.0, y + 4.2), style, max_width, &label);
         let x = area.x + text_width(style, &label).min(max_width) + 15.0;
-        if row.is_down() {
+        if node.is_down() {
             draw_cross(svg, (x, y), 3.5, 1.8);
-        } else if wears_crown(row.node) {
-            let colour = term_colour(&table.canvas.frame.view, row.node);
-            let style = if row.node.stale { Style::line(colour, 1.2) } else { Style::fill(colour) };
+        } else if node.wears_crown() {
+            let colour = table.state.term_colour(node.replica.current_term);
+            let style = if node.stale { Style::line(colour, 1.2) } else { Style::fill(colour) };
             draw_crown(svg, (x, y), 14.0, style);
         }
     }
 
     /// Draws the members' match and next indexes as numbers.
     fn draw_progress(&self, svg: &mut SvgBuilder, table: &Table, indexes: [&[u64]; 2], area: Area) {
-        if table.logs.leader().is_some_and(|leader| leader.node.id == self.members[0].node.id) {
+        if table.state.leader().is_some_and(|leader| leader.id == self.members[0].id) {
             draw_centred_label(
                 svg,
                 area,

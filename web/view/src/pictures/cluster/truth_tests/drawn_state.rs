@@ -44,7 +44,7 @@ pub(super) fn check(picture: &Element, frame: &Frame) -> Check {
         };
         check_row(row, &columns, frame, node).map_err(|error| format!("{}: {error}", node.name))?;
     }
-    check_commit_line(find(picture, "commit-index")[0], &columns, frame)?;
+    check_commit_line(picture, &columns, frame)?;
     check_backlog(find(picture, "backlog")[0], frame)
 }
 
@@ -169,10 +169,39 @@ fn expected_label(frame: &Frame, entry: &EntryView) -> Option<String> {
     }
 }
 
-fn check_commit_line(group: &Element, columns: &[Column], frame: &Frame) -> Check {
-    let most_advanced = frame.view.control.iter().max_by_key(|node| node.replica.commit_index);
-    let Index(commit) = frame.leader().or(most_advanced).unwrap().replica.commit_index;
-    ensure!(text(group).ends_with(&format!(" {commit}")), "{:?} for {commit}", text(group));
+/// Returns the number on the commit line.
+pub(super) fn commit_line(picture: &Element) -> u64 {
+    text(find(picture, "commit-index")[0]).rsplit(' ').next().unwrap().parse().unwrap()
+}
+
+/// Returns the name and the term of each node that is drawn as a leader, and whether it is stale.
+pub(super) fn leaders(picture: &Element, frame: &Frame) -> Vec<(String, Term, bool)> {
+    let mut leaders = Vec::new();
+    for node in &frame.view.control {
+        let role = find(picture, &format!("control-{}", node.name))[0].attribute("data-role");
+        if let Some(rest) = role.unwrap().strip_prefix("leader") {
+            leaders.push((node.name.clone(), node.replica.current_term, rest == " stale"));
+        }
+    }
+    leaders
+}
+
+/// Returns the label of each cell in the row of `name`, and whether it is struck out.
+pub(super) fn row_labels(picture: &Element, name: &str) -> Vec<(String, bool)> {
+    let mut rows = find(picture, "log-row").into_iter();
+    let row = rows.find(|row| row.attribute("data-nodes") == Some(name)).unwrap();
+    let cells = find(row, "log-cell").into_iter();
+    cells.map(|cell| (text(cell), children(cell, "line").next().is_some())).collect()
+}
+
+fn check_commit_line(picture: &Element, columns: &[Column], frame: &Frame) -> Check {
+    let commit = commit_line(picture);
+    let known = frame.view.control.iter().map(|node| node.replica.commit_index.0).max().unwrap();
+    ensure!(known <= commit, "the line is at {commit}, but {known} is committed");
+    let applied = frame.view.control_tally.entries;
+    ensure!(commit <= applied.max(known), "the line is at {commit}, beyond any commit");
+
+    let group = find(picture, "commit-index")[0];
     let x = number(&group.children[0], "x1");
     let is_on_its_side =
         |it: &Column| (it.last > commit || it.x < x) && (it.first <= commit || it.x > x);

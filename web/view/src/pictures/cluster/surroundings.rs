@@ -1,0 +1,150 @@
+//! The parts of the ring's area that only a run has: the heading, the task wires with their
+//! messages, and the disc of an unreplicated control plane.
+
+use super::geometry::{Obstacles, Track};
+use super::messages::Placement;
+use super::naming::{Ends, Naming, Priority};
+use super::routes::Routes;
+use super::state::Message;
+use super::{HEADING_BASELINE, clients, from_frame, nodes};
+use crate::drawing::{TASK_FLOW, heading_style, text_width};
+use crate::pictures::Canvas;
+use crate::text::Text;
+use switchyard_api::trace::Site;
+use switchyard_api::view::MessageView;
+use switchyard_diagram::svg::{Area, Element, Style, SvgBuilder};
+
+/// The maximum number of messages drawn between control nodes, and again on the other wires. The
+/// oldest are drawn.
+const DRAWN_MAX: usize = 40;
+
+/// The layers that are drawn between those of the ring.
+pub trait Surroundings {
+    /// Draws whatever lies under the ring's wires, and adds it to `obstacles`.
+    fn draw_background(&self, _svg: &mut SvgBuilder, _obstacles: &mut Obstacles) {}
+
+    /// Draws whatever stands in for the nodes of an empty ring, and adds it to `obstacles`.
+    fn draw_substitute(&self, _svg: &mut SvgBuilder, _obstacles: &mut Obstacles) {}
+
+    /// Returns a placement for each message of the state, and draws the wires that they lack.
+    fn place_messages(&self, svg: &mut SvgBuilder, obstacles: &Obstacles) -> Vec<Placement>;
+}
+
+/// The surroundings of the ring in a frame of a run.
+pub struct RunSurroundings<'a> {
+    canvas: &'a Canvas<'a>,
+    routes: &'a Routes<'a>,
+    /// The messages that are drawn, each with its track from the sender to the receiver.
+    flights: Vec<(&'a MessageView, Ends, Track)>,
+    priorities: Vec<Priority>,
+}
+
+impl<'a> RunSurroundings<'a> {
+    /// Chooses the messages to draw, and appends them to `messages`.
+    pub fn new(
+        canvas: &'a Canvas<'a>,
+        routes: &'a Routes<'a>,
+        messages: &mut Vec<Message>,
+    ) -> Self {
+        let mut surroundings = Self { canvas, routes, flights: Vec::new(), priorities: Vec::new() };
+        let mut counts = [0; 2];
+        for view in &canvas.frame.view.messages {
+            let count = &mut counts[usize::from(view.what.purpose().is_some())];
+            if *count < DRAWN_MAX
+                && let Some(ends) = Ends::of(view)
+                && let Some(track) = surroundings.track(view, ends)
+            {
+                *count += 1;
+                let message = from_frame::message(canvas, view);
+                surroundings.flights.push((view, ends, track));
+                surroundings.priorities.push(message.priority);
+                messages.push(message);
+            }
+        }
+        surroundings
+    }
+
+    fn track(&self, message: &MessageView, ends: Ends) -> Option<Track> {
+        let (frame, routes) = (self.canvas.frame, self.routes);
+        // A picture without the gateway shows its reads and writes, but not its stream of tasks.
+        if ends.far_end == Site::Gateway
+            && routes.layout.gateway.is_none()
+            && (message.task.is_some() || Priority::of(frame, message) == Priority::Background)
+        {
+            return None;
+        }
+
+        let track = match ends.far_end {
+            Site::Client(class) => clients::track(&frame.view, routes.layout.clients?, class),
+            Site::Worker(to) if let (None, Site::Worker(from)) = (ends.hub, message.from) => {
+                routes.between_workers(from, to)?
+            }
+            site => routes.track(ends.hub?, site)?,
+        };
+        Some(if message.from == ends.far_end { track.reversed() } else { track })
+    }
+
+    fn draw_heading(&self, svg: &mut SvgBuilder, obstacles: &mut Obstacles) {
+        let is_replicated = !self.canvas.frame.view.control.is_empty();
+        let text = if is_replicated { Text::RingHeading } else { Text::ControlPlane };
+        let heading = self.canvas.translate(text);
+        let area =
+            Area::new(obstacles.bounds.x + 30.0, 2.0, text_width(heading_style(), heading), 16.0);
+        if obstacles.claim(&[area]).is_some() {
+            svg.text(area.x, HEADING_BASELINE, heading_style(), heading);
+        }
+    }
+
+    /// Draws a faint wire under each message to or from the gateway or a worker that has no task
+    /// wire, such as a request that goes to a follower.
+    fn draw_missing_wires(&self, svg: &mut SvgBuilder) {
+        let frame = self.canvas.frame;
+        let leader = frame.leader().map(|leader| leader.id);
+        let lacks_wire = |ends: &Ends| match ends.far_end {
+            Site::Control(_) | Site::Client(_) => false,
+            Site::Gateway if self.routes.layout.gateway.is_none() => true,
+            Site::Worker(_) if ends.hub.is_none() => true,
+            _ => !frame.view.control.is_empty() && ends.hub != leader,
+        };
+        // The group has the opacity, so that wires do not darken where they coincide.
+        let group = Element::new("g").with("opacity", "0.2").with("pointer-events", "none");
+        svg.with_parent(group, |svg| {
+            for (.., track) in self.flights.iter().filter(|(_, ends, _)| lacks_wire(ends)) {
+                svg.polyline(&track.0, Style::line(TASK_FLOW, 1.2));
+            }
+        });
+    }
+}
+
+impl Surroundings for RunSurroundings<'_> {
+    fn draw_background(&self, svg: &mut SvgBuilder, obstacles: &mut Obstacles) {
+        if self.routes.layout.has_columns {
+            self.draw_heading(svg, obstacles);
+        }
+        obstacles.lines.extend(self.routes.draw(svg, self.canvas.frame));
+    }
+
+    fn draw_substitute(&self, svg: &mut SvgBuilder, obstacles: &mut Obstacles) {
+        nodes::draw_ledger(svg, self.canvas, self.routes.ring, obstacles);
+    }
+
+    fn place_messages(&self, svg: &mut SvgBuilder, obstacles: &Obstacles) -> Vec<Placement> {
+        self.draw_missing_wires(svg);
+
+        let mut placements = Vec::new();
+        for (message, ends, track) in &self.flights {
+            let is_inbound = message.from == ends.far_end;
+            placements.push(Placement { track: track.clone(), is_inbound, slot: None });
+        }
+
+        let mut naming = Naming::new(self.canvas.frame, self.routes, obstacles);
+        for priority in Priority::LABELLED {
+            for (index, (message, ends, _)) in self.flights.iter().enumerate() {
+                if self.priorities[index] == priority {
+                    placements[index].slot = naming.request(message, *ends);
+                }
+            }
+        }
+        placements
+    }
+}
