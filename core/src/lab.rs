@@ -9,7 +9,7 @@ pub use switchyard_laboratory::{
 };
 
 #[doc(hidden)]
-pub use switchyard_laboratory::workbench;
+pub use switchyard_laboratory::{replay, workbench};
 
 old_names!(lab);
 

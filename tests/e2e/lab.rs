@@ -61,6 +61,13 @@ async fn script_ms(page: &Page) -> Result<f64> {
             .context("the browser times its scripts")?)
 }
 
+/// Opens the built-in example `name` through the chooser.
+async fn choose(page: &Page, name: &str) -> Result<()> {
+    click(page, "scenario").await?;
+    page.fill("scenario-words", name).await?;
+    click(page, &format!("choose-{name}")).await
+}
+
 /// Checks that the page has no horizontal overflow and, by the axe-core checker, no accessibility
 /// violations.
 async fn check_layout_and_accessibility(page: &Page, description: &str) -> Result<()> {
@@ -86,7 +93,7 @@ async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
         );
         ensure!(count(page, "#headline .bad").await? == 1, "{:?}", page.text("headline").await?);
         check_layout_and_accessibility(page, "the lock").await?;
-        page.select_option("scenario", "lock-with-fencing").await?;
+        choose(page, "lock-with-fencing").await?;
         page.wait_for("another verdict", async || {
             Ok((count(page, "#headline .good").await? == 1).then_some(()))
         })
@@ -202,7 +209,7 @@ async fn seed_search_blocks_no_frame_can_be_cancelled_and_shows_its_counterexamp
         let is_busy = cpu_samples.windows(2).any(|pair| pair[1] - pair[0] > 50.0);
         ensure!(!is_busy || blocked.iter().all(|ms| *ms <= 50.0), "scripts ran for {blocked:?} ms");
 
-        page.select_option("scenario", "dynamo").await?;
+        choose(page, "dynamo").await?;
         page.wait_for("another hunt", async || {
             Ok(page.text("hunt-result").await?.filter(String::is_empty))
         })
@@ -233,6 +240,32 @@ async fn the_explorer_counts_states_and_its_counterexample_opens_as_a_run() -> R
         ensure!(count(page, "#headline .bad").await? == 1, "{:?}", page.text("headline").await?);
         ensure!(count(page, ".picture [data-stop]").await? > 3, "the counterexample is not drawn");
         check_layout_and_accessibility(page, "a counterexample").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_counterexample_of_replicas_plays_in_the_cluster_picture() -> Result<()> {
+    with_page("lab_playback", async |page| {
+        open(page, "").await?;
+        let schedule = "version: 1\nschedule:\n  control: {raft: {nodes: 3, pre_vote: false}}\n  \
+                        steps: [campaign n1, exchange RequestVote n1 n2]\n";
+        page.evaluate::<()>(DROP_FILE, vec![json!("election.yaml"), json!(schedule)]).await?;
+        page.expect_text("event", &["n1: leads, term 1."]).await?;
+        page.expect_text("picture", &["leader", "AppendEntries", "commit index 0"]).await?;
+        check_layout_and_accessibility(page, "the cluster").await?;
+
+        click(page, "previous-state").await?;
+        page.expect_text("event", &["n1's RequestVote reaches n2."]).await?;
+        click(page, "play").await?;
+        page.expect_text("position", &["3 / 3"]).await?;
+
+        click(page, "messages").await?;
+        page.expect_text("picture", &["RequestVoteReply"]).await?;
+        click(page, "scenario").await?;
+        check_layout_and_accessibility(page, "the chooser").await?;
         Ok(())
     })
     .await

@@ -203,6 +203,16 @@ impl LabInput {
         Ok(Some(run))
     }
 
+    /// Returns the states through which a schedule leads its replicas, or `None` for any other
+    /// input. This serves the laboratory's page, and is not a stable interface.
+    #[doc(hidden)]
+    pub fn replay(&self) -> Option<crate::replay::Replay> {
+        match self.system()? {
+            (_, System::Schedule(schedule)) => Some(schedule.replay()),
+            _ => None,
+        }
+    }
+
     /// Tries `seeds` in order until `condition` holds in a run, and shrinks that run. `progress`
     /// receives the number of seeds tried, and returns false to cancel. Later seeds vary the
     /// protocol parameters that the source text does not name.

@@ -66,6 +66,9 @@ pub use builtin::{Builtin, Group, builtins};
 pub use experiment::Experiment;
 pub use lab_input::LabInput;
 pub use model::TextbookModel;
+// Public for the laboratory's page; it is not a stable interface.
+#[doc(hidden)]
+pub use replicas::replay;
 pub use replicas::{EtcdTrace, Step};
 pub use report::{Counterexample, LabInputInfo};
 pub use schedule::Schedule;

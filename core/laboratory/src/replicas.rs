@@ -16,6 +16,7 @@ mod facts; // exposes the state to predicates
 mod labels;
 mod ballots; // follows the ballots and values of Paxos
 mod record;
+pub mod replay;
 mod etcd;
 
 pub use etcd::EtcdTrace;
@@ -342,6 +343,9 @@ impl Replicas {
         });
         if let Some(rule) = message_to_check.and_then(|message| reaction.violation(&message)) {
             self.record_violation(rule, to);
+        }
+        if let Some(events) = &mut self.events {
+            events.push(Event::Handled(self.nodes.clone()));
         }
     }
 

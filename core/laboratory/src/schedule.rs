@@ -5,6 +5,7 @@ use super::condition::{Condition, any_violation_text};
 use super::guarantee::Guarantee;
 use super::protocol_params;
 use super::random_walk::{random_walk, replay_until, shrink_steps};
+use super::replicas::replay::{Replay, replay_steps};
 use super::replicas::{Replicas, Step, describe_steps, etcd_trace, is_name_of, record_steps};
 use super::timed_walk::timed_walk;
 use serde::{Deserialize, Serialize};
@@ -287,6 +288,10 @@ impl Schedule {
             recording.facts.push(protocol_params::excess_drift_text());
         }
         recording
+    }
+
+    pub(super) fn replay(&self) -> Replay {
+        replay_steps(self.initial_replicas(true), &self.control, &self.steps)
     }
 
     pub(super) fn etcd_trace(&self) -> crate::EtcdTrace {

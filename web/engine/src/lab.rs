@@ -2,6 +2,7 @@
 //! reads requests, and posts what the [`Handler`] replies.
 
 mod handler;
+mod replay;
 mod search;
 
 use crate::worker_scope;

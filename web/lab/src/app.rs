@@ -101,7 +101,7 @@ pub struct Lab {
     embedded: bool,
     editing: bool,
     /// The built-in examples and consistency models, which the web worker reports when it is ready.
-    catalogue: Catalogue,
+    catalogue: Rc<Catalogue>,
     requested: ViewSettings,
     /// The render request in flight.
     pending: Option<(ViewSettings, DrawOptions)>,
@@ -141,7 +141,7 @@ impl Component for Lab {
             language: browser::language(),
             embedded: browser::is_embedded(),
             editing: false,
-            catalogue: Catalogue::default(),
+            catalogue: Rc::default(),
             requested: settings_from_address(),
             pending: None,
             displayed: None,
@@ -286,7 +286,7 @@ impl Lab {
 
     fn on_reply(&mut self, cx: &Context<Self>, reply: Reply) {
         let outcome = match reply {
-            Reply::Ready(catalogue) => return self.catalogue = catalogue,
+            Reply::Ready(catalogue) => return self.catalogue = Rc::new(catalogue),
             Reply::Figure(svg) => return self.save(&svg.into(), "svg"),
             Reply::Shown(rendered) => Ok(*rendered),
             Reply::Refused(error) => Err(error),

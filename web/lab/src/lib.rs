@@ -10,6 +10,7 @@
 //! | `address` | the URL, and the snippet for other pages |
 //! | `app` | the state of the page, and its frame |
 //! | `picture`, `time_window`, `pager` | a drawing with its keyboard focus stops; zoom and pan; paging |
+//! | `playback`, `chooser` | stepping through a counterexample; the dialog of built-in examples |
 //! | `editor`, `share` | the text editor; links, downloads and the embedding snippet |
 //! | `hunt`, `explore`, `futures` | the search over random seeds; the model checker; probabilities from sampled continuations |
 //! | `host` | messages to and from the page around an embedded figure |
@@ -22,6 +23,8 @@ mod app;
 mod picture;
 mod time_window;
 mod pager;
+mod playback;
+mod chooser;
 mod editor;
 mod share;
 mod hunt;

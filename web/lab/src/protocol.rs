@@ -46,11 +46,11 @@ pub enum Request {
 pub struct DrawOptions {
     /// The key of a [`ConsistencyModel`].
     pub consistency: Option<String>,
-    /// The diagram to draw: operations or messages.
+    /// The diagram to draw: operations or messages. Without one, a schedule is drawn as a cluster.
     pub view: Option<View>,
     /// The data key whose operations are drawn, in a history with several keys.
     pub key: Option<String>,
-    /// The start and end of the displayed time range.
+    /// The start and end of the displayed time range. A cluster shows the state at its start.
     pub window: Option<(i64, i64)>,
     /// The picture's width in CSS pixels.
     pub width: u32,
@@ -89,11 +89,21 @@ pub enum Reply {
 /// The built-in examples and consistency models that the user can choose from.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Catalogue {
-    /// The title of each group of built-in examples, with the name and the title of each example. A
-    /// `Text` has both languages.
-    pub groups: Vec<(Text, Vec<(String, Text)>)>,
+    /// The title of each group of built-in examples, with its members.
+    pub groups: Vec<(Text, Vec<Example>)>,
     /// The consistency models.
     pub models: Vec<ConsistencyModel>,
+}
+
+/// A built-in example. A `Text` has both languages.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Example {
+    /// The example's name in URLs.
+    pub name: String,
+    /// The example's title.
+    pub title: Text,
+    /// The sentences that say what the example shows.
+    pub summary: Text,
 }
 
 /// A consistency model.
@@ -144,8 +154,12 @@ pub struct RenderedSource {
     pub pages: Vec<(i64, i64)>,
     /// The views that have something to show.
     pub views: Vec<View>,
-    /// The view of the drawing.
+    /// The view of the drawing, unless it shows the cluster.
     pub view: Option<View>,
+    /// Whether the source can be shown as a cluster, state by state.
+    pub has_cluster: bool,
+    /// The sentences about the event that led to the drawn state, if the cluster is shown.
+    pub event: Option<String>,
     /// The history's first keys, starting with the one that violates the model. Empty if the
     /// picture shows all keys.
     pub keys: Vec<String>,

@@ -3,7 +3,7 @@
 
 use super::ballots::{BallotHistory, PaxosState};
 use super::labels::{describe_role_change, format_log, format_message};
-use super::node::Register;
+use super::node::{Node, Register};
 use super::step::replica_name;
 use super::{Replicas, Step};
 use crate::guarantee::Guarantee;
@@ -24,6 +24,8 @@ pub(super) enum Event {
     Sent(ReplicaId, ReplicaId, Arc<AnyMessage<u8, Register>>),
     /// The arrival of the message with this serial number.
     Arrived(usize),
+    /// All replicas after the receiver has handled a message.
+    Handled(Vec<Arc<Node>>),
     /// A replica's status before and after a handler, and its vote afterwards.
     StatusChanged(ReplicaId, Status, Status, Option<ReplicaId>),
     PaxosChanged(ReplicaId, PaxosState),
@@ -176,6 +178,7 @@ impl<'a> Recorder<'a> {
                     self.recording.messages[serial].arrived = Some(at);
                     self.cause = Some(serial);
                 }
+                Event::Handled(_) => {}
                 Event::StatusChanged(id, before, after, _) => {
                     self.on_status_change(id, before, after)
                 }

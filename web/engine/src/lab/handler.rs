@@ -1,16 +1,17 @@
 //! The request handler for one input of the laboratory page (a history, trace or experiment to
 //! check), which caches its last verdict and probability curve. It needs no browser.
 
-use super::search;
+use super::{replay, search};
 use switchyard::import::UnsupportedFormat;
-use switchyard::lab::{Group, LabInput, builtins};
+use switchyard::lab::replay::Replay;
+use switchyard::lab::{Builtin, Group, LabInput, builtins};
 use switchyard_diagram::{
     Caption, FailureEstimate, JudgedRecording, Options, TimeScale, View, criterion_definition,
     draw_failure_probability, text,
 };
 use switchyard_history::{ConsistencyCheck, Criterion};
 use switchyard_lab::protocol::{
-    Catalogue, ConsistencyModel, DrawOptions, RenderedSource, Reply, Request, SourceInfo,
+    Catalogue, ConsistencyModel, DrawOptions, Example, RenderedSource, Reply, Request, SourceInfo,
 };
 
 /// The built-in example that the page opens by default.
@@ -28,12 +29,14 @@ const SAMPLES: u32 = 40;
 
 /// Returns the built-in examples and the consistency models.
 pub fn catalogue() -> Catalogue {
+    let example = |builtin: &Builtin| Example {
+        name: builtin.name.to_owned(),
+        title: builtin.title(),
+        summary: builtin.summary(),
+    };
     let group = |group: Group| {
         let members = builtins().filter(|builtin| builtin.group == group);
-        (
-            group.title(),
-            members.map(|builtin| (builtin.name.to_owned(), builtin.title())).collect::<Vec<_>>(),
-        )
+        (group.title(), members.map(example).collect::<Vec<_>>())
     };
     let model = |criterion: Criterion| {
         let (name, definition) = criterion_definition(criterion);
@@ -53,6 +56,8 @@ pub fn catalogue() -> Catalogue {
 pub struct Handler {
     input: LabInput,
     about: SourceInfo,
+    /// The states of a schedule that has steps.
+    replay: Option<Replay>,
     /// The most recently requested consistency model, and the result of checking it.
     last_check: Option<(Option<Criterion>, CheckResult)>,
     /// The most recently requested condition, and its probability curve.
@@ -95,7 +100,8 @@ impl Handler {
             conditions: info.conditions,
             explorable: info.explorable,
         };
-        Ok(Self { input, about, last_check: None, curve: None })
+        let replay = input.replay().filter(|replay| replay.states.len() > 1);
+        Ok(Self { input, about, replay, last_check: None, curve: None })
     }
 
     /// Handles `request` and returns the final reply. Progress replies are passed to `report`.
@@ -171,6 +177,9 @@ impl Handler {
                     .view
                     .filter(|view| rendered.views.contains(view))
                     .or(rendered.views.first().copied());
+                if self.replay.is_some() && options.view.is_none() {
+                    rendered.view = None;
+                }
                 rendered.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
                 rendered.keys.truncate(KEYS_MAX);
 
@@ -185,12 +194,28 @@ impl Handler {
             }
         }
 
+        rendered.has_cluster = self.replay.is_some();
+        if let Some(replay) = &self.replay
+            && options.view.is_none()
+        {
+            let (drawing, event) = replay::draw(replay, options);
+            rendered.drawing = Some(drawing);
+            rendered.event = Some(event);
+        }
+
         self.last_check = Some((requested, judgement));
         Ok(rendered)
     }
 
     fn check_history(&self, requested: Option<Criterion>) -> Result<CheckResult, String> {
-        let Some(run) = self.input.recorded_run()? else { return Ok(CheckResult::Nothing) };
+        let Some(mut run) = self.input.recorded_run()? else { return Ok(CheckResult::Nothing) };
+        // The arrows get the names that the messages have in the cluster picture.
+        let replayed = self.replay.iter().flat_map(|replay| &replay.messages);
+        for (arrow, message) in run.recording.messages.iter_mut().zip(replayed) {
+            let name = replay::message_name(message);
+            arrow.label = arrow.label.replacen(message.name.name(), name, 1);
+        }
+
         let effective = effective_criterion(&run.recording, requested);
         match (JudgedRecording::from_run(run, requested), effective) {
             (Ok(judged), _) => Ok(CheckResult::Judged(Box::new(judged))),
@@ -306,7 +331,7 @@ mod tests {
                 .groups
                 .iter()
                 .flat_map(|(_, members)| members)
-                .any(|(name, _)| Some(name) == link.as_ref())
+                .any(|example| Some(&example.name) == link.as_ref())
         );
         Ok(())
     }

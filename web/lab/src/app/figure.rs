@@ -6,6 +6,7 @@ use crate::browser;
 use crate::controls::{Select, icon_button, verdict_icon};
 use crate::pager::Pager;
 use crate::picture::Picture;
+use crate::playback::Playback;
 use crate::time_window::WindowMove;
 use std::rc::Rc;
 use switchyard_diagram::{Caption, Drawing, View};
@@ -56,12 +57,27 @@ impl Lab {
                 }
                 if !self.embedded { { self.display_controls(cx, displayed) } }
                 if let Some(drawing) = &displayed.drawing {
+                    { self.playback(cx, displayed, drawing) }
                     <Picture id="picture" label={caption.headline.clone()} drawing={Rc::clone(drawing)} {language}>{ reasons(caption) }</Picture>
                 } else {
                     { reasons(caption) }
                 }
             </>
         }
+    }
+
+    /// Renders the playback controls if `drawing` shows a state of the cluster.
+    fn playback(&self, cx: &Context<Self>, displayed: &Displayed, drawing: &Drawing) -> Html {
+        let Some(event) = displayed.rendered.event.clone() else { return Html::default() };
+        let last = drawing.whole.1;
+        // The controls answer at once, before the worker has drawn the requested state.
+        let index = self.requested.window.map_or(last, |(start, _)| start.min(last));
+        let seek = cx
+            .link()
+            .callback(|index: u32| Message::SetTimeWindow(Some((index.into(), index.into()))));
+        // The key ends the playback when another input is opened.
+        let key = displayed.rendered.info.link.clone().unwrap_or_default();
+        html! { <Playback {key} index={index as u32} last={last as u32} {event} language={self.language} {seek} /> }
     }
 
     /// Renders a placeholder for an input without a picture: an experiment for which no search has
@@ -130,22 +146,26 @@ impl Lab {
             .map(|model| model.definition.get(language))
             .filter(|definition| !summary.contains(definition));
 
-        let zoom_controls =
-            displayed.drawing.as_ref().and_then(|drawing| self.zoom_controls(cx, drawing));
+        let zoom_controls = match &displayed.drawing {
+            Some(drawing) if rendered.event.is_none() => self.zoom_controls(cx, drawing),
+            _ => None,
+        };
         let pager = displayed
             .drawing
             .as_ref()
             .and_then(|drawing| Pager::new(&rendered.pages, self.requested.window, drawing.window));
-        if rendered.views.len() < 2 && model.is_none() && zoom_controls.is_none() {
+        let has_several_views = rendered.views.len() + usize::from(rendered.has_cluster) > 1;
+        if !has_several_views && model.is_none() && zoom_controls.is_none() {
             return Html::default();
         }
 
         html! {
             <div class="choices">
                 <div class="row">
-                    if rendered.views.len() > 1 {
+                    if has_several_views {
                         <div class="views" role="group" aria-label={translate!(language, "View", "视图")}>
-                            { for rendered.views.iter().map(|view| self.view_button(cx, *view, rendered.view)) }
+                            if rendered.has_cluster { { self.view_button(cx, None, rendered.view) } }
+                            { for rendered.views.iter().map(|view| self.view_button(cx, Some(*view), rendered.view)) }
                         </div>
                     }
                     if let Some(model) = model { { self.model_field(cx, &model.key) } }
@@ -195,14 +215,16 @@ impl Lab {
         }
     }
 
-    fn view_button(&self, cx: &Context<Self>, view: View, current: Option<View>) -> Html {
-        let query = Query { view: Some(view), ..self.requested.query.clone() };
+    /// Renders the button for a diagram or, if `view` is `None`, for the cluster.
+    fn view_button(&self, cx: &Context<Self>, view: Option<View>, current: Option<View>) -> Html {
+        let query = Query { view, ..self.requested.query.clone() };
         let onclick = cx.link().callback(move |_| Message::SetQuery(query.clone()));
         let name = match view {
-            View::Operations => translate!(self.language, "Operations", "操作"),
-            View::Messages => translate!(self.language, "Messages", "消息"),
+            None => translate!(self.language, "Cluster", "集群"),
+            Some(View::Operations) => translate!(self.language, "Operations", "操作"),
+            Some(View::Messages) => translate!(self.language, "Messages", "消息"),
         };
-        html! { <button data-testid={view_key(view)} aria-pressed={(current == Some(view)).to_string()} {onclick}>{ name }</button> }
+        html! { <button data-testid={view.map_or("cluster", view_key)} aria-pressed={(current == view).to_string()} {onclick}>{ name }</button> }
     }
 
     fn zoom_controls(&self, cx: &Context<Self>, drawing: &Drawing) -> Option<Html> {

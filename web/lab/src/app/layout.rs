@@ -4,13 +4,14 @@
 use super::{Displayed, InputOrigin, Lab, Message, SearchTarget};
 use crate::address::Query;
 use crate::browser;
-use crate::controls::{Select, error_alert, icon};
+use crate::chooser::Chooser;
+use crate::controls::{error_alert, icon};
 use crate::editor::Editor;
 use crate::explore::Explore;
 use crate::futures::Futures;
 use crate::hunt::Hunt;
 use crate::share::Share;
-use switchyard_diagram::Text;
+use std::rc::Rc;
 use switchyard_navigation::{SiteSection, header};
 use switchyard_text::translate;
 use web_sys::HtmlInputElement;
@@ -105,22 +106,18 @@ impl Lab {
         }
     }
 
-    /// Renders the selector of built-in examples, the open and edit buttons, and the input's
+    /// Renders the chooser of built-in examples, the open and edit buttons, and the input's
     /// summary.
     fn source_picker(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
-        let render_option = |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.get(language) }</option> };
-        let group = |(title, members): &(Text, Vec<(String, Text)>)| {
-            html! { <optgroup label={title.get(language).to_owned()}>{ for members.iter().map(render_option) }</optgroup> }
-        };
-
         let chosen = match self.requested.origin {
             InputOrigin::Chooser => self.requested.source.as_string(),
             _ => self.url_fragment().map(str::to_owned),
         };
         let mut builtins = self.catalogue.groups.iter().flat_map(|(_, members)| members);
-        let value =
-            chosen.filter(|chosen| builtins.any(|(name, _)| name == chosen)).unwrap_or_default();
+        let value = chosen
+            .filter(|chosen| builtins.any(|example| example.name == *chosen))
+            .unwrap_or_default();
 
         let choose =
             cx.link().callback(|name: String| Message::Open(name.into(), InputOrigin::Chooser));
@@ -145,11 +142,7 @@ impl Lab {
         html! {
             <div class="subject">
                 <div class="row">
-                    <label class="unseen" for="scenario">{ translate!(language, "Scenario", "场景") }</label>
-                    <Select id="scenario" value={value.clone()} {choose}>
-                        <option value="" disabled=true hidden={!value.is_empty()}>{ self.title() }</option>
-                        { for self.catalogue.groups.iter().map(group) }
-                    </Select>
+                    <Chooser catalogue={Rc::clone(&self.catalogue)} name={value.clone()} title={self.title().to_owned()} {language} {choose} />
                     <label class="button">
                         { icon("M2 12.5v-9h4l1.5 2H14v7z") }{ translate!(language, "Open a file", "打开文件") }
                         <input class="unseen" type="file" data-testid="open" {onchange} />
@@ -224,8 +217,9 @@ impl Lab {
     }
 
     fn share_panel(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
-        let query =
-            Query { view: displayed.rendered.view, ..displayed.view_settings.query.clone() };
+        // A snippet names a diagram, so that of the cluster embeds the first one instead.
+        let view = displayed.rendered.view.or(displayed.rendered.views.first().copied());
+        let query = Query { view, ..displayed.view_settings.query.clone() };
         let link = if displayed.drawing.is_some() { self.url_fragment() } else { None };
         let snippet = link.map(|link| {
             query.embed_snippet(&browser::page_url(), link, self.title(), self.language)

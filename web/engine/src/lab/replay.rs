@@ -1,0 +1,326 @@
+//! Draws one state of a counterexample as the playground draws a cluster: the ring, its messages
+//! and the logs.
+
+use switchyard::lab::replay::{Replay, ReplayEntry, ReplayMessage};
+use switchyard_api::consensus::{Datum, Index, MessagePurpose, Role, Term};
+use switchyard_api::ids::Seq;
+use switchyard_api::trace::{MessageKind, Site};
+use switchyard_api::view::ProtocolView;
+use switchyard_diagram::svg::{Area, Colour, ColourScheme, Element, FONT_FAMILY, SvgBuilder};
+use switchyard_diagram::{Drawing, Language, Stop, Theme};
+use switchyard_lab::protocol::DrawOptions;
+use switchyard_text::translate;
+use switchyard_view::pictures::cluster_state::{ClusterState, Entry, Message, Node, Priority};
+use switchyard_view::pictures::{ClickAction, Interaction};
+use switchyard_view::text::Text;
+use switchyard_view::wording::message::MessageLabel;
+use switchyard_view::wording::vocabulary::Vocabulary;
+
+/// The maximum number of messages in one picture.
+const MESSAGES_MAX: usize = 40;
+/// The margin of a picture that is saved as a file.
+const FILE_MARGIN: f64 = 16.0;
+
+/// Returns the name of a message as its protocol's literature spells it.
+pub fn message_name(message: &ReplayMessage) -> &'static str {
+    MessageKind::from_consensus_message(message.name).protocol_name().unwrap_or_default()
+}
+
+/// Draws the state at the start of `options.window`, or else the last one, and returns it with the
+/// sentences about its event. The windows of the drawing are ranges of states.
+pub fn draw(replay: &Replay, options: &DrawOptions) -> (Drawing, String) {
+    let last = replay.states.len() - 1;
+    let index = options.window.map_or(last, |(start, _)| start.clamp(0, last as i64) as usize);
+    let language = options.language;
+    let state = cluster_state(replay, index, language);
+    let event = describe_event(replay, index, language);
+
+    let receiver = replay.states[index].arrived.map(|serial| replay.messages[serial].to);
+    let interaction =
+        Interaction { selected: receiver.map(ClickAction::Replica), ..Interaction::default() };
+    let width = f64::from(options.width.clamp(288, 4_000));
+    let area = Area::new(0.0, 0.0, width, state.preferred_height(width));
+    let (parts, stops): (Vec<_>, Vec<_>) = stops(&state).into_iter().unzip();
+
+    let svg = if options.theme == Theme::Page {
+        let mut svg = SvgBuilder::with_palette(Colour::variable);
+        state.draw(&mut svg, area, interaction);
+        let mut root = Element { children: svg.take_elements(), ..Element::new("svg") }
+            .with("width", width.to_string())
+            .with("height", area.height.to_string())
+            .with("viewBox", format!("0 0 {width} {}", area.height))
+            .with("font-family", FONT_FAMILY);
+        mark_stops(&mut root, &parts);
+        let mut text = String::new();
+        root.write(&mut text);
+        text
+    } else {
+        let is_dark = options.theme == Theme::Dark;
+        let mut svg =
+            SvgBuilder::new(if is_dark { ColourScheme::Dark } else { ColourScheme::Light });
+        svg.transformed(FILE_MARGIN, FILE_MARGIN, 1.0, |svg| state.draw(svg, area, interaction));
+        let size = [width, area.height].map(|length| length + 2.0 * FILE_MARGIN);
+        svg.finish(size, Colour::StageBackground, language.tag(), &event, "")
+    };
+
+    let legend = translate!(
+        language,
+        "A solid entry is one that its node knows to be committed. A cross is a message that never arrives.",
+        "实心的条目表示所在节点已知它已提交。叉号是永远不会送达的消息。"
+    );
+    let window = (index as i64, index as i64);
+    (Drawing { svg, stops, window, whole: (0, last as i64), legend }, event)
+}
+
+/// Fills the picture's data from the state at `index`.
+fn cluster_state(replay: &Replay, index: usize, language: Language) -> ClusterState {
+    let replicas = &replay.states[index].replicas;
+    let has_details = replicas[0].details.is_some();
+    let protocol =
+        ProtocolView { key: replay.protocol, numbering: replay.numbering, mistake: None };
+    let vocabulary = Vocabulary::new(Some(protocol), has_details, language);
+
+    // A restart must neither undo a commit nor restore a deposed leader.
+    let mut commit_index = Index::ZERO;
+    let mut newest_leader = Term::default();
+    for replica in replay.states[..=index].iter().flat_map(|state| &state.replicas) {
+        commit_index = commit_index.max(replica.view.commit_index);
+        if replica.view.role == Role::Leader {
+            newest_leader = newest_leader.max(replica.view.current_term);
+        }
+    }
+
+    let mut nodes = Vec::new();
+    for replica in replicas {
+        let view = replica.view.clone();
+        let stale = view.role == Role::Leader && view.current_term < newest_leader;
+        let details = replica.details.as_ref();
+        let mut node = Node::new(vocabulary, replica.name.clone(), view, details, stale);
+        node.log_note =
+            replica.note.as_ref().map(|note| (Colour::Text, note.get(language).to_owned()));
+        nodes.push(node);
+    }
+
+    let mut state = ClusterState::new(vocabulary, nodes);
+    state.commit_index = commit_index.0;
+    state.is_raft = !has_details;
+    state.elects_by_lease = replay.protocol == "primary_backup";
+    state.has_short_entries = true;
+    let serials = (0..replay.messages.len()).rev();
+    let in_flight = serials.filter_map(|serial| message(replay, serial, index, vocabulary));
+    state.messages = in_flight.take(MESSAGES_MAX).collect();
+    state.messages.reverse();
+
+    let find = |node: usize, index: u64| replicas[node].log.iter().find(|it| it.index.0 == index);
+    state.read_logs(&|node, index| Some(find(node, index)?.term), &mut |node, index| {
+        let (replica, entry) = (&replicas[node], find(node, index)?);
+        let is_chosen = replica.details.as_ref().is_some_and(|it| it.chosen.contains(&entry.index));
+        let term = vocabulary.fill(Text::RingTerm, &[&vocabulary.term_label(entry.term)]);
+        Some(Entry {
+            index,
+            term: entry.term,
+            label: entry_label(entry, vocabulary),
+            short_label: entry.value.clone().unwrap_or(term),
+            is_noop: entry.value.is_none(),
+            is_committed: is_chosen || entry.index <= replica.view.commit_index,
+            ..Entry::default()
+        })
+    });
+    state
+}
+
+fn entry_label(entry: &ReplayEntry, vocabulary: Vocabulary) -> String {
+    let noop = || vocabulary.fill(Text::EntryNoop, &["", "", &vocabulary.term_label(entry.term)]);
+    entry.value.clone().unwrap_or_else(noop)
+}
+
+/// Returns the message with this `serial` if it is in flight in the state at `index`. A message
+/// that never arrives is shown only in the state after it was sent.
+fn message(
+    replay: &Replay,
+    serial: usize,
+    index: usize,
+    vocabulary: Vocabulary,
+) -> Option<Message> {
+    let message = &replay.messages[serial];
+    let end = message.arrived.unwrap_or(message.sent + 1);
+    if !(message.sent..end).contains(&index) {
+        return None;
+    }
+
+    let language = vocabulary.lang;
+    let name_of = |node: usize| replay.states[0].replicas[node].name.clone();
+    let mut fields = Vec::new();
+    for (name, datum) in &message.fields {
+        let value = match datum {
+            Datum::Text(text) => text.clone(),
+            Datum::Replicas(set) => language
+                .join_with_and(&set.iter().map(|id| name_of(id.index())).collect::<Vec<_>>()),
+        };
+        fields.push((*name, value));
+    }
+
+    let end_names = [message.from, message.to].map(|id| name_of(id.index()));
+    let route = language.translate_with(Text::MessageRoute, &[&end_names[0], &end_names[1]]);
+    let label = message_label(message, vocabulary);
+    let mut parts = vec![message_name(message).to_owned(), route, label.content.clone()];
+    parts.retain(|part| !part.is_empty());
+
+    let purpose = message.name.purpose();
+    let is_next = message.arrived == Some(index + 1);
+    Some(Message {
+        id: Seq(serial as u64),
+        from: Site::Control(message.from),
+        to: Site::Control(message.to),
+        end_names,
+        progress: (index + 1 - message.sent) as f64 / (end + 1 - message.sent) as f64,
+        kind: message_name(message),
+        label,
+        description: parts.join(language.translate(Text::ListComma)),
+        fields,
+        // The message that arrives next has the first claim to a label.
+        priority: if is_next { Priority::Election } else { Priority::Routine },
+        is_reply: matches!(
+            purpose,
+            MessagePurpose::Vote
+                | MessagePurpose::Acknowledge
+                | MessagePurpose::StateReply
+                | MessagePurpose::ReadReply
+        ),
+        granted: message.granted,
+        // The messages of the last event had no chance to arrive.
+        lost: message.arrived.is_none() && index + 1 < replay.states.len(),
+    })
+}
+
+fn message_label(message: &ReplayMessage, vocabulary: Vocabulary) -> MessageLabel {
+    let language = vocabulary.lang;
+    let name = match (MessageKind::from_consensus_message(message.name), message.granted) {
+        (MessageKind::AppendReply, Some(true)) => language.translate(Text::MessageSuccess),
+        (MessageKind::AppendReply, Some(false)) => language.translate(Text::MessageFailure),
+        (MessageKind::Vote, Some(true)) => language.translate(Text::MessageVoteGranted),
+        (MessageKind::Vote, Some(false)) => language.translate(Text::MessageVoteRefused),
+        _ => message_name(message),
+    };
+    // A Zab proposal counts from the start of its epoch, which would contradict the drawn logs.
+    let has_indexes = name != "Propose";
+    let content = match &message.entries[..] {
+        _ if !message.summary.is_empty() => message.summary.clone(),
+        [entry] if has_indexes => format!("{}: {}", entry.index, entry_label(entry, vocabulary)),
+        [entry] => entry_label(entry, vocabulary),
+        [first, .., last] if has_indexes => {
+            let [first, last] = [first, last].map(|entry| entry.index.to_string());
+            language.translate_with(Text::MessageEntries, &[&first, &last])
+        }
+        _ => String::new(),
+    };
+    MessageLabel { name: name.to_owned(), content, brief: String::new() }
+}
+
+/// Describes the event that led to the state at `index`, and its effects.
+fn describe_event(replay: &Replay, index: usize, language: Language) -> String {
+    let state = &replay.states[index];
+    let mut sentences = Vec::new();
+    if index == 0 {
+        sentences.push(translate!(language, "The nodes start.", "各节点启动。"));
+    }
+    if let Some(message) = state.arrived.map(|serial| &replay.messages[serial]) {
+        let [from, to] = [message.from, message.to].map(|id| &state.replicas[id.index()].name);
+        let name = message_name(message);
+        sentences.push(translate!(
+            language,
+            "{from}'s {name} reaches {to}.",
+            "{from} 的 {name} 到达 {to}。"
+        ));
+    }
+    sentences.extend(state.sentences.iter().map(|sentence| sentence.get(language).to_owned()));
+    language.join_sentences(sentences)
+}
+
+/// Returns a stop for each node and each message, with the part of the picture that it describes.
+fn stops(state: &ClusterState) -> Vec<(ClickAction, Stop)> {
+    let vocabulary = state.vocabulary;
+    let language = vocabulary.lang;
+    let mut stops = Vec::new();
+    let mut add = |part, row, sentence| {
+        let id = stops.len();
+        stops.push((part, Stop { id, row, at: id as i64, sentence }));
+    };
+
+    for node in &state.nodes {
+        let term = vocabulary.term_label(node.replica.current_term);
+        let role = vocabulary.fill(Text::RoleInTerm, &[node.role_label, &term]);
+        let [last, commit] =
+            [node.replica.last_index, node.replica.commit_index].map(|index| index.to_string());
+        let mut sentences = vec![
+            language
+                .translate_with(Text::DescribeControlNode, &[&node.name, &role, &last, &commit]),
+        ];
+        sentences.extend(node.log_note.iter().map(|(_, note)| note.clone()));
+        add(ClickAction::Replica(node.id), 0, language.join_sentences(sentences));
+    }
+    for message in &state.messages {
+        let mut sentence = message.description.clone();
+        for (name, value) in &message.fields {
+            sentence += &format!(" · {name} {value}");
+        }
+        add(ClickAction::Message(message.id), 1, sentence);
+    }
+    stops
+}
+
+/// Gives each element that draws one of `parts` the position of that part as its `data-stop`.
+fn mark_stops(element: &mut Element, parts: &[ClickAction]) {
+    let part = element.attribute("data-touch").and_then(ClickAction::parse);
+    if let Some(position) = parts.iter().position(|other| Some(*other) == part) {
+        element.attributes.push(("data-stop", position.to_string()));
+    }
+    for child in &mut element.children {
+        mark_stops(child, parts);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard::lab::LabInput;
+
+    fn replay(steps: &str) -> Replay {
+        let text = format!(
+            "{{version: 1, schedule: {{control: {{raft: {{nodes: 3, pre_vote: false}}}}, steps: [{steps}]}}}}"
+        );
+        LabInput::open(&text).unwrap().replay().unwrap()
+    }
+
+    #[test]
+    fn each_delivery_of_a_step_is_a_state_of_its_own() {
+        let replay = replay("campaign n1, exchange RequestVote n1 n2");
+        let events: Vec<_> =
+            (0..replay.states.len()).map(|it| describe_event(&replay, it, Language::En)).collect();
+        assert_eq!(
+            events,
+            [
+                "The nodes start.",
+                "n1 campaigns. n1: campaigns, term 1.",
+                "n1's RequestVote reaches n2.",
+                "n2's RequestVoteReply reaches n1. n1: leads, term 1.",
+            ]
+        );
+
+        let messages = cluster_state(&replay, 1, Language::En).messages;
+        let flights: Vec<_> = messages.iter().map(|it| (&*it.end_names[1], it.lost)).collect();
+        assert_eq!(flights, [("n2", false), ("n3", true)]);
+    }
+
+    #[test]
+    fn a_restart_neither_undoes_a_commit_nor_restores_a_deposed_leader() {
+        let replay = replay(
+            "campaign n1, talk n1 n2 n3, restart n2, restart n3, campaign n2, talk n2 n3, \
+             restart n2, restart n3",
+        );
+        let state = cluster_state(&replay, replay.states.len() - 1, Language::En);
+        let known = state.nodes.iter().map(|node| node.replica.commit_index.0).max();
+        assert_eq!((state.commit_index, known), (2, Some(1)));
+        assert_eq!(state.nodes[0].role_label, "stale leader");
+    }
+}
