@@ -33,6 +33,8 @@ pub struct Replay {
 /// The replicas after one event.
 #[derive(Clone, Debug, Default)]
 pub struct ReplayState {
+    /// The number of the step to which the event belongs, or 0 at the start.
+    pub step: usize,
     /// The replicas, indexed by ID.
     pub replicas: Vec<ReplayReplica>,
     /// The index of the message whose arrival is the event, if it is one.
@@ -110,7 +112,8 @@ pub(crate) fn replay_steps(
     };
     builder.read_step(&mut replicas);
 
-    for step in steps {
+    for (number, step) in (1..).zip(steps) {
+        builder.next.step = number;
         if !replicas.take_step(step) {
             continue;
         }
@@ -205,6 +208,8 @@ impl Builder<'_> {
 
     fn add_state(&mut self, nodes: &[Arc<Node>]) {
         let mut state = std::mem::take(&mut self.next);
+        self.next.step = state.step;
+
         for Node { replica, .. } in nodes.iter().map(Arc::as_ref) {
             let view = replica.view();
             let mut log = Vec::new();

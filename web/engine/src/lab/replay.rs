@@ -221,9 +221,12 @@ fn message_label(message: &ReplayMessage, vocabulary: Vocabulary) -> MessageLabe
 fn describe_event(replay: &Replay, index: usize, language: Language) -> String {
     let state = &replay.states[index];
     let mut sentences = Vec::new();
-    if index == 0 {
-        sentences.push(translate!(language, "The nodes start.", "各节点启动。"));
-    }
+    let step = state.step;
+    sentences.push(if index == 0 {
+        translate!(language, "The nodes start.", "各节点启动。")
+    } else {
+        translate!(language, "Step {step}:", "第 {step} 步：")
+    });
     if let Some(message) = state.arrived.map(|serial| &replay.messages[serial]) {
         let [from, to] = [message.from, message.to].map(|id| &state.replicas[id.index()].name);
         let name = message_name(message);
@@ -234,7 +237,16 @@ fn describe_event(replay: &Replay, index: usize, language: Language) -> String {
         ));
     }
     sentences.extend(state.sentences.iter().map(|sentence| sentence.get(language).to_owned()));
-    language.join_sentences(sentences)
+
+    let mut text = language.join_sentences(sentences);
+    // A step that duplicates a message calls it by its name in files.
+    if state.arrived.is_none()
+        && let Some(copy) = replay.messages.iter().find(|message| message.sent == index)
+    {
+        text =
+            text.replace(&format!(" {} ", copy.name.name()), &format!(" {} ", message_name(copy)));
+    }
+    text
 }
 
 /// Returns a stop for each node and each message, with the part of the picture that it describes.
@@ -301,9 +313,9 @@ mod tests {
             events,
             [
                 "The nodes start.",
-                "n1 campaigns. n1: campaigns, term 1.",
-                "n1's RequestVote reaches n2.",
-                "n2's RequestVoteReply reaches n1. n1: leads, term 1.",
+                "Step 1: n1 campaigns. n1: campaigns, term 1.",
+                "Step 2: n1's RequestVote reaches n2.",
+                "Step 2: n2's RequestVoteReply reaches n1. n1: leads, term 1.",
             ]
         );
 

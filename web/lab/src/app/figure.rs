@@ -55,9 +55,8 @@ impl Lab {
                         <button class="link" onclick={|_| browser::click_button("#hunt.main")}>{ translate!(language, "Search the other runs", "搜寻其他运行") }</button>
                     </p>
                 }
-                if !self.embedded { { self.display_controls(cx, displayed) } }
+                if self.embedded { { self.playback(cx, displayed) } } else { { self.display_controls(cx, displayed) } }
                 if let Some(drawing) = &displayed.drawing {
-                    { self.playback(cx, displayed, drawing) }
                     <Picture id="picture" label={caption.headline.clone()} drawing={Rc::clone(drawing)} {language}>{ reasons(caption) }</Picture>
                 } else {
                     { reasons(caption) }
@@ -66,9 +65,12 @@ impl Lab {
         }
     }
 
-    /// Renders the playback controls if `drawing` shows a state of the cluster.
-    fn playback(&self, cx: &Context<Self>, displayed: &Displayed, drawing: &Drawing) -> Html {
-        let Some(event) = displayed.rendered.event.clone() else { return Html::default() };
+    /// Renders the playback controls if the picture shows a state of the cluster.
+    fn playback(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
+        let (Some(event), Some(drawing)) = (displayed.rendered.event.clone(), &displayed.drawing)
+        else {
+            return Html::default();
+        };
         let last = drawing.whole.1;
         // The controls answer at once, before the worker has drawn the requested state.
         let index = self.requested.window.map_or(last, |(start, _)| start.min(last));
@@ -155,7 +157,11 @@ impl Lab {
             .as_ref()
             .and_then(|drawing| Pager::new(&rendered.pages, self.requested.window, drawing.window));
         let has_several_views = rendered.views.len() + usize::from(rendered.has_cluster) > 1;
-        if !has_several_views && model.is_none() && zoom_controls.is_none() {
+        if !has_several_views
+            && rendered.event.is_none()
+            && model.is_none()
+            && zoom_controls.is_none()
+        {
             return Html::default();
         }
 
@@ -173,6 +179,7 @@ impl Lab {
                     { zoom_controls }
                 </div>
                 if let Some(definition) = definition { <p class="soft" data-testid="definition">{ definition }</p> }
+                { self.playback(cx, displayed) }
                 if let Some(pager) = pager { { pager.view(language, &cx.link().callback(|page| Message::SetTimeWindow(Some(page)))) } }
             </div>
         }

@@ -11,6 +11,8 @@ pub(crate) mod geometry;
 mod layout;
 
 pub mod state;
+pub(super) mod run_logs;
+pub(super) mod log_status;
 mod from_frame;
 mod surroundings;
 mod standalone;

@@ -1,7 +1,6 @@
 //! The picture of runs that are about the replicated logs: the ring and the logs of the cluster
 //! picture, with captions and a knob of their own.
 
-pub(super) mod model;
 pub(super) mod captions;
 #[cfg(test)]
 mod tests;

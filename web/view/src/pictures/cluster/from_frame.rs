@@ -1,12 +1,12 @@
 //! Fills a [`ClusterState`] from a frame of a run. This happens in every animation frame, so only a
 //! bounded part of the run is read.
 
-use super::naming::{Priority, is_reply};
-use super::state::{ClusterState, Countdown, DiskMark, Entry, IndexRange, Message, Node};
+use super::log_status::log_status_note;
+use super::naming::is_reply;
+use super::run_logs::{Logs, Row};
+use super::state::{ClusterState, Countdown, DiskMark, Entry, IndexRange, Message, Node, Priority};
 use crate::frame::Frame;
 use crate::layout::log::{accepted_term, is_committed};
-use crate::pictures::logs::captions::log_status_note;
-use crate::pictures::logs::model::{Logs, Row};
 use crate::pictures::{Canvas, ClickAction};
 use crate::quorum::{reaches_majority, uses_lease_election};
 use crate::text::{Lang, Text};

@@ -9,8 +9,6 @@ mod cell;
 mod rows;
 mod notes;
 
-pub use columns::{drawable_indexes, first_disagreement};
-
 use super::state::{ClusterState, IndexRange, StateCanvas};
 use crate::drawing::{
     FOLLOWED, draw_card_background, draw_centred_label, draw_label, small_style, text_width,

@@ -6,6 +6,7 @@
 use super::geometry::Obstacles;
 use super::routes::Routes;
 use super::slots::{self, Form, Slot};
+use super::state::Priority;
 use crate::follow::{is_followed, is_heartbeat};
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
@@ -22,23 +23,7 @@ const READABLE_SECONDS: f64 = 0.2;
 /// The number of events that are searched for the other messages of a broadcast.
 const BROADCAST_EVENTS_MAX: usize = 96;
 
-/// The claim of a message to a label.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Priority {
-    /// A request for a vote, or its answer.
-    Election,
-    /// A message about the followed task.
-    FollowedTask,
-    /// Any other message that may have a label.
-    Routine,
-    /// A heartbeat or another periodic message, which never has a label.
-    Background,
-}
-
 impl Priority {
-    /// The priorities that get labels, highest first.
-    pub const LABELLED: [Self; 3] = [Self::Election, Self::FollowedTask, Self::Routine];
-
     pub(super) fn of(frame: &Frame, message: &MessageView) -> Self {
         if message.what == MessageKind::Announce || is_heartbeat(frame, message) {
             Self::Background

@@ -3,8 +3,6 @@
 //! The data refers to no session or trace. `from_frame` fills it from a run, and the laboratory
 //! fills it from the recorded steps of a counterexample.
 
-pub use super::naming::Priority;
-
 use crate::layout::partitions::components_by;
 use crate::pictures::{ClickAction, Interaction};
 use crate::text::Text;
@@ -169,6 +167,24 @@ pub struct Message {
     pub lost: bool,
 }
 
+/// The claim of a message to a label.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Priority {
+    /// A request for a vote, or its answer.
+    Election,
+    /// A message about the followed task.
+    FollowedTask,
+    /// Any other message that may have a label.
+    Routine,
+    /// A heartbeat or another periodic message, which never has a label.
+    Background,
+}
+
+impl Priority {
+    /// The priorities that get labels, highest first.
+    pub const LABELLED: [Self; 3] = [Self::Election, Self::FollowedTask, Self::Routine];
+}
+
 impl ClusterState {
     /// Creates the state of connected `nodes` without messages, whose logs are yet to be read.
     pub fn new(vocabulary: Vocabulary, nodes: Vec<Node>) -> Self {
@@ -188,23 +204,6 @@ impl ClusterState {
             is_raft: true,
             elects_by_lease: false,
             has_short_entries: false,
-        }
-    }
-
-    /// Reads the bounded part of the logs that can be drawn at any width. All other fields must be
-    /// set first. Both functions take the position of a node and a log index.
-    pub fn read_logs(
-        &mut self,
-        term_at: &dyn Fn(usize, u64) -> Option<Term>,
-        entry_at: &mut dyn FnMut(usize, u64) -> Option<Entry>,
-    ) {
-        self.first_disagreement = super::logs::first_disagreement(self, term_at);
-        for index in super::logs::drawable_indexes(self) {
-            for (position, node) in self.nodes.iter_mut().enumerate() {
-                if index > node.snapshot_index() && index <= node.last_index() {
-                    node.entries.extend(entry_at(position, index));
-                }
-            }
         }
     }
 

@@ -3,9 +3,9 @@
 
 use super::geometry::{Obstacles, Track};
 use super::messages::Placement;
-use super::naming::{Ends, Naming, Priority};
+use super::naming::{Ends, Naming};
 use super::routes::Routes;
-use super::state::Message;
+use super::state::{Message, Priority};
 use super::{HEADING_BASELINE, clients, from_frame, nodes};
 use crate::drawing::{TASK_FLOW, heading_style, text_width};
 use crate::pictures::Canvas;

@@ -2,19 +2,35 @@
 //! damage are all visible. Each range of indexes in between is folded into one column.
 
 use super::COLUMNS_MAX;
-use crate::pictures::cluster::state::{ClusterState, IndexRange, Node};
+use crate::pictures::cluster::state::{ClusterState, Entry, IndexRange, Node};
 use switchyard_api::consensus::Term;
 use switchyard_diagram::svg::Area;
 
 /// The maximum number of entries that are compared between two logs.
 const COMPARED_MAX: u64 = 256;
 
+impl ClusterState {
+    /// Reads the bounded part of the logs that can be drawn at any width. All other fields must be
+    /// set first. Both functions take the position of a node and a log index.
+    pub fn read_logs(
+        &mut self,
+        term_at: &dyn Fn(usize, u64) -> Option<Term>,
+        entry_at: &mut dyn FnMut(usize, u64) -> Option<Entry>,
+    ) {
+        self.first_disagreement = first_disagreement(self, term_at);
+        for index in drawable_indexes(self) {
+            for (position, node) in self.nodes.iter_mut().enumerate() {
+                if index > node.snapshot_index() && index <= node.last_index() {
+                    node.entries.extend(entry_at(position, index));
+                }
+            }
+        }
+    }
+}
+
 /// Returns the first index at which a log ends or differs from another. `term_at` takes the
 /// position of a node and a log index.
-pub fn first_disagreement(
-    state: &ClusterState,
-    term_at: &dyn Fn(usize, u64) -> Option<Term>,
-) -> u64 {
+fn first_disagreement(state: &ClusterState, term_at: &dyn Fn(usize, u64) -> Option<Term>) -> u64 {
     let nodes: Vec<&Node> = state.nodes.iter().filter(|node| is_replicated(state, node)).collect();
     let shortest = nodes.iter().map(|node| node.last_index()).min().unwrap_or(0);
     let differs = |index: &u64| {
@@ -27,7 +43,7 @@ pub fn first_disagreement(
 }
 
 /// Returns, in ascending order, each index at which a column or a log's part of it can begin or end.
-pub fn drawable_indexes(state: &ClusterState) -> Vec<u64> {
+fn drawable_indexes(state: &ClusterState) -> Vec<u64> {
     let last = last_index(state);
     let mut ranges = vec![(1, 1), (last.saturating_sub(COLUMNS_MAX as u64), last)];
     for index in anchors(state).into_iter().chain([state.first_disagreement, state.commit_index]) {

@@ -7,7 +7,7 @@ use crate::drawing::{
     draw_centred_label, draw_label, draw_wrapped, small_style, text_width, title_style,
 };
 use crate::pictures::canvas::test_group;
-use crate::pictures::logs::captions::range_label;
+use crate::pictures::cluster::log_status::range_label;
 use crate::text::Text;
 use switchyard_api::consensus::Role;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
