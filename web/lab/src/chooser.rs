@@ -110,7 +110,7 @@ fn card(props: &Props, example: &Example) -> Html {
     }
 }
 
-/// Returns whether each word of the lower-case `query` occurs in `example` or its group's `heading`.
+/// Returns whether each word of the lower-case `query` occurs in `example` or its `heading`.
 fn matches(example: &Example, heading: &str, language: Language, query: &str) -> bool {
     let (title, summary) = (example.title.get(language), example.summary.get(language));
     let text = format!("{} {title} {summary} {heading}", example.name).to_ascii_lowercase();

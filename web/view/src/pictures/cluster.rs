@@ -96,7 +96,10 @@ pub(super) fn draw_about_logs(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if layout.logs.is_some() {
         return draw(svg, canvas, &layout, true);
     }
-    draw_logs(svg, canvas, canvas.area);
+
+    let mut state = from_frame::ring(canvas.frame, canvas.lang);
+    from_frame::add_logs(&mut state, canvas, true);
+    logs::draw(svg, &StateCanvas { state: &state, interaction: canvas.interaction }, canvas.area);
     canvas.area.height
 }
 

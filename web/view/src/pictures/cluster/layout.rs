@@ -104,8 +104,8 @@ impl Layout {
         Self::ring_with_logs(canvas.area, canvas.frame.view.control.len(), LOGS_SHARE_BESIDE_RING)
     }
 
-    /// Lays out a ring of `count` nodes and, if they fit, their logs: below the ring, or else beside
-    /// it with this `share` of the width.
+    /// Lays out a ring of `count` nodes and, if they fit, their logs: below the ring, or else
+    /// beside it with this `share` of the width.
     pub fn ring_with_logs(area: Area, count: usize, share: f64) -> Self {
         let areas = if area.width < NARROW_WIDTH {
             logs_below(area, count, RING_SIZE_MIN[1])

@@ -126,8 +126,8 @@ impl<'a> Wires<'a> {
         );
     }
 
-    /// Draws the mark on a cut wire, and an arrowhead in a direction that still works. Cuts that are
-    /// close together share one of the `marks`.
+    /// Draws the mark on a cut wire, and an arrowhead in a direction that still works. Cuts that
+    /// are close together share one of the `marks`.
     fn draw_cut(
         &self,
         svg: &mut SvgBuilder,

@@ -42,7 +42,7 @@ fn first_disagreement(state: &ClusterState, term_at: &dyn Fn(usize, u64) -> Opti
     (shortest.saturating_sub(COMPARED_MAX) + 1..=shortest).find(differs).unwrap_or(shortest + 1)
 }
 
-/// Returns, in ascending order, each index at which a column or a log's part of it can begin or end.
+/// Returns the ascending indexes at which a column, or a log's part of it, can begin or end.
 fn drawable_indexes(state: &ClusterState) -> Vec<u64> {
     let last = last_index(state);
     let mut ranges = vec![(1, 1), (last.saturating_sub(COLUMNS_MAX as u64), last)];

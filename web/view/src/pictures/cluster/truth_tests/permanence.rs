@@ -77,10 +77,10 @@ impl Viewer {
 
             let _ = player.apply_input(Input::Heal(All::All));
             for node in player.view().control {
-                match node.health {
-                    Health::Crashed => drop(player.apply_input(Input::Restart(node.name))),
-                    Health::Paused => drop(player.apply_input(Input::Resume(node.name))),
-                    _ => {}
+                if node.health == Health::Crashed {
+                    let _ = player.apply_input(Input::Restart(node.name));
+                } else if node.health == Health::Paused {
+                    let _ = player.apply_input(Input::Resume(node.name));
                 }
             }
             self.watch(&mut player, 1_200)?;
