@@ -6,6 +6,7 @@
 use super::geometry::Obstacles;
 use super::routes::Routes;
 use super::slots::{self, Form, Slot};
+use super::state::Priority;
 use crate::follow::is_followed;
 use crate::frame::Frame;
 use crate::periodic::is_periodic;
@@ -23,21 +24,8 @@ const READABLE_SECONDS: f64 = 0.2;
 /// The number of events that are searched for the other messages of a broadcast.
 const BROADCAST_EVENTS_MAX: usize = 96;
 
-/// The claim of a message to a label.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Priority {
-    Election,
-    FollowedTask,
-    Routine,
-    /// A heartbeat or another periodic message, which never has a label.
-    Background,
-}
-
 impl Priority {
-    /// The priorities that get labels, highest first.
-    pub const LABELLED: [Self; 3] = [Self::Election, Self::FollowedTask, Self::Routine];
-
-    pub fn of(frame: &Frame, message: &MessageView) -> Self {
+    pub(super) fn of(frame: &Frame, message: &MessageView) -> Self {
         if message.what == MessageKind::Announce || is_periodic(frame, message) {
             Self::Background
         } else if matches!(message.what.purpose(), Some(MessagePurpose::Ask | MessagePurpose::Vote))
