@@ -128,7 +128,7 @@ colours! {
     Tint "wash" "figure-wash" "#2f55d4" "#8ea6ff" "#ffffff";
     Good "good" "good" "#1f7a31" "#6fc982" "#000000";
     Blue "t0" "term-0" "#2a74d0" "#6c9dd5" "#4d4d4d";
-    Rose "t1" "term-1" "#5b2f9e" "#ceb5ff" "#000000";
+    Purple "t1" "term-1" "#5b2f9e" "#ceb5ff" "#000000";
     Green "t2" "term-2" "#28551a" "#5c9439" "#6e6e6e";
     Amber "t3" "term-3" "#817619" "#d3b547" "#262626";
     Petrol "t4" "term-4" "#2b6b74" "#7ae0d1" "#5e5e5e";
@@ -137,7 +137,7 @@ colours! {
     TextOnFill "on-class" "on-class" "#ffffff" "#12151b" "#ffffff";
     Indigo "c0" "class-0" "#2139b6" "#6d7ae0" "#5a5a5a";
     Orange "c1" "class-1" "#bd5714" "#eab138" "#9a9a9a";
-    Crimson "c2" "class-2" "#680c68" "#f7b7f8" "#111111";
+    Plum "c2" "class-2" "#680c68" "#f7b7f8" "#111111";
     Teal "c3" "class-3" "#27837a" "#45c7c3" "#777777";
     Olive "c4" "class-4" "#5a4e06" "#c2c07f" "#333333";
     Violet "c5" "class-5" "#7d5cbb" "#ae9ae6" "#888888";
@@ -150,7 +150,7 @@ impl Colour {
     pub fn for_term(term: u64) -> Self {
         const TERMS: [Colour; 6] = [
             Colour::Blue,
-            Colour::Rose,
+            Colour::Purple,
             Colour::Green,
             Colour::Amber,
             Colour::Petrol,
@@ -167,7 +167,7 @@ impl Colour {
         const CLASSES: [Colour; 8] = [
             Colour::Indigo,
             Colour::Orange,
-            Colour::Crimson,
+            Colour::Plum,
             Colour::Teal,
             Colour::Olive,
             Colour::Violet,

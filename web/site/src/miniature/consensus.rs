@@ -59,7 +59,7 @@ pub fn duel(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Result<()> {
     let (middle, y) = CONTENT.middle();
     let acceptors = Area::centred_at((middle, y), 44.0, CONTENT.height);
     for (ballot, (side, colour)) in
-        ballots.into_iter().zip([(-1.0, Colour::Blue), (1.0, Colour::Rose)])
+        ballots.into_iter().zip([(-1.0, Colour::Blue), (1.0, Colour::Purple)])
     {
         let x = middle + side * 108.0;
         let label = ballot.to_string();

@@ -106,7 +106,7 @@ impl MetricChart {
         let styles = [
             solid,
             solid.with_outline(Colour::Orange, 1.8).dash("5 2"),
-            solid.with_outline(Colour::Crimson, 1.8).dash("2 2"),
+            solid.with_outline(Colour::Plum, 1.8).dash("2 2"),
         ];
         let series = |line: &MetricLine| {
             let points = bucket_points(

@@ -180,7 +180,7 @@ pub fn node_colour(node: NodeId) -> Colour {
         Colour::Teal,
         Colour::Violet,
         Colour::Slate,
-        Colour::Crimson,
+        Colour::Plum,
         Colour::Green,
         Colour::Blue,
         Colour::Brown,
