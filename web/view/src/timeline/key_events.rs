@@ -9,7 +9,7 @@ use crate::cue::is_textbook_exercise;
 use crate::frame::Frame;
 use crate::text::Text;
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::consensus::raft::{TransferStep, Why};
+use switchyard_api::consensus::raft::Why;
 use switchyard_api::consensus::{DecisionKind, Role};
 use switchyard_api::failure::Failure;
 use switchyard_api::subject::PictureKind;
@@ -18,8 +18,6 @@ use switchyard_api::trace::{
 };
 use switchyard_api::view::Span;
 
-/// The maximum number of first events and handovers.
-const FIRSTS_MAX: usize = 48;
 /// The number of workers whose longest queues are recorded.
 const QUEUES_MAX: usize = 64;
 /// The number of initial spans of execution that are searched for an overrun.
@@ -28,7 +26,7 @@ const OVERRUN_SEARCH_MAX: usize = 40;
 /// The key events of a run so far.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct KeyEvents {
-    /// The first event of each kind and every handover, in trace order.
+    /// The first event of each kind, in trace order.
     firsts: Vec<TimelineMark>,
     longest_queue: Extreme,
     slowest_task: Extreme,
@@ -113,8 +111,7 @@ impl KeyEvents {
         let Some((kind, label)) = self.track_order(event).or_else(|| classify(&event.kind)) else {
             return;
         };
-        let is_new = self.firsts.iter().all(|mark| mark.label != label);
-        if (is_new || label == Text::MarkHandover) && self.firsts.len() < FIRSTS_MAX {
+        if self.firsts.iter().all(|mark| mark.label != label) {
             let mut mark = TimelineMark::new(event, kind, label);
             // A suspicion occurs at one node, but is about another.
             if let Some(ResilienceEvent::NodeSuspected { node }) = event.kind.resilience_event() {
@@ -232,7 +229,6 @@ fn classify(kind: &EventKind) -> Option<(MarkKind, Text)> {
 
 fn raft_label(decision: &Why) -> Option<Text> {
     Some(match decision {
-        Why::Transfer { step: TransferStep::TimeoutNowSent, .. } => Text::MarkHandover,
         Why::AppendAccepted { cut_after: Some(_), .. } => Text::MarkOverwritten,
         Why::SnapshotInstalled { .. } => Text::MarkSnapshot,
         Why::MembershipCommitted { .. } => Text::MarkMembership,

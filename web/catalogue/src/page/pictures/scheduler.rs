@@ -48,7 +48,6 @@ texts! {
     ReadRefused: "refused", "被拒绝";
 
     // A transfer of leadership.
-    MarkHandover: "{0} hands over", "{0} 移交";
     CaptionLeadsAfterTransfer: "{0} leads: {1} handed over to it.", "{0} 成为领导者：{1} 把领导权移交给了它。";
     CaptionNoTimeoutPassed: "It asked for votes at once, so no election timeout had to pass.", "它立即请求投票，不必等到选举超时。";
 
