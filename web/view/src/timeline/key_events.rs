@@ -38,7 +38,7 @@ pub(super) struct KeyEvents {
     next_started: u32,
     /// The latest candidate of an election that has no winner yet.
     candidate: Option<Site>,
-    /// The latest node that has asked for pre-votes since a leader was elected.
+    /// The latest node that has asked for pre-votes, until it wins them or a leader is elected.
     pre_candidate: Option<Site>,
 }
 
@@ -144,11 +144,12 @@ impl KeyEvents {
                 None
             }
             Role::Candidate => {
+                self.pre_candidate.take_if(|site| *site == event.site);
                 let rival = self.candidate.replace(event.site)?;
                 (rival != event.site).then_some((Change, Text::MarkRivalCandidate))
             }
-            // A node that asks again has lost its pre-vote.
-            Role::PreCandidate => {
+            // A node that asks again has lost its pre-vote. Only Raft has pre-votes.
+            Role::PreCandidate if matches!(event.kind, EventKind::Consensus { .. }) => {
                 let previous = self.pre_candidate.replace(event.site)?;
                 (previous == event.site).then_some((Change, Text::MarkPreVote))
             }
