@@ -36,6 +36,8 @@ pub(super) struct KeyEvents {
     next_assigned: u32,
     /// The ID that the next task has if tasks start in order of arrival.
     next_started: u32,
+    /// Whether a task was rejected, after which a gap in the IDs does not prove an overtaking.
+    has_rejection: bool,
     /// The latest candidate of an election that has no winner yet.
     candidate: Option<Site>,
     /// The latest node that has asked for pre-votes, until it wins them or a leader is elected.
@@ -105,6 +107,7 @@ impl KeyEvents {
             EventKind::TaskCompleted { turnaround, .. } => {
                 self.slowest_task.record(turnaround.0, event, Text::MarkSlowestTask);
             }
+            EventKind::TaskRejected { .. } => self.has_rejection = true,
             _ => {}
         }
 
@@ -130,7 +133,7 @@ impl KeyEvents {
             }
             _ => return self.track_election(event),
         };
-        let overtakes = task.0 > *next;
+        let overtakes = task.0 > *next && !self.has_rejection;
         *next = (*next).max(task.0.saturating_add(1));
         overtakes.then_some((Change, Text::MarkOvertaking))
     }
