@@ -6,13 +6,14 @@
 use crate::browser;
 use crate::state::action::picture_offers;
 use crate::state::{Scene, Ui};
+use switchyard_api::subject::PictureKind;
 use switchyard_view::frame::Frame;
 use switchyard_view::text::Text;
 use yew::{Html, html};
 
 /// Returns whether the picture of `frame` offers all the gestures that the hint names.
 pub(super) fn applies(frame: &Frame, ui: &Ui) -> bool {
-    ui.has_cards(frame)
+    ui.picture_kind(frame) == PictureKind::Cluster
         && frame.view.control.len() > 1
         && ui.presentation.is_none()
         && picture_offers(frame, ui, "partition")
