@@ -157,6 +157,11 @@ fn present_workers(frame: &Frame) -> impl Iterator<Item = &WorkerView> {
     frame.view.workers.iter().filter(|worker| worker.health != Health::Removed)
 }
 
+/// Returns whether a decision may be too old to be found.
+fn has_unread_events(frame: &Frame) -> bool {
+    frame.view.next.0 > recent_events::EVENT_WINDOW
+}
+
 fn draw_title(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -165,7 +170,10 @@ fn draw_title(
     area: Area,
 ) {
     let Some(decision) = decision else {
-        return draw_label_in(svg, area, heading_style(), canvas.translate(Text::FunnelWaiting));
+        if !has_unread_events(canvas.frame) {
+            draw_label_in(svg, area, heading_style(), canvas.translate(Text::FunnelWaiting));
+        }
+        return;
     };
     let note = match decision.preempted_at {
         _ if omitted > 0 => {
@@ -317,6 +325,9 @@ fn draw_track(
 
 fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let Some(decision) = Decision::from_frame(frame, None) else {
+        if has_unread_events(frame) {
+            return (cluster::PICTURE.describe)(frame, lang);
+        }
         return vec![lang.translate(Text::FunnelWaiting).to_owned()];
     };
     let [title, _] = decision.titles(frame, lang);
