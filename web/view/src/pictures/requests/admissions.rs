@@ -19,7 +19,7 @@ const PERIOD: Duration = Duration::from_millis(2_000);
 const ROWS: [(Text, Colour); 3] = [
     (Text::RequestsArrived, Colour::Indigo),
     (Text::RequestsAdmittedRow, Colour::Good),
-    (Text::RequestsRefusedRow, Colour::Bad),
+    (Text::RequestsRefusedRow, Colour::Orange),
 ];
 const ARRIVED: usize = 0;
 const ADMITTED: usize = 1;
