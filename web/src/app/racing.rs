@@ -263,7 +263,7 @@ impl App {
 mod tests {
     use super::*;
     use switchyard_api::builtin::{self, ALL_SCENARIOS};
-    use switchyard_view::race::LaneSessions;
+    use switchyard_view::player::LaneSessions;
 
     #[test]
     fn every_scenario_with_tasks_can_be_raced_and_no_two_lanes_are_alike() {

@@ -20,7 +20,8 @@ use crate::widgets::notes;
 use std::rc::Rc;
 use switchyard_api::race::{WorkCounts, shortfalls};
 use switchyard_api::subject::PictureKind;
-use switchyard_view::race::{LANES_MAX, LANES_MIN, LaneSnapshot};
+use switchyard_view::frame::LaneSnapshot;
+use switchyard_view::race::{LANES_MAX, LANES_MIN};
 use switchyard_view::text::Text;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 

@@ -5,17 +5,18 @@
 //! render again.
 
 mod confirmation;
+mod lane;
 mod system;
 mod task_step;
 
 pub use confirmation::Confirmation;
+pub use lane::LaneSnapshot;
 pub(crate) use system::SpanCache;
 pub use system::{RunEnd, SystemFrame, SystemRun};
 pub(crate) use task_step::TaskStep;
 
 use crate::cue::Cues;
 use crate::quorum::{is_participating, reaches_majority, uses_lease_election};
-use crate::race::LaneSnapshot;
 use crate::speed::Speed;
 use crate::text::{Lang, class_name};
 use crate::timeline::Timeline;

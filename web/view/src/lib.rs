@@ -14,8 +14,8 @@
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
 //! | [`theme`], [`actions`], [`library`], [`policy_table`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the policies of a family; the YAML field at the caret |
 //! | [`effective`] | the policies that are in effect, and the overrides that change them |
-//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
-//! | [`frame`], [`scan`], [`follow`], `periodic`, [`player`] | an immutable snapshot of a run; searches in its trace; the task that is followed; routine messages; playback of the session, which produces frames |
+//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; the policies of side-by-side runs |
+//! | [`frame`], [`scan`], [`shown_marks`], [`follow`], `periodic`, [`player`] | an immutable snapshot of a run; searches in its trace; the marks on its timeline; the task that is followed; routine messages; playback of the session, which produces frames |
 //! | [`protocol_choice`] | the scenario under the consensus protocols that the user has chosen |
 //! | [`wording`] | events and states as sentences |
 //! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
@@ -44,6 +44,7 @@ pub mod violation_causes;
 pub mod race;
 pub mod frame;
 pub mod scan;
+pub mod shown_marks;
 pub mod follow;
 mod periodic;
 pub mod player;

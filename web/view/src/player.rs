@@ -18,16 +18,18 @@ mod pace;
 mod advancing;
 mod notes;
 mod history;
+mod lanes;
 mod protocols;
 mod seeking;
-pub(crate) mod recording;
+mod recording;
 mod system;
 mod frames;
 
+pub use lanes::LaneSessions;
 pub(crate) use sandbox::is_sandbox;
 
 use crate::cue::Cues;
-use crate::race::{LaneChoice, LaneSessions};
+use crate::race::LaneChoice;
 use crate::speed::{Speed, TimeRemainder};
 use crate::timeline::{MarkKind, Timeline};
 use lookahead::Lookahead;

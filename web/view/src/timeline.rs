@@ -8,8 +8,6 @@ pub mod labels;
 mod key_events;
 mod marks;
 
-pub use key_events::shown_marks;
-
 use crate::term_history::TermHistory;
 use crate::text::Text;
 use key_events::KeyEvents;
@@ -57,7 +55,7 @@ pub struct Timeline {
     counts: Vec<u32>,
     last_event_at: Time,
     marks: Vec<TimelineMark>,
-    key_events: KeyEvents,
+    pub(crate) key_events: KeyEvents,
     term_history: TermHistory,
     /// The task class and arrival time of each of the first tasks.
     arrivals: Vec<(ClassId, Time)>,

@@ -6,8 +6,9 @@ use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard_api::race::{WorkCounts, frontier_without_shortfalls};
+use switchyard_view::frame::LaneSnapshot;
 use switchyard_view::numbers::{format_decimal, format_seconds, format_trimmed};
-use switchyard_view::race::{LaneSnapshot, lane_letter};
+use switchyard_view::race::lane_letter;
 use switchyard_view::text::Text;
 use yew::{Html, classes, html};
 

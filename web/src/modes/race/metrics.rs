@@ -5,8 +5,9 @@ use super::lane::{differing_policies, letter_class};
 use crate::state::Scene;
 use crate::widgets::glossary::glossary_term;
 use switchyard_api::race::{self, BetterDirection, Estimate, RACE_METRICS, Unit, WorkCounts};
+use switchyard_view::frame::LaneSnapshot;
 use switchyard_view::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds};
-use switchyard_view::race::{LaneChoice, LaneSnapshot, lane_letter};
+use switchyard_view::race::{LaneChoice, lane_letter};
 use switchyard_view::text::Text;
 use switchyard_view::wording::metrics::{
     BATCH_METRICS, DEFAULT_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS,

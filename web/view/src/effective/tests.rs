@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::pictures::{Canvas, Knob, Picture};
+use crate::player::LaneSessions;
 use crate::player::Player;
-use crate::race::{LaneChoice, LaneSessions};
+use crate::race::LaneChoice;
 use crate::text::{Lang, Text};
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;

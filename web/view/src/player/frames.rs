@@ -1,12 +1,12 @@
 //! The frame that the player builds for the time of its playhead.
 
 use super::Player;
+use super::lanes::LaneSessions;
 use super::lookahead::Lookahead;
 use super::pace::Pace;
 use crate::effective;
 use crate::follow::followed_task;
 use crate::frame::{ComparedBranch, Frame, FrameData, StageSide};
-use crate::race::LaneSessions;
 use crate::ticks;
 use std::cell::OnceCell;
 use std::rc::Rc;

@@ -3,8 +3,8 @@
 //! command opens them.
 
 use super::Player;
-use crate::frame::{Frame, FrameData, StageSide};
-use crate::race::{LaneSessions, LaneSnapshot};
+use super::lanes::LaneSessions;
+use crate::frame::{Frame, FrameData, LaneSnapshot, StageSide};
 use crate::timeline::Timeline;
 use std::rc::Rc;
 use switchyard_api::consensus::ControlPolicy;

@@ -25,7 +25,7 @@ const AWAITED_STEPS_MAX: u64 = 1_000_000;
 const FIRST_WINDOW_END: Time = Time(MICROS_PER_SECOND);
 
 /// A run that is being recorded, or has been.
-pub(crate) struct Recording {
+pub(super) struct Recording {
     /// The part of the run that frames show.
     pub run: Rc<SystemRun>,
     /// The user's inputs that the run includes.

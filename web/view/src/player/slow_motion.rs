@@ -3,8 +3,8 @@
 //! An election that never ends would stall playback for minutes, so slow motion ends after
 //! [`SLOW_MOTION_MAX`] of real time.
 
+use crate::frame::LaneSnapshot;
 use crate::quorum::can_elect;
-use crate::race::LaneSnapshot;
 use crate::speed::Speed;
 use crate::timeline::{MarkKind, Timeline};
 use switchyard_api::clock::Duration;

@@ -1,0 +1,308 @@
+//! The lanes of a race, kept at the time of the player.
+//!
+//! Each lane is a separate session (a seekable simulation), built from the player's scenario and
+//! all user inputs. Lanes follow the player's clock and never run ahead of it. All lanes are always
+//! shown at the same time; while they catch up, the last common state stays visible.
+
+use super::recording::Recording;
+use crate::effective;
+use crate::frame::LaneSnapshot;
+use crate::race::{LaneChoice, lane_settings};
+use crate::timeline::Timeline;
+use std::cell::RefCell;
+use std::rc::Rc;
+use switchyard_api::clock::Time;
+use switchyard_api::ids::Seq;
+use switchyard_api::race::{self, DivergenceDetector, RaceError, Setting};
+use switchyard_api::scenario::model::Model;
+use switchyard_api::scenario::{Note, RunConfig};
+use switchyard_api::session::Session;
+use switchyard_api::subject::PictureKind;
+
+/// The number of steps between two checks of the time budget.
+const BATCH_STEPS: u64 = 2_000;
+/// The number of events that a lane retains. It exceeds what one batch produces, so the comparison
+/// misses none.
+const EVENTS_MAX: usize = 60_000;
+
+/// The sessions of all lanes, which follow the player's time.
+pub struct LaneSessions {
+    lanes: Vec<Lane>,
+    /// The states of the lanes at the last time that all of them reached.
+    snapshots: Rc<[LaneSnapshot]>,
+}
+
+struct Lane {
+    session: Rc<RefCell<Session>>,
+    /// The next event to check for a difference.
+    next: Seq,
+    /// The comparison with the first lane. It is unused in the first lane itself.
+    divergence: DivergenceDetector,
+    /// Warnings about the lane's settings that have no effect.
+    notes: Rc<[Note]>,
+    timeline: Timeline,
+    /// The history that the picture of a system of tiers reads. Other scenarios have none.
+    recording: Option<Recording>,
+}
+
+impl LaneSessions {
+    /// Creates one lane for each of `choices`, at the start of the run of `config`.
+    ///
+    /// # Errors
+    /// Returns an error if `choices` do not form a valid race for `config`.
+    pub fn new(config: &RunConfig, choices: &[LaneChoice]) -> Result<Self, RaceError> {
+        Self::from_settings(config, &lane_settings(config, choices))
+    }
+
+    /// Creates lanes that may differ in any setting.
+    pub(crate) fn from_settings(
+        config: &RunConfig,
+        settings: &[Setting],
+    ) -> Result<Self, RaceError> {
+        let lane = |lane: race::LaneConfig| {
+            let name = lane.setting.name;
+            let notes = lane.config.notes().into();
+            let is_system =
+                PictureKind::from_model(&Model::new(&lane.config)) == PictureKind::System;
+            let recording =
+                if is_system { Recording::new(lane.config.clone(), None) } else { None };
+            let session = Session::from_config_with_event_limit(lane.config, EVENTS_MAX)
+                .map_err(|problem| RaceError { lane: name, problem })?;
+            Ok(Lane {
+                timeline: Timeline::new(session.revision()),
+                recording,
+                session: Rc::new(RefCell::new(session)),
+                next: Seq(0),
+                divergence: DivergenceDetector::default(),
+                notes,
+            })
+        };
+        let lanes = race::lane_configs(config, settings)?
+            .into_iter()
+            .map(lane)
+            .collect::<Result<_, _>>()?;
+        let mut lanes = Self { lanes, snapshots: Rc::new([]) };
+        lanes.update_snapshots();
+        Ok(lanes)
+    }
+
+    /// Seeks all lanes forward or back to `to`, until `is_out_of_time` returns true. Returns
+    /// whether all arrived.
+    pub fn seek(&mut self, to: Time, is_out_of_time: &mut impl FnMut() -> bool) -> bool {
+        for index in 0..self.lanes.len() {
+            // The recording comes first, because `are_at` asks only the sessions.
+            if let Some(recording) = &mut self.lanes[index].recording
+                && !recording.catch_up(to, is_out_of_time)
+            {
+                return false;
+            }
+            loop {
+                let arrived = self.lanes[index].session.borrow_mut().advance(to, BATCH_STEPS);
+                self.compare(index);
+                if arrived {
+                    break;
+                }
+                if is_out_of_time() {
+                    return false;
+                }
+            }
+        }
+        for lane in &mut self.lanes {
+            lane.divergence.compare_until(to);
+        }
+        self.update_snapshots();
+        true
+    }
+
+    /// Makes these lanes show the last states of `previous` until they have caught up, if the
+    /// number of lanes is the same.
+    #[must_use]
+    pub fn inherit_snapshots(self, previous: &Self) -> Self {
+        if previous.lanes.len() == self.lanes.len() {
+            Self { snapshots: previous.snapshots(), ..self }
+        } else {
+            self
+        }
+    }
+
+    /// Returns whether every lane is at `now`, or was stopped earlier by a script error.
+    pub fn are_at(&self, now: Time) -> bool {
+        let is_at = |run: &Session| {
+            run.now() == now || run.now() < now && run.world().script_fault().is_some()
+        };
+        self.lanes.iter().all(|lane| is_at(&lane.session.borrow()))
+    }
+
+    /// Returns whether all lanes have finished.
+    pub fn are_over(&self) -> bool {
+        self.snapshots.iter().all(|lane| lane.view.over)
+    }
+
+    /// Returns the states of the lanes at the last time that all of them reached.
+    pub fn snapshots(&self) -> Rc<[LaneSnapshot]> {
+        Rc::clone(&self.snapshots)
+    }
+
+    /// Feeds the new events of lane `index` to the divergence trackers. The first lane's events go
+    /// to the trackers of all other lanes; any other lane's go to its own. They also go to the
+    /// lane's timeline.
+    fn compare(&mut self, index: usize) {
+        let session = Rc::clone(&self.lanes[index].session);
+        let session = session.borrow();
+        let steps = [session.model().script(), session.inputs()];
+        self.lanes[index].timeline.catch_up(session.revision(), session.trace(), steps);
+        let from = self.lanes[index].next;
+        for event in session.trace().since(from) {
+            self.lanes[index].next = Seq(event.seq.0 + 1);
+            if index == 0 {
+                for other in &mut self.lanes[1..] {
+                    other.divergence.record_event(0, event);
+                }
+            } else {
+                self.lanes[index].divergence.record_event(1, event);
+            }
+        }
+    }
+
+    fn update_snapshots(&mut self) {
+        let snapshot = |lane: &mut Lane| {
+            let session = lane.session.borrow();
+            let system = |recording: &mut Recording| {
+                recording.frame(session.now(), &lane.session, session.branch())
+            };
+            LaneSnapshot {
+                view: effective::view(session.view(), session.model()),
+                first_difference: lane.divergence.first_difference(),
+                notes: Rc::clone(&lane.notes),
+                session: Rc::clone(&lane.session),
+                timeline: lane.timeline.clone(),
+                system: lane.recording.as_mut().map(system),
+            }
+        };
+        self.snapshots = self.lanes.iter_mut().map(snapshot).collect();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::frame::Frame;
+    use crate::library;
+    use crate::pictures::{Canvas, Picture, draw_raced};
+    use crate::player::Player;
+    use crate::text::Lang;
+    use switchyard_api::builtin;
+    use switchyard_api::queue::QueuePolicy;
+    use switchyard_api::scenario::{Policies, Step};
+    use switchyard_diagram::svg::{Colour, SvgBuilder};
+
+    fn convoy_lanes(queues: &[&str]) -> LaneSessions {
+        let scenario = builtin::scenario("convoy-fcfs").unwrap();
+        let base_choice = LaneChoice::from_model(&Model::from_scenario(&scenario));
+        let choice = |key: &&str| {
+            LaneChoice::new(
+                Policies { queue: QueuePolicy::new(key).unwrap(), ..base_choice.policies.clone() },
+                Vec::new(),
+            )
+        };
+        LaneSessions::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>())
+            .unwrap()
+    }
+
+    #[test]
+    fn lanes_seek_forward_and_back_together() {
+        let mut lanes = convoy_lanes(&["fcfs", "sjf"]);
+        assert!(lanes.are_at(Time::ZERO));
+        let done = |lanes: &LaneSessions| {
+            lanes.snapshots().iter().map(|lane| lane.view.tally.completed).collect::<Vec<_>>()
+        };
+        for (at, expected) in [(10_000_000, [0, 2]), (26_000_000, [1, 2]), (5_000_000, [0, 1])] {
+            assert!(lanes.seek(Time(at), &mut || false));
+            assert!(lanes.are_at(Time(at)));
+            assert_eq!(done(&lanes), expected);
+        }
+        let divergence_times: Vec<_> = lanes
+            .snapshots()
+            .iter()
+            .map(|lane| lane.first_difference.map(|difference| difference.at))
+            .collect();
+        assert_eq!(divergence_times, [None, Some(Time::ZERO)]);
+    }
+
+    #[test]
+    fn a_lane_with_the_scenarios_policies_is_drawn_like_the_scenario() {
+        let drawn = |frame: &Frame| {
+            let mut svg = SvgBuilder::with_palette(Colour::variable);
+            let canvas = Canvas::new(frame, Lang::En, [650.0, 344.0]);
+            draw_raced(&mut svg, Picture::of_kind(frame.picture_kind), &canvas);
+            svg.take_elements()
+        };
+        for (key, seconds) in [
+            ("convoy-fcfs", 26),
+            ("circuit-breaker", 3),
+            ("sessions-ketama", 3),
+            ("gang-deadlock", 3),
+            ("mapreduce", 20),
+            ("detect-swim", 3),
+            ("connection-pool", 2),
+        ] {
+            let config = builtin::config(key).unwrap();
+            let choice = LaneChoice::from_model(&Model::new(&config));
+            let mut player = Player::new(config).unwrap();
+            player.begin_race(&[choice.clone(), choice]).unwrap();
+            player.seek(Time(seconds * 1_000_000));
+            let run = player.frame_after_catch_up();
+            let lane = run.race_lanes.as_ref().unwrap()[1].frame(&run);
+            assert!(drawn(&lane) == drawn(&run), "{key}");
+        }
+    }
+
+    #[test]
+    fn a_lane_that_a_script_has_stopped_does_not_hold_the_others_up() {
+        switchyard_script::install();
+        let scenario = builtin::scenario("convoy-fcfs").unwrap();
+        let endless = switchyard_api::script::Script::new("fn key(task, now) { loop {} }");
+        let choices =
+            [&scenario, &scenario.with_script(switchyard_api::script::Role::Queue, endless)]
+                .map(|scenario| LaneChoice::from_model(&Model::from_scenario(scenario)));
+        let mut lanes = LaneSessions::new(&scenario.clone().into(), &choices).unwrap();
+        assert!(lanes.seek(Time(26_000_000), &mut || false));
+        assert!(lanes.are_at(Time(26_000_000)));
+        assert!(lanes.snapshots()[1].session().world().script_fault().is_some());
+    }
+
+    #[test]
+    fn last_common_state_is_shown_while_lanes_catch_up() {
+        let mut lanes = convoy_lanes(&["fcfs", "sjf"]);
+        lanes.seek(Time(4_000_000), &mut || false);
+        let scenario = library::builtin_config(0).unwrap().scenario;
+        let base_choice = LaneChoice::from_model(&Model::from_scenario(&scenario));
+        let mut lanes =
+            LaneSessions::new(&scenario.clone().into(), &[base_choice.clone(), base_choice])
+                .unwrap()
+                .inherit_snapshots(&lanes);
+        assert!(!lanes.seek(Time(200_000_000), &mut || true));
+        assert!(!lanes.are_at(Time(200_000_000)));
+        assert_eq!(lanes.snapshots()[0].view.now, Time(4_000_000));
+        assert!(lanes.seek(Time(200_000_000), &mut || false));
+        assert_eq!(lanes.snapshots()[1].view, lanes.snapshots()[0].view);
+        assert_eq!(lanes.snapshots()[1].first_difference, None);
+    }
+
+    #[test]
+    fn user_inputs_apply_to_every_lane() {
+        let scenario = library::builtin_config(0).unwrap().scenario;
+        let mut session = Session::new(scenario).unwrap();
+        session.seek(Time(3_000_000));
+        session.apply_input(switchyard_api::scenario::Input::Crash("w2".to_owned())).unwrap();
+        session.seek(Time(6_000_000));
+        let played = session.to_config();
+        assert!(played.scenario.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
+        let base_choice = LaneChoice::from_model(&Model::new(&played));
+        let mut lanes = LaneSessions::new(&played, &[base_choice.clone(), base_choice]).unwrap();
+        lanes.seek(Time(6_000_000), &mut || false);
+        for lane in lanes.snapshots().iter() {
+            assert_eq!(lane.view.workers, session.view().workers);
+        }
+    }
+}
