@@ -106,7 +106,7 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
                 Vec::new(),
             )
             .await?;
-        let unlisted = 7;
+        let unlisted = 3;
         let scenario_count = switchyard::builtin::ALL_SCENARIOS.len() - unlisted + switchyard::lab::builtins().count();
         ensure!(cards == scenario_count, "{cards} of {scenario_count} have a card");
         wait_for_result(page, "return String(document.querySelector('[open] .cards img').naturalWidth > 0)", "true").await?;

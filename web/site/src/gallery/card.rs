@@ -15,18 +15,12 @@ use switchyard_view::text::{
 
 /// The scenarios that the gallery does not list, because another one shows their subject better.
 /// The search still finds them, and their links work.
-const UNLISTED: [&str; 7] = [
+const UNLISTED: [&str; 3] = [
     // Nothing happens until the visitor stalls the server, which `metastable` does by itself.
     "retry-storm",
     // These runs look like those of `retry-budget` and `widths-generalized-assignment`.
     "retries-in-flight",
     "widths-linear-relaxation",
-    // No task waits in these runs, unlike in `convoy-fcfs`, `round-robin-quantum` and `starvation`.
-    "three-nodes-fcfs",
-    "three-nodes-round-robin",
-    "dispatcher",
-    // `easy-backfilling` shows a blocked head of the queue on one node instead of ten.
-    "random-cluster",
 ];
 
 /// A group of cards, matching a group in the scenario selector of the playground or the laboratory.
