@@ -9,6 +9,7 @@ texts! {
     LogsBackupRule: "A primary commits a new entry once every backup has it.", "所有备份节点都存下新条目后，主节点才提交它。";
     LogsCommitted: "committed", "已提交";
     LogsUncommitted: "not known to be committed", "尚不知是否已提交";
+    GatewayUncommitted: "not committed", "未提交";
     LogsMatchMark: "match", "已匹配";
     LogsNextMark: "next", "下一条";
     LogsAcknowledgedMark: "acknowledged", "已确认";

@@ -247,7 +247,7 @@ fn backlog_chip(canvas: &Canvas, task: &BacklogTask) -> Chip {
         BacklogState::OnItsWay => Text::BacklogOnItsWay,
         BacklogState::WaitingForLeader => Text::BacklogWaitsForLeader,
         BacklogState::Committed => Text::LogsCommitted,
-        _ => Text::LogsUncommitted,
+        _ => Text::GatewayUncommitted,
     });
     chip
 }
