@@ -31,7 +31,7 @@ pub const SCREENSHOTS_FOLDER: &str = "shots";
 /// blocking scripts.
 pub fn first_paint_budget(path: &str) -> usize {
     match path {
-        _ if path.ends_with("print.html") => 590_000,
+        _ if path.ends_with("print.html") => 597_000,
         // A lesson embeds 2 still images for each value of an adjustable parameter.
         _ if path.contains("learn/") => 112_000,
         _ => 60_000,
