@@ -29,7 +29,10 @@ async fn the_opening_is_the_sandbox_with_at_most_twenty_controls() -> Result<()>
             page.set_viewport(width, height).await?;
             let controls: Vec<String> = page.evaluate(CONTROLS, Vec::new()).await?;
             ensure!((10..=20).contains(&controls.len()), "at {width} px: {controls:?}");
-            page.wait_for_js("room for the picture", "one('.picture').clientHeight >= 430").await?;
+            // A phone has the picture's hint in a row below it.
+            let has_room =
+                "one('.picture').clientHeight + one('.gesture-hint').clientHeight >= 430";
+            page.wait_for_js("room for the picture", has_room).await?;
         }
         page.set_viewport(1366, 650).await?;
         page.click("closer").await?;
