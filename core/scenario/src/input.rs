@@ -20,7 +20,7 @@ use switchyard_policies::standby::StandbyPolicy;
 use switchyard_text::{Phrase, phrase};
 
 /// The name for whichever control node leads when an input is applied.
-pub const LEADER: &str = "leader";
+pub const LEADER: &str = switchyard_trace::predicate::LEADER;
 
 /// The name for the next control node after the leader that is up, unless a worker has this name.
 pub const FOLLOWER: &str = "follower";

@@ -23,14 +23,15 @@
 //! | a count of nodes | `two leaders` (two or more), `no leader`, `exactly 3 workers down`, `at most 1 candidate` |
 //! | the state of a node | `w3 is down`, `n2 leads`, `w1 busy` |
 //! | the state of a task | `task T7 finished`, `task "a b" waiting` |
-//! | the latest event | `on commit`, `on leader change` |
+//! | the latest event | `on commit`, `on leader change`, `on restart`, `on overwrite` |
 //!
 //! A metric is any name that a scenario's `expect` section accepts, or one of the following. A
 //! worker has `queue of`, `running on`, `finished on`, `utilisation of` and `speed of`. A control
-//! node has `term of`, `log of` and `commit of`. The run has `queue` (the central one), `time`,
-//! `events`, `leaders`, `candidates`, `followers`, `workers` and `control nodes`; the last two may
-//! be followed by a state, as in `workers down`. A number may end in `%`, or in `s`, `ms`, `us`,
-//! `m` or `h`, which convert it to seconds. A quoted word is always a name.
+//! node has `term of`, `log of` and `commit of`, and there the name `leader` means the leader of
+//! the latest term. The run has `queue` (the central one), `time`, `events`, `leaders`,
+//! `candidates`, `followers`, `workers` and `control nodes`; the last two may be followed by a
+//! state, as in `workers down`. A number may end in `%`, or in `s`, `ms`, `us`, `m` or `h`, which
+//! convert it to seconds. A quoted word is always a name.
 
 mod aliases;
 mod facts;
@@ -46,6 +47,9 @@ pub use names::{MetricValidator, ValidNames};
 
 use std::fmt;
 use switchyard_text::localise;
+
+/// The name that stands for the current leader, as in `log of leader`.
+pub const LEADER: &str = "leader";
 
 /// An error in a predicate, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,7 +87,7 @@ pub(crate) enum Condition {
     Node(Name, NodeState),
     Task(Name, TaskState),
     /// One of the latest events is of this category.
-    On(EventCategory),
+    On(EventCategories),
 }
 
 /// A numeric operand: a constant or a value of the run.
@@ -131,7 +135,7 @@ impl Predicate {
 
     /// Creates a predicate that holds right after an event of `category`.
     pub fn on_event(category: EventCategory) -> Self {
-        Self { text: format!("on {}", category.name()), condition: Condition::On(category) }
+        Self { text: format!("on {}", category.name()), condition: Condition::On(category.into()) }
     }
 
     /// Returns the source text, without surrounding whitespace.
@@ -172,8 +176,15 @@ impl Predicate {
         }
     }
 
-    /// Returns the event category, if the predicate is a single `on` condition.
+    /// Returns the event category, if the predicate is a single `on` condition and the enum has its
+    /// category. [`Predicate::awaited_events`] covers all categories.
     pub fn event_category(&self) -> Option<EventCategory> {
+        let awaited = self.awaited_events()?;
+        EventCategory::ALL.into_iter().find(|category| awaited.contains(*category))
+    }
+
+    /// Returns the events that make the predicate true, if it is a single `on` condition.
+    pub fn awaited_events(&self) -> Option<EventCategories> {
         match self.condition {
             Condition::On(category) => Some(category),
             _ => None,
@@ -211,7 +222,7 @@ impl Condition {
             },
             Self::Node(name, state) => facts.node(&name.text, *state).unwrap_or(false),
             Self::Task(name, state) => facts.task(&name.text, *state).unwrap_or(false),
-            Self::On(category) => latest_events.contains(*category),
+            Self::On(category) => latest_events.intersects(*category),
         }
     }
 }

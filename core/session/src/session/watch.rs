@@ -108,13 +108,13 @@ impl Session {
             // A predicate on events triggers at every occurrence. A predicate on state triggers
             // only when it becomes true.
             let triggers =
-                holds && (!condition.held || condition.predicate.event_category().is_some());
+                holds && (!condition.held || condition.predicate.awaited_events().is_some());
             condition.held = holds;
 
             if triggers && hit.is_none() {
-                let kind = condition.predicate.event_category();
-                let is_relevant = |event: &&Event| match kind {
-                    Some(kind) => kind.matches(event),
+                let awaited = condition.predicate.awaited_events();
+                let is_relevant = |event: &&Event| match awaited {
+                    Some(awaited) => awaited.intersects(EventCategories::from_event(event)),
                     None => !matches!(
                         event.kind,
                         EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. }

@@ -2,10 +2,14 @@
 //! right event.
 
 use switchyard_base::clock::Time;
+use switchyard_consensus::raft::Why;
 use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
 use switchyard_session::session::{AdvanceOutcome, BreakpointHit, Session, Watch};
-use switchyard_trace::predicate::{EventCategories, EventCategory, Predicate};
+use switchyard_trace::predicate::NodeState::Down;
+use switchyard_trace::predicate::{
+    EventCategories, EventCategory, Facts as _, NodeGauge, NodeGroup, Predicate,
+};
 use switchyard_trace::trace::{EventKind, Fingerprint};
 use switchyard_world::expect::check_expectations;
 use switchyard_world::view::TaskStatus;
@@ -190,6 +194,39 @@ fn a_run_stops_at_exactly_the_event() {
     }
     let leaders_that_served = session.view().control_tally.offices;
     assert_eq!(leaders_that_served, 1, "the second one leads and has not taken office");
+}
+
+#[test]
+fn breakpoints_stop_at_a_restart_and_at_an_overwritten_entry() {
+    let mut session = Session::new(builtin::scenario("figure-8").unwrap()).unwrap();
+    let down_count = |session: &Session| session.world().count(NodeGroup::Control, Some(Down));
+    run_until_predicate(&mut session, "on restart").unwrap();
+    let down_after = down_count(&session);
+    session.step_back();
+    assert_eq!(down_count(&session), down_after + 1);
+
+    let hit = run_until_predicate(&mut session, "on overwrite").unwrap();
+    let EventKind::Consensus { note } = &session.trace().get(hit.event).unwrap().kind else {
+        panic!("an overwrite is a decision of Raft");
+    };
+    assert!(matches!(**note, Why::AppendAccepted { cut_after: Some(_), .. }));
+
+    let mut session = Session::new(builtin::scenario("first-election").unwrap()).unwrap();
+    assert_eq!(run_until_predicate(&mut session, "on overwrite or on restart"), None);
+}
+
+#[test]
+fn the_name_leader_means_the_leader_of_the_latest_term() {
+    let mut session = Session::new(builtin::scenario("stale-leader").unwrap()).unwrap();
+    let term_of = |session: &Session, name: &str| session.world().gauge(NodeGauge::Term, name);
+    assert_eq!(term_of(&session, "leader"), None);
+    assert!(parse("log of leader > 0").check_names(&session.names()).is_ok());
+    assert!(parse("queue of leader > 0").check_names(&session.names()).is_err());
+
+    run_until_predicate(&mut session, "two leaders").unwrap();
+    let latest_term =
+        session.view().control.iter().map(|node| node.replica.current_term.0).max().unwrap();
+    assert_eq!(term_of(&session, "leader"), Some(latest_term as f64));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Categories of events that a breakpoint can wait for, or that the timeline can jump to.
 
 use crate::trace::{Event, EventKind};
+use switchyard_consensus::raft::Why;
 use switchyard_consensus::{DecisionKind, Role};
 
 /// A kind of event.
@@ -57,14 +58,15 @@ impl EventCategory {
         EventCategories::from_event(event).contains(self)
     }
 
-    fn bit(self) -> u8 {
-        1 << self as u8
+    fn bit(self) -> u16 {
+        1 << self as u16
     }
 }
 
-/// A set of event categories.
+/// A set of event categories. It also holds the categories that the released enum
+/// [`EventCategory`] cannot gain, which are its constants.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct EventCategories(u8);
+pub struct EventCategories(u16);
 
 impl From<EventCategory> for EventCategories {
     fn from(category: EventCategory) -> Self {
@@ -73,9 +75,31 @@ impl From<EventCategory> for EventCategories {
 }
 
 impl EventCategories {
+    /// A crashed node starts again.
+    pub const RESTART: Self = Self(1 << EventCategory::ALL.len());
+    /// A follower of Raft erases entries of its log that its leader does not have.
+    pub const OVERWRITE: Self = Self(Self::RESTART.0 << 1);
+
+    /// Returns each name that may follow `on` in a predicate, with its category.
+    pub(super) fn named() -> Vec<(&'static str, Self)> {
+        let mut named = Vec::new();
+        for category in EventCategory::ALL {
+            named.push((category.name(), category.into()));
+        }
+        named.push(("restart", Self::RESTART));
+        named.push(("overwrite", Self::OVERWRITE));
+        named
+    }
+
     /// Returns the categories of `event`. A late completion has two.
     pub fn from_event(event: &Event) -> Self {
         let kinds: &[EventCategory] = match &event.kind {
+            EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => return Self::RESTART,
+            EventKind::Consensus { note }
+                if matches!(**note, Why::AppendAccepted { cut_after: Some(_), .. }) =>
+            {
+                return Self::OVERWRITE;
+            }
             EventKind::Consensus { .. } | EventKind::Protocol { .. } => {
                 let protocol_decision = event.kind.milestone();
                 match protocol_decision {
@@ -109,6 +133,11 @@ impl EventCategories {
 
     /// Returns whether the set contains `category`.
     pub fn contains(self, category: EventCategory) -> bool {
-        self.0 & category.bit() != 0
+        self.intersects(category.into())
+    }
+
+    /// Returns whether the two sets have a category in common.
+    pub fn intersects(self, other: Self) -> bool {
+        self.0 & other.0 != 0
     }
 }

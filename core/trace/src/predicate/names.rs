@@ -1,7 +1,7 @@
 //! Name validation for predicates: nodes, tasks and metrics.
 
 use super::facts::NodeGroup;
-use super::{Condition, Name, ParseError, Quantity};
+use super::{Condition, LEADER, Name, ParseError, Quantity};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_text::{Phrase, localise, phrase};
 
@@ -74,6 +74,7 @@ impl ValidNames<'_> {
                 NodeGroup::Workers => {
                     self.check_node(name, &self.workers, phrase!("worker", "工作节点"))
                 }
+                NodeGroup::Control if name.text == LEADER && !self.control.is_empty() => Ok(()),
                 NodeGroup::Control => {
                     self.check_node(name, &self.control, phrase!("control node", "控制节点"))
                 }

@@ -15,7 +15,7 @@
 //!                     | "control nodes" [STATE]
 //! ```
 
-use super::category::EventCategory;
+use super::category::EventCategories;
 use super::facts::{NodeGauge, NodeGroup, NodeState, TaskState};
 use super::token::{Token, TokenKind, UNITS, tokenize};
 use super::{Comparison, Condition, Name, ParseError, Quantity, canonical_metric_key};
@@ -114,15 +114,16 @@ impl Parser {
         Ok(if negated { Condition::Not(Box::new(condition)) } else { condition })
     }
 
-    fn event_category(&mut self) -> ParseResult<EventCategory> {
-        for category in EventCategory::ALL {
+    fn event_category(&mut self) -> ParseResult<EventCategories> {
+        let mut names = Vec::new();
+        for (name, category) in EventCategories::named() {
             let start = self.next;
-            if category.name().split(' ').all(|word| self.take(word)) {
+            if name.split(' ').all(|word| self.take(word)) {
                 return Ok(category);
             }
             self.next = start;
+            names.push(name);
         }
-        let names = EventCategory::ALL.map(EventCategory::name);
         Err(self.unexpected(message!("one of {}", "下列之一：{}", names.join(", "))))
     }
 

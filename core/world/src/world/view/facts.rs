@@ -17,7 +17,7 @@ use crate::world::workers::worker::Worker;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_consensus::{Protocol as _, Role, Status};
-use switchyard_trace::predicate::{Facts, NodeGauge, NodeGroup, NodeState, TaskState};
+use switchyard_trace::predicate::{Facts, LEADER, NodeGauge, NodeGroup, NodeState, TaskState};
 
 impl Facts for World {
     fn time(&self) -> f64 {
@@ -71,7 +71,12 @@ impl Facts for World {
 
     fn gauge(&self, gauge: NodeGauge, name: &str) -> Option<f64> {
         let worker = || self.workers.worker_named(name).map(|(_, worker)| worker);
-        let control = || self.control_plane.replica_named(name);
+        let control = || match self.control_plane.replica_named(name) {
+            None if name == LEADER => {
+                self.control_plane.nodes[self.control_plane.leader()?.index()].replica.as_deref()
+            }
+            named => named,
+        };
         let status = || {
             control().map(|replica| {
                 replica.process.as_ref().map_or_else(Status::default, |process| process.status())
