@@ -25,11 +25,10 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         let original_link = page.current_link().await?;
         ensure!(original_link.inputs().len() == 2, "{:?}", original_link.inputs());
 
+        // The copied link replays the inputs, and then pauses where it was shared.
         let link = copy_share_link(page).await?;
-        ensure!(
-            link == page.client.current_url().await?.as_str(),
-            "the address is not the copied link"
-        );
+        let fragment = link.split_once('#').context("the link has a fragment")?.1;
+        ensure!(link::decode(fragment)?.view.contains_key("replay"), "{link}");
         let other = page.open_another_browser().await?;
         other.client.goto(&link).await?;
         let opened = other.wait_for("the same moment", async || {

@@ -120,7 +120,13 @@ fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
 
 /// Applies the UI state of a shared link and returns its player. The user's language, theme and
 /// layout are kept.
-fn apply_loaded_link(ui: &mut Ui, loaded: LoadedLink) -> Player {
+fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
+    if loaded.is_replay {
+        loaded.player.replay_inputs();
+        if browser::prefers_reduced_motion() {
+            loaded.player.set_playing(false);
+        }
+    }
     let banner = loaded.banner(ui.lang);
     let (builtin_index, scaled_workers) = identify_builtin(&loaded.player);
     let exercise = ActiveExercise::from_config(
@@ -491,6 +497,9 @@ impl App {
                 return;
             }
         };
+
+        // The address bar keeps the plain link, so that a reload returns to the current time.
+        let fragment = share::replay_fragment_of(&self.player, &self.ui).unwrap_or(fragment);
         let emit = self.emit.clone();
         let is_copied = browser::copy_to_clipboard(&page_url::url_with_fragment(&fragment));
         spawn_local(async move { emit.emit(Command::LinkCopied(is_copied.await)) });

@@ -15,13 +15,34 @@ use switchyard_api::session::{ReplayDivergence, Session};
 use switchyard_api::subject::PictureKind;
 use switchyard_view::panel::{self, Tab};
 use switchyard_view::player::Player;
-use switchyard_view::share::{OpenedLink, ViewRequest, encode, open_link};
+use switchyard_view::share::{OpenedLink, PARAMS_MAX, ViewRequest, encode, open_link};
 use switchyard_view::text::{Lang, Text};
+
+/// The link parameter that asks for a replay of the inputs.
+const REPLAY_PARAM: &str = "replay";
 
 /// Returns the URL fragment that reproduces the run with its branches (alternative timelines),
 /// current time, view and race (variants of the scenario that run side by side, one per lane).
 pub fn fragment_of(player: &Player, ui: &Ui) -> String {
     encode(link_of(&player.session().borrow(), ui), player)
+}
+
+/// Returns the URL fragment for somebody else, which replays the inputs so far. Returns `None` if
+/// there are none, or if the page shows more than the plain run: [`fragment_of`] then serves.
+pub fn replay_fragment_of(player: &Player, ui: &Ui) -> Option<String> {
+    let mut run_link = link_of(&player.session().borrow(), ui);
+    let is_plain_run = ui.mode == Mode::default()
+        && ui.race.is_none()
+        && ui.exercise.is_none()
+        && ui.presentation.is_none()
+        && ui.selected_event.is_none();
+    let has_space = run_link.link.view.len() + player.stop_conditions().count() < PARAMS_MAX;
+    if !is_plain_run || !has_space || !player.has_past_input() {
+        return None;
+    }
+
+    run_link.link.view.insert(REPLAY_PARAM.to_owned(), "1".to_owned());
+    Some(encode(run_link, player))
 }
 
 /// Returns the link data for the session and UI state.
@@ -78,6 +99,8 @@ pub struct LoadedLink {
     pub divergence: Option<(ReplayDivergence, String)>,
     /// The UI state stored in the link, with defaults for everything else.
     pub ui: Ui,
+    /// Whether the link asks for a replay of its inputs.
+    pub is_replay: bool,
 }
 
 impl LoadedLink {
@@ -104,7 +127,8 @@ pub fn divergence_banner(lang: Lang, (divergence, engine): &(ReplayDivergence, S
 /// Returns an error message if the link cannot be decoded or opened.
 pub fn open_fragment(fragment: &str) -> Result<LoadedLink, String> {
     let OpenedLink { player, divergence, view_request } = open_link(fragment)?;
-    Ok(LoadedLink { ui: ui_for(view_request, &player), player, divergence })
+    let is_replay = view_request.params.contains_key(REPLAY_PARAM);
+    Ok(LoadedLink { ui: ui_for(view_request, &player), player, divergence, is_replay })
 }
 
 /// Returns the UI state requested by a link or an embedded figure's URL, with defaults for
@@ -145,7 +169,7 @@ mod tests {
     use super::*;
     use crate::state::jobs;
     use crate::state::selection::SelectedItem;
-    use switchyard_api::clock::Time;
+    use switchyard_api::clock::{Duration, Time};
     use switchyard_api::ids::NodeId;
     use switchyard_api::link;
     use switchyard_api::scenario::Input;
@@ -153,6 +177,7 @@ mod tests {
     use switchyard_view::library;
     use switchyard_view::race::LaneChoice;
     use switchyard_view::speed::Speed;
+    use switchyard_view::wording::headline::cluster_headline;
 
     #[test]
     fn link_restores_the_run_and_its_time() {
@@ -171,6 +196,34 @@ mod tests {
         assert!(loaded.divergence.is_none());
         assert_eq!(&loaded.ui, &ui);
         assert_eq!(loaded.player.view(), player.view());
+    }
+
+    #[test]
+    fn a_link_for_somebody_else_replays_the_inputs_without_calling_them_theirs() {
+        let mut player =
+            Player::new(switchyard_api::builtin::config("raft-sandbox").unwrap()).unwrap();
+        player.seek(Time(4_000_000));
+        assert_eq!(replay_fragment_of(&player, &Ui::default()), None);
+        player.apply_input(Input::Crash("n2".to_owned())).unwrap();
+        player.seek(Time(9_000_000));
+        let headline = |player: &mut Player| cluster_headline(&player.frame(), Lang::En);
+        assert!(headline(&mut player).unwrap().starts_with("You crashed n2."));
+        assert!(!open_fragment(&fragment_of(&player, &Ui::default())).unwrap().is_replay);
+
+        let loaded = open_fragment(&replay_fragment_of(&player, &Ui::default()).unwrap()).unwrap();
+        assert!(loaded.is_replay && loaded.divergence.is_none());
+        let mut replay = loaded.player;
+        replay.replay_inputs();
+        assert!((Time(1_000_000)..Time(4_000_000)).contains(&replay.view().now));
+        assert_eq!(headline(&mut replay), None);
+
+        while replay.is_playing() {
+            replay.advance(Duration::from_millis(100), || false);
+        }
+        assert_eq!(replay.view(), player.view());
+        assert!(headline(&mut replay).unwrap().starts_with("n2 has crashed."));
+        replay.apply_input(Input::Restart("n2".to_owned())).unwrap();
+        assert!(headline(&mut replay).unwrap().starts_with("You restarted n2."));
     }
 
     #[test]

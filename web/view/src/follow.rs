@@ -17,7 +17,7 @@ use switchyard_api::trace::{Event, EventKind, MessageKind, RequeueReason, Site, 
 use switchyard_api::view::{
     ControlView, EntryKind, EntryView, Health, MAX_ITEMS_SHOWN, MessageView, View,
 };
-use unfinished::{detector_timer, is_stranded, stranded_tasks};
+use unfinished::{detector_timer, is_stranded, oldest_stranded_task};
 
 /// The sandbox follows one in this many tasks until the user acts.
 pub(crate) const FOLLOW_EVERY: u64 = 6;
@@ -109,8 +109,7 @@ fn lost_task(session: &Session, view: &View, fault: &Step) -> Option<TaskId> {
         let EventKind::TaskRequeued { task, reason, .. } = event.kind else { return None };
         matches!(reason, RequeueReason::NodeLost | RequeueReason::NodeRestarted).then_some(task)
     });
-    let stranded = stranded_tasks(session.world(), view).first().map(|detail| detail.task.id);
-    requeued.chain(stranded).min()
+    requeued.chain(oldest_stranded_task(session.world(), view)).min()
 }
 
 /// Returns the letter of the user's last input, if that input is a write.

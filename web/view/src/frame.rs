@@ -31,7 +31,7 @@ use switchyard_api::session::{BranchId, BranchPoint, BranchView, Session, UserAc
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::Trace;
 use switchyard_api::view::{
-    ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView,
+    ClassView, ContainerView, ControlView, Health, ServiceView, TaskDetail, View, WorkerView,
 };
 use switchyard_api::world::World;
 
@@ -75,6 +75,10 @@ pub struct FrameData {
     pub followed_task: Option<TaskId>,
     /// The result of [`Frame::followed_step`], once it has been computed.
     pub(crate) step_cache: OnceCell<Option<TaskStep>>,
+    /// The tasks that have arrived and not ended, once they have been searched.
+    pub(crate) unfinished_cache: OnceCell<Vec<TaskDetail>>,
+    /// Whether [`Frame::last_input`] came with a link, so that the viewer may not be its author.
+    pub(crate) is_last_input_linked: bool,
     /// Whether playback is running.
     pub playing: bool,
     /// The effective playback speed.
@@ -138,6 +142,7 @@ impl FrameData {
             unused_setting_notes: Rc::clone(&self.unused_setting_notes),
             followed_task: None,
             step_cache: OnceCell::new(),
+            unfinished_cache: OnceCell::new(),
             undo_redo: [None, None],
             stop_conditions: Vec::new(),
             compared: None,
@@ -153,6 +158,12 @@ impl FrameData {
             ..*self
         }
     }
+}
+
+/// Returns the latest input of `session` up to `now`, other than the cancelling of faults.
+pub(crate) fn last_step(session: &Session, now: Time) -> Option<&Step> {
+    let mut past = session.inputs().iter().filter(|step| step.at <= now);
+    past.rfind(|step| step.input.intervention() != Some(Intervention::CancelFaults))
 }
 
 /// A branch that is compared with the current one at the same time.
@@ -223,9 +234,7 @@ impl Frame {
     /// script only answers a question, and does not count.
     pub fn last_input(&self) -> Option<Input> {
         let session = self.session();
-        let mut past = session.inputs().iter().filter(|step| step.at <= self.view.now);
-        let step =
-            past.rfind(|step| step.input.intervention() != Some(Intervention::CancelFaults))?;
+        let step = last_step(&session, self.view.now)?;
         (self.side == StageSide::Current).then(|| step.input.clone())
     }
 

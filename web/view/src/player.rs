@@ -43,7 +43,7 @@ use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
 use switchyard_api::race::RaceError;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Input, RunConfig};
+use switchyard_api::scenario::{Input, RunConfig, Step};
 use switchyard_api::session::{ActionRejected, Session, Watch};
 use switchyard_api::subject::PictureKind;
 use switchyard_api::view::View;
@@ -99,6 +99,8 @@ pub struct Player {
     seek_target: Option<Time>,
     /// The event hashes from the share link that opened the run, until they have been checked.
     link_fingerprints: Option<seeking::LinkFingerprints>,
+    /// The inputs that came with the link that opened the run.
+    linked_inputs: Vec<Step>,
     /// A copy of this run that is simulated ahead to its end.
     lookahead: Option<Lookahead>,
     /// The player of a run that differs in one setting, for comparison.
@@ -155,6 +157,7 @@ impl Player {
             target_cue: None,
             seek_target: None,
             link_fingerprints: None,
+            linked_inputs: Vec::new(),
             lookahead: None,
             baseline: None,
             variant_run_id: None,

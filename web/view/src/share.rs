@@ -20,7 +20,7 @@ const SPEED_PARAM: &str = "speed";
 /// The prefix of the link parameters for stop conditions.
 const STOP: &str = "stop";
 /// The maximum number of view parameters in a link.
-const PARAMS_MAX: usize = 16;
+pub const PARAMS_MAX: usize = 16;
 /// The maximum length of a stop condition in a link parameter, in bytes.
 pub const STOP_CONDITION_BYTES_MAX: usize = 64;
 

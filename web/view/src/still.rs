@@ -18,6 +18,7 @@ mod transcript;
 mod export;
 
 pub use export::{CLIP_FRAME_RATE, DataExport, ExportRequest};
+pub use picture::draw_fitted;
 pub use switchyard_diagram::svg::ColourScheme;
 
 use crate::frame::Frame;

@@ -53,14 +53,29 @@ pub(crate) fn has_central_queue(view: &View) -> bool {
             && (view.workers.iter().any(is_missing) || !has_available_worker(view))
 }
 
+impl Frame {
+    /// Returns the tasks that have arrived and not ended, oldest first. They are searched once.
+    fn unfinished_tasks(&self) -> &[TaskDetail] {
+        self.unfinished_cache.get_or_init(|| find_unfinished_tasks(&self.world(), &self.view))
+    }
+}
+
 /// Returns the tasks that are still assigned to a silent worker, oldest first.
-pub(crate) fn stranded_tasks(world: &World, view: &View) -> Vec<TaskDetail> {
+pub(crate) fn stranded_tasks(frame: &Frame) -> Vec<TaskDetail> {
+    let view = &frame.view;
     if !view.workers.iter().any(|worker| is_silent(view, worker)) {
         return Vec::new();
     }
-    let mut tasks = unfinished_tasks(world, view);
-    tasks.retain(|detail| is_stranded(view, detail));
-    tasks
+    frame.unfinished_tasks().iter().filter(|detail| is_stranded(view, detail)).cloned().collect()
+}
+
+/// Returns the oldest of the [`stranded_tasks`], while the frame is still being built.
+pub(super) fn oldest_stranded_task(world: &World, view: &View) -> Option<TaskId> {
+    if !view.workers.iter().any(|worker| is_silent(view, worker)) {
+        return None;
+    }
+    let tasks = find_unfinished_tasks(world, view);
+    tasks.iter().find(|detail| is_stranded(view, detail)).map(|detail| detail.task.id)
 }
 
 /// Returns whether a task is assigned to a silent worker, from which no result is on its way.
@@ -85,15 +100,16 @@ pub(super) fn is_stranded(view: &View, detail: &TaskDetail) -> bool {
 }
 
 /// Counts the unfinished tasks that are in no queue, on no worker and not stranded.
-pub(crate) fn count_in_transit(world: &World, view: &View) -> usize {
-    let backlog = world.gateway_backlog(MAX_ITEMS_SHOWN);
+pub(crate) fn count_in_transit(frame: &Frame) -> usize {
+    let view = &frame.view;
+    let backlog = frame.world().gateway_backlog(MAX_ITEMS_SHOWN);
     let has_central_queue = has_central_queue(view);
     let mut count = 0;
-    for detail in unfinished_tasks(world, view) {
+    for detail in frame.unfinished_tasks() {
         let id = detail.task.id;
         let is_shown = if detail.status == TaskStatus::Assigned {
             let worker = detail.node.and_then(|node| view.workers.get(node.index()));
-            is_stranded(view, &detail)
+            is_stranded(view, detail)
                 || worker.is_some_and(|worker| {
                     worker.running.iter().any(|task| task.id == id) || may_hold(&worker.queue, id)
                 })
@@ -160,7 +176,7 @@ fn fixed_timeout(frame: &Frame) -> Option<Duration> {
 }
 
 /// Returns the tasks that have arrived and not ended, oldest first.
-fn unfinished_tasks(world: &World, view: &View) -> Vec<TaskDetail> {
+fn find_unfinished_tasks(world: &World, view: &View) -> Vec<TaskDetail> {
     let tally = view.tally;
     let count = tally.arrived.saturating_sub(tally.completed + tally.rejected) as usize;
     let mut tasks = Vec::new();

@@ -6,7 +6,7 @@ use super::lookahead::Lookahead;
 use super::pace::Pace;
 use crate::effective;
 use crate::follow::followed_task;
-use crate::frame::{ComparedBranch, Frame, FrameData, StageSide};
+use crate::frame::{ComparedBranch, Frame, FrameData, StageSide, last_step};
 use crate::ticks;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -81,6 +81,9 @@ impl Player {
             is_speed_auto: !self.is_speed_chosen && self.has_auto_speed(),
             has_auto_speed: self.has_auto_speed(),
             step_cache: OnceCell::new(),
+            unfinished_cache: OnceCell::new(),
+            is_last_input_linked: last_step(&session, view.now)
+                .is_some_and(|step| self.linked_inputs.contains(step)),
             playing: self.playing,
             speed: self.current_speed_and_end().0,
             chosen_speed: self.speed,

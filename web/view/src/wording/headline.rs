@@ -47,7 +47,11 @@ pub fn describe_pending_faults(frame: &Frame, lang: Lang) -> Option<String> {
 }
 
 fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
-    let fill = |text: Text, name: &str| lang.translate_with(text, &[name]);
+    let word = |text: Text, names: &[&str]| {
+        let text = if frame.is_last_input_linked { without_actor(text) } else { text };
+        lang.translate_with(text, names)
+    };
+    let fill = |text: Text, name: &str| word(text, &[name]);
     let message = || match *frame.trace().get(Seq(input.target_message()?))? {
         Event { kind: EventKind::MessageSent { what, .. }, site, .. } => {
             Some(message_name_from(lang, what, site))
@@ -56,9 +60,7 @@ fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
     };
     Some(match (input, input.intervention()) {
         (_, Some(Intervention::DelayMessage { .. })) => fill(Text::YouDelayed, message()?),
-        (_, Some(Intervention::MendLink(first, second))) => {
-            lang.translate_with(Text::YouMended, &[first, second])
-        }
+        (_, Some(Intervention::MendLink(first, second))) => word(Text::YouMended, &[first, second]),
         (Input::Drop(_), _) => fill(Text::YouDropped, message()?),
         (Input::Crash(node), _) => fill(Text::YouCrashed, target_name(lang, node)),
         (Input::Restart(node), _) => fill(Text::YouRestarted, target_name(lang, node)),
@@ -66,7 +68,7 @@ fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
         (Input::Resume(node), _) => fill(Text::YouResumed, target_name(lang, node)),
         (Input::Timeout(node), _) => fill(Text::YouTimedOut, target_name(lang, node)),
         (Input::Isolate(node), _) => fill(Text::YouCutOff, target_name(lang, node)),
-        (Input::Partition(groups), _) => describe_partition(lang, groups),
+        (Input::Partition(groups), _) => describe_partition(lang, groups, &word),
         (Input::Heal(_), _) => fill(Text::YouHealed, ""),
         (Input::Submit(submit), _) if submit.count > 1 => {
             fill(Text::YouSentBurst, &submit.count.to_string())
@@ -77,18 +79,44 @@ fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
     })
 }
 
-fn describe_partition(lang: Lang, groups: &[Vec<String>]) -> String {
+/// Returns the sentence that reports the same action as `text`, without saying who did it.
+fn without_actor(text: Text) -> Text {
+    match text {
+        Text::YouCrashed => Text::CaptionCrashed,
+        Text::YouRestarted => Text::WasRestarted,
+        Text::YouPaused => Text::WasPaused,
+        Text::YouResumed => Text::WasResumed,
+        Text::YouTimedOut => Text::WasTimedOut,
+        Text::YouCutOff => Text::WasCutOff,
+        Text::YouCutWire => Text::WasWireCut,
+        Text::YouMended => Text::WasMended,
+        Text::YouPartitioned => Text::WasPartitioned,
+        Text::YouHealed => Text::WasHealed,
+        Text::YouDropped => Text::WasDropped,
+        Text::YouDelayed => Text::WasDelayed,
+        Text::YouSent => Text::WasSent,
+        Text::YouSentBurst => Text::WasBurstSent,
+        Text::YouWrote => Text::WasWritten,
+        other => other,
+    }
+}
+
+fn describe_partition(
+    lang: Lang,
+    groups: &[Vec<String>],
+    word: &dyn Fn(Text, &[&str]) -> String,
+) -> String {
     const NAMES_MAX: usize = 3;
     let has_only_names = groups.iter().flatten().all(|name| name != OTHER_CONTROL_NODES);
     match groups {
         [first, second] if has_only_names && first.len() == 1 && second.len() == 1 => {
-            lang.translate_with(Text::YouCutWire, &[&first[0], &second[0]])
+            word(Text::YouCutWire, &[&first[0], &second[0]])
         }
         [first, second] if has_only_names && first.len().min(second.len()) <= NAMES_MAX => {
             let smaller = if first.len() <= second.len() { first } else { second };
-            lang.translate_with(Text::YouCutOff, &[&lang.join_with_and(smaller)])
+            word(Text::YouCutOff, &[&lang.join_with_and(smaller)])
         }
-        _ => lang.translate(Text::YouPartitioned).to_owned(),
+        _ => word(Text::YouPartitioned, &[]),
     }
 }
 

@@ -126,7 +126,7 @@ fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, outline: Area, area: Area) {
 
 /// Counts the tasks that no queue and no worker shows, if there are any.
 fn in_transit_label(canvas: &Canvas) -> Option<String> {
-    let count = count_in_transit(&canvas.frame.world(), &canvas.frame.view);
+    let count = count_in_transit(canvas.frame);
     (count > 0).then(|| canvas.translate_with(Text::TasksInTransit, &[&count.to_string()]))
 }
 

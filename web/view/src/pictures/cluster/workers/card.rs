@@ -43,7 +43,7 @@ pub(super) fn draw_all(svg: &mut SvgBuilder, canvas: &Canvas, cards: &[(&WorkerV
     // All names get the same width, so that the bars line up.
     let name_width =
         cards.iter().map(|(worker, _)| text_width(title_style(), &worker.name)).fold(0.0, f64::max);
-    let stranded = stranded_tasks(&canvas.frame.world(), &canvas.frame.view);
+    let stranded = stranded_tasks(canvas.frame);
     for (worker, area) in cards {
         let card = Card::new(canvas, worker, &stranded);
         svg.with_parent(test_group("worker"), |svg| draw(svg, &card, *area, name_width));
