@@ -1,5 +1,5 @@
 # Publishes the site with GitHub Pages. It takes one setting of the repository: Settings > Pages > Build and deployment >
-# Source has to be "GitHub Actions". Without it the last step ends with "Not Found".
+# Source has to be "GitHub Actions". Without it the job ends with "Not Found".
 name: pages
 on:
   workflow_run:
@@ -37,7 +37,11 @@ jobs:
             target
           key: pages-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'tests/xtask/src/tools.rs') }}
           restore-keys: pages-${{ runner.os }}-
+      - id: pages
+        uses: actions/configure-pages@v5
       - run: cargo xtask build
+        env:
+          SWITCHYARD_SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -27,6 +27,11 @@ pub fn dist_dir(root: &Path) -> PathBuf {
 /// a build removes it.
 pub const SCREENSHOTS_FOLDER: &str = "shots";
 
+/// The picture that chat programs show with a link to any page of the site.
+pub const PREVIEW_FILE: &str = "preview.png";
+/// The width and height of [`PREVIEW_FILE`] in pixels, which is the size that those programs expect.
+pub const PREVIEW_SIZE: [u32; 2] = [1_200, 630];
+
 /// Returns the maximum gzipped size in bytes of the page at `path`, including its styles and
 /// blocking scripts.
 pub fn first_paint_budget(path: &str) -> usize {

@@ -10,5 +10,6 @@ pub mod lab; // The page for experiments and operation histories.
 pub mod module; // The simulator as an ES module.
 pub mod optimise;
 pub mod single_file;
+pub mod preview_tags; // The previews of links in chat programs.
 pub mod offline;
 pub mod sizes;

@@ -9,7 +9,8 @@ use std::{
 use anyhow::{Context, Result, ensure};
 use clap::{Parser, ValueEnum};
 use switchyard_bundle::{
-    bind::generate_bindings, lab, module, offline, playground, single_file, sizes::Sizes,
+    bind::generate_bindings, lab, module, offline, playground, preview_tags, single_file,
+    sizes::Sizes,
 };
 use xtask::{
     files::list_files,
@@ -55,12 +56,16 @@ fn main() -> Result<()> {
             write_programs(root, &site, profile)?;
             licences::write_for_wasm(root, &site, &Program::ALL)?;
             fs::copy(root.join("static/font/LICENSE-OFL"), site.join("LICENSE-OFL"))?;
+            preview_tags::write(&site)?;
             // The template for exporting a figure as one self-contained HTML file.
             single_file::write(root, &site, profile)?;
             offline::write(root, &site)?;
             if profile == Profile::Release { check_no_local_paths(root, &site) } else { Ok(()) }
         }
-        Part::Books => offline::write(root, &site),
+        Part::Books => {
+            preview_tags::write(&site)?;
+            offline::write(root, &site)
+        }
         Part::Module => module::write(root, &site, profile),
         Part::Sizes => {
             let sizes = Sizes::measure(&site)?;

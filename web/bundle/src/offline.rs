@@ -13,7 +13,7 @@ use xtask::{
     files::{list_files, relative_name},
     minify::minify_script,
     programs::{INTERPRETER_SUFFIX, Program},
-    site::SCREENSHOTS_FOLDER,
+    site::{PREVIEW_FILE, SCREENSHOTS_FOLDER},
 };
 
 use crate::{
@@ -53,12 +53,13 @@ const LANGUAGES: [&str; 2] = ["en", "zh"];
 const IDLE_CACHED: [&str; 5] = ["manual/nodes/", "manual/pictures/", "clip/", "scorm/", "teach/"];
 /// Prefixes of paths that are not cached: files that no page loads, and encoders that few users
 /// need. [`sizes::MODULE_FILES`] are cached all the same.
-const UNCACHED: [&str; 9] = [
+const UNCACHED: [&str; 10] = [
     "LICENSE-",
     "module/",
     "codecs/",
     "learn/scenarios/",
     SCREENSHOTS_FOLDER,
+    PREVIEW_FILE,
     SERVICE_WORKER_FILE,
     CACHE_LISTS_FILE,
     EMBED_SCRIPT_FILE,

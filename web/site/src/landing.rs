@@ -2,7 +2,7 @@
 //! scenarios and the command line. Its prose is in `static/landing/en.html` and `zh.html`.
 
 mod entrances;
-mod hero;
+pub mod hero;
 
 use crate::featured::FeaturedCards;
 use crate::learn::element::escape_xml;

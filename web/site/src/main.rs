@@ -2,6 +2,7 @@
 //! page, scenario gallery and stills (static fallback images of scenarios).
 
 mod figure;
+mod preview;
 mod raster;
 mod source;
 
@@ -52,6 +53,7 @@ fn build_site(out: &Path) -> Result<()> {
     book::build(out)?;
     write_landing_and_gallery(out)?;
     gallery::write_images(out)?;
+    preview::write(out)?;
     stills::build(&out.join("embed/stills"))
 }
 

@@ -5,7 +5,7 @@ use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 
 /// Output pixels per CSS pixel along each axis, enough for print and high-density screens.
-const SCALE: u32 = 2;
+pub const SCALE: u32 = 2;
 /// Maximum number of pixels in an image.
 const PIXELS_MAX: u64 = 200_000_000;
 /// Both weights of the site's font.

@@ -66,7 +66,10 @@ pub fn html(lang: Lang) -> Result<String> {
 }
 
 /// Returns the first frame in which the entry of the followed task is halfway to a follower.
-fn first_frame() -> Result<Frame> {
+///
+/// # Errors
+/// Returns an error if the sandbox has no such frame.
+pub fn first_frame() -> Result<Frame> {
     let mut player = poster::open_sandbox()?;
     loop {
         let frame = player.frame();
