@@ -1,6 +1,5 @@
 //! Keyboard input on a picture.
 
-use super::focus::focus_part_soon;
 use super::hit_test::{GRID, NODES, ZOOMABLE, enclosing, event_part, grid_layout};
 use super::roving_focus;
 use crate::browser;
@@ -18,8 +17,6 @@ pub(super) fn on_key_down(scene: &Scene, event: &KeyboardEvent) {
     let part = if enclosing(event, GRID).is_some() { state.target } else { event_part(event) };
     if let Some(step) = zoom_step(event) {
         scene.send(Command::Picture(PictureRequest::Zoom(step, part.and_then(worker_of))));
-        // The focused tile or grid may be replaced.
-        focus_part_soon(part.or(Some(ClickAction::Zoom(step))));
         return event.prevent_default();
     }
 

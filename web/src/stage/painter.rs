@@ -2,6 +2,7 @@
 
 use super::accessibility::TabStops;
 use super::card_position::move_card;
+use super::focus::focus_part_soon;
 use super::hint;
 use super::hit_test::{bounds, part_of};
 use crate::browser::{self, ResizeWatcher};
@@ -127,8 +128,14 @@ impl Drawing {
         let focused = document.active_element().as_ref().and_then(part_of);
         let is_enabled = |part| part_command(frame, ui, part).is_some();
         self.tab_stops.annotate(&mut elements, frame, &is_enabled, ui.selected_part(), focused);
+        let has_focus = || self.svg.contains(document.active_element().as_deref());
+        let had_focus = has_focus();
         self.content =
             reconcile_children(document, &self.svg, std::mem::take(&mut self.content), elements);
+        // The focused part may have been replaced, such as a tile by a card, or may be gone.
+        if had_focus && !has_focus() {
+            focus_part_soon(focused.or(ui.picture.target));
+        }
 
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
             self.described_ms = browser::now_ms();
