@@ -32,6 +32,8 @@ texts! {
     LanesAllRecovered: "All answer again: {0} after {1}, {2} only after {3}.", "全部恢复服务：{0} 用了 {1}，{2} 用了 {3}。";
     LanesRecoveredTogether: "All answer again, after {0}.", "全部恢复服务，都用了 {0}。";
     LaneAnswers: "answers", "正常服务";
+    LaneWriteLatency: "round trips per write: {0}", "每次写入耗时 {0} 个往返";
+    LaneDiskWrites: "disk writes per node: {0} × {1}", "每节点写盘 {0} 次，每次 {1}";
     LaneAnswersAgain: "back after {0}", "中断 {0} 后恢复";
     LaneNotAnswering: "no answer for {0}", "已中断 {0}";
     LaneStarts: "starting", "正在启动";

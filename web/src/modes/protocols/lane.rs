@@ -1,5 +1,5 @@
-//! One protocol's lane (column) in the comparison of consensus protocols: its picture and the phases
-//! of its failover.
+//! One protocol's lane (column) in the comparison of consensus protocols: its picture, and the cost
+//! of a write or the phases of its failover.
 
 use crate::stage::picture::picture;
 use crate::state::picture::PictureRequest;
@@ -29,7 +29,7 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
                 <p data-testid="status">{ status.text }</p>
             </header>
             { picture(&Scene { frame: lane.clone(), emit: lane_callback(scene, index), ..scene.clone() }) }
-            { failover(scene, lane) }
+            { write_cost(scene, lane).unwrap_or_else(|| failover(scene, lane)) }
             if let Some(question) = injected_bug_description(&lane.view, lang) {
                 <p class="breach" data-testid="mistake"><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>
             }
@@ -60,6 +60,18 @@ pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
         compare.with.clear();
     }
     Command::StartScenario(Box::new(config), Some(lane.view.now))
+}
+
+/// Renders the latency of a write as a bar, on a scale that all lanes share.
+fn write_cost(scene: &Scene, lane: &Frame) -> Option<Html> {
+    let cost = protocols::write_cost(lane, &scene.frame.protocol_frames, scene.ui.lang)?;
+    let style = format!("width:{}%", format_decimal(cost.share * 100.0, 0));
+    Some(html! {
+        <div class="failover write-cost">
+            <div><i class="phase-1" ~style={style}></i></div>
+            <ol>{ for cost.labels.into_iter().map(|label| html! { <li>{ label }</li> }) }</ol>
+        </div>
+    })
 }
 
 /// Renders the phases from the leader's failure to the next reply, on a scale that all lanes share.

@@ -53,6 +53,14 @@ pub struct FailoverPhase {
     pub length: Duration,
 }
 
+/// The mean cost of a write in one lane.
+pub struct WriteCost {
+    /// The latency as a share of the slowest lane's.
+    pub share: f64,
+    /// The latency and, if disks take time, the disk writes.
+    pub labels: Vec<String>,
+}
+
 /// Formats `value` (in seconds) as whole milliseconds or as seconds, with non-breaking spaces.
 pub fn format_short_time(value: f64) -> String {
     let text = if value < 1.0 {
@@ -186,6 +194,30 @@ pub fn failover_phases(lane: &Frame, lang: Lang) -> Vec<FailoverPhase> {
         .zip(ends)
         .map(|(&(phase, name, at), end)| FailoverPhase { name, phase, length: end.since(at) })
         .collect()
+}
+
+/// Returns what a write costs in `lane`, or `None` before the first answer and after a fault of the
+/// leader, whose failover matters more.
+pub fn write_cost(lane: &Frame, lanes: &[Frame], lang: Lang) -> Option<WriteCost> {
+    let probe = probe_metrics(lane);
+    if probe.round_trips <= 0.0 || probe.failover.is_some() {
+        return None;
+    }
+
+    let round_trips = format_decimal(probe.round_trips, 1);
+    let mut labels = vec![lang.translate_with(Text::LaneWriteLatency, &[&round_trips])];
+    for (param, value) in lane.session().model().control().as_ref()?.params() {
+        if let ("sync", Value::Duration(sync)) = (param.key, value)
+            && !sync.is_zero()
+        {
+            let writes = format_decimal(probe.disk_writes / lane.view.control.len() as f64, 1);
+            labels.push(
+                lang.translate_with(Text::LaneDiskWrites, &[&writes, &format_duration(*sync)]),
+            );
+        }
+    }
+    let slowest = lanes.iter().map(|it| probe_metrics(it).round_trips).fold(0.0, f64::max);
+    Some(WriteCost { share: probe.round_trips / slowest, labels })
 }
 
 /// Returns an axis length that fits every lane's failover. The length grows by doubling, so that
@@ -447,6 +479,20 @@ mod tests {
             (expected.to_owned(), vec![COMMIT_ROW, COMMIT_ROW, ELECTION_ROW])
         );
         assert!(state_at(1_200).0.starts_with("All answer again: Raft and Multi-Paxos after 209"));
+    }
+
+    #[test]
+    fn slow_disks_show_in_the_cost_of_a_write() {
+        let lanes = lanes_at("protocols-slow-disk", 2_050);
+        let cost = |lane| write_cost(lane, &lanes, Lang::En).unwrap().labels.join(", ");
+        assert_eq!(
+            lanes.iter().map(cost).collect::<Vec<_>>(),
+            [
+                "round trips per write: 1.0, disk writes per node: 0.0 × 10 ms",
+                "round trips per write: 2.0, disk writes per node: 1.0 × 10 ms",
+                "round trips per write: 5.0, disk writes per node: 2.1 × 10 ms",
+            ]
+        );
     }
 
     #[test]
