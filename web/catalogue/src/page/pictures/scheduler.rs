@@ -7,6 +7,9 @@ texts! {
     WorkerCutOff: "cut off", "失联";
     WorkerTimeout: "timeout {0}", "{0} 后超时";
     WorkerDetected: "detected", "已发现";
+    WorkerUndetected: "undetected", "未发现";
+    WorkerResultsOnDisk: "results on disk: {0}", "磁盘上的结果：{0}";
+    WorkerResultsCorrupted: "corrupted results: {0}", "损坏的结果：{0}";
     TaskStranded: "stranded", "滞留";
     TasksInTransit: "{0} in transit", "{0} 个在途";
     NoWorkerTitle: "No worker", "无节点可用";

@@ -13,7 +13,7 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 pub(super) const SIZE: [f64; 2] = [106.0, 38.0];
 /// The simulated time for which an answer stays in the picture.
 const LINGER: Duration = Duration::from_millis(2_000);
-/// The number of events after a read that are searched for its answer.
+/// The number of events after a read that are searched for answers.
 const EVENT_WINDOW: usize = 10_000;
 
 /// A read that waits for its answer, or has just got it.
@@ -24,7 +24,8 @@ pub(super) struct Read {
 }
 
 impl Read {
-    /// Returns the latest read, unless its answer is old.
+    /// Returns the newest answer since the latest read was sent, unless it is old. Otherwise returns
+    /// that read if it still waits.
     pub fn latest(canvas: &Canvas) -> Option<Self> {
         let frame = canvas.frame;
         let session = frame.session();
@@ -38,29 +39,34 @@ impl Read {
         });
         let (sent, target) = reads.max_by_key(|(at, _)| *at)?;
 
+        // A script may name the node by its role.
+        let named = frame.view.control.iter().find(|node| node.name == *target);
+
+        // An answer may belong to an earlier read at another node, so the first does not settle it.
+        let mut answer = None;
+        let mut is_waiting = true;
         let trace = frame.trace();
         let events = trace.since(trace.first_seq_at_or_after(sent));
         for (count, event) in events.take_while(|it| it.seq < frame.view.next).enumerate() {
             let (state, colour) = match event.kind {
+                _ if count == EVENT_WINDOW => return None,
                 EventKind::ReadAnswered { index, recorded } if index < recorded => {
                     (Text::ReadAnsweredStale, Colour::Bad)
                 }
                 EventKind::ReadAnswered { .. } => (Text::ReadAnswered, Colour::Good),
                 EventKind::ReadRefused { .. } => (Text::ReadRefused, Colour::Text),
-                _ if count == EVENT_WINDOW => return None,
                 _ => continue,
             };
             let Site::Control(node) = event.site else { continue };
-            let node = frame.replica_name(node);
-            return (frame.view.now.since(event.at) < LINGER).then_some(Self {
-                node,
-                state,
-                colour,
-            });
+            is_waiting &= named.is_some_and(|target| target.id != node);
+            if frame.view.now.since(event.at) < LINGER {
+                answer = Some(Self { node: frame.replica_name(node), state, colour });
+            }
+        }
+        if answer.is_some() || !is_waiting {
+            return answer;
         }
 
-        // A script may name the node by its role.
-        let named = frame.view.control.iter().find(|node| node.name == *target);
         let leader = if target == LEADER { frame.leader() } else { None };
         let node = named.or(leader)?.name.clone();
         Some(Self { node, state: Text::ReadWaits, colour: Colour::Accent })

@@ -296,9 +296,11 @@ impl<'a> Card<'a> {
     }
 
     /// Draws, at the right end of `area`, the time until the failure detector notices the worker's
-    /// silence, or that it has noticed.
+    /// silence, or whether it has noticed.
     fn draw_detection(&self, svg: &mut SvgBuilder, area: Area) {
         let canvas = self.canvas;
+        let resilience = canvas.frame.view.metrics.resilience.as_ref();
+        let has_adaptive_detector = resilience.is_some_and(|it| it.policies.detector.is_some());
         let labels = match self.countdown {
             Some(timer) => {
                 let left = format_countdown(timer, canvas.frame.view.now);
@@ -306,6 +308,10 @@ impl<'a> Card<'a> {
             }
             None if self.worker.suspected && self.is_stopped() => {
                 vec![canvas.translate(Text::WorkerDetected).to_owned()]
+            }
+            // An adaptive detector has no fixed time at which it will notice.
+            None if self.is_stopped() && has_adaptive_detector => {
+                vec![canvas.translate(Text::WorkerUndetected).to_owned()]
             }
             None => return,
         };
@@ -375,6 +381,12 @@ impl<'a> Card<'a> {
             return;
         }
 
+        if self.worker.results > 0 && area.height >= 38.0 {
+            let line;
+            (area, line) = area.split_top(area.height - 16.0, 2.0);
+            self.draw_results(svg, line);
+        }
+
         let mut chips = self.unqueued_chips(parts);
         if self.has_containers {
             let containers;
@@ -407,6 +419,18 @@ impl<'a> Card<'a> {
             slots.outlined = queue.limit.map_or(slots.count, |limit| limit as usize);
             slots.draw(svg, self.canvas, &chips, total);
         }
+    }
+
+    /// Counts the results on the worker's disk or, if any are corrupted, those.
+    fn draw_results(&self, svg: &mut SvgBuilder, area: Area) {
+        let (text, count, style) = match self.worker.results_corrupted {
+            0 => (Text::WorkerResultsOnDisk, self.worker.results, small_style()),
+            count => {
+                (Text::WorkerResultsCorrupted, count, TextStyle::new(12.0, Colour::Bad).bold())
+            }
+        };
+        let label = self.canvas.translate_with(text, &[&count.to_string()]);
+        svg.with_parent(test_group("results"), |svg| draw_label_in(svg, area, style, &label));
     }
 
     /// Draws the shares of the processors and the memory that are in use.

@@ -168,6 +168,44 @@ fn a_read_is_drawn_until_after_its_answer() {
     }
 }
 
+/// Returns the texts that the parts named `id` have at `millis`, on a laptop.
+fn texts_at(player: &mut Player, millis: u64, id: &str) -> String {
+    player.seek(Time(millis * 1_000));
+    let picture = draw(&player.frame(), SIZES[0]);
+    find(&picture, id).into_iter().flat_map(texts).collect::<Vec<_>>().join(", ")
+}
+
+#[test]
+fn each_of_two_overlapping_reads_shows_its_answer() {
+    // The read at n1 waits until the network heals at 7 s.
+    let mut scenario = builtin::scenario("reads-index").unwrap();
+    scenario.script.push(Step { at: Time(6_000_000), input: Input::Read("n2".to_owned()) });
+    let mut player = Player::new(scenario).unwrap();
+    assert_eq!(texts_at(&mut player, 6_500, "read"), "Read at n2, answered");
+    assert_eq!(texts_at(&mut player, 7_500, "read"), "Read at n1, refused");
+}
+
+#[test]
+fn a_worker_shows_the_results_on_its_disk() {
+    let mut player = Player::new(builtin::scenario("corrupt-result").unwrap()).unwrap();
+    assert_eq!(texts_at(&mut player, 3_700, "results"), "corrupted results: 1, results on disk: 1");
+    assert_eq!(texts_at(&mut player, 9_000, "results"), "");
+}
+
+#[test]
+fn a_crash_is_undetected_until_an_adaptive_detector_notices() {
+    let mut player = Player::new(builtin::config("detect-phi").unwrap()).unwrap();
+    player.seek(Time::NEVER);
+    let frame = player.frame();
+    let mut marks = frame.timeline.marks().iter();
+    for (label, expected) in
+        [(Text::MarkCrashes, "undetected"), (Text::MarkDeclaredDead, "detected")]
+    {
+        let at = marks.find(|mark| mark.label == label).unwrap().at;
+        assert_eq!(texts_at(&mut player, at.0 / 1_000 + 1, "detection"), expected);
+    }
+}
+
 #[test]
 fn a_handover_has_a_mark_and_stays_in_the_caption() {
     let mut player = Player::new(builtin::scenario("transfer").unwrap()).unwrap();
