@@ -9,7 +9,7 @@ use std::fs;
 use xtask::{scope::report_if_missing, tools};
 
 /// Scenarios that together cover every panel.
-const SCENARIOS: [&str; 4] = ["playground", "start-order", "graph-heft", "kube-funnel"];
+const SCENARIOS: [&str; 4] = ["playground", "drain-blocked", "graph-heft", "kube-funnel"];
 
 #[tokio::test]
 #[ignore = "with --all"]

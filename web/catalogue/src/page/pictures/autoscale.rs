@@ -99,5 +99,8 @@ texts! {
     AutoscaleOn: "On", "开";
     AutoscaleOff: "Off", "关";
     AutoscaleKnobBackOff: "Longest back-off", "最长退避时间";
+    AutoscaleKnobDependency: "{0} waits until {1} is", "{0} 等到 {1}";
+    AutoscaleKnobStarted: "Started", "已启动";
+    AutoscaleKnobHealthy: "Healthy", "通过健康检查";
     AutoscaleKnobSurge: "Surge: extra containers in an update", "更新时最多超出的容器数";
 }

@@ -90,8 +90,8 @@ fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f6
     values.map(|(value, index)| (Time(index * elastic.trend.width.0), f64::from(*value)))
 }
 
-/// Returns the lines for the desired and ready containers. They are summed over all autoscaled
-/// services, so the load is included only if there is exactly one.
+/// Returns the lines for the desired and ready containers, and for nodes that come from pools. The
+/// containers are summed over all autoscaled services, so the load is included only for one.
 fn container_lines(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let scaled = || {
         model.frame.view.services.iter().filter(|service| {
@@ -115,6 +115,10 @@ fn container_lines(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<(Text, 
         (Text::ChartDesired, desired, Style::line(Colour::Text, 1.5).dash("5 3")),
         (Text::ChartReady, ready, Style::line(Colour::Indigo, 2.5)),
     ];
+    if elastic.pools.is_some() {
+        let nodes = samples_until_now(model, elastic, NODES, model.nodes().count() as f64);
+        lines.push((Text::AutoscaleNodesLine, nodes, Style::line(Colour::Good, 2.0)));
+    }
     if elastic.autoscalers.len() == 1 {
         lines.push((
             Text::AutoscaleLoadLine,

@@ -8,7 +8,7 @@ use crate::text::{Lang, Text};
 use switchyard_api::clock::Duration;
 use switchyard_api::kube::hpa::Behavior;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{HorizontalScaling, Input, ScaleMetric};
+use switchyard_api::scenario::{Condition, HorizontalScaling, Input, ScaleMetric};
 
 pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
     if let Some(autoscale) = model.autoscale() {
@@ -43,7 +43,9 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
     let is_updated = |name: &str| {
         model.script().iter().any(|it| matches!(&it.input, Input::Update(to) if to.service == name))
     };
-    let (index, spec) = services.find(|(_, spec)| is_updated(&spec.name))?;
+    let Some((index, spec)) = services.find(|(_, spec)| is_updated(&spec.name)) else {
+        return dependency_knob(model, lang);
+    };
     let (max_surge, _) = spec.update.bounds(spec.replicas);
     let current = max_surge.into();
     Some(Knob::numeric(
@@ -58,6 +60,35 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
             )
         },
     ))
+}
+
+/// Returns a knob for the first dependency on a service with a health check: whether it waits for
+/// that check.
+fn dependency_knob(model: &Model, lang: Lang) -> Option<Knob> {
+    let services = model.services();
+    for (index, spec) in services.iter().enumerate() {
+        for (name, condition) in &spec.depends_on {
+            let current = match condition {
+                Condition::Started => "started",
+                Condition::Healthy => "healthy",
+                Condition::Completed => continue,
+            };
+            if services.iter().any(|other| other.name == *name && other.health.is_some()) {
+                let path = format!("services.{index}.depends_on.{name}");
+                let choice = |key: &str| {
+                    let text = if key == "started" {
+                        Text::AutoscaleKnobStarted
+                    } else {
+                        Text::AutoscaleKnobHealthy
+                    };
+                    KnobChoice::new(lang.translate(text), &path, key)
+                };
+                let label = lang.translate_with(Text::AutoscaleKnobDependency, &[&spec.name, name]);
+                return Some(Knob::categorical(&label, current, &["started", "healthy"], choice));
+            }
+        }
+    }
+    None
 }
 
 fn scaler_knob(spec: &HorizontalScaling, lang: Lang) -> Knob {
