@@ -3,13 +3,11 @@
 use crate::state::Scene;
 use crate::widgets::plot::left_style;
 use switchyard_api::clock::Time;
-use switchyard_api::trace::Site;
 use switchyard_diagram::svg::Font;
 use switchyard_view::chart::gantt::Window;
-use switchyard_view::frame::Frame;
 use switchyard_view::numbers::format_time;
-use switchyard_view::shown_marks::shown_marks;
-use switchyard_view::text::{Lang, Text};
+use switchyard_view::shown_marks::{mark_name, shown_marks};
+use switchyard_view::text::Text;
 use switchyard_view::timeline::labels::{LabelRow, round_times, time_label};
 use switchyard_view::timeline::{MarkKind, TimelineMark};
 use switchyard_view::wording;
@@ -18,7 +16,9 @@ use yew::{Callback, Html, PointerEvent, TargetCast, classes, html};
 
 /// Distance in CSS pixels within which marks are merged.
 const MARK_PX: f64 = 14.0;
-/// Maximum number of events listed in a mark's tooltip.
+/// Minimum width in CSS pixels at which crowded names follow each other instead of being left out.
+const CHAIN_WIDTH_MIN: f64 = 500.0;
+/// Maximum number of events of one diamond that are named, beside it or in its tooltip.
 const NAMED_EVENTS_MAX: usize = 6;
 /// The font of the timeline's labels.
 pub(super) const FONT: Font = Font { size: 12.0, bold: true };
@@ -31,8 +31,15 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
     // The bands of the terms take the row above the rail, and show the elections.
     let above = frame.view.control.is_empty().then(|| LabelRow::new(width));
     let marks = shown_marks(latest_frame);
-    let mut labels =
-        Labels { now: frame.view.now, window, width, above, below: LabelRow::new(width) };
+    let mut labels = Labels {
+        now: frame.view.now,
+        window,
+        width,
+        is_chained: above.is_none() && width >= CHAIN_WIDTH_MIN,
+        above,
+        below: LabelRow::new(width),
+        names: Vec::new(),
+    };
     let merge_span = window.to.0 as f64 * MARK_PX / width;
 
     let mut moments = vec![labels.time(window.to)];
@@ -47,15 +54,36 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
     let result = scene.translate(Text::MarkResult);
     // Below the rail, the total length takes the room at the end.
     if last_event_at.is_some() && early_result.is_none() && labels.above.is_some() {
-        moments.push(labels.event(window.to, "result", result, None));
+        moments.push(labels.event(window.to, "result", result, true, None));
     }
+
+    // The most severe mark of a group has its diamond. One name of each other kind gets the room
+    // that is left, except in a chain, which must keep the order of time.
+    let mut in_order = Vec::new();
+    let mut others = Vec::new();
     for group in group_marks(&marks, merge_span) {
-        let mark = most_severe(group);
-        let (class, _) = mark_class_and_symbol(group);
-        let name = name(latest_frame, scene.ui.lang, mark);
-        moments.push(labels.event(mark.at, class, &name, Some(tooltip_callback(scene, group))));
+        let severest = most_severe(group);
+        for (index, mark) in group.iter().enumerate() {
+            if std::ptr::eq(mark, severest) {
+                in_order.push((mark, group, true));
+            } else if index < NAMED_EVENTS_MAX
+                && group[..index].iter().all(|it| it.label != mark.label)
+            {
+                let list = if labels.is_chained { &mut in_order } else { &mut others };
+                list.push((mark, group, false));
+            }
+        }
     }
-    moments.extend(early_result.map(|at| labels.event(at, "result", result, None)));
+    in_order.append(&mut others);
+    for (mark, group, has_diamond) in in_order {
+        let (class, _) = mark_class_and_symbol(std::slice::from_ref(mark));
+        let name = mark_name(latest_frame, scene.ui.lang, mark);
+        let tooltip = Some(tooltip_callback(scene, group));
+        moments.push(labels.event(mark.at, class, &name, has_diamond, tooltip));
+    }
+
+    labels.is_chained = false;
+    moments.extend(early_result.map(|at| labels.event(at, "result", result, true, None)));
     moments.extend(times.map(|at| labels.time(at)));
     html! { <div class="landmarks" data-testid="marks" aria-hidden="true">{ for moments }</div> }
 }
@@ -67,6 +95,10 @@ struct Labels {
     width: f64,
     above: Option<LabelRow>,
     below: LabelRow,
+    /// Whether a name without room follows the previous one, after an arrow.
+    is_chained: bool,
+    /// The names that have been placed.
+    names: Vec<String>,
 }
 
 impl Labels {
@@ -78,22 +110,40 @@ impl Labels {
         html! { <span class="moment" ~style={left_style(percent)}>{ label(&text, offset, false) }</span> }
     }
 
-    /// Renders a diamond that seeks to `at`, with its `name` if there is room.
+    /// Renders an event that seeks to `at`, with its `name` if there is room. A name that has been
+    /// placed before is repeated only at a diamond.
     fn event(
         &mut self,
         at: Time,
         class: &'static str,
         name: &str,
+        has_diamond: bool,
         onpointerover: Option<Callback<PointerEvent>>,
     ) -> Html {
+        let is_new = self.names.iter().all(|placed| placed != name);
+        if !is_new && !has_diamond {
+            return Html::default();
+        }
+
         let percent = self.window.percent(at);
         let x = percent / 100.0 * self.width;
         let place_in = |row: &mut LabelRow| row.place_near(x, FONT.width(name));
         let above = self.above.as_mut().and_then(place_in);
-        let offset = above.or_else(|| place_in(&mut self.below));
+        let mut offset = above.or_else(|| place_in(&mut self.below));
+        let mut text = name.to_owned();
+        if offset.is_none() && self.is_chained && is_new {
+            text.insert_str(0, "→ ");
+            offset = self.below.place_after_latest(x, FONT.width(&text));
+        }
+        if offset.is_some() {
+            self.names.push(name.to_owned());
+        } else if !has_diamond {
+            return Html::default();
+        }
+
         html! {
-            <span class={classes!("moment", class, (at > self.now).then_some("coming"))} ~style={left_style(percent)} data-seek={at.0.to_string()} {onpointerover}>
-                { label(name, offset, above.is_some()) }
+            <span class={classes!("moment", class, (!has_diamond).then_some("joined"), (at > self.now).then_some("coming"))} ~style={left_style(percent)} data-seek={at.0.to_string()} {onpointerover}>
+                { label(&text, offset, above.is_some()) }
             </span>
         }
     }
@@ -150,16 +200,6 @@ pub(crate) fn mark_class_and_symbol(group: &[TimelineMark]) -> (&'static str, &'
     }
 }
 
-/// Returns a short label, such as "w3 crashes".
-fn name(frame: &Frame, lang: Lang, mark: &TimelineMark) -> String {
-    let node = match (mark.node, mark.site) {
-        (Some(node), _) => frame.node_name(node),
-        (None, Site::Control(id)) => frame.replica_name(id),
-        _ => String::new(),
-    };
-    lang.translate_with(mark.label, &[&node])
-}
-
 /// Returns the tooltip for a group of `count` marks: a line for each of `listed`, then the number
 /// omitted.
 fn describe(scene: &Scene, listed: &[TimelineMark], count: usize) -> String {
@@ -167,9 +207,10 @@ fn describe(scene: &Scene, listed: &[TimelineMark], count: usize) -> String {
     let trace = frame.trace();
     let lang = scene.ui.lang;
     let sentence = |mark: &TimelineMark| {
-        let description = mark
-            .event(&trace)
-            .map_or_else(|| name(frame, lang, mark), |event| wording::sentence(frame, lang, event));
+        let description = mark.event(&trace).map_or_else(
+            || mark_name(frame, lang, mark),
+            |event| wording::sentence(frame, lang, event),
+        );
         format!("{} {description}", format_time(mark.at))
     };
     let mut lines: Vec<_> = listed.iter().map(sentence).collect();
@@ -183,6 +224,7 @@ fn describe(scene: &Scene, listed: &[TimelineMark], count: usize) -> String {
 mod tests {
     use super::*;
     use switchyard_api::ids::Seq;
+    use switchyard_api::trace::Site;
 
     #[test]
     fn nearby_marks_are_grouped() {

@@ -1,12 +1,14 @@
-//! Chooses the marks that a timeline shows for the picture above it.
+//! Chooses the marks that a timeline shows for the picture above it, and names them.
 
 use crate::cue::is_textbook_exercise;
 use crate::frame::Frame;
-use crate::text::Text;
+use crate::text::{Lang, Text};
 use crate::timeline::{MarkKind, TimelineMark};
 use switchyard_api::clock::{Duration, Time};
+use switchyard_api::heal::Remedy;
+use switchyard_api::ids::NodeId;
 use switchyard_api::subject::PictureKind;
-use switchyard_api::trace::Site;
+use switchyard_api::trace::{DiskEvent, EventKind, ResilienceEvent, Site};
 use switchyard_api::view::Span;
 
 /// The number of initial spans of execution that are searched for an overrun.
@@ -45,11 +47,77 @@ pub fn shown_marks(frame: &Frame) -> Vec<TimelineMark> {
         _ => None,
     });
 
+    // Of simultaneous marks the first has the best room, and the key event says most. A cluster's
+    // marks are read as a sequence, in which a cause must precede its effect.
+    let is_sequence = matches!(picture, PictureKind::Cluster | PictureKind::Logs);
     for mark in key_marks {
-        // Of simultaneous marks the first names them all, and the key event says most.
-        marks.insert(marks.partition_point(|other| other.at < mark.at), mark);
+        let precedes = |other: &TimelineMark| {
+            other.at < mark.at || is_sequence && other.at == mark.at && other.seq < mark.seq
+        };
+        marks.insert(marks.partition_point(precedes), mark);
     }
     marks
+}
+
+/// Returns the short name of a mark, such as "w3 crashes". The name is more specific than the mark's
+/// label if the trace still has the event.
+pub fn mark_name(frame: &Frame, lang: Lang, mark: &TimelineMark) -> String {
+    let mut subject = match (mark.node, mark.site) {
+        (Some(node), _) => frame.node_name(node),
+        (None, Site::Control(id)) => frame.replica_name(id),
+        _ => String::new(),
+    };
+
+    let trace = frame.trace();
+    let label = match mark.event(&trace).map(|event| &event.kind) {
+        // A partition has no subject, and isolating a node cuts links in both directions.
+        Some(EventKind::NetworkCut { ways: 1 }) => Text::MarkLinkCut,
+        Some(EventKind::NetworkCut { ways: 2.. }) if !subject.is_empty() => Text::MarkCutOff,
+        Some(EventKind::NodeSlowed { node, speed }) => {
+            // The event's `speed` is in thousandths, rounded.
+            let nominal = frame.worker(*node).map_or(0.0, |worker| worker.nominal_speed * 1e3);
+            match f64::from(*speed) - nominal {
+                ..-0.5 => Text::MarkSlowsDown,
+                -0.5..=0.5 => Text::MarkFullSpeed,
+                _ => mark.label,
+            }
+        }
+        Some(EventKind::ServiceSettled { service, .. }) => {
+            subject = frame.service_name(*service);
+            Text::MarkNamedServiceReady
+        }
+        Some(EventKind::ServiceScaled { replicas, .. }) => {
+            subject = replicas.to_string();
+            Text::MarkScaledTo
+        }
+        Some(EventKind::ServicesSwitched { up: true }) => Text::MarkServicesStart,
+        Some(EventKind::ServicesSwitched { up: false }) => Text::MarkServicesStop,
+        Some(EventKind::Disk(DiskEvent::ResultsCorrupted { .. })) => Text::MarkResultCorrupted,
+        Some(EventKind::NodeUncordoned { .. }) => Text::MarkBackInService,
+        Some(EventKind::Resilience(incident)) => match incident_label(incident) {
+            Some((label, node)) => {
+                subject = frame.node_name(node);
+                label
+            }
+            None => mark.label,
+        },
+        _ => mark.label,
+    };
+    lang.translate_with(label, &[&subject])
+}
+
+/// Returns a label that names the worker that `incident` is about, and that worker.
+fn incident_label(incident: &ResilienceEvent) -> Option<(Text, NodeId)> {
+    Some(match *incident {
+        ResilienceEvent::FailurePredicted { node, .. } => (Text::MarkWarns, node),
+        ResilienceEvent::Healed { remedy, .. } => match remedy {
+            Remedy::Replace { node } => (Text::MarkReplaced, node),
+            Remedy::Drain { node } => (Text::MarkDrains, node),
+            Remedy::Uncordon { node } => (Text::MarkBackInService, node),
+            _ => return None,
+        },
+        _ => return None,
+    })
 }
 
 /// Returns whether key events with this `label` concern the subject of `picture`.
@@ -61,6 +129,8 @@ fn suits(label: Text, picture: PictureKind) -> bool {
         Text::MarkRetry | Text::MarkHedge | Text::MarkRefusal => {
             matches!(picture, PictureKind::Requests | PictureKind::System)
         }
+        Text::MarkTiersRetry => picture == PictureKind::System,
+        Text::MarkRequeued | Text::MarkStepsDown => picture == PictureKind::Cluster,
         Text::MarkFailure => false,
         _ => true,
     }
@@ -126,6 +196,39 @@ mod tests {
         for (key, label, seconds) in cases {
             let mark = final_marks(key).into_iter().find(|mark| mark.label == label);
             assert_eq!(mark.map(|mark| mark.at.0 / 1_000_000), Some(seconds), "{key}");
+        }
+    }
+
+    #[test]
+    fn the_names_of_the_marks_say_what_happened() {
+        let cases = [
+            ("split-vote", "rival candidate; link cut; healed; no winner, new election"),
+            ("leader-crash", "n3 crashes; n3 restarts; n2 crashes; n2 restarts"),
+            ("stale-leader", "n1 stalls; n1 resumes; n1 steps down; stale order refused"),
+            (
+                "predicted-failure",
+                "w2 warns of failure; w2 drains; w2 crashes; w2 declared dead; w2 restarts; w2 back in service",
+            ),
+            (
+                "start-order",
+                "cache ready; db ready; migration ready; api ready; web ready; all services stop",
+            ),
+            ("limit-aimd", "w1 slows down; longest queue; first refusal; w1 at full speed"),
+            ("deadlines", "w3 stalls; expired call skipped; longest queue; w3 resumes"),
+            (
+                "retry-layers",
+                "errors change; first retry; several tiers retry; longest queue; errors change",
+            ),
+        ];
+        for (key, expected) in cases {
+            let mut player = Player::new(builtin::config(key).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            let frame = player.frame();
+            let marks = shown_marks(&frame);
+            let mut names: Vec<_> =
+                marks.iter().map(|it| mark_name(&frame, Lang::En, it)).collect();
+            names.dedup();
+            assert_eq!(names.join("; "), expected, "{key}");
         }
     }
 

@@ -7,7 +7,7 @@ use super::MarkKind::{self, Change, Down, Recovered};
 use super::TimelineMark;
 use crate::text::Text;
 use switchyard_api::consensus::raft::Why;
-use switchyard_api::consensus::{DecisionKind, Role};
+use switchyard_api::consensus::{DecisionKind, Role, Term};
 use switchyard_api::failure::Failure;
 use switchyard_api::trace::{
     DiskEvent, Event, EventKind, JobEvent, RequeueReason, ResilienceEvent, Rule, Site, StopReason,
@@ -31,10 +31,14 @@ pub(crate) struct KeyEvents {
     next_started: u32,
     /// Whether a task was rejected, after which a gap in the IDs does not prove an overtaking.
     has_rejection: bool,
-    /// The latest candidate of an election that has no winner yet.
-    candidate: Option<Site>,
+    /// The latest candidate of an election that has no winner yet, and its term.
+    candidate: Option<(Site, Term)>,
     /// The latest node that has asked for pre-votes, until it wins them or a leader is elected.
     pre_candidate: Option<Site>,
+    /// The nodes that are up and consider themselves leaders.
+    leaders: Vec<Site>,
+    /// The clients that were the first to retry.
+    first_retrier: Option<Site>,
 }
 
 /// The greatest value of a quantity, and the first event that reached it.
@@ -61,6 +65,7 @@ impl KeyEvents {
                 self.slowest_task.record(turnaround.0, event, Text::MarkSlowestTask);
             }
             EventKind::TaskRejected { .. } => self.has_rejection = true,
+            EventKind::ReplicaCrashed { .. } => self.leaders.retain(|site| *site != event.site),
             _ => {}
         }
 
@@ -77,12 +82,19 @@ impl KeyEvents {
         }
     }
 
-    /// Follows tasks and elections, and classifies an event that stands out only in their order.
+    /// Follows tasks, retries and elections, and classifies an event that stands out by its order.
     fn track_order(&mut self, event: &Event) -> Option<(MarkKind, Text)> {
         let (task, next) = match event.kind {
             EventKind::TaskAssigned { task, .. } => (task, &mut self.next_assigned),
             EventKind::TaskStarted { task, why, .. } if matches!(why.rule, Rule::Queue(_)) => {
                 (task, &mut self.next_started)
+            }
+            EventKind::Resilience(ref incident) => {
+                let ResilienceEvent::RequestRetried { hedged: false, .. } = **incident else {
+                    return None;
+                };
+                let first = *self.first_retrier.get_or_insert(event.site);
+                return (first != event.site).then_some((Change, Text::MarkTiersRetry));
             }
             _ => return self.track_election(event),
         };
@@ -92,20 +104,29 @@ impl KeyEvents {
     }
 
     fn track_election(&mut self, event: &Event) -> Option<(MarkKind, Text)> {
-        let DecisionKind::Became(role, _) = event.kind.milestone()? else { return None };
+        let DecisionKind::Became(role, term) = event.kind.milestone()? else { return None };
+        let is_raft = matches!(event.kind, EventKind::Consensus { .. });
+        let has_led = self.leaders.contains(&event.site);
+        self.leaders.retain(|site| *site != event.site);
         match role {
+            Role::Follower if has_led => Some((Change, Text::MarkStepsDown)),
             Role::Leader => {
+                self.leaders.push(event.site);
                 self.candidate = None;
                 self.pre_candidate = None;
                 None
             }
             Role::Candidate => {
                 self.pre_candidate.take_if(|site| *site == event.site);
-                let rival = self.candidate.replace(event.site)?;
+                let (rival, previous_term) = self.candidate.replace((event.site, term))?;
+                // In the other protocols, rivals have different ballots or epochs.
+                if is_raft && term > previous_term {
+                    return Some((Change, Text::MarkNewElection));
+                }
                 (rival != event.site).then_some((Change, Text::MarkRivalCandidate))
             }
             // A node that asks again has lost its pre-vote. Only Raft has pre-votes.
-            Role::PreCandidate if matches!(event.kind, EventKind::Consensus { .. }) => {
+            Role::PreCandidate if is_raft => {
                 let previous = self.pre_candidate.replace(event.site)?;
                 (previous == event.site).then_some((Change, Text::MarkPreVote))
             }
@@ -132,14 +153,20 @@ fn classify(kind: &EventKind) -> Option<(MarkKind, Text)> {
         | EventKind::ContainerStopping { reason: StopReason::Preempted, .. } => {
             (Change, Text::MarkFirstPreemption)
         }
+        EventKind::TaskRequeued { .. } => (Change, Text::MarkRequeued),
         EventKind::TaskCompleted { late: true, .. } => (Down, Text::MarkDeadlineMissed),
         EventKind::ContainerUnplaced { .. } => (Change, Text::MarkPending),
         EventKind::ContainerBackedOff { .. } => (Down, Text::MarkBackOff),
         EventKind::ReadAnswered { index, recorded } if index < recorded => {
             (Down, Text::MarkStaleRead)
         }
+        EventKind::ReadAnswered { .. } => (Change, Text::MarkReadAnswered),
         EventKind::ReadRefused { .. } => (Change, Text::MarkReadRefused),
         EventKind::OrderRefused { .. } => (Change, Text::MarkFenced),
+        // The rate is in thousandths.
+        EventKind::ClockChanged { rate } if *rate != 1_000 => (Down, Text::MarkClockDrifts),
+        EventKind::Disk(DiskEvent::ResultDiscarded { .. }) => (Change, Text::MarkResultDiscarded),
+        EventKind::Disk(DiskEvent::WrongResultAccepted { .. }) => (Down, Text::MarkWrongResult),
         EventKind::Disk(DiskEvent::EntryRepaired { .. }) => (Recovered, Text::MarkRepaired),
         EventKind::Consensus { note } => (Change, raft_label(note)?),
         EventKind::Resilience(incident) => return classify_incident(incident),
@@ -160,6 +187,9 @@ fn classify_incident(incident: &ResilienceEvent) -> Option<(MarkKind, Text)> {
     Some(match incident {
         ResilienceEvent::RequestRetried { hedged: true, .. } => (Change, Text::MarkHedge),
         ResilienceEvent::RequestRetried { .. } => (Change, Text::MarkRetry),
+        ResilienceEvent::TaskDropped { reason: Failure::Deadline, .. } => {
+            (Change, Text::MarkExpiredSkipped)
+        }
         ResilienceEvent::TaskDropped { admit: Some(_), .. }
         | ResilienceEvent::RequestFailed { guard: Some(_), .. }
         | ResilienceEvent::RequestFailed { reason: Failure::ConcurrencyLimit, .. } => {

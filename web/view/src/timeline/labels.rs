@@ -34,6 +34,16 @@ impl LabelRow {
         lefts.into_iter().find_map(|left| self.reserve(left, width)).map(|left| left - x)
     }
 
+    /// Reserves room right after the latest label, for a label whose own room at `x` is taken. The
+    /// label may start up to a third of the row's width after `x`.
+    pub fn place_after_latest(&mut self, x: f64, width: f64) -> Option<f64> {
+        let left = self.taken.last()?.end + GAP;
+        if !(-OVERHANG..=self.width / 3.0).contains(&(left - x)) {
+            return None;
+        }
+        self.reserve(left, width).map(|left| left - x)
+    }
+
     fn reserve(&mut self, left: f64, width: f64) -> Option<f64> {
         let left = left.min(self.width - width).max(0.0);
         let right = left + width;
@@ -77,6 +87,15 @@ mod tests {
         assert_eq!(row.place_centred(150.0, 60.0), None);
         assert_eq!(row.place_near(150.0, 60.0), Some(-OVERHANG));
         assert_eq!(row.place_near(160.0, 60.0), None);
+    }
+
+    #[test]
+    fn crowded_labels_follow_each_other_but_stay_near_their_marks() {
+        let mut row = LabelRow::new(300.0);
+        assert_eq!(row.place_near(30.0, 60.0), Some(-30.0));
+        assert_eq!(row.place_after_latest(32.0, 60.0), Some(36.0));
+        assert_eq!(row.place_after_latest(34.0, 60.0), None);
+        assert_eq!(row.place_after_latest(40.0, 60.0), Some(96.0));
     }
 
     #[test]
