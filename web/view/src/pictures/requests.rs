@@ -10,6 +10,7 @@ mod cards;
 mod pipeline_boxes;
 mod pipeline;
 mod admissions;
+mod in_flight;
 mod charts;
 pub(super) mod captions;
 pub(super) mod knob;

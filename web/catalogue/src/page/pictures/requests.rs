@@ -4,6 +4,7 @@
 texts! {
     RequestsGoodput: "Goodput", "有效吞吐量";
     RequestsOfRequested: "of {0} asked", "请求 {0}";
+    RequestsThinking: "{0} thinking", "{0} 个在思考";
     RequestsClients: "{0} clients", "{0} 个客户端";
     RequestsServer: "The server", "服务器";
     RequestsQueue: "Queue", "队列";
@@ -48,6 +49,9 @@ texts! {
     RequestsArrived: "arrived", "到达";
     RequestsAdmittedRow: "admitted", "放行";
     RequestsRefusedRow: "refused", "拒绝";
+    RequestsInFlightChart: "Calls in flight", "在途调用数";
+    RequestsPeakInFlight: "peak", "峰值";
+    RequestsRefusedAtLimit: "limit reached", "达到上限";
     RequestsShortestGap: "shortest gap {0}", "最短间隔 {0}";
     RequestsAnswerChart: "Latency", "延迟";
     RequestsAlarmAbove: "now {0}; fires above {1}", "当前 {0}，高于 {1} 时触发";

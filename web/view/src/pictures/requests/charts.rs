@@ -1,8 +1,9 @@
 //! The charts below the diagram of requests flowing from clients to servers: goodput over time with
-//! the faults, and next to it the alarms, the admissions, the latencies or the queue length.
+//! the faults, and next to it the alarms, the admissions, the calls in flight, the latencies or the
+//! queue length.
 
-use super::admissions;
 use super::model::Model;
+use super::{admissions, in_flight};
 use crate::chart::Scale;
 use crate::chart::line::{LineChart, Series};
 use crate::chart::metrics::downsample;
@@ -43,7 +44,9 @@ pub fn has_alarms(canvas: &Canvas) -> bool {
 }
 
 pub fn has_second_chart(canvas: &Canvas) -> bool {
-    canvas.area.width >= 900.0 && canvas.area.height >= 420.0
+    // The goodput does not show an adaptive limit, so its chart is kept in a low picture too.
+    canvas.area.width >= 900.0
+        && (canvas.area.height >= 420.0 || in_flight::count(canvas.frame).is_some())
 }
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
@@ -74,6 +77,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         draw_alarm_rows(svg, canvas, chart_area)
     } else if admissions::has_rate_limit(canvas.frame) {
         admissions::draw(svg, canvas, chart_area)
+    } else if in_flight::count(canvas.frame).is_some() {
+        let scale = in_flight::draw(svg, canvas, chart_area);
+        draw_faults(svg, canvas, scale);
+        draw_now_line(svg, canvas, scale);
     } else if tier.timeout.is_none() {
         draw_latencies(svg, canvas, &tier.classes, tier.hedge, chart_area)
     } else {

@@ -62,15 +62,20 @@ pub fn draw_clients(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Ar
     let has_dots = tier_clients.len() > 2 && area.height >= 110.0;
     let (above, below) = area.split_top(area.height - if has_dots { 34.0 } else { 0.0 }, 0.0);
 
+    // A client of a closed loop sends nothing while it waits for an answer.
+    let is_closed_loop = canvas.frame.session().model().sources().all(|it| it.think().is_some());
+    let note = if is_closed_loop && tier_clients.len() == tier.clients {
+        let thinking = tier_clients.iter().filter(|client| client.open == 0).count();
+        canvas.translate_with(Text::RequestsThinking, &[&thinking.to_string()])
+    } else {
+        canvas.translate(Text::Requests).to_owned()
+    };
+
     let title = (TextStyle { size: value_style.size.min(15.0), ..name_style() }, count.as_str());
     draw_centred_lines(
         svg,
         above,
-        &[
-            title,
-            (value_style, &format_per_second(tier.requested)),
-            (small_style(), canvas.translate(Text::Requests)),
-        ],
+        &[title, (value_style, &format_per_second(tier.requested)), (small_style(), &note)],
     );
 
     if !has_dots {
