@@ -11,13 +11,17 @@ mod marks;
 use crate::term_history::TermHistory;
 use crate::text::Text;
 use key_events::KeyEvents;
-use switchyard_api::clock::Time;
+use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard_api::scenario::Step;
 use switchyard_api::trace::{Event, EventKind, Site, Trace};
 
 /// The maximum number of buckets. At least half of them are in use once their width has doubled.
 const BUCKETS_MAX: usize = 512;
+/// The number of periods in which the tasks that a worker got are counted.
+const PICK_PERIODS: usize = 64;
+/// The number of initial workers for which those tasks are counted.
+pub(crate) const PICKED_WORKERS_MAX: usize = 64;
 /// The maximum number of marks. Later ones are dropped.
 const MARKS_MAX: usize = 200;
 /// The number of initial tasks whose arrivals are recorded, so that a task can be named before it
@@ -53,6 +57,8 @@ pub struct Timeline {
     bucket_width: u64,
     /// The number of events in each bucket.
     counts: Vec<u32>,
+    /// The number of tasks that each worker got in each period of [`Self::pick_period`].
+    picks: Vec<[u32; PICK_PERIODS]>,
     last_event_at: Time,
     marks: Vec<TimelineMark>,
     pub(crate) key_events: KeyEvents,
@@ -105,6 +111,7 @@ impl Timeline {
             next_seq: Seq(0),
             bucket_width: 1 << 15,
             counts: Vec::new(),
+            picks: Vec::new(),
             last_event_at: Time::ZERO,
             marks: Vec::new(),
             key_events: KeyEvents::default(),
@@ -140,6 +147,16 @@ impl Timeline {
     /// Returns the greatest length that the queue of the worker `node` has had.
     pub fn longest_queue(&self, node: NodeId) -> usize {
         self.key_events.longest_queues.get(node.index()).map_or(0, |length| *length as usize)
+    }
+
+    /// Returns the number of tasks that the worker `node` got in each [`Self::pick_period`].
+    pub(crate) fn picks(&self, node: NodeId) -> &[u32] {
+        self.picks.get(node.index()).map_or(&[], |counts| counts)
+    }
+
+    /// Returns the length of the periods of [`Self::picks`], which grows with the run.
+    pub(crate) fn pick_period(&self) -> Duration {
+        Duration(self.bucket_width * (BUCKETS_MAX / PICK_PERIODS) as u64)
     }
 
     /// Returns the time of the latest event.
@@ -218,6 +235,12 @@ impl Timeline {
         while event.at.0 / self.bucket_width >= BUCKETS_MAX as u64 {
             self.bucket_width *= 2;
             self.counts = self.counts.chunks(2).map(|pair| pair.iter().sum()).collect();
+            for counts in &mut self.picks {
+                for index in 0..PICK_PERIODS {
+                    let count = std::mem::take(&mut counts[index]);
+                    counts[index / 2] += count;
+                }
+            }
         }
         let index = (event.at.0 / self.bucket_width) as usize;
         if self.counts.len() <= index {
@@ -225,6 +248,13 @@ impl Timeline {
         }
         self.counts[index] += 1;
         self.last_event_at = event.at;
+
+        if let EventKind::TaskAssigned { node, .. } = event.kind
+            && node.index() < PICKED_WORKERS_MAX
+        {
+            self.picks.resize(self.picks.len().max(node.index() + 1), [0; PICK_PERIODS]);
+            self.picks[node.index()][index * PICK_PERIODS / BUCKETS_MAX] += 1;
+        }
 
         if let EventKind::TaskArrived { task, class, .. } = event.kind
             && task.index() == self.arrivals.len()

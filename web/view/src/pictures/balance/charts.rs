@@ -11,12 +11,12 @@ use crate::numbers::{format_percent, format_seconds};
 use crate::pictures::canvas::{baseline_style, keyed_group};
 use crate::pictures::{Canvas, recent_events, waiting_chart};
 use crate::text::Text;
+use crate::timeline::PICKED_WORKERS_MAX;
 use std::fmt::Write as _;
 use switchyard_api::balance::Balance;
 use switchyard_api::clock::Time;
 use switchyard_api::policy::Family as _;
 use switchyard_api::scenario::{Binding, Input, Step};
-use switchyard_api::trace::EventKind;
 use switchyard_api::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
 
@@ -212,7 +212,7 @@ pub fn draw_decision_history(
     // The latest picks may be long after the fault or the change that a finished run was about.
     let is_subject_past = !frame.timeline.marks().is_empty()
         && recent.count(|pick| pick.has_failed || pick.previous_node.is_some()) == 0;
-    if frame.view.over && is_subject_past && frame.trace().first_seq().0 == 0 {
+    if frame.view.over && is_subject_past && frame.view.workers.len() <= PICKED_WORKERS_MAX {
         return draw_all_picks(svg, canvas, &workers, area);
     }
 
@@ -254,7 +254,11 @@ pub fn draw_decision_history(
     let area = draw_title_row(svg, area, heading_style(), canvas.translate(title), note);
 
     let rows: Vec<_> = recent.picks.iter().map(row_of).collect();
-    let (track, row_height) = draw_history_rows(svg, canvas, area, &names, &rows);
+    let share = |row| {
+        rows.iter().filter(|pick_row| **pick_row == Some(row)).count() as f64
+            / rows.len().max(1) as f64
+    };
+    let (track, row_height) = draw_history_rows(svg, canvas, area, &names, &share);
     let pitch = track.width / PICKS_MAX as f64;
     for (age, (pick, row)) in recent.picks.iter().zip(rows).enumerate() {
         let Some(row) = row else { continue };
@@ -283,20 +287,11 @@ pub fn draw_decision_history(
 
 /// Draws a row for each worker with the tasks that it got in each part of the run, and its faults.
 fn draw_all_picks(svg: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView], area: Area) {
-    const PARTS: usize = 30;
     let frame = canvas.frame;
     let row_of = |node| workers.iter().position(|worker| worker.id == node);
-    let mut counts = vec![[0_u32; PARTS]; workers.len()];
-    let mut rows = Vec::new();
-    for event in frame.trace().until(frame.view.next) {
-        if let EventKind::TaskAssigned { node, .. } = event.kind {
-            rows.push(row_of(node));
-            if let Some(row) = row_of(node) {
-                let part = event.at.0 / (frame.view.now.0 / PARTS as u64 + 1);
-                counts[row][part as usize] += 1;
-            }
-        }
-    }
+    let picks = |worker: &WorkerView| frame.timeline.picks(worker.id);
+    let count = |worker: &WorkerView| f64::from(picks(worker).iter().sum::<u32>());
+    let total = frame.view.workers.iter().map(count).sum::<f64>().max(1.0);
 
     let faults = recent_events::faults(frame);
     let has_faults = faults.iter().any(|fault| fault.node.is_some());
@@ -311,7 +306,8 @@ fn draw_all_picks(svg: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView]
         draw_title_row(svg, area, heading_style(), canvas.translate(Text::BalanceAllPicks), note);
     let names: Vec<_> = workers.iter().map(|worker| worker.name.as_str()).collect();
     let area = area.split_top(area.height - 20.0, 0.0).0;
-    let (track, _) = draw_history_rows(svg, canvas, area, &names, &rows);
+    let (track, _) =
+        draw_history_rows(svg, canvas, area, &names, &|row| count(workers[row]) / total);
     let scale = Scale::new(track, (Time::ZERO, frame.view.now));
     scale.draw_default_axis(svg);
 
@@ -329,18 +325,21 @@ fn draw_all_picks(svg: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView]
         svg.rect(band, 0.0, Style::fill(Colour::Bad).fill_opacity(0.3));
     }
 
-    let max_count = counts.iter().flatten().copied().fold(1, u32::max);
+    let max_count = workers.iter().flat_map(|worker| picks(worker)).copied().fold(1, u32::max);
+    let pitch = track.width * frame.timeline.pick_period().0 as f64 / frame.view.now.0 as f64;
     let mut path = String::new();
-    for (row, counts) in counts.iter().enumerate() {
-        for (part, count) in counts.iter().enumerate() {
-            let cell = row_area(row).cell(part, [PARTS, 1], 0.0);
-            let height = cell.height * f64::from(*count) / f64::from(max_count);
-            let (x, y) = cell.middle();
-            let [x, top, height] = [x, y - height / 2.0, height].map(svg_number);
-            let _ = write!(path, "M{x} {top}v{height}");
+    for (row, worker) in workers.iter().enumerate() {
+        let row = row_area(row);
+        for (period, count) in picks(worker).iter().enumerate().filter(|(_, count)| **count > 0) {
+            let height = row.height * f64::from(*count) / f64::from(max_count);
+            let x = row.x + pitch * period as f64;
+            let width = (0.7 * pitch).min(row.right() - x);
+            let [x, top, width, height] =
+                [x, row.middle().1 - height / 2.0, width, height].map(svg_number);
+            let _ = write!(path, "M{x} {top}h{width}v{height}H{x}z");
         }
     }
-    svg.path(&path, Style::line(Colour::Indigo, 0.7 * track.width / PARTS as f64));
+    svg.path(&path, Style::fill(Colour::Indigo));
 }
 
 /// Draws a row for each name, with its share of the decisions. Returns the plot area and the row
@@ -350,7 +349,7 @@ fn draw_history_rows(
     canvas: &Canvas,
     area: Area,
     names: &[&str],
-    rows: &[Option<usize>],
+    share: &dyn Fn(usize) -> f64,
 ) -> (Area, f64) {
     let style = TextStyle::new(11.0, Colour::MutedText);
     let row_height = area.height / names.len().max(1) as f64;
@@ -361,14 +360,12 @@ fn draw_history_rows(
         let y = area.y + row_height * (row as f64 + 0.5);
         svg.line([track.x, y, track.right(), y], Style::line(Colour::Line, 1.0));
         if row_height >= 11.0 || row % 2 == 0 {
-            let share = rows.iter().filter(|pick_row| **pick_row == Some(row)).count() as f64
-                / rows.len().max(1) as f64;
             draw_label(svg, (area.x, y + 4.0), style, left + 0.01, name);
             svg.text(
                 area.right(),
                 y + 4.0,
                 style.right_aligned(),
-                &canvas.translate_with(Text::BalancePercent, &[&format_percent(share)]),
+                &canvas.translate_with(Text::BalancePercent, &[&format_percent(share(row))]),
             );
         }
     }

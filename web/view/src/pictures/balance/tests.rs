@@ -7,6 +7,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::{MICROS_PER_SECOND, Time};
+use switchyard_api::ids::NodeId;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::EventKind;
@@ -163,4 +164,20 @@ fn the_last_frame_shows_a_queue_that_has_drained() {
     let outlined: usize = outlined.max().unwrap();
     assert!((longest..longest + 4).contains(&outlined), "{outlined}, {longest}");
     assert!(drawn.texts.iter().any(|(text, ..)| text == "red: down or slow"));
+}
+
+#[test]
+fn the_timeline_counts_the_picks_of_a_worker_in_each_period() {
+    let mut player = player("slow-node");
+    player.seek(Time::NEVER);
+    let frame = player.frame();
+    let picks = frame.timeline.picks(NodeId(1));
+    let mut expected = vec![0; picks.len()];
+    for event in frame.trace().until(frame.view.next) {
+        if let EventKind::TaskAssigned { node: NodeId(1), .. } = event.kind {
+            expected[(event.at.0 / frame.timeline.pick_period().0) as usize] += 1;
+        }
+    }
+    assert_ne!(expected[0], 0);
+    assert_eq!(picks, expected);
 }
