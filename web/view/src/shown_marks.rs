@@ -31,12 +31,14 @@ pub fn shown_marks(frame: &Frame) -> Vec<TimelineMark> {
         key_marks.extend(events.firsts.iter().find(|mark| mark.label == Text::MarkFailure));
     }
     let has_long_queue = events.longest_queue.value > 1;
+    let has_wait = frame.view.metrics.all.wait.mean > 0.0;
     key_marks.extend(match picture {
         PictureKind::Cluster | PictureKind::Logs => None,
         PictureKind::Balance | PictureKind::Requests | PictureKind::System if has_long_queue => {
             events.longest_queue.mark
         }
-        PictureKind::Packing | PictureKind::Ring if is_steady && has_long_queue => {
+        // A batch passes through the queue even if all of its tasks start at once.
+        PictureKind::Packing | PictureKind::Ring if is_steady && has_long_queue && has_wait => {
             events.longest_queue.mark
         }
         // The task that a queue discipline treats worst shows its drawback.

@@ -5,6 +5,7 @@ texts! {
     PackingAxes: "Height: processors. Width: memory", "高度是处理器，宽度是内存";
     PackingWidthIsMemory: "Width: memory", "宽度是内存";
     PackingUtilisation: "Busy so far", "处理器累计利用率";
+    PackingUtilisationOver: "Busy over {0}", "{0} 内的处理器利用率";
     PackingWaiting: "Waiting: {0}", "等待：{0}";
     PackingQueueEmpty: "empty", "空";
     PackingFree: "{0} free", "空闲 {0}";
@@ -44,7 +45,7 @@ texts! {
     PackingHolding: "{0} holds room for {1} of its {2} tasks.", "{0} 的 {2} 个任务中，{1} 个已占到位置。";
     PackingHoldingWhy: "A gang starts only when all its tasks have room. Until then the room that it holds is idle.", "成组调度要等全部任务都有位置才启动，在此之前占到的位置只能闲置。";
     PackingStuck: "The run ends with stuck tasks: {0}.", "运行结束，有 {0} 个任务卡住了。";
-    PackingResult: "Tasks done: {0}, after a mean wait of {1}. The processors were {2} % busy.", "完成 {0} 个任务，平均等待 {1}，处理器利用率 {2}%。";
+    PackingResult: "Tasks done: {0}, after a mean wait of {1}. Over {3}, the processors were {2} % busy.", "完成 {0} 个任务，平均等待 {1}，{3} 内的处理器利用率为 {2}%。";
     PackingResultWaits: "Mean waits: {0}.", "平均等待：{0}。";
     PackingResultCounts: "Tasks done: {0}.", "完成的任务数：{0}。";
     PackingResultCost: "The processors that were used cost ${0}.", "实际用到的处理器花费 ${0}。";

@@ -18,6 +18,7 @@ pub struct Bars {
     pub rows: Vec<Row>,
     /// The utilisation of all processors, shown below the rows if there is space.
     utilisation: f64,
+    utilisation_label: String,
     lang: Lang,
 }
 
@@ -59,7 +60,18 @@ pub fn build(model: &Model) -> Bars {
             row.fraction /= longest;
         }
     }
+
+    // The schedule ends with the last task, but the utilisation also counts the idle time after it.
+    let utilisation_label = if model.is_drained() {
+        lang.translate_with(
+            Text::PackingUtilisationOver,
+            &[&format_seconds(view.now.as_secs_f64())],
+        )
+    } else {
+        lang.translate(Text::PackingUtilisation).to_owned()
+    };
     Bars {
+        utilisation_label,
         title: lang.translate(title),
         legend: legend.map_or("", |legend| lang.translate(legend)),
         rows,
@@ -241,7 +253,7 @@ pub fn draw(svg: &mut SvgBuilder, bars: &Bars, area: Area) {
             svg,
             Area { y: rest.bottom() - 56.0, ..rest },
             Colour::Text,
-            [bars.lang.translate(Text::PackingUtilisation), &busy, ""],
+            [&bars.utilisation_label, &busy, ""],
         );
     }
 

@@ -221,6 +221,7 @@ fn task_result_caption(model: &Model) -> StageCaption {
             &all_tasks_summary.tasks.to_string(),
             &format_seconds(all_tasks_summary.wait.mean),
             &busy,
+            &format_seconds(view.now.as_secs_f64()),
         ],
     );
     StageCaption { text: sentence, detail: details.join(" ") }
