@@ -22,7 +22,7 @@ use switchyard_text::{translate, truncate_with_ellipsis};
 /// The number of events that one picture shows of a long recording.
 pub(crate) const PAGE_SIZE: usize = 80;
 const NAME_FONT: Font = Font::bold(12.5);
-const TIME_FONT: Font = Font::plain(10.5);
+const TIME_FONT: Font = Font::plain(11.0);
 /// The height above which a picture repeats the participants' names at the bottom.
 const SCREEN_HEIGHT: f64 = 600.0;
 
@@ -103,7 +103,7 @@ pub(crate) fn draw(
 /// columns. Returns the y coordinate below them.
 fn draw_names(canvas: &mut Canvas, columns: Columns, names: &[String], y: f64) -> f64 {
     let fit = |font: Font| names.iter().all(|name| font.width(name) <= columns.width - 2.0);
-    let font = if fit(NAME_FONT) { NAME_FONT } else { Font::bold(10.5) };
+    let font = if fit(NAME_FONT) { NAME_FONT } else { Font::bold(11.0) };
     let lines = if fit(font) { 1 } else { 2 };
     for (column, name) in names.iter().enumerate() {
         let x = columns.x(column);
@@ -297,7 +297,7 @@ impl Diagram<'_> {
         for (arrow, message) in arriving.into_iter().chain(others) {
             let broadcast = (arrow.origin(), &message.label);
             if !labelled.contains(&broadcast)
-                && arrow.try_draw_label(canvas, self.columns, &message.label)
+                && arrow.try_draw_label(canvas, self.columns, &message.label, &self.arrows)
             {
                 labelled.push(broadcast);
             }

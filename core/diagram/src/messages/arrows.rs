@@ -5,11 +5,11 @@ use super::layout::{Event, Layout, STUB_HEIGHT};
 use super::scene::{Columns, Scene};
 use crate::Message;
 use crate::canvas::Canvas;
-use crate::svg::{Colour, Font, Style};
+use crate::svg::{Area, Colour, Font, Style};
 use crate::time_format::TimeFormat;
 use switchyard_text::{translate, truncate_with_ellipsis};
 
-const FONT: Font = Font::plain(10.5);
+const FONT: Font = Font::plain(11.0);
 
 #[derive(Clone, Copy)]
 pub(super) struct Arrow {
@@ -108,11 +108,19 @@ impl Arrow {
         self.from
     }
 
-    /// Draws `label` just above the arrow, as close to the sender as free space allows. Returns
-    /// whether it was drawn.
-    pub fn try_draw_label(&self, canvas: &mut Canvas, columns: Columns, label: &str) -> bool {
-        let label = FONT
-            .truncate(&truncate_with_ellipsis(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
+    /// Draws `label` just above the arrow, as close to the sender as free space and the other
+    /// `arrows` allow. Returns whether it was drawn.
+    pub fn try_draw_label(
+        &self,
+        canvas: &mut Canvas,
+        columns: Columns,
+        label: &str,
+        arrows: &[Self],
+    ) -> bool {
+        let label = FONT.truncate(
+            &truncate_with_ellipsis(label, 60),
+            (columns.width * 1.5).clamp(110.0, 220.0),
+        );
         let dx = self.to.0 - self.from.0;
         let dy = self.to.1 - self.from.1;
         let half_width = FONT.width(&label) / 2.0 + 2.0;
@@ -129,8 +137,32 @@ impl Arrow {
             }
         }
 
-        // The halo is an outline that keeps the label legible over lines.
-        canvas.haloed_label(&candidates, FONT, self.colour, &label)
+        let behind_sender = self.from.0 - dx.signum() * (half_width + 4.0);
+        if (columns.left + half_width..=canvas.width - half_width).contains(&behind_sender) {
+            candidates.push((behind_sender, self.from.1 - 3.0));
+        }
+
+        let mut uncrossed = candidates.clone();
+        uncrossed.retain(|middle| {
+            let area = Area::centred_at(*middle, 2.0 * half_width, FONT.size);
+            !arrows.iter().any(|arrow| arrow.crosses(area))
+        });
+        // A halo keeps a label legible over a timeline, but an arrow has to pass behind a box.
+        canvas.haloed_label(&uncrossed, FONT, self.colour, &label)
+            || canvas.boxed_label(&candidates, FONT, self.colour, &label)
+    }
+
+    /// Returns whether the straight line between the arrow's ends passes through `area`.
+    fn crosses(&self, area: Area) -> bool {
+        let Self { from, to, .. } = *self;
+        let left = from.0.min(to.0).max(area.x);
+        let right = from.0.max(to.0).min(area.right());
+        if left >= right {
+            return false;
+        }
+        let [a, b] =
+            [left, right].map(|x| from.1 + (to.1 - from.1) * (x - from.0) / (to.0 - from.0));
+        a.min(b) < area.bottom() && a.max(b) > area.y
     }
 }
 
@@ -154,4 +186,18 @@ pub(super) fn describe_message(
         "At {sent}, {from} sends {description} to {to}; {delivery}.",
         "{sent}：{from} 向 {to} 发送{description}，{delivery}。"
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_arrow_crosses_only_the_areas_on_its_line() {
+        let (from, to) = ((100.0, 0.0), (0.0, 50.0));
+        let arrow = Arrow { from, to, colour: Colour::Text, delivery: Delivery::Arrives };
+        let areas = [(50.0, 25.0), (20.0, 10.0), (130.0, 0.0)];
+        let crossed = areas.map(|middle| arrow.crosses(Area::centred_at(middle, 40.0, 11.0)));
+        assert_eq!(crossed, [true, false, false]);
+    }
 }
