@@ -411,7 +411,7 @@ impl Schedule {
                 at: taken as i64,
                 hits,
                 samples,
-                causes: last.map(Step::describe).into_iter().collect(),
+                causes: last.map(|step| step.describe(&self.control)).into_iter().collect(),
             }
         };
         Ok((0..=length).map(estimate).collect())

@@ -15,10 +15,21 @@ pub(super) fn format_message(
     ballots: &BallotHistory,
 ) -> String {
     let name = message.name().name();
-    match message {
+    match summarise_message(message, ballots) {
+        Some(summary) => format!("{name} {summary}"),
+        None => name.to_owned(),
+    }
+}
+
+/// Formats the ballot and the value of a Paxos message. Other protocols have no summary.
+pub(super) fn summarise_message(
+    message: &AnyMessage<u8, Register>,
+    ballots: &BallotHistory,
+) -> Option<String> {
+    Some(match message {
         AnyMessage::Paxos(paxos::Message::Synod(index, message)) => {
             let instance = if *index > Index(1) { format!(" #{index}") } else { String::new() };
-            format!("{name} {}{instance}", format_synod_fields(*index, message, ballots))
+            format!("{}{instance}", format_synod_fields(*index, message, ballots))
         }
         AnyMessage::MultiPaxos(
             multi_paxos::Message::Prepare { ballot, .. }
@@ -26,12 +37,12 @@ pub(super) fn format_message(
             | multi_paxos::Message::Accept { ballot, .. }
             | multi_paxos::Message::Accepted { ballot, .. }
             | multi_paxos::Message::Commit { ballot, .. },
-        ) => format!("{name} {ballot}"),
+        ) => ballot.to_string(),
         AnyMessage::MultiPaxos(multi_paxos::Message::Nack { ballot, promised }) => {
-            format!("{name} {ballot} < {promised}")
+            format!("{ballot} < {promised}")
         }
-        _ => name.to_owned(),
-    }
+        _ => return None,
+    })
 }
 
 /// Formats a replica's log as the term and the written value of each entry. Paxos has only values.

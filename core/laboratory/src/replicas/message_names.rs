@@ -1,12 +1,26 @@
 //! The names by which a step can refer to a kind of message.
 
-use switchyard_consensus::AnyParams;
+use switchyard_consensus::{AnyParams, ControlPolicy, MessageName, message_names};
+use switchyard_trace::trace::MessageKind;
 
 /// Returns whether `written` names the message `kind` of `protocol`. Case, hyphens and underscores
 /// are ignored, so `RequestVote` names `request_vote`.
 pub(crate) fn is_name_of(protocol: &AnyParams, kind: &str, written: &str) -> bool {
     let matches = |name: &str| normalise(name).eq(normalise(written));
     kind == written || matches(kind) || aliases(protocol, kind).iter().copied().any(matches)
+}
+
+/// Returns the name that pictures give to the message that a step calls `written`. Only Raft's
+/// messages have other names in files.
+pub(super) fn display_name<'a>(control: &ControlPolicy, written: &'a str) -> &'a str {
+    if control.key() != "raft" {
+        return written;
+    }
+    let Some(index) = message_names(control).position(|kind| kind == written) else {
+        return written;
+    };
+    let name = MessageName { protocol: 0, kind: index as u8 };
+    MessageKind::from_consensus_message(name).protocol_name().unwrap_or(written)
 }
 
 fn normalise(name: &str) -> impl Iterator<Item = u8> {

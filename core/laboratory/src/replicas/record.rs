@@ -106,7 +106,7 @@ pub(crate) fn describe_steps(
 
         let after = recorder.describe_state(&replicas);
         let changes = after.iter().filter(|sentence| !before.contains(sentence)).cloned();
-        lines.push(join_sentences([step.describe()].into_iter().chain(changes)));
+        lines.push(join_sentences([step.describe(control)].into_iter().chain(changes)));
         before = after;
     }
     lines

@@ -1,7 +1,7 @@
 //! Replays a schedule as a series of states, from which the laboratory's page draws the cluster.
 
 use super::ballots::BallotHistory;
-use super::labels::{describe_role_change, format_message};
+use super::labels::{describe_role_change, summarise_message};
 use super::node::{Node, Register};
 use super::record::Event;
 use super::step::replica_name;
@@ -118,7 +118,7 @@ pub(crate) fn replay_steps(
             continue;
         }
         if !matches!(step, Step::Deliver(_) | Step::Exchange(_) | Step::Talk(_)) {
-            builder.next.sentences.push(step.describe());
+            builder.next.sentences.push(step.describe(control));
         }
         builder.read_step(&mut replicas);
     }
@@ -192,12 +192,11 @@ impl Builder<'_> {
             }
         }
 
-        let label = format_message(message, &self.ballots);
         self.replay.messages.push(ReplayMessage {
             from,
             to,
             name: message.name(),
-            summary: label.split_once(' ').unwrap_or_default().1.to_owned(),
+            summary: summarise_message(message, &self.ballots).unwrap_or_default(),
             fields: message.fields(from),
             entries,
             granted: message.grants(),

@@ -1,12 +1,13 @@
 //! The steps of a schedule (an exact sequence of events for the replicas of a consensus protocol),
 //! and their text format.
 
+use super::message_names::display_name;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::fmt;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{REPLICAS_MAX, ReplicaSet};
+use switchyard_consensus::{ControlPolicy, REPLICAS_MAX, ReplicaSet};
 use switchyard_diagram::{Text, text};
 
 const VERBS: [&str; 12] = [
@@ -200,7 +201,7 @@ impl Step {
         }
     }
 
-    pub(crate) fn describe(&self) -> Text {
+    pub(crate) fn describe(&self, control: &ControlPolicy) -> Text {
         match self {
             Self::Campaign(id)
             | Self::Timeout(id)
@@ -210,14 +211,15 @@ impl Step {
             | Self::Read(id)
             | Self::Restart(id) => self.describe_at(&replica_name(*id)),
             Self::Deliver(message) => {
-                let Text { en, zh } = message.describe_arrival();
+                let Text { en, zh } = message.describe_arrival(control);
                 text!("{en}.", "{zh}。")
             }
             Self::Exchange(message) => {
-                let Text { en, zh } = message.describe_arrival();
+                let Text { en, zh } = message.describe_arrival(control);
                 text!("{en}, and the answer comes back.", "{zh}，答复随即返回。")
             }
             Self::Duplicate(MessageRef { kind, from, to, .. }) => {
+                let kind = display_name(control, kind);
                 let from = replica_name(*from);
                 let to = replica_name(*to);
                 text!(
@@ -257,8 +259,8 @@ impl Step {
 }
 
 impl MessageRef {
-    fn describe_arrival(&self) -> Text {
-        let kind = &self.kind;
+    fn describe_arrival(&self, control: &ControlPolicy) -> Text {
+        let kind = display_name(control, &self.kind);
         let from = replica_name(self.from);
         let to = replica_name(self.to);
         match self.ordinal {
