@@ -23,7 +23,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         ensure!(page.text("stage").await?.is_none(), "the race stands where the stage stood");
         page.wait_for_js(
             "the picture of the queue",
-            "one('[data-testid=lane-2] .drawing [data-key]')",
+            "one('[data-testid=lane-2] .picture [data-key]')",
         )
         .await?;
         page.set_speed("+", "20×").await?;
@@ -53,6 +53,13 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         .await?;
         page.expect_text("lane-1-completed", &["1"]).await?;
         page.expect_text("lane-0-completed", &["0"]).await?;
+
+        // A task's card opens in the lane that was clicked.
+        let open_card = "document.querySelector('[data-testid=lane-1] [data-touch^=task]')
+            .dispatchEvent(new MouseEvent('click', { bubbles: true }))";
+        page.evaluate::<()>(open_card, Vec::new()).await?;
+        page.wait_for_js("the card", "one('[data-testid=lane-1] #card')").await?;
+        page.click("card-close").await?;
 
         // Change a policy, add a lane, and remove it again.
         page.select_option("lane-1-queue-policy", "fcfs").await?;

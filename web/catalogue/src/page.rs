@@ -61,6 +61,7 @@ mod script;
 mod presentation;
 mod protocols;
 mod protocol_verdicts;
+mod message_cards;
 mod resilience;
 // Autoscalers, costs and sharded data.
 mod elastic;
@@ -121,6 +122,7 @@ const SECTIONS: &[Section] = &[
     presentation::SECTION,
     protocols::SECTION,
     protocol_verdicts::SECTION,
+    message_cards::SECTION,
     resilience::SECTION,
     elastic::SECTION,
     batch::SECTION,

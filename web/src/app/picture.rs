@@ -5,16 +5,18 @@ use crate::browser;
 use crate::stage::focus::focus_part_soon;
 use crate::state::SelectedItem;
 use crate::state::picture::{PictureRequest, worker_of};
+use crate::state::race::{Race, RaceTab};
 use switchyard_api::consensus::ReplicaSet;
 use switchyard_api::ids::Seq;
-use switchyard_view::frame::Frame;
+use switchyard_api::session::Session;
+use switchyard_view::frame::{Frame, detector_message};
 use switchyard_view::pictures::ClickAction;
 
 impl App {
     pub(super) fn on_picture_request(&mut self, request: PictureRequest) {
         match request {
             // The message arrived between its last drawing and the click.
-            PictureRequest::Open(ClickAction::Message(id)) if !self.is_in_flight(id) => {}
+            PictureRequest::Open(ClickAction::Message(id)) if !self.has_message(id) => {}
             PictureRequest::Open(part) => self.open_card(part),
             PictureRequest::Use => self.ui_mut().picture.is_used = true,
             PictureRequest::EnterLane(lane) => {
@@ -73,15 +75,12 @@ impl App {
     /// Continues playback after an interaction that paused it.
     pub(super) fn settle_picture(&mut self) {
         let state = self.ui.picture;
-        let is_hidden = !self.ui.has_cards(self.card_lane().unwrap_or(&self.frame))
-            || self.ui.race.is_some()
-            || !self.ui.mode.shows_run();
-        if state.needs_pause() && (is_hidden || self.player.is_playing()) {
+        if state.needs_pause() && (self.player.is_playing() || self.hides_cards()) {
             self.close_card();
             self.ui_mut().picture.target = None;
             self.ui_mut().picture.has_paused = false;
         } else if let Some(ClickAction::Message(id)) = state.card
-            && !self.is_in_flight(id)
+            && !self.has_message(id)
         {
             self.ui_mut().picture.has_paused = false;
             self.close_card();
@@ -97,19 +96,32 @@ impl App {
         self.next_focus = browser::focus_matches(".picture :focus").then_some(id);
     }
 
-    /// Returns the frame of the compared protocol that has the card, if protocols are compared.
-    fn card_lane(&self) -> Option<&Frame> {
-        if !self.ui.shows_protocols(&self.frame) {
-            return None;
-        }
-        self.frame.protocol_frames.get(self.ui.picture.lane)
+    fn hides_cards(&self) -> bool {
+        let lane = self.card_lane();
+        let hides_lanes = |race: &Race| race.tab != RaceTab::Lanes || lane.is_none();
+        !self.ui.has_cards(lane.as_ref().unwrap_or(&self.frame))
+            || self.ui.race.as_ref().is_some_and(hides_lanes)
+            || !self.ui.mode.shows_run()
     }
 
-    fn is_in_flight(&self, id: Seq) -> bool {
-        if let Some(lane) = self.card_lane() {
-            return lane.world().messages().any(|message| message.id == id);
+    /// Returns the frame of the lane that has the card, if lanes are shown.
+    fn card_lane(&self) -> Option<Frame> {
+        if self.ui.race.is_none() && !self.ui.shows_protocols(&self.frame) {
+            return None;
         }
-        self.player.session().borrow().world().messages().any(|message| message.id == id)
+        self.frame.lane_frames().into_iter().nth(self.ui.picture.lane)
+    }
+
+    /// Returns whether the message `id` has a card. The frame may be older than the picture.
+    fn has_message(&self, id: Seq) -> bool {
+        let is_in = |session: &Session| {
+            session.world().messages().any(|message| message.id == id)
+                || detector_message(session, id).is_some()
+        };
+        match self.card_lane() {
+            Some(lane) => is_in(&lane.session()),
+            None => is_in(&self.player.session().borrow()),
+        }
     }
 
     fn open_card(&mut self, part: ClickAction) {

@@ -13,6 +13,7 @@ mod sweep;
 
 use crate::boards::resilience;
 use crate::browser;
+use crate::stage::picture::lane_picture;
 use crate::state::race::{LaneRequest, Race, RaceTab};
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
@@ -21,7 +22,7 @@ use std::rc::Rc;
 use switchyard_api::race::{WorkCounts, shortfalls};
 use switchyard_api::subject::PictureKind;
 use switchyard_view::frame::LaneSnapshot;
-use switchyard_view::race::{LANES_MAX, LANES_MIN};
+use switchyard_view::race::{LANES_MAX, LANES_MIN, lane_letter};
 use switchyard_view::text::Text;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
@@ -84,7 +85,7 @@ fn column_count(kind: PictureKind, lane_count: usize) -> usize {
 
 fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneSnapshot]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
-    let frames: Vec<_> = lanes.iter().map(|lane| lane.frame(&scene.frame)).collect();
+    let frames = scene.frame.lane_frames();
     let columns = column_count(scene.frame.picture_kind, lanes.len());
     // A lane has a shortfall if it is stuck or leaves far more work undone than another.
     let shortfalls = shortfalls(
@@ -104,17 +105,21 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
             } else {
                 <p class="verdict" data-testid="race-verdict">{ metrics::verdict(scene, &table, &shortfalls) }</p>
             }
-            <ol class="racers" ~style={format!("--columns:{columns}")}>
+            <ol class="racers" ~style={format!("--columns:{columns};--rows:{}", lanes.len().div_ceil(columns).max(1))}>
                 { for (0..race.lane_choices.len()).map(|index| html! {
-                    <li key={index} class="racer" data-testid={format!("lane-{index}")}>
+                    <li key={index} class="racer" data-testid={format!("lane-{index}")} data-lane={index.to_string()}
+                        data-current={(scene.ui.picture.lane == index).then_some("")}>
                         { lane::header(scene, index, &race.lane_choices, is_removable) }
                         if let Some(lane_state) = lanes.get(index) {
-                            { lane::picture(scene, index, &frames, frames.len().div_ceil(columns)) }
-                            if scene.frame.view.metrics.resilience.is_none() { { lane::divergence(scene, index, &lanes) } }
-                            if let Some(halted) = lane::halt_notice(scene, index, lane_state) { { halted } }
-                            else if let Some(work) = shortfalls[index] { { lane::shortfall_note(scene, index, lane_state, work) } }
-                            // Notes warn of settings that have no effect or are probably mistakes.
-                            { notes::list(scene.ui.lang, &lane_state.notes, &format!("notes-{index}")) }
+                            { lane_picture(scene, &frames[index]) }
+                            <div class="racer-notes">
+                                <span class={lane::letter_class(index)} aria-hidden="true">{ lane_letter(index) }</span>
+                                if scene.frame.view.metrics.resilience.is_none() { { lane::divergence(scene, index, &lanes) } }
+                                if let Some(halted) = lane::halt_notice(scene, index, lane_state) { { halted } }
+                                else if let Some(work) = shortfalls[index] { { lane::shortfall_note(scene, index, lane_state, work) } }
+                                // Notes warn of settings that have no effect or are probably mistakes.
+                                { notes::list(scene.ui.lang, &lane_state.notes, &format!("notes-{index}")) }
+                            </div>
                         }
                     </li>
                 }) }

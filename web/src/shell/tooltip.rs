@@ -134,15 +134,11 @@ impl Component for Tooltip {
         };
 
         let mut scene = cx.props().clone();
-        // A comparison of consensus protocols has one frame (snapshot of a run) per protocol.
-        if let Some(protocol_frame) = cx
-            .props()
-            .frame
-            .protocol_frames
-            .iter()
-            .find(|protocol_frame| protocol_frame.side == *side)
+        // A race and a comparison of protocols have one frame (snapshot of a run) per lane.
+        if let Some(index) = side.lane()
+            && let Some(lane) = cx.props().frame.lane_frames().into_iter().nth(index)
         {
-            scene.frame = protocol_frame.clone();
+            scene.frame = lane;
         }
         if let (StageSide::Compared, Some(compared)) = (side, &cx.props().frame.compared) {
             scene.frame = compared.frame.clone();
@@ -304,19 +300,16 @@ fn hover_message(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
         (bounds.right(), bounds.bottom())
     });
     let is_compared = element.closest("#yard-there").is_ok_and(|scene_view| scene_view.is_some());
-    let protocol_index = element
-        .closest(".protocol")
-        .ok()
-        .flatten()
-        .and_then(|protocol_element| protocol_element.get_attribute("data-lane")?.parse().ok());
+    let lane = element.closest("[data-lane]").ok().flatten().and_then(|lane| {
+        let side =
+            if lane.class_name() == "racer" { StageSide::Raced } else { StageSide::Protocol };
+        Some(side(lane.get_attribute("data-lane")?.parse().ok()?))
+    });
 
     Msg::Over(HoverTarget {
         content,
         term,
-        side: protocol_index.map_or(
-            if is_compared { StageSide::Compared } else { StageSide::Current },
-            StageSide::Protocol,
-        ),
+        side: lane.unwrap_or(if is_compared { StageSide::Compared } else { StageSide::Current }),
         x,
         y,
     })

@@ -101,7 +101,7 @@ fn contents(scene: &Scene, message_text: &MessageText) -> Option<(CardText, Html
             (text, input_button(scene, PARTITION, partition_input(frame, ui.picture.marked)))
         }
         Some(ClickAction::Message(id)) => {
-            let message = frame.view.messages.iter().find(|message| message.id == id)?;
+            let message = &frame.message(id)?;
             let text = message_text.0.get_or_init(|| message_card(frame, ui.lang, message));
             (text.clone(), message_buttons(scene, message))
         }
@@ -115,7 +115,8 @@ fn contents(scene: &Scene, message_text: &MessageText) -> Option<(CardText, Html
             let speed = if health == Health::Slow { FULL_SPEED } else { SLOW };
             (summary_text(scene, part)?, node_buttons(scene, health, Some(speed)))
         }
-        Some(part @ ClickAction::Gateway) => {
+        // A lane of a race has its policies above its picture.
+        Some(part @ ClickAction::Gateway) if frame.side.lane().is_none() => {
             (summary_text(scene, part)?, super::gateway_controls::controls(scene))
         }
         Some(part) => (summary_text(scene, part)?, Html::default()),
@@ -143,8 +144,9 @@ fn node_buttons(scene: &Scene, health: Health, extra: Option<Button>) -> Html {
 }
 
 fn message_buttons(scene: &Scene, message: &MessageView) -> Html {
-    // An input goes to all compared protocols, and the others do not have this message.
-    if scene.frame.side != StageSide::Current {
+    // An input goes to all lanes, and the others do not have this message. No input reaches the
+    // messages of a failure detector.
+    if scene.frame.side != StageSide::Current || !scene.frame.view.messages.contains(message) {
         return Html::default();
     }
     let id = message.id.0;

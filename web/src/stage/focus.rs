@@ -12,8 +12,8 @@ pub fn focus_part_soon(part: Option<ClickAction>) {
         let [grid, workers] = [GRID, WORKERS].map(|selector| is_worker.then_some(selector));
         let selector = part.map(hit_test::selector_of);
         let nodes = Some("[data-member=nodes][tabindex='0']");
-        // Compared protocols have the same parts.
-        let in_lane = selector.as_ref().map(|part| format!(".protocol[data-current] {part}"));
+        // All lanes have the same parts.
+        let in_lane = selector.as_ref().map(|part| format!("[data-lane][data-current] {part}"));
         let mut selectors =
             [in_lane.as_deref(), selector.as_deref(), grid, workers, nodes].into_iter().flatten();
         if let Some(found) = selectors.find(|selector| browser::query_element(selector).is_some()) {

@@ -21,7 +21,8 @@ const BURST_MAX: u32 = 200;
 
 /// Returns whether the card lets the user change a policy.
 pub(super) fn offers_policies(scene: &Scene) -> bool {
-    families(&scene.frame).into_iter().any(|family| offers(scene, family))
+    scene.frame.side.lane().is_none()
+        && families(&scene.frame).into_iter().any(|family| offers(scene, family))
 }
 
 /// Renders the controls that the page, the exercise or the embedded figure allows.

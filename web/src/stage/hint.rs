@@ -1,4 +1,4 @@
-//! The hint about the gestures on the cluster picture, which stays until one of them has been used.
+//! The hint about the gestures on the ring, which stays until one of them has been used.
 //!
 //! A wide picture draws the hint beside its ring. In a narrow window, the style sheet shows the
 //! row of this module instead.
@@ -13,7 +13,7 @@ use yew::{Html, html};
 
 /// Returns whether the picture of `frame` offers all the gestures that the hint names.
 pub(super) fn applies(frame: &Frame, ui: &Ui) -> bool {
-    ui.picture_kind(frame) == PictureKind::Cluster
+    matches!(ui.picture_kind(frame), PictureKind::Cluster | PictureKind::Logs)
         && frame.view.control.len() > 1
         && ui.presentation.is_none()
         && picture_offers(frame, ui, "partition")

@@ -12,8 +12,9 @@ use crate::widgets::reconcile::{RenderedElement, reconcile_children};
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, svg_number};
 use switchyard_view::frame::{Frame, StageSide};
-use switchyard_view::pictures::{Canvas, ClickAction, Interaction, Picture};
-use web_sys::{Document, Element};
+use switchyard_view::pictures::{Canvas, ClickAction, Interaction, Picture, draw_raced};
+use wasm_bindgen::JsCast;
+use web_sys::{Document, Element, HtmlElement};
 use yew::Callback;
 
 /// The counterpart of `Canvas::SIZE_MAX` in presentation mode, which magnifies more for the back of
@@ -26,7 +27,7 @@ const PRESENTED_LANE_SIZE_MAX: [f64; 2] = [204.0, 160.0];
 /// Interval between updates of the screen reader description during playback, in milliseconds.
 const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
 
-/// The painter of all pictures on the page: the run's, a compared branch's and each protocol's.
+/// The painter of all pictures on the page: the run's, a compared branch's and each lane's.
 pub struct PicturePainter {
     drawings: Vec<Drawing>,
     on_resize: Callback<()>,
@@ -54,7 +55,8 @@ impl PicturePainter {
     pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, knob: &KnobComparison) {
         let mut previous = std::mem::take(&mut self.drawings);
         let compared = frame.compared.as_ref().map(|compared| &compared.frame);
-        for frame in [frame].into_iter().chain(compared).chain(&frame.protocol_frames) {
+        let lanes = frame.lane_frames();
+        for frame in [frame].into_iter().chain(compared).chain(&lanes) {
             let Some(svg) = document.get_element_by_id(&frame.side.element_id("drawing")) else {
                 continue;
             };
@@ -62,7 +64,12 @@ impl PicturePainter {
                 Some(index) => previous.swap_remove(index),
                 None => Drawing::new(svg, frame.side, self.on_resize.clone()),
             };
-            drawing.paint(document, frame, ui, knob);
+            // Every raced run shares its scales with the first, which is drawn against the second.
+            let rival = match frame.side {
+                StageSide::Raced(index) => lanes.get(usize::from(index == 0)),
+                _ => None,
+            };
+            drawing.paint(document, frame, rival, ui, knob);
             self.drawings.push(drawing);
         }
         let last_marked = ui.picture.marked.iter().last().map(ClickAction::Replica);
@@ -78,6 +85,8 @@ struct Drawing {
     svg: Element,
     content: Vec<RenderedElement>,
     bounds: Area,
+    /// The margin below the container, in pixels.
+    space_below: f64,
     tab_stops: TabStops,
     /// The wall-clock time of the last update of the screen reader description.
     described_ms: f64,
@@ -90,22 +99,31 @@ impl Drawing {
             bounds: bounds(&svg),
             svg,
             content: Vec::new(),
+            space_below: 0.0,
             tab_stops: TabStops::default(),
             described_ms: f64::NEG_INFINITY,
             _resize_watcher: browser::watch_size(&side.element_id("yard"), on_resize),
         }
     }
 
-    fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, knob: &KnobComparison) {
+    fn paint(
+        &mut self,
+        document: &Document,
+        frame: &Frame,
+        rival: Option<&Frame>,
+        ui: &Ui,
+        knob: &KnobComparison,
+    ) {
         let (picture, mut canvas) = self.picture_and_canvas(frame, ui);
         canvas.interaction = interaction(frame, ui);
-        if let StageSide::Protocol(_) = frame.side {
+        canvas.other_run = rival;
+        if frame.side.lane().is_some() {
             canvas.interaction.shows_hint = false;
             if !ui.picture.has_card_on(frame.side) {
                 canvas.interaction.selected = None;
             }
         }
-        let comparison = if ui.picture_kind(frame) == PictureKind::Cluster {
+        let comparison = if ui.picture_kind(frame) == PictureKind::Cluster || rival.is_some() {
             None
         } else {
             knob.comparison.as_deref()
@@ -114,6 +132,11 @@ impl Drawing {
         // Colours are written as CSS variables, so that they follow the theme.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
         let height = canvas.area.height.max(match comparison {
+            _ if rival.is_some() => {
+                let excess = draw_raced(&mut svg, picture, &canvas) - canvas.area.height;
+                self.make_space_below(excess.max(0.0).ceil());
+                canvas.area.height
+            }
             Some(comparison) => comparison.draw(&mut svg, picture, &canvas),
             None => (picture.draw)(&mut svg, &canvas),
         });
@@ -126,7 +149,8 @@ impl Drawing {
         let mut elements = svg.take_elements();
         let focused = document.active_element().as_ref().and_then(part_of);
         let is_enabled = |part| part_command(frame, ui, part).is_some();
-        self.tab_stops.annotate(&mut elements, frame, &is_enabled, ui.selected_part(), focused);
+        let selected = if ui.picture.has_card_on(frame.side) { ui.selected_part() } else { None };
+        self.tab_stops.annotate(&mut elements, frame, &is_enabled, selected, focused);
         self.content =
             reconcile_children(document, &self.svg, std::mem::take(&mut self.content), elements);
 
@@ -141,6 +165,19 @@ impl Drawing {
             {
                 description.set_text_content(Some(&text));
             }
+        }
+    }
+
+    /// Keeps `pixels` free below the container, for a picture that is taller than its canvas. The
+    /// container itself must not grow, because it gives the next canvas its height.
+    fn make_space_below(&mut self, pixels: f64) {
+        if pixels != self.space_below
+            && let Some(container) = self.svg.parent_element()
+        {
+            self.space_below = pixels;
+            let style = container.unchecked_into::<HtmlElement>().style();
+            // The call fails only for a read-only style.
+            let _ = style.set_property("margin-bottom", &format!("{}px", svg_number(pixels)));
         }
     }
 

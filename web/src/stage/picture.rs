@@ -19,11 +19,12 @@ use std::cell::Cell;
 use std::rc::Rc;
 use switchyard_diagram::svg::{FONT_FAMILY, svg_number};
 use switchyard_view::drawing::Point;
+use switchyard_view::frame::Frame;
 use switchyard_view::pictures::{ClickAction, distance, distance_to_area};
 use switchyard_view::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
-use yew::{Component, Context, Html, NodeRef, html};
+use yew::{Callback, Component, Context, Html, NodeRef, html};
 
 /// The styles of pictures and of their knob.
 pub(super) const STYLESHEET: &str = include_str!("picture/style.css");
@@ -47,6 +48,20 @@ const EVENTS: [&str; 9] = [
 /// Renders the container of the picture of `scene.frame`.
 pub fn picture(scene: &Scene) -> Html {
     html! { <Container ..scene.clone() /> }
+}
+
+/// Renders the container of the picture of `lane`, a raced run or a compared protocol.
+pub fn lane_picture(scene: &Scene, lane: &Frame) -> Html {
+    let index = lane.side.lane().unwrap_or_default();
+    let forward = scene.emit.clone();
+    let emit = Callback::from(move |command| {
+        // A card opens in the lane that was clicked.
+        if let Command::Picture(PictureRequest::Open(_) | PictureRequest::ToggleMark(_)) = command {
+            forward.emit(Command::Picture(PictureRequest::EnterLane(index)));
+        }
+        forward.emit(command);
+    });
+    picture(&Scene { frame: lane.clone(), emit, ..scene.clone() })
 }
 
 /// A press of the mouse button or a finger.

@@ -12,7 +12,7 @@ use switchyard_view::pictures::ClickAction;
 pub struct PictureState {
     /// The part whose card is open.
     pub card: Option<ClickAction>,
-    /// The index of the compared protocol whose picture has the card.
+    /// The index of the lane whose picture has the card.
     pub lane: usize,
     /// The part whose card was opened last. Shortcuts still act on it after the card has closed.
     pub last_opened: Option<ClickAction>,
@@ -37,7 +37,7 @@ impl PictureState {
 
     /// Returns whether the card belongs in the picture on this `side`.
     pub fn has_card_on(self, side: StageSide) -> bool {
-        !matches!(side, StageSide::Protocol(index) if usize::from(index) != self.lane)
+        side.lane().is_none_or(|index| index == self.lane)
     }
 
     /// Returns whether there is a card to close or there are marks to clear.
@@ -53,7 +53,7 @@ pub enum PictureRequest {
     Open(ClickAction),
     /// Sets [`PictureState::is_used`].
     Use,
-    /// Moves the cards to the compared protocol with this index.
+    /// Moves the cards to the lane with this index.
     EnterLane(usize),
     /// Closes the card and clears the marks.
     Dismiss,

@@ -290,11 +290,12 @@ impl Ui {
             )
     }
 
-    /// Returns the kind of picture that is drawn for `frame`. Compared runs show their clusters.
+    /// Returns the kind of picture that is drawn for `frame`. Compared branches and protocols show
+    /// their clusters.
     pub fn picture_kind(&self, frame: &Frame) -> PictureKind {
         let is_alone = frame.side == StageSide::Current
             && (frame.compared.is_none() || self.presentation.is_some());
-        if is_alone && self.shows_picture(frame) {
+        if is_alone && self.shows_picture(frame) || matches!(frame.side, StageSide::Raced(_)) {
             frame.picture_kind
         } else {
             PictureKind::Cluster

@@ -6,11 +6,13 @@
 
 mod confirmation;
 mod lane;
+mod message;
 mod system;
 mod task_step;
 
 pub use confirmation::Confirmation;
 pub use lane::LaneSnapshot;
+pub use message::detector_message;
 pub(crate) use system::SpanCache;
 pub use system::{RunEnd, SystemFrame, SystemRun};
 pub(crate) use task_step::TaskStep;
@@ -45,6 +47,8 @@ pub enum StageSide {
     Compared,
     /// The stage of one protocol in a protocol comparison, by index.
     Protocol(u8),
+    /// The stage of one lane of a race, by index.
+    Raced(u8),
 }
 
 impl StageSide {
@@ -54,6 +58,15 @@ impl StageSide {
             Self::Current => name.to_owned(),
             Self::Compared => format!("{name}-there"),
             Self::Protocol(index) => format!("{name}-lane-{index}"),
+            Self::Raced(index) => format!("{name}-racer-{index}"),
+        }
+    }
+
+    /// Returns the index of the stage's lane in a race or a protocol comparison.
+    pub fn lane(self) -> Option<usize> {
+        match self {
+            Self::Protocol(index) | Self::Raced(index) => Some(index.into()),
+            Self::Current | Self::Compared => None,
         }
     }
 }

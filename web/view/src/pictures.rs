@@ -39,7 +39,7 @@ pub use canvas::{Canvas, ClickAction, Interaction};
 pub use cluster::geometry::{
     distance, distance_to_area, distance_to_segment, project_onto_segment,
 };
-pub use cluster::{draw_logs, logs_height, state as cluster_state};
+pub use cluster::{draw_logs, is_reply, logs_height, state as cluster_state};
 pub use comparison::{Comparison, draw_raced};
 pub use contrast::Contrast;
 pub use knob::{Knob, KnobChoice};

@@ -15,7 +15,6 @@ texts! {
     LanesFull: "A race has six lanes at most", "最多六条赛道";
     LaneName: "Lane {0}", "赛道 {0}";
     RemoveLane: "Remove lane {0}", "移除赛道 {0}";
-    LaneChart: "Lane {0}: {1} done, {2} running, {3} waiting", "赛道 {0}：完成 {1}，运行 {2}，等待 {3}";
     Parameters: "Parameters", "参数";
     BindingChoice: "Binding", "绑定";
     BindingEarlyShort: "early binding", "早绑定";

@@ -1,15 +1,14 @@
 //! One protocol's lane (column) in the comparison of consensus protocols: its picture and the phases
 //! of its failover.
 
-use crate::stage::picture::picture;
-use crate::state::picture::PictureRequest;
+use crate::stage::picture::lane_picture;
 use crate::state::{Command, Scene};
 use switchyard_view::frame::Frame;
 use switchyard_view::layout::protocols::{self, FailoverPhase};
 use switchyard_view::numbers::format_decimal;
 use switchyard_view::text::Text;
 use switchyard_view::wording::vocabulary::injected_bug_description;
-use yew::{Callback, Html, classes, html};
+use yew::{Html, classes, html};
 
 pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> Html {
     let lang = scene.ui.lang;
@@ -28,24 +27,13 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
                 }</h2>
                 <p data-testid="status">{ status.text }</p>
             </header>
-            { picture(&Scene { frame: lane.clone(), emit: lane_callback(scene, index), ..scene.clone() }) }
+            { lane_picture(scene, lane) }
             { failover(scene, lane) }
             if let Some(question) = injected_bug_description(&lane.view, lang) {
                 <p class="breach" data-testid="mistake"><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>
             }
         </article>
     }
-}
-
-/// Returns the callback for the picture of the lane at `index`, which opens its cards in that lane.
-fn lane_callback(scene: &Scene, index: usize) -> Callback<Command> {
-    let emit = scene.emit.clone();
-    Callback::from(move |command| {
-        if let Command::Picture(PictureRequest::Open(_) | PictureRequest::ToggleMark(_)) = command {
-            emit.emit(Command::Picture(PictureRequest::EnterLane(index)));
-        }
-        emit.emit(command);
-    })
 }
 
 /// Returns the command that opens `lane` alone at its current time. The comparison's probe requests

@@ -1,36 +1,24 @@
 //! One lane of a race, which runs a scenario under several policies side by side: the lane's policy
-//! selectors, its picture, and the point at which it diverges from the first lane.
+//! selectors, and the point at which it diverges from the first lane.
 
 use crate::browser;
 use crate::inspector::policies::PolicyChooser;
 use crate::inspector::resilience::ResilienceForm;
 use crate::state::race::LaneRequest;
 use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::drawing::scrolling_drawing;
 use crate::widgets::icons::icon;
 use switchyard_api::race::{TaskTransition, WorkCounts, WorkerAction};
 use switchyard_api::scenario::{Binding, Input};
 use switchyard_api::script::Role;
-use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::PolicyFamily;
 use switchyard_api::view::PolicyView;
-use switchyard_view::frame::{Frame, LaneSnapshot};
+use switchyard_view::frame::LaneSnapshot;
 use switchyard_view::numbers::{format_decimal, format_time};
-use switchyard_view::pictures::{Canvas, Interaction, Picture, draw_raced};
 use switchyard_view::race::{LaneChoice, lane_letter};
 use switchyard_view::script::{describe_script_halt, scripted_role};
 use switchyard_view::text::Text;
 use switchyard_view::wording::policy::policy_name_of_input;
 use yew::{Callback, Event, Html, html};
-
-/// The lowest picture that still has its charts, in CSS pixels.
-const PICTURE_HEIGHT_MIN: f64 = 340.0;
-/// The height at which two pictures fit on the screen of a phone.
-const PHONE_PICTURE_HEIGHT: f64 = 220.0;
-/// The lowest narrow picture of the cluster that still has its workers.
-const STACKED_CLUSTER_HEIGHT: f64 = 430.0;
-/// The part of the window's height that the bars, the verdict and the table take.
-const SURROUNDING_HEIGHT: f64 = 400.0;
 
 /// Renders the lane's letter and its policy selectors.
 pub(super) fn header(
@@ -114,50 +102,6 @@ pub(super) fn header(
 /// Returns the CSS classes for the letter badge of the lane at `index`.
 pub(super) fn letter_class(index: usize) -> String {
     format!("letter r-{index}")
-}
-
-/// Renders the lane at `index` of `frames` in the scenario's picture. The lanes fill `row_count`
-/// rows of a wide window.
-pub(super) fn picture(scene: &Scene, index: usize, frames: &[Frame], row_count: usize) -> Html {
-    let frame = frames[index].clone();
-    // Every lane shares its scales with the first, which is drawn against the second.
-    let other = frames.get(usize::from(index == 0)).cloned();
-    let tally = &frame.view.tally;
-    let counts = [tally.completed, tally.running, tally.waiting + tally.submitting]
-        .map(|count| count.to_string());
-    let label = scene.translate_with(
-        Text::LaneChart,
-        &[&lane_letter(index).to_string(), &counts[0], &counts[1], &counts[2]],
-    );
-
-    let lang = scene.ui.lang;
-    let interaction = Interaction {
-        keeps_workers: true,
-        reduced_motion: browser::prefers_reduced_motion(),
-        ..Interaction::default()
-    };
-    scrolling_drawing(&label, move |svg, area| {
-        let height = picture_height(frame.picture_kind, area.width, row_count);
-        let canvas = Canvas {
-            other_run: other.as_ref(),
-            interaction,
-            ..Canvas::new(&frame, lang, [area.width, height])
-        };
-        let drawn_height = draw_raced(svg, Picture::of_kind(frame.picture_kind), &canvas);
-        [canvas.area.width, drawn_height.max(height)]
-    })
-}
-
-/// Returns the height of a lane's picture, if the lanes fill `row_count` rows of a wide window.
-fn picture_height(kind: PictureKind, width: f64, row_count: usize) -> f64 {
-    if kind == PictureKind::Cluster && width < 600.0 {
-        STACKED_CLUSTER_HEIGHT
-    } else if browser::is_narrow() {
-        PHONE_PICTURE_HEIGHT
-    } else {
-        let free_height = (browser::window_height() - SURROUNDING_HEIGHT) / row_count as f64;
-        free_height.floor().clamp(PICTURE_HEIGHT_MIN, Canvas::SIZE_MAX[1])
-    }
 }
 
 /// Renders a note on how much of the offered work the lane left unfinished.

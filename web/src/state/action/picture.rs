@@ -14,9 +14,10 @@ use switchyard_view::quorum::is_cut;
 
 /// Returns the command for a click on `part`, or `None` if the part is disabled.
 pub fn part_command(frame: &Frame, ui: &Ui, part: ClickAction) -> Option<Command> {
-    // The inspector replaces the cards that would only repeat it.
-    let is_inspected =
-        !matches!(part, ClickAction::Replica(_) | ClickAction::Message(_)) && ui.shows_inspector();
+    // The inspector replaces the cards that would only repeat it. Lanes hide the inspector.
+    let is_inspected = !matches!(part, ClickAction::Replica(_) | ClickAction::Message(_))
+        && ui.shows_inspector()
+        && frame.side.lane().is_none();
     match part {
         ClickAction::Seek(at) => Some(Command::Seek(at)),
         ClickAction::Wire(first, second) => {

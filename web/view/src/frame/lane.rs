@@ -25,8 +25,9 @@ pub struct LaneSnapshot {
 }
 
 impl LaneSnapshot {
-    /// Returns the lane as a frame of its own, so that the picture of `run` can draw it.
-    pub fn frame(&self, run: &FrameData) -> Frame {
+    /// Returns the lane as a frame of its own, so that the picture of `run` can draw it on this
+    /// `side`.
+    pub fn frame(&self, run: &FrameData, side: StageSide) -> Frame {
         let session = self.session();
         Frame(Rc::new(FrameData {
             branch: session.branch(),
@@ -34,12 +35,21 @@ impl LaneSnapshot {
             simulated_until: session.simulated_until(),
             system: self.system.clone(),
             session: Rc::clone(&self.session),
-            ..run.for_side(StageSide::Current, self.view.clone(), self.timeline.clone())
+            ..run.for_side(side, self.view.clone(), self.timeline.clone())
         }))
     }
 
     /// Borrows the lane's session.
     pub fn session(&self) -> Ref<'_, Session> {
         self.session.borrow()
+    }
+}
+
+impl Frame {
+    /// Returns a frame for each lane of the race or, without a race, for each compared protocol.
+    pub fn lane_frames(&self) -> Vec<Self> {
+        let Some(lanes) = &self.race_lanes else { return self.protocol_frames.clone() };
+        let lanes = (0..).zip(lanes.iter());
+        lanes.map(|(index, lane)| lane.frame(self, StageSide::Raced(index))).collect()
     }
 }

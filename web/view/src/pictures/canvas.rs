@@ -233,8 +233,7 @@ pub(super) fn clickable_group(
     svg.with_parent(clickable(action, label), draw);
 }
 
-/// Wraps the output of `draw` in a group that opens the card of the message `id`, if the
-/// view lists it. The view leaves out the messages of SWIM and gossip.
+/// Wraps the output of `draw` in a group that opens the card of the message `id`, if it has one.
 pub(super) fn message_group(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -245,9 +244,9 @@ pub(super) fn message_group(
     draw(svg);
     let frame = canvas.frame;
     if canvas.interaction.is_live
-        && let Some(message) = frame.view.messages.iter().find(|message| message.id == id)
+        && let Some(message) = frame.message(id)
     {
-        let route = describe_route(frame, canvas.lang, message);
+        let route = describe_route(frame, canvas.lang, &message);
         svg.group_from(first, clickable(ClickAction::Message(id), &route));
     }
 }

@@ -56,6 +56,8 @@ use switchyard_api::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder};
 use wires::Wires;
 
+pub use naming::is_reply;
+
 pub(super) const PICTURE: Picture = Picture {
     draw: |svg, canvas| draw(svg, canvas, &Layout::all_parts(canvas), false),
     draw_pair: None,

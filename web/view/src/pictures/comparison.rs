@@ -74,14 +74,15 @@ impl Comparison {
 /// Draws one run of a race, on the scales that it shares with the canvas's other run, and returns
 /// its height.
 pub fn draw_raced(svg: &mut SvgBuilder, picture: Picture, canvas: &Canvas) -> f64 {
-    draw_passive(svg, |svg| match picture.draw_pair.zip(canvas.other_run) {
+    let draw = |svg: &mut SvgBuilder| match picture.draw_pair.zip(canvas.other_run) {
         Some((draw_pair, other)) => {
             let other = Canvas { frame: other, other_run: Some(canvas.frame), ..*canvas };
             let canvases = [Canvas { ..*canvas }, other];
             draw_pair(svg, &RunPair { canvases, headings: None, is_stacked: false })
         }
         None => (picture.draw)(svg, canvas),
-    })
+    };
+    if canvas.interaction.is_live { draw(svg) } else { draw_passive(svg, draw) }
 }
 
 /// The layout of the two runs of a comparison.

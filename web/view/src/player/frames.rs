@@ -129,6 +129,10 @@ impl Player {
         self.pace = Pace::for_frame(&frame, self.is_sandbox && !frame.awaits_detector());
         if let Some((pace, data)) = self.pace.zip(Rc::get_mut(&mut frame.0)) {
             data.speed = data.speed.min(pace.speed());
+            // A lane names only those messages that can be read at its speed.
+            for lane in data.protocol_frames.iter_mut().filter_map(|it| Rc::get_mut(&mut it.0)) {
+                lane.speed = data.speed;
+            }
         }
         frame
     }

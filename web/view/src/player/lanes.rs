@@ -252,8 +252,7 @@ mod tests {
             player.begin_race(&[choice.clone(), choice]).unwrap();
             player.seek(Time(seconds * 1_000_000));
             let run = player.frame_after_catch_up();
-            let lane = run.race_lanes.as_ref().unwrap()[1].frame(&run);
-            assert!(drawn(&lane) == drawn(&run), "{key}");
+            assert!(drawn(&run.lane_frames()[1]) == drawn(&run), "{key}");
         }
     }
 

@@ -4,9 +4,7 @@
 
 use super::Player;
 use super::lanes::LaneSessions;
-use crate::frame::{Frame, FrameData, LaneSnapshot, StageSide};
-use crate::timeline::Timeline;
-use std::rc::Rc;
+use crate::frame::{Frame, FrameData, StageSide};
 use switchyard_api::consensus::ControlPolicy;
 use switchyard_api::race::settings_from_protocols;
 use switchyard_api::scenario::{Input, Step};
@@ -59,14 +57,9 @@ impl ProtocolLanes {
     /// Returns a frame (a snapshot for drawing) for each lane, so that code which draws a run can
     /// also draw a lane.
     pub fn frames(&self, run: &FrameData) -> Vec<Frame> {
-        let frame = |(index, lane): (u8, &LaneSnapshot)| {
-            let branch = lane.session().branch();
-            // The side identifies the lane's picture among those shown next to each other.
-            let data =
-                run.for_side(StageSide::Protocol(index), lane.view.clone(), Timeline::new(0));
-            Frame(Rc::new(FrameData { branch, session: Rc::clone(&lane.session), ..data }))
-        };
-        (0..).zip(self.lanes.snapshots().iter()).map(frame).collect()
+        let snapshots = self.lanes.snapshots();
+        let lanes = (0..).zip(snapshots.iter());
+        lanes.map(|(index, lane)| lane.frame(run, StageSide::Protocol(index))).collect()
     }
 
     /// Returns whether a safety invariant is broken in any lane.

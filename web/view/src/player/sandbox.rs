@@ -121,6 +121,16 @@ mod tests {
     }
 
     #[test]
+    fn compared_protocols_play_at_the_pace_of_the_run() {
+        let mut player = Player::new(sandbox_with(&["raft", "zab"])).unwrap();
+        player.seek(Time(100_000));
+        let run = player.frame_after_catch_up();
+        assert!(run.speed < run.chosen_speed);
+        let speeds: Vec<_> = run.protocol_frames.iter().map(|lane| lane.speed).collect();
+        assert_eq!(speeds, [run.speed; 2]);
+    }
+
+    #[test]
     fn the_title_alone_does_not_make_a_sandbox() {
         let sandbox = builtin::scenario(OPENING_KEY).unwrap();
         let namesake = Scenario { title: sandbox.title.clone(), ..builtin::default_scenario() };

@@ -10,6 +10,8 @@ use crate::text::{Lang, Text};
 use switchyard_api::consensus::Role;
 use switchyard_api::view::{ControlView, Health, MessageView};
 
+pub use super::verdict::RecordedDelivery;
+
 /// The text of a card.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CardText {
@@ -63,10 +65,29 @@ pub fn message_card(frame: &Frame, lang: Lang, message: &MessageView) -> CardTex
         fields: fields.chain(entries).collect(),
         ..CardText::default()
     };
-    let Some(prediction) = world.predict_delivery(message.id) else { return card };
-    let verdict = Verdict::from_prediction(frame, lang, message, &prediction);
-    let [decision, detail] = verdict.sentences(frame, lang, message, &prediction);
+
+    let prediction = world.predict_delivery(message.id);
+    let verdict = match &prediction {
+        Some(prediction) => Some(Verdict::from_prediction(frame, lang, message, prediction)),
+        None => Verdict::for_detector(frame, message),
+    };
+    let Some(verdict) = verdict else { return card };
+    let events = prediction.as_ref().map_or(&[][..], |prediction| &prediction.events);
+    let [decision, detail] = verdict.sentences(frame, lang, message, events);
     CardText { verdict: decision, is_accepted: verdict.is_accepted, detail, ..card }
+}
+
+/// Adds the receiver's decision in a recorded `delivery` to the `card` of its message.
+pub fn add_recorded_decision(
+    card: &mut CardText,
+    lang: Lang,
+    [from, to]: &[String; 2],
+    delivery: &RecordedDelivery,
+) {
+    if let Some(verdict) = Verdict::from_record(lang, delivery) {
+        card.verdict = verdict.decision(lang, to, from);
+        card.is_accepted = verdict.is_accepted;
+    }
 }
 
 /// Names the role of `node`, or its fault, and its term.

@@ -30,11 +30,7 @@ pub fn message_label(frame: &Frame, lang: Lang, message: &MessageView) -> Messag
         (MessageKind::Order, _, Some(_)) => Some(Text::MessageRun),
         (MessageKind::Report | MessageKind::Reply, _, Some(_)) => Some(Text::EntryFinish),
         (MessageKind::Ack, _, Some(_)) => Some(Text::MessageAck),
-        (MessageKind::AppendReply, Some(true), _) => Some(Text::MessageSuccess),
-        (MessageKind::AppendReply, Some(false), _) => Some(Text::MessageFailure),
-        (MessageKind::Vote, Some(true), _) => Some(Text::MessageVoteGranted),
-        (MessageKind::Vote, Some(false), _) => Some(Text::MessageVoteRefused),
-        _ => None,
+        (kind, granted, _) => reply_name(kind, granted),
     };
     let task = task.unwrap_or_default();
     let name = text.map_or_else(
@@ -45,6 +41,17 @@ pub fn message_label(frame: &Frame, lang: Lang, message: &MessageView) -> Messag
         .or_else(|| acknowledged_position(frame, lang, message))
         .unwrap_or_else(|| (main_field(frame, lang, message).unwrap_or_default(), task));
     MessageLabel { name, content, brief }
+}
+
+/// Returns the name of a reply of this `kind`, if it depends on whether the request is `granted`.
+pub fn reply_name(kind: MessageKind, granted: Option<bool>) -> Option<Text> {
+    Some(match (kind, granted?) {
+        (MessageKind::AppendReply, true) => Text::MessageSuccess,
+        (MessageKind::AppendReply, false) => Text::MessageFailure,
+        (MessageKind::Vote, true) => Text::MessageVoteGranted,
+        (MessageKind::Vote, false) => Text::MessageVoteRefused,
+        _ => return None,
+    })
 }
 
 /// Describes `message` for a screen reader.

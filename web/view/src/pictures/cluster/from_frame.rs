@@ -91,7 +91,7 @@ pub fn add_logs(state: &mut ClusterState, canvas: &Canvas, has_notes: bool) {
     state.read_logs(&|position, index| logs.rows[position].term(index), &mut entry_at);
 }
 
-pub fn message(canvas: &Canvas, message: &MessageView) -> Message {
+pub fn message(canvas: &Canvas, message: &MessageView, priority: Priority) -> Message {
     let (frame, lang) = (canvas.frame, canvas.lang);
     let stands_still = canvas.interaction.reduced_motion || message.due == Time::NEVER;
     let fields = frame.world().message_fields(message.id);
@@ -110,7 +110,7 @@ pub fn message(canvas: &Canvas, message: &MessageView) -> Message {
         label: message_label(frame, lang, message),
         description: describe_message(frame, lang, message),
         fields: fields.iter().map(|(name, it)| (*name, format_datum(frame, lang, it))).collect(),
-        priority: Priority::of(frame, message),
+        priority,
         is_reply: is_reply(message.what),
         granted: message.granted,
         lost: message.lost,

@@ -120,6 +120,7 @@ impl<'a> Naming<'a> {
     }
 }
 
+/// Returns whether a consensus message of this `kind` answers another.
 pub fn is_reply(kind: MessageKind) -> bool {
     use MessagePurpose::{Acknowledge, ReadReply, StateReply, Vote};
     matches!(kind.purpose(), Some(Vote | Acknowledge | StateReply | ReadReply))

@@ -3,7 +3,7 @@
 
 use super::geometry::Obstacles;
 use super::messages::draw_refusal;
-use super::nodes::{fit_term, named_term};
+use super::nodes::term_outside_disc;
 use super::ring::Ring;
 use super::state::{Node, StateCanvas};
 use crate::drawing::{Point, aligned_left, small_style, text_width};
@@ -117,12 +117,7 @@ fn detail(canvas: &StateCanvas, ring: &Ring, node: &Node) -> Option<String> {
     } else if let Some(candidate) = open_vote {
         canvas.translate_with(Text::RingVotedFor, &[&state.nodes.get(candidate.index())?.name])
     } else if replica.role == Role::Leader && !node.has_lease {
-        // The disc shows only a number if the protocol's word for a term does not fit.
-        let term = named_term(vocabulary, node);
-        if fit_term(ring, &term).is_some() {
-            return None;
-        }
-        term
+        term_outside_disc(ring, vocabulary, node)?
     } else {
         let timer = node.timer?;
         let digits = if timer.total < Duration::SECOND { 2 } else { 1 };

@@ -21,6 +21,8 @@ use switchyard_api::ids::ReplicaId;
 use switchyard_api::view::Health;
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle, svg_number};
 
+/// The distance from a disc's centre to the baseline of a term that needs the disc's full width.
+const RAISED_BASELINE: f64 = 9.0;
 /// The radius of the smallest target that a finger hits reliably.
 const TOUCH_RADIUS: f64 = TOUCH_TARGET / 2.0;
 
@@ -77,15 +79,29 @@ pub fn draw_ledger(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles
     }
 }
 
+/// Returns the term of `node` in its protocol's words if its disc has space only for the number.
+pub fn term_outside_disc(ring: &Ring, vocabulary: Vocabulary, node: &Node) -> Option<String> {
+    let term = named_term(vocabulary, node);
+    let fits = fit_term(ring, &term).or_else(|| fit_raised_term(ring, &term)).is_some();
+    (!fits).then_some(term)
+}
+
 /// Returns the term of `node` in its protocol's words, such as "ballot 2.1".
-pub fn named_term(vocabulary: Vocabulary, node: &Node) -> String {
+fn named_term(vocabulary: Vocabulary, node: &Node) -> String {
     vocabulary.fill(Text::RingTerm, &[&vocabulary.term_label(node.replica.current_term)])
 }
 
 /// Returns `term` with the font size in which it fits into a disc, if it fits.
-pub fn fit_term<'a>(ring: &Ring, term: &'a str) -> Option<(&'a str, f64)> {
+fn fit_term<'a>(ring: &Ring, term: &'a str) -> Option<(&'a str, f64)> {
     let size = if ring.radius < 27.0 { 11.0 } else { 12.0 };
     fit_label(TextStyle::new(size, Colour::Text), 1.46 * ring.radius, term)
+}
+
+/// Returns `term` with its font size if it fits across the middle of a disc, where that is widest.
+fn fit_raised_term<'a>(ring: &Ring, term: &'a str) -> Option<(&'a str, f64)> {
+    let inner_radius = 0.89 * ring.radius;
+    let half_chord = (inner_radius * inner_radius - RAISED_BASELINE * RAISED_BASELINE).sqrt();
+    fit_label(TextStyle::new(11.0, Colour::Text), 2.0 * half_chord, term)
 }
 
 struct Disc<'a> {
@@ -217,15 +233,20 @@ impl Disc<'_> {
             .clamp(11.0, 18.0)
             .round();
         let style = TextStyle::new(size, name_colour).bold().centred();
-        let baseline = if has_term { y - 1.0 } else { y + 4.0 };
-        draw_label(svg, (x, baseline), style, (2.0 * radius - 4.0).max(24.0), &node.name);
-        if has_term {
-            let named = named_term(vocabulary, node);
-            let number = vocabulary.term_label(node.replica.current_term);
-            if let Some((text, size)) = fit_term(ring, &named).or_else(|| fit_term(ring, &number)) {
-                let style = TextStyle::new(size, detail_colour).centred();
-                svg.text(x, y + 6.5 + 0.23 * radius, style, text);
-            }
+
+        let named = named_term(vocabulary, node);
+        let number = vocabulary.term_label(node.replica.current_term);
+        let low_baseline = 6.5 + 0.23 * radius;
+        let (name_baseline, term_baseline, term) =
+            match (fit_term(ring, &named), fit_raised_term(ring, &named)) {
+                _ if !has_term => (4.0, 0.0, None),
+                (None, Some(raised)) => (-4.0, RAISED_BASELINE, Some(raised)),
+                (fitted, _) => (-1.0, low_baseline, fitted.or_else(|| fit_term(ring, &number))),
+            };
+
+        draw_label(svg, (x, y + name_baseline), style, (2.0 * radius - 4.0).max(24.0), &node.name);
+        if let Some((text, size)) = term {
+            svg.text(x, y + term_baseline, TextStyle::new(size, detail_colour).centred(), text);
         }
     }
 

@@ -13,10 +13,16 @@ use crate::pictures::canvas::test_group;
 use switchyard_api::trace::Site;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
+/// The height that fits below the laboratory's controls in the window of a laptop.
+const PREFERRED_HEIGHT: f64 = 346.0;
+/// The lowest ring in which the messages between five nodes have names.
+const RING_HEIGHT_MIN: f64 = 192.0;
+
 impl ClusterState {
-    /// Returns the height at which the ring and the logs below it have ample space at this `width`.
+    /// Returns the height at which the ring and the logs below it have enough space at this `width`.
     pub fn preferred_height(&self, width: f64) -> f64 {
-        (0.6 * width).clamp(220.0, 270.0).floor() + GAP + logs::height(self.nodes.len(), width)
+        let logs_height = logs::height(self.nodes.len(), width);
+        (RING_HEIGHT_MIN + GAP + 0.84 * logs_height).max(PREFERRED_HEIGHT).ceil()
     }
 
     /// Draws the ring in `area`, and the logs if they fit.

@@ -170,6 +170,8 @@ pub struct Message {
 /// The claim of a message to a label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Priority {
+    /// The message that a recorded run delivers next.
+    ArrivesNext,
     /// A request for a vote, or its answer.
     Election,
     /// A message about the followed task.
@@ -182,7 +184,8 @@ pub enum Priority {
 
 impl Priority {
     /// The priorities that get labels, highest first.
-    pub const LABELLED: [Self; 3] = [Self::Election, Self::FollowedTask, Self::Routine];
+    pub const LABELLED: [Self; 4] =
+        [Self::ArrivesNext, Self::Election, Self::FollowedTask, Self::Routine];
 }
 
 impl ClusterState {

@@ -34,9 +34,16 @@ pub trait Surroundings {
 pub struct RunSurroundings<'a> {
     canvas: &'a Canvas<'a>,
     routes: &'a Routes<'a>,
-    /// The messages that are drawn, each with its track from the sender to the receiver.
-    flights: Vec<(&'a MessageView, Ends, Track)>,
-    priorities: Vec<Priority>,
+    flights: Vec<Flight<'a>>,
+}
+
+/// A message that is drawn.
+struct Flight<'a> {
+    message: &'a MessageView,
+    ends: Ends,
+    /// The track from the sender to the receiver.
+    track: Track,
+    priority: Priority,
 }
 
 impl<'a> RunSurroundings<'a> {
@@ -46,30 +53,30 @@ impl<'a> RunSurroundings<'a> {
         routes: &'a Routes<'a>,
         messages: &mut Vec<Message>,
     ) -> Self {
-        let mut surroundings = Self { canvas, routes, flights: Vec::new(), priorities: Vec::new() };
+        let mut surroundings = Self { canvas, routes, flights: Vec::new() };
         let mut counts = [0; 2];
         for view in &canvas.frame.view.messages {
             let count = &mut counts[usize::from(view.what.purpose().is_some())];
             if *count < DRAWN_MAX
                 && let Some(ends) = Ends::of(view)
-                && let Some(track) = surroundings.track(view, ends)
+                && let Some(flight) = surroundings.flight(view, ends)
             {
                 *count += 1;
-                let message = from_frame::message(canvas, view);
-                surroundings.flights.push((view, ends, track));
-                surroundings.priorities.push(message.priority);
-                messages.push(message);
+                messages.push(from_frame::message(canvas, view, flight.priority));
+                surroundings.flights.push(flight);
             }
         }
         surroundings
     }
 
-    fn track(&self, message: &MessageView, ends: Ends) -> Option<Track> {
+    /// Returns the flight of `message`, or `None` if the picture has no wire for it.
+    fn flight(&self, message: &'a MessageView, ends: Ends) -> Option<Flight<'a>> {
         let (frame, routes) = (self.canvas.frame, self.routes);
+        let priority = Priority::of(frame, message);
         // A picture without the gateway shows its reads and writes, but not its stream of tasks.
         if ends.far_end == Site::Gateway
             && routes.layout.gateway.is_none()
-            && (message.task.is_some() || Priority::of(frame, message) == Priority::Background)
+            && (message.task.is_some() || priority == Priority::Background)
         {
             return None;
         }
@@ -81,7 +88,8 @@ impl<'a> RunSurroundings<'a> {
             }
             site => routes.track(ends.hub?, site)?,
         };
-        Some(if message.from == ends.far_end { track.reversed() } else { track })
+        let track = if message.from == ends.far_end { track.reversed() } else { track };
+        Some(Flight { message, ends, track, priority })
     }
 
     fn draw_heading(&self, svg: &mut SvgBuilder, obstacles: &mut Obstacles) {
@@ -109,8 +117,8 @@ impl<'a> RunSurroundings<'a> {
         // The group has the opacity, so that wires do not darken where they coincide.
         let group = Element::new("g").with("opacity", "0.2").with("pointer-events", "none");
         svg.with_parent(group, |svg| {
-            for (.., track) in self.flights.iter().filter(|(_, ends, _)| lacks_wire(ends)) {
-                svg.polyline(&track.0, Style::line(TASK_FLOW, 1.2));
+            for flight in self.flights.iter().filter(|flight| lacks_wire(&flight.ends)) {
+                svg.polyline(&flight.track.0, Style::line(TASK_FLOW, 1.2));
             }
         });
     }
@@ -132,16 +140,16 @@ impl Surroundings for RunSurroundings<'_> {
         self.draw_missing_wires(svg);
 
         let mut placements = Vec::new();
-        for (message, ends, track) in &self.flights {
+        for Flight { message, ends, track, .. } in &self.flights {
             let is_inbound = message.from == ends.far_end;
             placements.push(Placement { track: track.clone(), is_inbound, slot: None });
         }
 
         let mut naming = Naming::new(self.canvas.frame, self.routes, obstacles);
         for priority in Priority::LABELLED {
-            for (index, (message, ends, _)) in self.flights.iter().enumerate() {
-                if self.priorities[index] == priority {
-                    placements[index].slot = naming.request(message, *ends);
+            for (flight, placement) in self.flights.iter().zip(&mut placements) {
+                if flight.priority == priority {
+                    placement.slot = naming.request(flight.message, flight.ends);
                 }
             }
         }

@@ -24,9 +24,10 @@ use crate::text::Lang;
 use crate::wording::card::message_card;
 use std::collections::BTreeSet;
 use switchyard_api::clock::{Duration, Time};
+use switchyard_api::ids::Seq;
 use switchyard_api::rng::Rng;
 use switchyard_api::scenario::{All, Input, Intervention};
-use switchyard_api::trace::MessageKind;
+use switchyard_api::trace::{EventKind, MessageKind};
 use switchyard_api::view::{Health, MessageView};
 use switchyard_diagram::svg::{Colour, Element, SvgBuilder};
 
@@ -116,6 +117,44 @@ fn false_predictions_are_noticed() {
 }
 
 #[test]
+fn an_answer_that_waits_for_a_slow_disk_is_not_denied() {
+    for protocol in ["raft", "paxos", "multi_paxos", "zab", "vr", "primary_backup"] {
+        let mut player = player(&format!(
+            "{{version: 1, until: 10m, control: {{{protocol}: {{nodes: 3}}}}, nodes: [{{count: 1}}], \
+             network: {{latency: {{fixed: 10ms}}}}, \
+             script: [{{at: 0s, slow_disk: {{node: n1, sync: 15ms}}}}, \
+                      {{at: 0s, slow_disk: {{node: n2, sync: 15ms}}}}, \
+                      {{at: 0s, slow_disk: {{node: n3, sync: 15ms}}}}], \
+             workload: [{{arrivals: {{poisson: {{rate: 6}}}}, service: {{fixed: 200ms}}}}]}}"
+        ));
+        let mut denied = Vec::new();
+        for _ in 0..100 {
+            wait(&mut player, 9);
+            let frame = player.frame();
+            for message in frame.view.messages.iter().filter(|it| it.what.purpose().is_some()) {
+                let verdict = message_card(&frame, Lang::En, message).verdict;
+                if ["ignore", "no new step", "take note"].iter().any(|it| verdict.contains(it)) {
+                    denied.push((message.id, verdict));
+                }
+            }
+        }
+
+        wait(&mut player, 200);
+        let session = player.session().borrow();
+        let trace = session.trace();
+        for event in trace.since(Seq(0)) {
+            if let EventKind::MessageSent { what, .. } = event.kind {
+                let mut causes = std::iter::successors(event.cause, |seq| {
+                    trace.get(*seq).filter(|cause| cause.site == event.site)?.cause
+                });
+                let wrong = causes.find_map(|cause| denied.iter().find(|(id, _)| *id == cause));
+                assert_eq!(wrong, None, "{protocol}: the receiver sends {what:?}");
+            }
+        }
+    }
+}
+
+#[test]
 fn ten_thousand_workers_take_few_elements() {
     fn count(element: &Element) -> usize {
         1 + element.children.iter().map(count).sum::<usize>()
@@ -147,6 +186,7 @@ fn visit(seed: u64, decisions: &mut BTreeSet<String>) -> Check {
         drawn_state::check(&draw(&frame, SIZES[round % 2]), &frame).map_err(in_context)?;
         let Some(message) = random_message(&mut rng, &frame) else { continue };
         let verdict = message_card(&frame, Lang::En, message).verdict;
+        ensure!(!verdict.contains("take note"), "{protocol}: {message:?} has a generic text");
         if let Some(outcome) = predictions::Outcome::observe(&mut player, message) {
             outcome.check(&verdict).map_err(in_context)?;
             decisions.insert(predictions::decision(&verdict).to_owned());

@@ -15,7 +15,9 @@ use crate::text::Text;
 use std::f64::consts::TAU;
 use switchyard_api::policy_internals::Status;
 use switchyard_api::view::{Health, WorkerView};
-use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, svg_number};
+use switchyard_diagram::svg::{
+    Area, Colour, Element, Font, Style, SvgBuilder, TextStyle, svg_number,
+};
 
 struct Circle<'a> {
     /// The inputs for drawing, including `frame`, the snapshot of the run. `Canvas::translate_with`
@@ -133,24 +135,12 @@ impl Circle<'_> {
         for message in messages.iter().rev().take(200) {
             let [from, to] = self.segment([message.from, message.to]);
             if message.is_periodic() && now < message.sent + self.model.period {
-                let colour = if method == DetectionMethod::Gossip {
-                    Colour::Accent
+                let (colour, opacity) = if method == DetectionMethod::Gossip {
+                    (Colour::Accent, 1.0)
                 } else {
-                    Colour::StrongLine
+                    (Colour::StrongLine, 0.4)
                 };
-                svg.line(
-                    [from.0, from.1, to.0, to.1],
-                    Style::line(colour, 1.5).opacity(if method == DetectionMethod::Gossip {
-                        1.0
-                    } else {
-                        0.4
-                    }),
-                );
-                if message.is_lost {
-                    draw_cross(svg, to, 5.0, 2.2)
-                } else {
-                    svg.arrowhead(from, to, colour)
-                }
+                self.draw_arrow(svg, message, colour, Style::line(colour, 1.5).opacity(opacity));
             }
 
             if now < message.due {
@@ -177,21 +167,32 @@ impl Circle<'_> {
             .enumerate()
             .flat_map(|(step, messages)| messages.iter().map(move |it| (step, it)))
         {
-            let [from, to] = self.segment([message.from, message.to]);
             // Requests for indirect pings (step 1) mean that the direct ping (step 0) got no
             // answer.
             let colour =
                 if step == 0 && !steps[1].is_empty() { Colour::Bad } else { Colour::Accent };
-            svg.line(
-                [from.0, from.1, to.0, to.1],
-                Style::line(colour, 2.2).dash(if message.is_lost { "5 4" } else { "" }),
-            );
+            let style = Style::line(colour, 2.2).dash(if message.is_lost { "5 4" } else { "" });
+            self.draw_arrow(svg, message, colour, style);
+        }
+    }
+
+    /// Draws the path of `message`, which ends in a cross if it was lost.
+    fn draw_arrow(&self, svg: &mut SvgBuilder, message: &Message, colour: Colour, style: Style) {
+        let [from, to] = self.segment([message.from, message.to]);
+        let line = [from.0, from.1, to.0, to.1];
+        message_group(svg, self.canvas, message.seq, |svg| {
+            if self.canvas.interaction.is_live {
+                let is_selected = self.canvas.is_selected(ClickAction::Message(message.seq));
+                let opacity = if is_selected { 0.2 } else { 0.0 };
+                svg.line(line, Style::line(Colour::Accent, 16.0).opacity(opacity));
+            }
+            svg.line(line, style);
             if message.is_lost {
                 draw_cross(svg, to, 5.0, 2.2)
             } else {
                 svg.arrowhead(from, to, colour)
             }
-        }
+        });
     }
 
     /// Labels each step of a SWIM probe, at the first free position on one of its arrows.
@@ -232,12 +233,12 @@ impl Circle<'_> {
             };
 
             if let Some(area) = candidates.find(is_free) {
-                svg.rect(
-                    area,
-                    area.height / 2.0,
-                    Style::fill(Colour::Panel).with_outline(colour, 1.3),
-                );
-                draw_centred_label(svg, area, text_style, &[&text]);
+                // A click on the label reaches the arrow below it.
+                svg.with_parent(Element::new("g").with("pointer-events", "none"), |svg| {
+                    let style = Style::fill(Colour::Panel).with_outline(colour, 1.3);
+                    svg.rect(area, area.height / 2.0, style);
+                    draw_centred_label(svg, area, text_style, &[&text]);
+                });
                 self.label_areas.push(area);
             }
         }

@@ -11,9 +11,10 @@ use crate::text::Lang;
 use crate::wording::card::message_card;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
-use switchyard_api::ids::NodeId;
+use switchyard_api::ids::{NodeId, Seq};
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
+use switchyard_api::trace::{EventKind, MessageKind, ResilienceMessage};
 use switchyard_api::view::Health;
 use switchyard_diagram::svg::{Colour, SvgBuilder};
 
@@ -180,4 +181,21 @@ fn a_heartbeat_in_flight_has_a_card() {
         assert!(elements.iter().any(|it| it.attribute("data-touch") == Some(&token)), "{token}");
         assert!(!message_card(&frame, Lang::En, message).title.is_empty(), "{token}");
     }
+}
+
+#[test]
+fn a_lost_probe_has_a_card() {
+    let mut player = player("detect-swim");
+    player.seek(Time(30_000_000));
+    let frame = player.frame();
+    let lost_probe = frame.trace().since(Seq(0)).find_map(|event| match event.kind {
+        EventKind::MessageDropped { message, .. } => frame
+            .message(message)
+            .filter(|it| it.what == MessageKind::Resilience(ResilienceMessage::Probe)),
+        _ => None,
+    });
+
+    let card = message_card(&frame, Lang::En, &lost_probe.unwrap());
+    assert_eq!((&*card.title, card.is_accepted), ("probe", Some(false)));
+    assert!(card.detail.contains("asks whether"), "{card:?}");
 }

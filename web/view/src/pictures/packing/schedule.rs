@@ -250,7 +250,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
 /// record its spans.
 fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
     let all_spans =
-        if model.frame.side == StageSide::Current { model.session.spans() } else { &[] };
+        if model.frame.side == StageSide::Compared { &[] } else { model.session.spans() };
     let next_event_seq = model.frame.view.next;
     &all_spans[..all_spans.partition_point(|span| span.started < next_event_seq)]
 }

@@ -3,7 +3,7 @@
 //! The evidence is tried in order of importance: a change of leader, a recorded decision, a change
 //! of the log, a message that the receiver sends, and at last the kind of the message itself.
 
-use super::{Verdict, state_verdict};
+use super::{Verdict, awaits_disk, state_verdict};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use crate::wording::message::field;
@@ -108,7 +108,7 @@ impl Delivery<'_> {
 
     fn change_of_log(&self) -> Option<Verdict> {
         if !matches!(self.protocol, "paxos" | "multi_paxos") {
-            return state_verdict(self.message, self.prediction);
+            return state_verdict(self.message.from, self.before, self.after);
         }
 
         let text = match self.name {
@@ -156,7 +156,7 @@ impl Delivery<'_> {
     /// Returns the verdict for a message that has no answer and leaves the log as it is.
     fn silent_effect(&self) -> Option<Verdict> {
         // An answer that waits for the disk is not among the predicted events.
-        if self.answer_may_wait() {
+        if awaits_disk(self.frame, self.message) {
             return None;
         }
 
@@ -197,11 +197,6 @@ impl Delivery<'_> {
     fn is_decree_over(&self) -> bool {
         let decree = self.field("decree").and_then(|decree| decree.parse::<u64>().ok());
         decree.is_some_and(|decree| decree <= self.before.last_index.0)
-    }
-
-    fn answer_may_wait(&self) -> bool {
-        let Site::Control(id) = self.message.to else { return false };
-        self.frame.replica(id).is_some_and(|node| node.unsynced > 0)
     }
 
     fn field(&self, name: &str) -> Option<String> {

@@ -107,6 +107,9 @@ impl Outcome {
         let refusals = |view: &View| view.control_tally.refused + view.tally.fenced;
 
         match (decision(verdict), self.message.to) {
+            _ if verdict.starts_with("It tells") || verdict.starts_with("It asks") => {
+                self.is_true_of_news(verdict)
+            }
             ("answer", _) => {
                 self.reply().is_some_and(|it| verdict.contains(message_name(Lang::En, it.what)))
             }
@@ -126,6 +129,29 @@ impl Outcome {
         }
     }
 
+    /// Checks a verdict that gives the news of a message without an answer.
+    fn is_true_of_news(&self, verdict: &str) -> bool {
+        let matched = |view: &View| {
+            let Site::Control(id) = self.message.to else { return None };
+            let mut peers = view.control[id.index()].replica.peers.iter();
+            Some(peers.find(|peer| Site::Control(peer.id) == self.message.from)?.match_index)
+        };
+        let news = match self.message.what {
+            MessageKind::Heartbeat => "is alive",
+            MessageKind::Submit => "to schedule",
+            MessageKind::Order => "to run",
+            MessageKind::Ack => "is on record",
+            MessageKind::Announce => "has taken the lead",
+            MessageKind::Redirect => "does not lead",
+            MessageKind::Reply | MessageKind::Report => "is done",
+            MessageKind::AppendReply if matched(&self.views[0]) == matched(&self.views[1]) => {
+                "nothing new"
+            }
+            _ => return false,
+        };
+        verdict.contains(news) && self.reply().is_none()
+    }
+
     fn is_true_of_node(&self, verdict: &str, [earlier, node]: [&ControlView; 2]) -> bool {
         let (before, after) = (&earlier.replica, &node.replica);
         let index = verdict.rsplit([' ', '.']).find_map(|word| word.parse().ok()).map(Index);
@@ -137,6 +163,7 @@ impl Outcome {
         };
 
         match decision(verdict) {
+            "wait for its disk" => node.unsynced > 0,
             "not read it yet" => node.health == Health::Paused && before == after,
             "grant its vote" | "accept it" => granted == Some(true),
             "refuse its vote" => granted == Some(false),

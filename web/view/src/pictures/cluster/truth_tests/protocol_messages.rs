@@ -2,6 +2,8 @@
 
 use super::predictions::Outcome;
 use super::{SIZES, draw, random_action, wait};
+use crate::pictures::Canvas;
+use crate::pictures::cluster::PICTURE;
 use crate::player::Player;
 use crate::protocol_choice::tests::sandbox_with;
 use crate::text::Lang;
@@ -11,7 +13,7 @@ use switchyard_api::rng::Rng;
 use switchyard_api::scenario::Scenario;
 use switchyard_api::trace::MessageKind;
 use switchyard_api::view::MessageView;
-use switchyard_diagram::svg::Element;
+use switchyard_diagram::svg::{Colour, Element, SvgBuilder};
 
 /// Each protocol, its number of kinds of message, and the heartbeats among them, which are dots.
 const PROTOCOLS: [(&str, usize, &[&str]); 5] = [
@@ -48,9 +50,9 @@ fn every_kind_of_message_has_a_name_and_a_true_decision_of_its_own() {
                 }
                 let frame = player.frame();
                 let messages = frame.view.messages.iter();
-                let own = messages.filter(|it| matches!(it.what, MessageKind::Protocol(_)));
+                let consensus = messages.filter(|it| matches!(it.what, MessageKind::Protocol(_)));
                 let count_of = |it: &&MessageView| counts.get(name(it)).copied().unwrap_or(0);
-                let wanted = own.filter(|it| count_of(it) < SAMPLES_MAX);
+                let wanted = consensus.filter(|it| count_of(it) < SAMPLES_MAX);
                 let Some(message) = wanted.min_by_key(count_of) else {
                     wait(&mut player, 90);
                     continue;
@@ -81,6 +83,20 @@ fn every_kind_of_message_has_a_name_and_a_true_decision_of_its_own() {
         }
     }
     assert!(errors.is_empty(), "{}", Vec::from_iter(errors).join("\n"));
+}
+
+#[test]
+fn the_nodes_of_a_compared_protocol_name_their_epoch() {
+    fn count(element: &Element) -> usize {
+        usize::from(element.text == "epoch 1") + element.children.iter().map(count).sum::<usize>()
+    }
+    let frame = Player::new(sandbox_with(&["zab"])).unwrap().frame();
+    // The sizes are those of one of two lanes, on a laptop and on a phone.
+    for size in [[645.0, 386.0], [360.0, 200.0]] {
+        let mut svg = SvgBuilder::with_palette(Colour::variable);
+        (PICTURE.draw_main_part)(&mut svg, &Canvas::exact(&frame, Lang::En, size));
+        assert_eq!(svg.take_elements().iter().map(count).sum::<usize>(), 5, "{size:?}");
+    }
 }
 
 fn name(message: &MessageView) -> &'static str {
