@@ -259,6 +259,10 @@ async fn a_counterexample_of_replicas_plays_in_the_cluster_picture() -> Result<(
 
         click(page, "previous-state").await?;
         page.expect_text("event", &["n1's RequestVote reaches n2."]).await?;
+        let open_card = "document.querySelector('[data-name=RequestVoteReply]')
+            .dispatchEvent(new MouseEvent('click', { bubbles: true }))";
+        page.evaluate::<()>(open_card, Vec::new()).await?;
+        page.expect_text("card", &["n2 to n1", "n1 will take the lead."]).await?;
         click(page, "play").await?;
         page.expect_text("position", &["3 / 3"]).await?;
 

@@ -18,8 +18,13 @@ pub const ENTRY_PAGE: &str = "lab/index.html";
 /// The file name prefix of the page's program, which is followed by a hash.
 pub const PAGE_PREFIX: &str = "page-";
 /// The style sheets in `static/` that are concatenated into one.
-const STYLES: [&str; 4] =
-    ["styles/tokens.css", "header/header.css", "styles/pages.css", "lab/lab.css"];
+const STYLES: [&str; 5] = [
+    "styles/tokens.css",
+    "header/header.css",
+    "styles/pages.css",
+    "styles/card.css",
+    "lab/lab.css",
+];
 /// The script that starts the page's program.
 const START_SCRIPT: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });

@@ -2,14 +2,19 @@
 //! reachable by keyboard, mouse, touch or a list.
 
 use crate::browser;
+use crate::controls::icon_button;
+use crate::playback::pause_for_card;
 use std::rc::Rc;
 use switchyard_diagram::{Drawing, Language, Stop};
 use switchyard_text::translate;
 use web_sys::Element;
 use yew::{
-    AttrValue, Event, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties,
+    AttrValue, Callback, Event, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties,
     TargetCast, component, html, use_effect_with, use_node_ref, use_state_eq,
 };
+
+/// The width of a card with its tail, in CSS pixels.
+const CARD_SPACE: f64 = 264.0;
 
 /// The properties of [`Picture`].
 #[derive(PartialEq, Properties)]
@@ -20,6 +25,10 @@ pub struct Props {
     pub label: String,
     /// The drawing. Its SVG comes from the web worker, which escapes all text taken from a file.
     pub drawing: Rc<Drawing>,
+    /// The content of each stop's card, as HTML from the web worker. With cards, a stop is selected
+    /// by a click instead of by pointing.
+    #[prop_or_default]
+    pub cards: Vec<String>,
     /// The language of the hints.
     pub language: Language,
     /// The content between the picture and its legend.
@@ -30,7 +39,7 @@ pub struct Props {
 /// Renders the picture, the selected stop's description, the legend, and a list of all
 /// descriptions.
 #[component]
-pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html {
+pub fn Picture(Props { id, label, drawing, cards, language, children }: &Props) -> Html {
     let node = use_node_ref();
     let selected = use_state_eq(|| None::<usize>);
     let is_list_open = use_state_eq(|| false);
@@ -38,8 +47,12 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     use_effect_with(drawing.stops.clone(), move |_| reset.set(None));
 
     let stop = selected.and_then(|index| drawing.stops.get(index));
+    let has_cards = !cards.is_empty();
     let picture_ref = node.clone();
     use_effect_with((stop.map(|stop| stop.id), Rc::clone(drawing)), move |(id, _)| {
+        if has_cards && id.is_some() {
+            pause_for_card();
+        }
         let classes =
             id.and_then(|id| element_of(&picture_ref, id)).map(|element| element.class_list());
         let _ = classes.as_ref().map(|classes| classes.add_1("at"));
@@ -62,11 +75,15 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     };
     // Avoid `pointerover`, which also fires when the keys scroll the picture under a stationary
     // pointer.
-    let onpointermove = move |event: PointerEvent| select_target(&event);
+    let onpointermove = move |event: PointerEvent| {
+        if !has_cards {
+            select_target(&event);
+        }
+    };
     let leave = selected.setter();
     // Only a mouse clears the selection, because a touch fires `pointerleave` right after the tap.
     let onpointerleave = move |event: PointerEvent| {
-        if event.pointer_type() == "mouse" {
+        if event.pointer_type() == "mouse" && !has_cards {
             leave.set(None);
         }
     };
@@ -94,16 +111,28 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
         set_list_open.set(event.target_unchecked_into::<Element>().has_attribute("open"))
     };
 
-    let hint = translate!(
-        language,
-        "Point at a part of the picture, or walk through it with the arrow keys.",
-        "指向或点按图中的任一部分，也可以用方向键逐项查看。"
-    );
+    let hint = if has_cards {
+        translate!(
+            language,
+            "Click a node or a message, or walk through them with the arrow keys.",
+            "点击节点或消息，也可以用方向键逐项查看。"
+        )
+    } else {
+        translate!(
+            language,
+            "Point at a part of the picture, or walk through it with the arrow keys.",
+            "指向或点按图中的任一部分，也可以用方向键逐项查看。"
+        )
+    };
+    let close = selected.setter();
+    let close = Callback::from(move |_| close.set(None));
+    let card = stop.and_then(|stop| card(&node, stop.id, cards.get(stop.id)?, *language, close));
     html! {
         <>
             <div ref={node} class="picture" data-testid={id} role="application" tabindex="0" aria-label={label.clone()}
                 aria-describedby={format!("{id}-hint")} {onkeydown} {onclick} {onpointermove} {onpointerleave}>
                 <div aria-hidden="true">{ Html::from_html_unchecked(drawing.svg.clone().into()) }</div>
+                { card }
             </div>
             if !drawing.stops.is_empty() {
                 <div class="caption">
@@ -125,6 +154,31 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             }
         </>
     }
+}
+
+/// Renders the card with this `content` next to the stop `id`: away from the middle, where it
+/// covers fewest nodes, if it fits there.
+fn card(
+    picture: &NodeRef,
+    id: usize,
+    content: &str,
+    language: Language,
+    close: Callback<MouseEvent>,
+) -> Option<Html> {
+    let outer = picture.cast::<Element>()?.get_bounding_client_rect();
+    let part = element_of(picture, id)?.get_bounding_client_rect();
+    let [left, right] = [part.left() - outer.left(), outer.right() - part.right()];
+    let goes_left = if left.min(right) >= CARD_SPACE { left < right } else { left > right };
+    let (tail, x) = if goes_left { ("right", part.left()) } else { ("left", part.right()) };
+    // Integers keep the formatting of floats out of the program.
+    let x = (x - outer.left()) as i32;
+    let y = (part.top() + part.height() / 2.0 - outer.top()) as i32;
+    Some(html! {
+        <div class="part-card" data-testid="card" data-tail={tail} ~style={format!("--x:{x}px;--y:{y}px")} onclick={|event: MouseEvent| event.stop_propagation()}>
+            { Html::from_html_unchecked(content.to_owned().into()) }
+            { icon_button("card-close", translate!(language, "Close", "关闭"), "M4 4l8 8M12 4l-8 8", Some(close)) }
+        </div>
+    })
 }
 
 /// Returns the SVG element of the stop `id`.

@@ -6,7 +6,7 @@ use switchyard_diagram::Language;
 use switchyard_text::translate;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, html};
 
 /// The time for which playback shows each state, in milliseconds.
@@ -94,7 +94,7 @@ impl Component for Playback {
             });
 
         html! {
-            <div class="playback">
+            <div class="playback" data-playing={self.interval.is_some().then_some("")}>
                 <div class="moves">
                     { icon_button("previous-state", translate!(language, "Step back", "后退一步"), "M10 3 5 8l5 5", go_to(index.saturating_sub(1))) }
                     { icon_button("play", label, path, Some(cx.link().callback(|_| Message::Toggle))) }
@@ -109,6 +109,13 @@ impl Component for Playback {
 
     fn destroy(&mut self, _cx: &Context<Self>) {
         self.pause();
+    }
+}
+
+/// Pauses the page's playback if it runs, so that an opened card stays open.
+pub fn pause_for_card() {
+    if let Some(button) = browser::query_element("[data-playing] [data-testid=play]") {
+        button.unchecked_ref::<HtmlElement>().click();
     }
 }
 

@@ -160,6 +160,8 @@ pub struct RenderedSource {
     pub has_cluster: bool,
     /// The sentences about the event that led to the drawn state, if the cluster is shown.
     pub event: Option<String>,
+    /// The content of each stop's card as HTML, if the cluster is shown.
+    pub cards: Vec<String>,
     /// The history's first keys, starting with the one that violates the model. Empty if the
     /// picture shows all keys.
     pub keys: Vec<String>,

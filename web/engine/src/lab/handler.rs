@@ -198,9 +198,10 @@ impl Handler {
         if let Some(replay) = &self.replay
             && options.view.is_none()
         {
-            let (drawing, event) = replay::draw(replay, options);
-            rendered.drawing = Some(drawing);
-            rendered.event = Some(event);
+            let state = replay::draw(replay, options);
+            rendered.drawing = Some(state.drawing);
+            rendered.event = Some(state.event);
+            rendered.cards = state.cards;
         }
 
         self.last_check = Some((requested, judgement));
@@ -212,8 +213,7 @@ impl Handler {
         // The arrows get the names that the messages have in the cluster picture.
         let replayed = self.replay.iter().flat_map(|replay| &replay.messages);
         for (arrow, message) in run.recording.messages.iter_mut().zip(replayed) {
-            let name = replay::message_name(message);
-            arrow.label = arrow.label.replacen(message.name.name(), name, 1);
+            arrow.label = replay::arrow_label(message);
         }
 
         let effective = effective_criterion(&run.recording, requested);

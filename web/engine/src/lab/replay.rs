@@ -1,8 +1,10 @@
 //! Draws one state of a counterexample as the playground draws a cluster: the ring, its messages
 //! and the logs.
 
+mod cards;
+
 use switchyard::lab::replay::{Replay, ReplayEntry, ReplayMessage};
-use switchyard_api::consensus::{Datum, Index, MessagePurpose, Role, Term};
+use switchyard_api::consensus::{Datum, Index, Role, Term};
 use switchyard_api::ids::Seq;
 use switchyard_api::trace::{MessageKind, Site};
 use switchyard_api::view::ProtocolView;
@@ -11,9 +13,9 @@ use switchyard_diagram::{Drawing, Language, Stop, Theme};
 use switchyard_lab::protocol::DrawOptions;
 use switchyard_text::translate;
 use switchyard_view::pictures::cluster_state::{ClusterState, Entry, Message, Node, Priority};
-use switchyard_view::pictures::{ClickAction, Interaction};
+use switchyard_view::pictures::{ClickAction, Interaction, is_reply};
 use switchyard_view::text::Text;
-use switchyard_view::wording::message::MessageLabel;
+use switchyard_view::wording::message::{MessageLabel, reply_name};
 use switchyard_view::wording::vocabulary::Vocabulary;
 
 /// The maximum number of messages in one picture.
@@ -21,14 +23,24 @@ const MESSAGES_MAX: usize = 40;
 /// The margin of a picture that is saved as a file.
 const FILE_MARGIN: f64 = 16.0;
 
-/// Returns the name of a message as its protocol's literature spells it.
-pub fn message_name(message: &ReplayMessage) -> &'static str {
-    MessageKind::from_consensus_message(message.name).protocol_name().unwrap_or_default()
+/// One state of a replay, as the page shows it.
+pub struct DrawnState {
+    /// The picture, whose windows are ranges of states.
+    pub drawing: Drawing,
+    /// The sentences about the event that led to the state.
+    pub event: String,
+    /// The content of each stop's card, as HTML.
+    pub cards: Vec<String>,
 }
 
-/// Draws the state at the start of `options.window`, or else the last one, and returns it with the
-/// sentences about its event. The windows of the drawing are ranges of states.
-pub fn draw(replay: &Replay, options: &DrawOptions) -> (Drawing, String) {
+/// Returns the label of the arrow for `message` in the diagram of messages.
+pub fn arrow_label(message: &ReplayMessage) -> String {
+    let name = message_name(message);
+    if message.summary.is_empty() { name.to_owned() } else { format!("{name} {}", message.summary) }
+}
+
+/// Draws the state at the start of `options.window`, or else the last one.
+pub fn draw(replay: &Replay, options: &DrawOptions) -> DrawnState {
     let last = replay.states.len() - 1;
     let index = options.window.map_or(last, |(start, _)| start.clamp(0, last as i64) as usize);
     let language = options.language;
@@ -40,7 +52,16 @@ pub fn draw(replay: &Replay, options: &DrawOptions) -> (Drawing, String) {
         Interaction { selected: receiver.map(ClickAction::Replica), ..Interaction::default() };
     let width = f64::from(options.width.clamp(288, 4_000));
     let area = Area::new(0.0, 0.0, width, state.preferred_height(width));
-    let (parts, stops): (Vec<_>, Vec<_>) = stops(&state).into_iter().unzip();
+
+    let mut parts = Vec::new();
+    let mut stops = Vec::new();
+    let mut cards = Vec::new();
+    for (id, (part, card)) in cards::cards(replay, &state).into_iter().enumerate() {
+        let row = usize::from(matches!(part, ClickAction::Message(_)));
+        parts.push(part);
+        stops.push(Stop { id, row, at: id as i64, sentence: cards::describe(&card, language) });
+        cards.push(cards::to_html(&card));
+    }
 
     let svg = if options.theme == Theme::Page {
         let mut svg = SvgBuilder::with_palette(Colour::variable);
@@ -69,7 +90,17 @@ pub fn draw(replay: &Replay, options: &DrawOptions) -> (Drawing, String) {
         "实心的条目表示所在节点已知它已提交。叉号是永远不会送达的消息。"
     );
     let window = (index as i64, index as i64);
-    (Drawing { svg, stops, window, whole: (0, last as i64), legend }, event)
+    let drawing = Drawing { svg, stops, window, whole: (0, last as i64), legend };
+    DrawnState { drawing, event, cards }
+}
+
+fn message_kind(message: &ReplayMessage) -> MessageKind {
+    MessageKind::from_consensus_message(message.name)
+}
+
+/// Returns the name of a message as its protocol's literature spells it.
+fn message_name(message: &ReplayMessage) -> &'static str {
+    message_kind(message).protocol_name().unwrap_or_default()
 }
 
 /// Fills the picture's data from the state at `index`.
@@ -166,7 +197,6 @@ fn message(
     let mut parts = vec![message_name(message).to_owned(), route, label.content.clone()];
     parts.retain(|part| !part.is_empty());
 
-    let purpose = message.name.purpose();
     let is_next = message.arrived == Some(index + 1);
     Some(Message {
         id: Seq(serial as u64),
@@ -178,15 +208,8 @@ fn message(
         label,
         description: parts.join(language.translate(Text::ListComma)),
         fields,
-        // The message that arrives next has the first claim to a label.
-        priority: if is_next { Priority::Election } else { Priority::Routine },
-        is_reply: matches!(
-            purpose,
-            MessagePurpose::Vote
-                | MessagePurpose::Acknowledge
-                | MessagePurpose::StateReply
-                | MessagePurpose::ReadReply
-        ),
+        priority: if is_next { Priority::ArrivesNext } else { Priority::Routine },
+        is_reply: is_reply(message_kind(message)),
         granted: message.granted,
         // The messages of the last event had no chance to arrive.
         lost: message.arrived.is_none() && index + 1 < replay.states.len(),
@@ -195,13 +218,8 @@ fn message(
 
 fn message_label(message: &ReplayMessage, vocabulary: Vocabulary) -> MessageLabel {
     let language = vocabulary.lang;
-    let name = match (MessageKind::from_consensus_message(message.name), message.granted) {
-        (MessageKind::AppendReply, Some(true)) => language.translate(Text::MessageSuccess),
-        (MessageKind::AppendReply, Some(false)) => language.translate(Text::MessageFailure),
-        (MessageKind::Vote, Some(true)) => language.translate(Text::MessageVoteGranted),
-        (MessageKind::Vote, Some(false)) => language.translate(Text::MessageVoteRefused),
-        _ => message_name(message),
-    };
+    let name = reply_name(message_kind(message), message.granted)
+        .map_or(message_name(message), |text| language.translate(text));
     // A Zab proposal counts from the start of its epoch, which would contradict the drawn logs.
     let has_indexes = name != "Propose";
     let content = match &message.entries[..] {
@@ -237,48 +255,7 @@ fn describe_event(replay: &Replay, index: usize, language: Language) -> String {
         ));
     }
     sentences.extend(state.sentences.iter().map(|sentence| sentence.get(language).to_owned()));
-
-    let mut text = language.join_sentences(sentences);
-    // A step that duplicates a message calls it by its name in files.
-    if state.arrived.is_none()
-        && let Some(copy) = replay.messages.iter().find(|message| message.sent == index)
-    {
-        text =
-            text.replace(&format!(" {} ", copy.name.name()), &format!(" {} ", message_name(copy)));
-    }
-    text
-}
-
-/// Returns a stop for each node and each message, with the part of the picture that it describes.
-fn stops(state: &ClusterState) -> Vec<(ClickAction, Stop)> {
-    let vocabulary = state.vocabulary;
-    let language = vocabulary.lang;
-    let mut stops = Vec::new();
-    let mut add = |part, row, sentence| {
-        let id = stops.len();
-        stops.push((part, Stop { id, row, at: id as i64, sentence }));
-    };
-
-    for node in &state.nodes {
-        let term = vocabulary.term_label(node.replica.current_term);
-        let role = vocabulary.fill(Text::RoleInTerm, &[node.role_label, &term]);
-        let [last, commit] =
-            [node.replica.last_index, node.replica.commit_index].map(|index| index.to_string());
-        let mut sentences = vec![
-            language
-                .translate_with(Text::DescribeControlNode, &[&node.name, &role, &last, &commit]),
-        ];
-        sentences.extend(node.log_note.iter().map(|(_, note)| note.clone()));
-        add(ClickAction::Replica(node.id), 0, language.join_sentences(sentences));
-    }
-    for message in &state.messages {
-        let mut sentence = message.description.clone();
-        for (name, value) in &message.fields {
-            sentence += &format!(" · {name} {value}");
-        }
-        add(ClickAction::Message(message.id), 1, sentence);
-    }
-    stops
+    language.join_sentences(sentences)
 }
 
 /// Gives each element that draws one of `parts` the position of that part as its `data-stop`.
@@ -322,6 +299,24 @@ mod tests {
         let messages = cluster_state(&replay, 1, Language::En).messages;
         let flights: Vec<_> = messages.iter().map(|it| (&*it.end_names[1], it.lost)).collect();
         assert_eq!(flights, [("n2", false), ("n3", true)]);
+    }
+
+    #[test]
+    fn a_step_names_its_message_as_the_picture_does() {
+        let replay = replay("campaign n1, duplicate request_vote n1 n2");
+        let event = describe_event(&replay, 2, Language::En);
+        assert_eq!(event, "Step 2: The network duplicates n1's RequestVote to n2.");
+    }
+
+    #[test]
+    fn a_card_has_the_decision_that_the_replay_records() {
+        let replay = replay("campaign n1, exchange RequestVote n1 n2");
+        let verdicts = |index| {
+            let cards = cards::cards(&replay, &cluster_state(&replay, index, Language::En));
+            cards.into_iter().skip(3).map(|(_, card)| card.verdict).collect::<Vec<_>>()
+        };
+        assert_eq!(verdicts(1), ["n2 will grant its vote.", "n3 will not receive it."]);
+        assert_eq!(verdicts(2), ["n1 will take the lead."]);
     }
 
     #[test]

@@ -57,7 +57,7 @@ impl Lab {
                 }
                 if self.embedded { { self.playback(cx, displayed) } } else { { self.display_controls(cx, displayed) } }
                 if let Some(drawing) = &displayed.drawing {
-                    <Picture id="picture" label={caption.headline.clone()} drawing={Rc::clone(drawing)} {language}>{ reasons(caption) }</Picture>
+                    <Picture id="picture" label={caption.headline.clone()} drawing={Rc::clone(drawing)} cards={displayed.rendered.cards.clone()} {language}>{ reasons(caption) }</Picture>
                 } else {
                     { reasons(caption) }
                 }
