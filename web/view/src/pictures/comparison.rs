@@ -4,10 +4,13 @@ use super::canvas::{SIZE_MIN, test_group};
 use super::{Canvas, Interaction, Picture};
 use crate::drawing::{GAP, draw_label, small_style, text_width};
 use crate::text::Text;
+use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::{Colour, Element, Style, SvgBuilder, TextStyle};
 
 /// The height of the line that names a run.
 const HEADING_HEIGHT: f64 = 24.0;
+/// The height of the lowest picture of a stacked run.
+const LOW_HEIGHT: f64 = 160.0;
 /// The space between the two pictures.
 const SPACING: f64 = 16.0;
 /// The colours of the headings of the run that is played and of its baseline.
@@ -31,10 +34,15 @@ impl Comparison {
         let is_stacked = canvas.area.width < 2.0 * SIZE_MIN[0] + SPACING;
         let runs = [canvas.frame, baseline];
         let cell = canvas.area.cell(0, if is_stacked { [1, 2] } else { [2, 1] }, SPACING);
+        // These pictures have a low layout, in which the screen of a phone holds both runs.
+        let can_be_low =
+            matches!(canvas.frame.picture_kind, PictureKind::Requests | PictureKind::Job);
+        let height_min = if is_stacked && can_be_low { LOW_HEIGHT } else { SIZE_MIN[1] };
+        let size = [cell.width.max(SIZE_MIN[0]), (cell.height - HEADING_HEIGHT).max(height_min)];
         let half = |index: usize, interaction| Canvas {
             other_run: Some(runs[1 - index]),
             interaction,
-            ..Canvas::new(runs[index], canvas.lang, [cell.width, cell.height - HEADING_HEIGHT])
+            ..Canvas::exact(runs[index], canvas.lang, size)
         };
         let canvases = [half(0, canvas.interaction), half(1, Interaction::default())];
         let pair = RunPair { canvases, headings: Some(self), is_stacked };

@@ -158,6 +158,20 @@ mod tests {
     }
 
     #[test]
+    fn the_screen_of_a_phone_holds_both_runs_of_a_featured_comparison() {
+        let size = [366.0, 384.0];
+        for key in ["metastable", "circuit-breaker", "mapreduce"] {
+            let (mut player, comparison) = open(key);
+            player.seek(Time(20_000_000));
+            let drawn = draw(&player.frame_after_catch_up(), &comparison, size);
+            assert_eq!(drawn.layout_errors(size), [""; 0], "{key}");
+            assert!(drawn.texts.iter().all(|(_, area, _)| area.bottom() <= size[1]), "{key}");
+            let has_state = drawn.texts.iter().any(|(text, ..)| text == "closed");
+            assert_eq!(has_state, key == "circuit-breaker", "{key}");
+        }
+    }
+
+    #[test]
     fn each_result_supports_its_headline_and_moves_nothing() {
         let shows_a_drawback = ["slow-node", "sessions-ring", "sessions-maglev", "metastable"];
         for (key, _) in contrasts(false) {

@@ -111,6 +111,18 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area)
 
 fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
     let count = gauge.readings.len().min((area.height / 22.0) as usize).max(1);
+    // A small card shows the state of a breaker instead of its meter.
+    if (32.0..42.0).contains(&area.height)
+        && area.width < 240.0
+        && let Some(reading) = gauge.readings.first()
+        && let Some(circuit) = reading.circuit
+    {
+        let (state, below) = area.split_top(20.0, 0.0);
+        draw_breaker(svg, canvas, circuit, state);
+        let style = TextStyle::new(12.0, Colour::Text);
+        return draw_wrapped(svg, Area { height: 15.0, ..below }, style, &reading.text);
+    }
+
     if count == 1
         && (area.height >= 42.0 || area.width >= 240.0)
         && let Some(circuit) = gauge.readings.first().and_then(|reading| reading.circuit)

@@ -88,6 +88,9 @@ fn every_kind_of_message_has_a_name_and_a_true_decision_of_its_own() {
 #[test]
 fn the_nodes_of_a_compared_protocol_name_their_epoch() {
     fn count(element: &Element) -> usize {
+        if element.attribute("data-part") == Some("logs") {
+            return 0;
+        }
         usize::from(element.text == "epoch 1") + element.children.iter().map(count).sum::<usize>()
     }
     let frame = Player::new(sandbox_with(&["zab"])).unwrap().frame();
