@@ -1,4 +1,4 @@
-//! Strings for the cards of messages that cause no decision, or whose fate is on record. In each,
+//! Strings for the cards of messages that cause no decision, and those of SWIM and gossip. In each,
 //! `{0}` is the receiver, `{1}` is the sender, and `{2}` is a value.
 
 texts! {
@@ -23,6 +23,4 @@ texts! {
     DetectorCardOnItsWay: "It is on its way.", "它还在路上。";
     DetectorCardArrived: "It arrived after {2}.", "它经过 {2} 送达。";
     DetectorCardLost: "It does not reach {0}.", "它到不了 {0}。";
-    ReplayArrives: "It arrives in step {0}.", "它在第 {0} 步送达。";
-    ReplayNeverArrives: "No step of this run delivers it.", "这次运行中没有哪一步会送达它。";
 }

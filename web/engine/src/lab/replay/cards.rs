@@ -4,6 +4,7 @@
 use super::message_kind;
 use switchyard::lab::replay::Replay;
 use switchyard_diagram::{Language, escape_xml};
+use switchyard_text::translate;
 use switchyard_view::pictures::ClickAction;
 use switchyard_view::pictures::cluster_state::{ClusterState, Message, Node};
 use switchyard_view::text::Text;
@@ -91,11 +92,15 @@ fn message_card(replay: &Replay, drawn: &Message, language: Language) -> CardTex
             card.verdict = language.translate_with(Text::WillNotArrive, &[to]);
             card.is_accepted = Some(false);
         }
-        card.detail = language.translate(Text::ReplayNeverArrives).to_owned();
+        card.detail = translate!(
+            language,
+            "No step of this run delivers it.",
+            "这次运行中没有哪一步会送达它。"
+        );
         return card;
     };
-    let step = replay.states[arrived].step.to_string();
-    card.detail = language.translate_with(Text::ReplayArrives, &[&step]);
+    let step = replay.states[arrived].step;
+    card.detail = translate!(language, "It arrives in step {step}.", "它在第 {step} 步送达。");
 
     // In a long replay, one state may hold the effects of several deliveries.
     if replay.messages.iter().filter(|other| other.arrived == Some(arrived)).count() == 1 {
