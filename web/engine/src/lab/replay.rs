@@ -20,6 +20,8 @@ use switchyard_view::wording::vocabulary::Vocabulary;
 
 /// The maximum number of messages in one picture.
 const MESSAGES_MAX: usize = 40;
+/// The smallest width at which the halo around the receiver leaves the labels uncovered.
+const HALO_FROM_WIDTH: u32 = 600;
 /// The margin of a picture that is saved as a file.
 const FILE_MARGIN: f64 = 16.0;
 
@@ -47,7 +49,9 @@ pub fn draw(replay: &Replay, options: &DrawOptions) -> DrawnState {
     let state = cluster_state(replay, index, language);
     let event = describe_event(replay, index, language);
 
-    let receiver = replay.states[index].arrived.map(|serial| replay.messages[serial].to);
+    let arrived =
+        if options.width >= HALO_FROM_WIDTH { replay.states[index].arrived } else { None };
+    let receiver = arrived.map(|serial| replay.messages[serial].to);
     let interaction =
         Interaction { selected: receiver.map(ClickAction::Replica), ..Interaction::default() };
     let width = f64::from(options.width.clamp(288, 4_000));
