@@ -11,7 +11,7 @@ use switchyard::balance::Balance;
 use switchyard::builtin;
 use switchyard::consensus::Consensus;
 use switchyard::detect::Detection;
-use switchyard::exercise::{BRIEFS, CODE_EXERCISES, EXERCISES, ExerciseFile, puzzle};
+use switchyard::exercise::{BRIEFS, CODE_EXERCISES, EXERCISES, ExerciseFile, LEVELS, puzzle};
 use switchyard::expect::{METRICS, Metric};
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
@@ -274,7 +274,7 @@ fn exercises() -> Vec<Item> {
     let challenges: &[_] = if cfg!(unix) { &lab::workbench::CHALLENGES[..] } else { &[] };
     (EXERCISES.iter().map(|entry| exercise_item("completion code", entry)))
         .chain(puzzle::keys().map(|key| item("completion code", key, "A puzzle in a lesson")))
-        .chain(BRIEFS.iter().map(|entry| exercise_item("completion code", entry)))
+        .chain(BRIEFS.iter().chain(LEVELS).map(|entry| exercise_item("completion code", entry)))
         .chain(CODE_EXERCISES.iter().map(|entry| exercise_item("script", entry)))
         .chain(challenges.iter().map(challenge))
         .collect()

@@ -4,11 +4,12 @@
 //! The description continues in [`mod@switchyard_api::exercise`].
 
 pub use switchyard_api::exercise::{
-    AllowedChange, Assignment, BRIEFS, CODE_EXERCISES, CodeError, CodeExerciseRules, Design,
-    DesignBrief, EXERCISES, Exercise, ExerciseFile, Goal, Grade, GradingState, Judge,
-    LocalisedText, ReplayMatch, RuleViolation, SUPPORTED_INPUTS, SeedResult, SeedRun, Test,
-    TestVerdict, VerifiedSolution, code, design_in_code, exercise, exercise_name_in_code,
-    find_by_scenario, is_code, is_intact, read, student_id_in_code, verify,
+    ALLOWED_INPUTS, AllowedChange, Assignment, BRIEFS, CODE_EXERCISES, CodeError,
+    CodeExerciseRules, Design, DesignBrief, EXERCISES, Ending, Exercise, ExerciseFile, Goal, Grade,
+    GradingState, Judge, LEVELS, Level, LocalisedText, ReplayMatch, RuleViolation,
+    SUPPORTED_INPUTS, SeedResult, SeedRun, Test, TestVerdict, VerifiedSolution, code,
+    design_in_code, exercise, exercise_name_in_code, find_by_scenario, is_code, is_intact, read,
+    student_id_in_code, verify,
 };
 
 #[doc(hidden)]

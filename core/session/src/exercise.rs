@@ -12,6 +12,8 @@
 //! A design brief ([`DesignBrief`]) asks for a [`Design`], which its completion code holds in place
 //! of inputs.
 //!
+//! A [`Level`] is an exercise that the page plays in turns.
+//!
 //! # Guarantees of a completion code
 //!
 //! A code contains the inputs themselves. The verifier replays them offline and checks that they
@@ -53,6 +55,7 @@ mod brief;
 mod design;
 mod seed_run;
 mod judge;
+mod level;
 mod turn_waits;
 mod released;
 pub mod puzzle;
@@ -65,13 +68,18 @@ pub use completion_code::{
     is_intact, student_id_in_code, verify, without_student,
 };
 pub use design::{AllowedChange, Design};
-pub use file::{ExerciseFile, Goal, LocalisedText, SUPPORTED_INPUTS, Test};
+pub use file::{ALLOWED_INPUTS, ExerciseFile, Goal, LocalisedText, SUPPORTED_INPUTS, Test};
 pub use judge::{GradingState, Judge, TestVerdict};
+pub use level::{Ending, LEVELS, Level};
 pub use seed_run::{SeedResult, SeedRun};
 
 use crate::builtin;
-use switchyard_base::clock::Time;
-use switchyard_scenario::{AddedScenarioKeys, Input, Problem, RunConfig, Scenario, Step};
+use crate::session::typical_submit;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_scenario::model::Model;
+use switchyard_scenario::{
+    AddedScenarioKeys, Input, Intervention, Problem, RunConfig, Scenario, Step,
+};
 use switchyard_text::localise;
 use switchyard_trace::predicate::{EventCategories, Predicate};
 use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink};
@@ -114,6 +122,9 @@ pub const EXERCISES: &[(&str, &str)] = &[
     #[cfg(test)]
     builtin::tests::EXERCISE,
 ];
+
+/// The time by which the input `delay` postpones a message.
+pub const MESSAGE_DELAY: Duration = Duration::SECOND;
 
 /// The rules of an exercise: a scenario, the allowed inputs and the goals.
 #[derive(Clone, Debug)]
@@ -264,8 +275,8 @@ impl Exercise {
         inputs: &[Step],
         create_world: impl FnOnce(&RunConfig) -> Result<World, Problem>,
     ) -> Result<Grade, RuleViolation> {
-        self.check_inputs(inputs)?;
         let mut config = RunConfig::new(self.scenario.clone(), additions.clone());
+        self.check_inputs(&config, inputs)?;
         config.scenario.script.extend_from_slice(inputs);
         let mut world = create_world(&config).map_err(RuleViolation::Wrong)?;
 
@@ -296,7 +307,7 @@ impl Exercise {
     }
 
     /// Checks that the number and kinds of `inputs` are allowed.
-    fn check_inputs(&self, inputs: &[Step]) -> Result<(), RuleViolation> {
+    fn check_inputs(&self, config: &RunConfig, inputs: &[Step]) -> Result<(), RuleViolation> {
         if inputs.len() > self.inputs_max {
             return Err(RuleViolation::TooMany(self.inputs_max));
         }
@@ -305,13 +316,28 @@ impl Exercise {
         if inputs.iter().any(|step| step.input.has_script()) {
             return Err(RuleViolation::MayNot(switchyard_policies::script::KEY.to_owned()));
         }
-        match inputs
-            .iter()
-            .map(|step| input_name(&step.input))
-            .find(|name| !self.may.contains(name))
-        {
-            Some(name) => Err(RuleViolation::MayNot(name)),
+        match inputs.iter().find(|step| !self.allows(config, &step.input)) {
+            Some(step) => Err(RuleViolation::MayNot(input_name(&step.input))),
             None => Ok(()),
+        }
+    }
+
+    /// Returns whether `input` is of an allowed kind. A task or a delay must be the one that the
+    /// page offers, because a completion code could hold any other.
+    fn allows(&self, config: &RunConfig, input: &Input) -> bool {
+        let is_listed = |name: &str| self.may.iter().any(|allowed| allowed == name);
+        match (input, input.intervention()) {
+            (Input::Submit(_), _) => {
+                is_listed("submit") && typical_submit(&Model::new(config)).as_ref() == Some(input)
+            }
+            // The page sends a write where no worker could run a task.
+            (Input::Write('a'..='z'), _) if is_listed("submit") => {
+                config.scenario.nodes.is_empty() || typical_submit(&Model::new(config)).is_none()
+            }
+            (_, Some(Intervention::DelayMessage { by, .. })) if is_listed("delay") => {
+                by == MESSAGE_DELAY
+            }
+            _ => is_listed(&input_name(input)),
         }
     }
 

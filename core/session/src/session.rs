@@ -31,6 +31,7 @@ pub use history::{UNDO_MAX, UserAction};
 pub use shared::{
     BranchTree, INTERMEDIATE_HASHES_MAX, IntermediateHash, ReplayDivergence, SharedBranch,
 };
+pub(crate) use task_input::typical_submit;
 pub use tree::{BRANCH_NAME_MAX, BRANCHES_MAX, BranchId, BranchView};
 pub use watch::{AdvanceOutcome, BreakpointHit, Watch};
 

@@ -11,15 +11,16 @@ use super::file::ExerciseFile;
 use super::rules::{Rules, parse_goals};
 use super::{
     BRIEFS, CODE_EXERCISES, CodeError, CodeExerciseRules, Design, DesignBrief, EXERCISES, Exercise,
-    Grade, RuleViolation, SeedResult, VerifiedSolution, completion_code, released,
+    Grade, LEVELS, Level, RuleViolation, SeedResult, VerifiedSolution, completion_code, released,
 };
 use crate::session::{AdvanceOutcome, Session, Watch};
 use crate::{builtin, link::packing};
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
-use switchyard_scenario::{AddedScenarioKeys, RunConfig, Scenario, Step};
+use switchyard_scenario::{AddedScenarioKeys, RunConfig, Scenario, Step, override_pairs};
 use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Predicate;
+use switchyard_world::world::World;
 
 /// The prefix of an exercise link.
 const LINK_PREFIX: &str = "e1.";
@@ -45,6 +46,8 @@ pub struct Assignment {
     coding: Option<CodeExerciseRules>,
     /// The rules of a design brief, in which the student changes the system.
     brief: Option<DesignBrief>,
+    /// The turns and the ending, if the exercise is a level.
+    level: Option<Level>,
     student: Option<String>,
     /// The scenario's seed when no student is set.
     seed: u64,
@@ -57,11 +60,13 @@ impl Assignment {
             .iter()
             .chain(EXERCISES)
             .chain(BRIEFS)
+            .chain(LEVELS)
             .find(|(entry_key, _)| *entry_key == key)?;
         let file = ExerciseFile::parse(text).ok()?;
         let Rules { exercise, additions, brief, .. } =
             file.to_rules(key, builtin::ALL_SCENARIOS).ok()?;
-        let mut assignment = Self { brief, ..Self::from_parts(exercise, additions, file) };
+        let level = Level::new(&file, &exercise.scenario).ok()?;
+        let mut assignment = Self { brief, level, ..Self::from_parts(exercise, additions, file) };
         // `write` is the role (kind of policy) of the script that the student must write.
         if let Some(role) = assignment.file.write {
             assignment.coding =
@@ -79,14 +84,14 @@ impl Assignment {
     /// Wraps any released version of a built-in exercise, with the texts of the current version and
     /// no student.
     pub fn released(mut exercise: Exercise) -> Option<Self> {
-        let Self { mut file, mut additions, mut brief, .. } = Self::builtin(exercise.key)?;
+        let Self { mut file, mut additions, mut brief, level, .. } = Self::builtin(exercise.key)?;
         if let Some(rules) = released::find_version(exercise.key, exercise.version) {
             exercise.scenario.seed = rules.exercise.scenario.seed;
             file.student_seeds = rules.student_seeds;
             additions = rules.additions;
             brief = rules.brief;
         }
-        Some(Self { brief, ..Self::from_parts(exercise, additions, file) })
+        Some(Self { brief, level, ..Self::from_parts(exercise, additions, file) })
     }
 
     fn from_parts(exercise: Exercise, additions: AddedScenarioKeys, file: ExerciseFile) -> Self {
@@ -100,6 +105,7 @@ impl Assignment {
             choices: Vec::new(),
             coding: None,
             brief: None,
+            level: None,
             student: None,
             seed,
         }
@@ -180,23 +186,23 @@ impl Assignment {
             change.check(&config)?;
         }
         // The length of a brief's run depends on the design, so each check limits it.
-        if brief.is_none() && !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
-            return Err(localise!(
-                "the run of an exercise has at most {STEPS_MAX} steps: let it end earlier",
-                "练习的运行至多 {STEPS_MAX} 步：请让它早些结束"
-            ));
+        if brief.is_none() {
+            check_length(&mut world)?;
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
 
         let choices = parse_goals(&file.choices, &exercise.scenario)?;
+        let level = Level::new(&file, &exercise.scenario)?;
         let name = custom::name(&file)?;
         let assignment = Self {
             name,
             choices,
             coding,
             brief,
+            level,
             ..Self::from_parts(exercise, config.additions, file)
         };
+        assignment.check_ending()?;
         if assignment.choices.is_empty() || assignment.correct_choice().is_some() {
             Ok(assignment)
         } else {
@@ -205,6 +211,35 @@ impl Assignment {
                 "提问时刻之后没有任何选项成立"
             ))
         }
+    }
+
+    /// Checks that the ending of a level can run, and that its run is bounded too.
+    fn check_ending(&self) -> Result<(), String> {
+        let Some(level) = &self.level else { return Ok(()) };
+        let end = self.exercise.scenario.until.unwrap_or_default();
+        let config = level.with_repairs(self.with_rule()?.config(), end);
+        check_length(&mut crate::start::create_world(&config).map_err(|it| it.to_string())?)
+    }
+
+    /// Returns the turns and the ending, if this is a level.
+    pub fn level(&self) -> Option<&Level> {
+        self.level.as_ref()
+    }
+
+    /// Returns this exercise with the rule of its level switched on.
+    ///
+    /// # Errors
+    /// Returns an error if the overrides of the ending do not fit the scenario.
+    #[doc(hidden)]
+    pub fn with_rule(&self) -> Result<Self, String> {
+        let sets = self.level.as_ref().map_or(&[][..], |level| &level.rule_overrides);
+        let config =
+            self.config().into_overridden(&override_pairs(sets)).map_err(|it| it.to_string())?;
+
+        let mut assignment = self.clone();
+        assignment.exercise.scenario = config.scenario;
+        assignment.additions = config.additions;
+        Ok(assignment)
     }
 
     /// Returns the exercise's name in completion codes, such as `queues` or `own-1f3a…`.
@@ -384,4 +419,15 @@ impl Assignment {
             }
         })
     }
+}
+
+/// Runs `world` to its end, and checks that it takes at most [`STEPS_MAX`] steps.
+fn check_length(world: &mut World) -> Result<(), String> {
+    if world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
+        return Ok(());
+    }
+    Err(localise!(
+        "the run of an exercise has at most {STEPS_MAX} steps: let it end earlier",
+        "练习的运行至多 {STEPS_MAX} 步：请让它早些结束"
+    ))
 }

@@ -1,6 +1,6 @@
 //! The limits and the name of a teacher's exercise, whose file is untrusted.
 
-use super::file::{ExerciseFile, SUPPORTED_INPUTS};
+use super::file::{ALLOWED_INPUTS, ExerciseFile};
 use serde_json::Value;
 use switchyard_base::hint;
 use switchyard_text::localise;
@@ -39,6 +39,12 @@ fn check_limits(file: &ExerciseFile) -> Result<(), String> {
             "练习的目标、选项、提示、替换值和操作次数均不能超过 {PARTS_MAX}"
         ));
     }
+    if file.wait.len().max(file.ending.set.len()).max(file.ending.repairs.len()) > PARTS_MAX {
+        return Err(localise!(
+            "wait, ending.set and ending.do have at most {PARTS_MAX} items each",
+            "wait、ending.set 和 ending.do 均不能超过 {PARTS_MAX} 项"
+        ));
+    }
     if file.changes.len() > PARTS_MAX {
         return Err(localise!(
             "a design brief has at most {PARTS_MAX} changes",
@@ -70,9 +76,9 @@ fn check_kind(file: &ExerciseFile) -> Result<(), String> {
     }
 
     // `may` lists the inputs that the student may use.
-    if let Some(name) = file.may.iter().find(|name| !SUPPORTED_INPUTS.contains(&name.as_str())) {
+    if let Some(name) = file.may.iter().find(|name| !ALLOWED_INPUTS.contains(&name.as_str())) {
         let name = hint::truncate_for_message(name);
-        let allowed = SUPPORTED_INPUTS.join(", ");
+        let allowed = ALLOWED_INPUTS.join(", ");
         return Err(localise!(
             "may names {name:?}: expected {allowed}",
             "may 中有“{name}”：可用的有 {allowed}"

@@ -2,9 +2,10 @@
 //! the student.
 
 use super::design::AllowedChange;
+use super::level::Ending;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use switchyard_base::clock::Time;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::hint;
 use switchyard_policies::script::Role;
 use switchyard_scenario::is_default;
@@ -16,7 +17,28 @@ const DEFAULT_SEEDS: u32 = 5;
 const SEEDS_MAX: u32 = 20;
 
 /// The inputs (actions that a student applies to the running simulation) that an exercise may
-/// allow, which are those that the web page has a control for.
+/// allow, which are those that the web page has a control for. `submit` sends one task like those
+/// of the first source, and `drop` and `delay` act on a message in flight.
+pub const ALLOWED_INPUTS: &[&str] = &[
+    "crash",
+    "restart",
+    "pause",
+    "resume",
+    "timeout",
+    "isolate",
+    "partition",
+    "heal",
+    "remove_node",
+    "set_queue",
+    "set_balance",
+    "set_place",
+    "submit",
+    "read",
+    "drop",
+    "delay",
+];
+
+/// The first twelve of [`ALLOWED_INPUTS`]. The length of this array is part of its released type.
 pub const SUPPORTED_INPUTS: [&str; 12] = [
     "crash",
     "restart",
@@ -57,7 +79,7 @@ pub struct ExerciseFile {
     /// The simulated time at which the exercise opens.
     #[serde(skip_serializing_if = "is_default")]
     pub at: Time,
-    /// The allowed inputs, a subset of [`SUPPORTED_INPUTS`].
+    /// The allowed inputs, a subset of [`ALLOWED_INPUTS`].
     #[serde(skip_serializing_if = "is_default")]
     pub may: Vec<String>,
     /// The maximum number of inputs.
@@ -103,6 +125,22 @@ pub struct ExerciseFile {
     /// The maximum number of cores of a design.
     #[serde(skip_serializing_if = "is_default")]
     pub budget: Option<f64>,
+    /// The rule of the protocol that the scenario switches off, in words.
+    #[serde(skip_serializing_if = "is_default")]
+    pub rule: LocalisedText,
+    /// The number of moves of a good solution. An exercise with a par is a level, which is played
+    /// in turns.
+    #[serde(skip_serializing_if = "is_default")]
+    pub par: usize,
+    /// The simulated time that plays after each move of a level; 3 s if absent.
+    #[serde(skip_serializing_if = "is_default")]
+    pub turn: Option<Duration>,
+    /// The conditions that end a turn of a level early.
+    #[serde(skip_serializing_if = "is_default")]
+    pub wait: Vec<String>,
+    /// The ending that a level shows once it is solved.
+    #[serde(skip_serializing_if = "is_default")]
+    pub ending: Ending,
 }
 
 /// A test of a code exercise or a design brief: bounds on a metric at the end of the run.

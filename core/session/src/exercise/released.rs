@@ -7,7 +7,7 @@
 //! make submitted solutions miss a bound, the bound is adjusted to match.
 
 use super::rules::Rules;
-use super::{BRIEFS, EXERCISES, Exercise, ExerciseFile, adapt_to_run};
+use super::{BRIEFS, EXERCISES, Exercise, ExerciseFile, LEVELS, adapt_to_run};
 use crate::builtin;
 use switchyard_scenario::{AddedScenarioKeys, Scenario};
 
@@ -88,7 +88,8 @@ pub(super) fn find_run(scenario: &Scenario, additions: &AddedScenarioKeys) -> Op
 
 /// Returns the current version of the exercise `key`.
 pub(super) fn find_current(key: &str) -> Option<Rules> {
-    let (key, text) = EXERCISES.iter().chain(BRIEFS).find(|(entry_key, _)| *entry_key == key)?;
+    let (key, text) =
+        EXERCISES.iter().chain(BRIEFS).chain(LEVELS).find(|(entry_key, _)| *entry_key == key)?;
     Some(read(key, text, builtin::ALL_SCENARIOS))
 }
 
@@ -135,7 +136,7 @@ mod tests {
 
     #[test]
     fn an_exercise_that_differs_from_its_release_has_another_version() {
-        for (key, text) in EXERCISES.iter().chain(BRIEFS) {
+        for (key, text) in EXERCISES.iter().chain(BRIEFS).chain(LEVELS) {
             let latest = find_current(key).unwrap();
             let released = find_version(key, latest.exercise.version).unwrap();
             assert_eq!(

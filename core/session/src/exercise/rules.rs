@@ -86,11 +86,19 @@ impl ExerciseFile {
 
 /// Parses the predicates of `goals` and checks that the names in them exist in `scenario`.
 pub(super) fn parse_goals(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Predicate>, String> {
-    let parse_goal = |Goal { when: text, .. }: &Goal| {
+    parse_conditions(&mut goals.iter().map(|goal| goal.when.as_str()), scenario)
+}
+
+/// Parses `conditions` and checks that the names in them exist in `scenario`.
+pub(super) fn parse_conditions(
+    conditions: &mut dyn Iterator<Item = &str>,
+    scenario: &Scenario,
+) -> Result<Vec<Predicate>, String> {
+    let parse = |text: &str| {
         let predicate = Predicate::parse(text).and_then(|predicate| {
             predicate.check_names(&scenario.condition_names()).map(|()| predicate)
         });
         predicate.map_err(|error| localise!("{text:?}: {error}", "“{text}”：{error}"))
     };
-    goals.iter().map(parse_goal).collect()
+    conditions.map(parse).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::Session;
 use switchyard_base::clock::Duration;
-use switchyard_scenario::model::ServiceModel;
+use switchyard_scenario::model::{Model, ServiceModel};
 use switchyard_scenario::{Input, Submit};
 
 impl Session {
@@ -10,20 +10,9 @@ impl Session {
     /// run it, the input is a client's write. Returns `None` if the run accepts neither.
     pub fn task_input(&self) -> Option<Input> {
         let is_accepted = |input: &Input| self.check_input(input).is_ok();
-        self.typical_submit().filter(is_accepted).or_else(|| self.next_write().filter(is_accepted))
-    }
-
-    fn typical_submit(&self) -> Option<Input> {
-        let source = self.model.sources().next()?;
-        let mean_work = source.service().map(ServiceModel::mean);
-        let work =
-            mean_work.or(source.tasks().first().map(|task| task.work)).unwrap_or(Duration::SECOND);
-        Some(Input::Submit(Submit {
-            class: source.class().to_owned(),
-            count: 1,
-            work,
-            ..Submit::default()
-        }))
+        typical_submit(&self.model)
+            .filter(is_accepted)
+            .or_else(|| self.next_write().filter(is_accepted))
     }
 
     /// Returns a write whose letter follows from the number of writes in the script and the inputs.
@@ -32,4 +21,18 @@ impl Session {
         let write_count = steps.filter(|step| matches!(step.input, Input::Write(_))).count();
         ('a'..='z').cycle().nth(write_count).map(Input::Write)
     }
+}
+
+/// Returns the input that submits one task like those of the first source of `model`.
+pub(crate) fn typical_submit(model: &Model) -> Option<Input> {
+    let source = model.sources().next()?;
+    let mean_work = source.service().map(ServiceModel::mean);
+    let work =
+        mean_work.or(source.tasks().first().map(|task| task.work)).unwrap_or(Duration::SECOND);
+    Some(Input::Submit(Submit {
+        class: source.class().to_owned(),
+        count: 1,
+        work,
+        ..Submit::default()
+    }))
 }

@@ -144,6 +144,66 @@ fn invalid_exercise_has_a_reason() {
     }
 }
 
+#[test]
+fn a_code_holds_only_the_task_and_the_delay_that_the_page_offers() {
+    let text = "{task: Wait., scenario: first-election, set: [until=2s], may: [delay, submit], \
+                inputs_max: 1, reach: [1 leader]}";
+    let custom = Assignment::parse(text).unwrap();
+    let level = Assignment::builtin("break-twice").unwrap();
+    let cases = [
+        (&level, "submit: {class: web, work: 5s}", None),
+        (&level, "submit: {class: web, work: 6s}", Some("submit")),
+        (&level, "submit: {class: web, work: 5s, count: 2}", Some("submit")),
+        (&level, "write: a", Some("write")),
+        (&custom, "stall: {node: message/3, for: 1s}", None),
+        (&custom, "stall: {node: message/3, for: 1h}", Some("stall")),
+        (&custom, "stall: {node: n1, for: 1s}", Some("stall")),
+        (&custom, "drop: 3", Some("drop")),
+    ];
+    for (assignment, input, refused) in cases {
+        let violation = assignment.grade(&inputs(&format!("[{{at: 1s, {input}}}]"))).err();
+        assert_eq!(
+            violation,
+            refused.map(|name| RuleViolation::MayNot(name.to_owned())),
+            "{input}"
+        );
+    }
+}
+
+#[test]
+fn a_teachers_level_has_limits() {
+    let level = |keys: &str| {
+        Assignment::parse(&format!(
+            "{{task: Elect., scenario: first-election, set: [until=5s], may: [crash], \
+             inputs_max: 3, reach: [two leaders], {keys}}}"
+        ))
+    };
+    let valid = level("par: 1, turn: 1s, wait: [on crash], ending: {do: [{restart: n1}]}").unwrap();
+    let reopened = Assignment::parse(&valid.link()).unwrap();
+    assert_eq!(reopened.file(), valid.file());
+    assert_eq!(reopened.level().unwrap().repairs.len(), 1);
+
+    let cases = [
+        ("turn: 1s".to_owned(), "need par"),
+        ("par: 4".to_owned(), "at most inputs_max"),
+        ("par: 1, end: [1 leader]".to_owned(), "none under end"),
+        ("par: 1, at: 5s".to_owned(), "opens before its run ends"),
+        ("par: 1, turn: 0s".to_owned(), "a turn lasts from"),
+        ("par: 1, turn: 1h".to_owned(), "a turn lasts from"),
+        ("par: 1, wait: [n9 leads]".to_owned(), "n9"),
+        (format!("par: 1, wait: [{}]", "on crash,".repeat(33)), "at most 32"),
+        (format!("par: 1, rule: {}", "x".repeat(501)), "at most 500"),
+        ("par: 1, ending: {set: [until=9h]}".to_owned(), "only the protocol"),
+        ("par: 1, ending: {set: [control.raft.colour=red]}".to_owned(), "colour"),
+        ("par: 1, ending: {do: [{add_node: {count: 9}}]}".to_owned(), "actions on nodes"),
+        ("par: 1, ending: {do: [{restart: n9}]}".to_owned(), "n9"),
+    ];
+    for (keys, reason) in cases {
+        let error = level(&keys).unwrap_err();
+        assert!(error.contains(reason), "{keys}: {error}");
+    }
+}
+
 proptest! {
     #[test]
     fn a_mutated_code_is_refused(index in 0_usize..400, replacement in "[ -~]") {
