@@ -54,6 +54,7 @@ mod files;
 mod embed;
 mod exercise_editor;
 mod brief;
+mod game;
 // The scenario builder.
 mod builder;
 mod settings;
@@ -115,6 +116,7 @@ const SECTIONS: &[Section] = &[
     embed::SECTION,
     exercise_editor::SECTION,
     brief::SECTION,
+    game::SECTION,
     builder::SECTION,
     settings::SECTION,
     script::SECTION,

@@ -23,6 +23,7 @@ mod protocols;
 mod seeking;
 mod recording;
 mod system;
+mod turns;
 mod frames;
 
 pub use lanes::LaneSessions;
@@ -107,6 +108,8 @@ pub struct Player {
     variant_run_id: Option<u32>,
     /// The recorded histories of a system of tiers.
     recordings: Recordings,
+    /// The turn that is played, if the run belongs to a game.
+    turn: Option<turns::TurnPlayback>,
 }
 
 impl Player {
@@ -159,6 +162,7 @@ impl Player {
             baseline: None,
             variant_run_id: None,
             recordings: Recordings::default(),
+            turn: None,
         }
     }
 
@@ -197,6 +201,10 @@ impl Player {
     /// Replaces this player with `other`, under a new run ID.
     pub fn replace(&mut self, other: Self) {
         *self = Self { run_id: self.run_id + 1, ..other };
+        // The lanes of a game's ending cannot be derived from the scenario again.
+        if let (Some(protocols), Some(_)) = (&mut self.protocols, self.turn) {
+            protocols.run_id = self.run_id;
+        }
     }
 
     /// Starts a race with one lane for each of `choices`, replacing any current race. The lanes

@@ -25,6 +25,7 @@ pub mod funnel;
 pub mod policy;
 pub mod metrics;
 pub mod exercise;
+pub mod game;
 pub mod decision;
 #[cfg(test)]
 mod tests;

@@ -29,6 +29,7 @@ impl Player {
         }
 
         let target_cue = self.target_cue.unwrap_or(Time::NEVER);
+        let limit = limit.min(self.turn_limit(elapsed));
         let to = (self.session.borrow().now() + simulated).min(limit).min(target_cue);
         let has_pace_ended = self.simulate_until(to, &mut is_out_of_time);
         if self.session.borrow().now() >= target_cue {
@@ -36,7 +37,7 @@ impl Player {
         }
         self.cannot_keep_up |= !self.catch_up(&mut is_out_of_time);
 
-        self.playing &= !self.is_over();
+        self.playing &= !self.is_over() && !self.is_turn_over();
         let has_violation = self.session.borrow().world().violation().is_some()
             || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation);
         if has_violation && !self.stopped_at_violation {

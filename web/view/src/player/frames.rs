@@ -130,6 +130,8 @@ impl Player {
         if let Some((pace, data)) = self.pace.zip(Rc::get_mut(&mut frame.0)) {
             data.speed = data.speed.min(pace.speed());
         }
+        drop(session);
+        self.adapt_to_turn(&mut frame);
         frame
     }
 }

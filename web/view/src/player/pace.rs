@@ -9,8 +9,9 @@ use crate::speed::Speed;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::{MessagePurpose, Role};
 use switchyard_api::ids::TaskId;
+use switchyard_api::scenario::Input;
 use switchyard_api::trace::{Event, EventKind, MessageKind, Site};
-use switchyard_api::view::{EntryKind, MessageView};
+use switchyard_api::view::{EntryKind, Health, MessageView};
 
 /// The real time for a message or a wait that has a caption of its own.
 const CAPTION_TIME: Duration = Duration::from_millis(2_200);
@@ -20,6 +21,9 @@ const MESSAGE_TIME: Duration = Duration::from_millis(1_100);
 const BACKGROUND_TIME: Duration = Duration::from_millis(500);
 /// The simulated time per real second while a healthy sandbox replicates nothing.
 const IDLE_RATE: Duration = Duration::from_millis(400);
+
+/// The real time for a message in the turn of a game.
+const TURN_MESSAGE_TIME: Duration = Duration::from_millis(550);
 
 /// An upper limit on the speed, which holds until the next message that may need a lower one.
 #[derive(Clone, Copy)]
@@ -76,6 +80,33 @@ impl Pace {
             task: frame.followed_task,
             watches_consensus: is_sandbox || is_replicating || awaits_write,
         })
+    }
+
+    /// Returns the pace for the turn of a game, in which a move's messages can be followed and the
+    /// rest passes quickly. Among the messages of a workload, only elections are slow.
+    pub fn for_turn(frame: &Frame) -> Self {
+        let sent_count = {
+            let session = frame.session();
+            session.inputs().iter().filter(|step| matches!(step.input, Input::Submit(_))).count()
+        };
+        let has_workload = frame.view.tally.arrived > sent_count as u64;
+
+        let mut rate = Duration(frame.chosen_speed.simulated_micros(1));
+        for run in [frame].into_iter().chain(&frame.protocol_frames) {
+            for message in &run.view.messages {
+                let is_watched = match message.what.purpose() {
+                    Some(MessagePurpose::Ask | MessagePurpose::Vote) => true,
+                    Some(_) => !has_workload && !is_periodic(run, message),
+                    None => is_followed(run, message) && message.what != MessageKind::Ack,
+                };
+                let is_receiver_down = matches!(message.to, Site::Control(id)
+                    if run.replica(id).is_some_and(|node| node.health == Health::Crashed));
+                if is_watched && !is_receiver_down && !message.lost && message.due != Time::NEVER {
+                    rate = rate.min(rate_for(message.due.since(message.sent), TURN_MESSAGE_TIME));
+                }
+            }
+        }
+        Self { rate, task: frame.followed_task, watches_consensus: true }
     }
 
     /// Converts `elapsed` real time to simulated time, rounding up so that the run always advances.

@@ -8,7 +8,7 @@ use crate::frame::{Frame, FrameData, LaneSnapshot, StageSide};
 use crate::timeline::Timeline;
 use std::rc::Rc;
 use switchyard_api::consensus::ControlPolicy;
-use switchyard_api::race::settings_from_protocols;
+use switchyard_api::race::{Setting, settings_from_protocols};
 use switchyard_api::scenario::{Input, Step};
 use switchyard_api::session::ActionRejected;
 
@@ -16,7 +16,7 @@ pub(super) struct ProtocolLanes {
     pub lanes: LaneSessions,
     /// The ID of the run that the lanes were built from. Together with `inputs` it shows whether
     /// they are current.
-    run_id: u32,
+    pub run_id: u32,
     inputs: Vec<Step>,
 }
 
@@ -42,6 +42,16 @@ impl Player {
             run_id: self.run_id,
             inputs: session.inputs().to_vec(),
         });
+    }
+
+    /// Plays the run under each of `settings` side by side, until the run or its inputs change.
+    pub(crate) fn compare_settings(&mut self, settings: &[Setting]) {
+        let session = self.session.borrow();
+        let lanes = LaneSessions::from_settings(&session.to_config(), settings).ok();
+        let inputs = session.inputs().to_vec();
+        self.protocols = lanes.map(|lanes| ProtocolLanes { lanes, run_id: self.run_id, inputs });
+        drop(session);
+        self.catch_up(|| false);
     }
 
     /// Checks that every compared protocol supports `input`, because an input goes to all lanes or

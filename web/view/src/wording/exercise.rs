@@ -17,6 +17,10 @@ pub fn allowed_input_label(name: &str) -> Option<Text> {
         "set_queue" => Text::QueueDiscipline,
         "set_balance" => Text::Balancer,
         "set_place" => Text::PlacementRule,
+        "submit" => Text::SendTask,
+        "read" => Text::GameRead,
+        "drop" => Text::GameDropMessage,
+        "delay" => Text::GameDelayMessage,
         _ => return None,
     })
 }
