@@ -13,6 +13,7 @@ mod columns;
 mod database;
 mod embedding;
 mod files;
+mod game;
 mod jobs;
 mod autosave;
 mod knob;
@@ -165,6 +166,7 @@ impl Component for App {
         // The address of an embedded page may name another language.
         select_language(ui.lang);
 
+        game::restore_player(&mut ui, &mut player);
         if ui.embed.is_none() && browser::prefers_reduced_motion() {
             player.set_playing(false);
         }
@@ -372,6 +374,7 @@ impl App {
     /// builder, the exercise grade and the events for the host page.
     fn refresh_frame(&mut self) {
         self.is_paint_due = true;
+        self.sync_game_with_run();
         self.frame = self.player.frame();
         if self.ui.mode.shows_run() {
             self.knob_comparison.update(

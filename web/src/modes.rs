@@ -10,5 +10,6 @@ pub mod exercise;
 pub mod script;
 pub mod builder;
 pub mod brief;
+pub mod game;
 // Presentation mode.
 pub mod present;

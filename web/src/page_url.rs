@@ -28,6 +28,17 @@ pub fn exercise_parameter() -> Option<String> {
     parameter_in(&fragment(), "exercise").or_else(|| parameter("exercise"))
 }
 
+/// Returns the fragment's `game` parameter: the number of a level, or an empty string for a bare
+/// `game`.
+pub fn game_parameter() -> Option<String> {
+    parameter_in(&fragment(), "game")
+}
+
+/// Returns the URL's `beat` parameter: the number of moves in which a friend has solved the level.
+pub fn challenge_parameter() -> Option<usize> {
+    parameter("beat")?.parse::<u8>().ok().map(usize::from)
+}
+
 /// Returns whether the URL has an empty `student` parameter, which means that the student must type
 /// an ID.
 pub fn prompts_for_student_id() -> bool {

@@ -18,6 +18,7 @@ pub mod exercise;
 pub mod script;
 pub mod builder;
 pub mod brief;
+pub mod game;
 // Presentation mode.
 pub mod present;
 pub mod saved;

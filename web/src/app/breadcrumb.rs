@@ -60,6 +60,7 @@ pub fn describe_command(command: &Command) -> String {
         Command::Sweep(_) => "sweep",
         Command::Build(_) => "builder",
         Command::Brief(_) => "brief",
+        Command::Game(_) => "game",
         Command::Jobs(_) => "jobs",
         Command::Columns(_) => "columns",
         Command::Script(_) => "script",

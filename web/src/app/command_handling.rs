@@ -7,6 +7,7 @@ use crate::stage::focus::focus_part_soon;
 use crate::state::builder::BuildRequest;
 use crate::state::cluster::ClusterDump;
 use crate::state::exercise::ActiveExercise;
+use crate::state::game::level_in_address;
 use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::offer::{Offer, Takeover};
 use crate::state::picture::PictureRequest;
@@ -47,7 +48,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         return player;
     }
 
-    if let Some(key) = page_url::exercise_parameter()
+    if let Some(key) = level_in_address().map(str::to_owned).or_else(page_url::exercise_parameter)
         && !link::is_link(&fragment)
         && let Some(player) = open_exercise(ui, &key)
     {
@@ -141,6 +142,9 @@ impl App {
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
         panic_report::record_action(describe_command(&command));
+        if self.on_level_command(cx, &command) {
+            return;
+        }
         self.track_command(&command);
         if self.ui.mode.cluster().is_some() {
             self.close_cluster_view_if_needed(&command);
@@ -203,6 +207,7 @@ impl App {
             Command::Cluster(dump) => self.set_cluster_view(cx, dump),
             Command::Build(request) => self.on_builder_request(cx, request),
             Command::Brief(request) => self.on_brief_request(cx, request),
+            Command::Game(request) => self.on_game_request(cx, request),
             Command::Jobs(request) => self.on_jobs_request(request),
             Command::Script(request) => self.on_script_request(request),
             Command::Present(request) => self.on_presentation_request(cx, request),
@@ -511,6 +516,7 @@ impl App {
             Mode::Cluster { dump, .. } => dump.fragment(),
             // The design stays in the browser, so a link to a brief does not give it away.
             Mode::Brief(state) => page_url::exercise_fragment(&state.assignment.link()),
+            Mode::Game(state) => state.fragment(),
             _ => share::fragment_of(&self.player, &self.ui),
         };
         let fragment =
@@ -560,7 +566,9 @@ impl App {
             return;
         }
 
-        if let Some(jobs) = JobTable::from_fragment(&fragment) {
+        if let Some(key) = level_in_address() {
+            self.open_level(key);
+        } else if let Some(jobs) = JobTable::from_fragment(&fragment) {
             if jobs.practice.is_some() {
                 self.apply_jobs(jobs)
             } else {

@@ -371,9 +371,12 @@ impl App {
     }
 
     /// Grades the active exercise by the user's inputs, unless it asks for a script or a design.
+    /// A level grades itself.
     fn grade_exercise(&mut self) {
         let Some(exercise) = self.ui.exercise.clone().filter(|exercise| {
-            exercise.assignment.coding().is_none() && exercise.design().is_none()
+            exercise.assignment.coding().is_none()
+                && exercise.design().is_none()
+                && exercise.assignment.level().is_none()
         }) else {
             return;
         };
@@ -413,6 +416,7 @@ impl App {
             assignment.is_custom()
                 || assignment.coding().is_some()
                 || assignment.brief().is_some()
+                || assignment.level().is_some()
                 || assignment.student().is_some()
         };
         let Some(assignment) = self
@@ -425,7 +429,12 @@ impl App {
             return page_url::playground_url(&run);
         };
         match page_url::exercise_url_for(&assignment.link(), assignment.student()) {
-            url if url.contains('#') || assignment.brief().is_some() => url,
+            url if url.contains('#')
+                || assignment.brief().is_some()
+                || assignment.level().is_some() =>
+            {
+                url
+            }
             url => format!("{url}#{run}"),
         }
     }
@@ -441,7 +450,7 @@ pub fn footer(scene: &Scene) -> Html {
     };
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
-            if !scene.ui.embed.is_some_and(|embed| embed.headline) && scene.ui.mode.brief().is_none() {
+            if !scene.ui.embed.is_some_and(|embed| embed.headline) && scene.ui.mode.brief().is_none() && scene.ui.mode.game().is_none() {
                 <button class="plain" data-testid="reset" onclick={scene.command_callback(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
                 { picture_controls(scene) }
             }

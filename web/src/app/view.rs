@@ -21,6 +21,7 @@ use crate::modes::builder::{builder, fault_bars, fault_menu};
 use crate::modes::cluster::cluster;
 use crate::modes::compare::compare;
 use crate::modes::exercise;
+use crate::modes::game::game;
 use crate::modes::jobs::jobs;
 use crate::modes::present::present;
 use crate::modes::protocols::{ProtocolChooser, broken_rule_notice, protocols};
@@ -53,7 +54,9 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
     // exercise.
     let is_covered = ui.race.is_some() || frame.compared.is_some() || ui.mode.editor().is_some();
     let embed = ui.embed;
-    let shows_exercise = !is_covered && ui.mode.brief().is_none();
+    // A level names its broken rule itself, and has its own controls for time.
+    let is_level = ui.mode.game().is_some();
+    let shows_exercise = !is_covered && ui.mode.brief().is_none() && !is_level;
     let active_exercise = if shows_exercise { ui.exercise.as_ref() } else { None };
 
     if let Some(presentation) = ui.presentation {
@@ -74,7 +77,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
     // inspector.
     let shows_details = ui.shows_details() && !ui.shows_protocols(frame);
     // An embedded player keeps its dimensions regardless of the selection.
-    let dense = shows_details && embed.is_none() || active_exercise.is_some();
+    let dense = shows_details && embed.is_none() && !is_level || active_exercise.is_some();
 
     let overlay = ui.overlay(frame);
     let content = match overlay {
@@ -97,13 +100,13 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
             ondragover={on_drag(scene, true)} ondragleave={on_drag(scene, false)} ondrop={drop_file(scene)}>
             <Stylesheet text={ui.selection().style()} />
             // The notes warn about settings that have no effect or do not fit together.
-            { broken_rule_notice(scene) }{ halt_notice(scene) }{ notes::bar(scene) }
+            if !is_level { { broken_rule_notice(scene) }{ halt_notice(scene) }{ notes::bar(scene) } }
             if embed.is_none() { { top_bar(scene) } }
             <main class="parts">
                 if embed.is_some() { { embedding::heading(scene) } }
                 { content }
             </main>
-            if ui.mode.shows_run() && embed.is_none_or(|embed| embed.controls) { { playback_bar(scene, faults) } }
+            if ui.mode.shows_run() && !is_level && embed.is_none_or(|embed| embed.controls) { { playback_bar(scene, faults) } }
             if embed.is_some() { { embedding::footer(scene) } }
             <p class="unseen" role="status" data-testid="aloud">{ announcement }</p>
             <Tooltip ..scene.clone() />
@@ -138,6 +141,7 @@ fn mode_view(
         },
         Mode::Builder(state) => html! { <>{ builder(scene, state) }</> },
         Mode::Brief(state) => html! { <>{ brief(scene, state) }</> },
+        Mode::Game(state) => game(scene, state),
         Mode::Run if ui.shows_protocols(frame) => html! {
             <>
                 { protocols(scene) }

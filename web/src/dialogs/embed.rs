@@ -4,7 +4,7 @@ mod view;
 
 use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
 use crate::browser::save;
-use crate::state::Scene;
+use crate::state::{Mode, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{browser, page_url, panels};
@@ -129,7 +129,7 @@ pub struct EmbedDialog {
     /// The scenario's key, if it is a built-in scenario without manual inputs (the user's actions
     /// during the run).
     builtin_key: Option<&'static str>,
-    /// The key or link of the open design brief, which is embedded instead of the run.
+    /// The key or link of the open design brief or level, which is embedded instead of the run.
     brief: Option<String>,
     /// The simulated time at which the dialog was opened.
     at: Time,
@@ -183,7 +183,10 @@ impl Component for EmbedDialog {
             } else {
                 None
             },
-            brief: cx.props().ui.mode.brief().map(|state| state.assignment.link()),
+            brief: match &cx.props().ui.mode {
+                Mode::Game(state) => Some(state.game.assignment().link()),
+                mode => mode.brief().map(|state| state.assignment.link()),
+            },
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),
             starts_now: true,

@@ -4,6 +4,7 @@
 
 use super::menu::close_and_send;
 use super::palette::{SUBSEQUENCE_RANK, rank};
+use crate::state::game::GameRequest;
 use crate::state::jobs::JobsRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
@@ -86,7 +87,7 @@ impl Component for ScenarioChooser {
     }
 }
 
-/// Renders the ways to the opening scenario, the job table and the gallery.
+/// Renders the ways to the opening scenario, the game, the job table and the gallery.
 fn other_choices(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     let button = |id: &'static str, label: &'static str, command| {
@@ -98,6 +99,7 @@ fn other_choices(scene: &Scene) -> Html {
     html! {
         <>
             { titles(lang).nth(opening).map(|(_, title)| button("open-sandbox", title, Command::OpenBuiltin(opening))) }
+            { button("open-game", scene.translate(Text::GameTitle), Command::Game(GameRequest::Open(None))) }
             { button("open-jobs", scene.translate(Text::JobsTitle), Command::Jobs(JobsRequest::Open)) }
             <a href={gallery} data-testid="gallery">{ scene.translate_with(Text::ChooserGallery, &[&total]) }</a>
         </>

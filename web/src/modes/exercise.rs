@@ -33,6 +33,7 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
     }
 
     let language_tag = scene.ui.lang.tag();
+    let rule = file.rule.translate(language_tag);
     let frame = &scene.frame;
     let goals = active.goal_statuses(frame.view.now, frame.at_end());
     // The conditions to reach in order, those that must never hold, and those that must hold at the
@@ -67,6 +68,7 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
             </header>
             <div class="say">
                 <p>{ file.task.translate(language_tag) }</p>
+                if !rule.is_empty() { <p data-testid="task-rule"><b>{ scene.translate(Text::GameRuleChanged) }</b>{ " " }{ rule }</p> }
                 { student(scene, active) }
                 if let Some(code) = earlier_code { { solved_notice(scene, Text::SolvedEarlier, &code) } }
             </div>

@@ -7,8 +7,8 @@ use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::icons::icon;
 use crate::widgets::summary::item_summary;
 use std::cell::OnceCell;
-use switchyard_api::clock::Duration;
 use switchyard_api::consensus::Role;
+use switchyard_api::exercise::MESSAGE_DELAY;
 use switchyard_api::scenario::{Input, Intervention};
 use switchyard_api::view::{Health, MessageView};
 use switchyard_view::actions::find_action;
@@ -38,7 +38,8 @@ const ISOLATE: Button = Button { key: "isolate", label: Text::Isolate, input_kin
 const SLOW: Button = Button { key: "slow", label: Text::SlowDown, input_kind: "slow" };
 const FULL_SPEED: Button = Button { key: "full-speed", label: Text::FullSpeed, input_kind: "slow" };
 const DROP: Button = Button { key: "drop", label: Text::DropMessage, input_kind: "drop" };
-const DELAY: Button = Button { key: "delay", label: Text::CardDelay, input_kind: "stall" };
+const DELAY: Button = Button { key: "delay", label: Text::CardDelay, input_kind: "delay" };
+const READ: Button = Button { key: "read", label: Text::GameRead, input_kind: "read" };
 const PARTITION: Button =
     Button { key: "partition", label: Text::PartitionThese, input_kind: "partition" };
 
@@ -108,7 +109,12 @@ fn contents(scene: &Scene, message_text: &MessageText) -> Option<(CardText, Html
         Some(ClickAction::Replica(id)) => {
             let node = frame.replica(id)?;
             let time_out = (node.replica.role != Role::Leader).then_some(TIME_OUT);
-            (node_card(frame, ui.lang, node), node_buttons(scene, node.health, time_out))
+            let mut buttons = vec![node_buttons(scene, node.health, time_out)];
+            // Outside an exercise, the inspector offers reads in each of their modes.
+            if ui.exercise.is_some() && node.health == Health::Up {
+                buttons.push(input_button(scene, READ, Input::Read(node.name.clone())));
+            }
+            (node_card(frame, ui.lang, node), buttons.into_iter().collect())
         }
         Some(part @ ClickAction::Worker(id)) => {
             let health = frame.worker(id)?.health;
@@ -148,7 +154,7 @@ fn message_buttons(scene: &Scene, message: &MessageView) -> Html {
         return Html::default();
     }
     let id = message.id.0;
-    let delay = Intervention::DelayMessage { message: id, by: Duration::SECOND };
+    let delay = Intervention::DelayMessage { message: id, by: MESSAGE_DELAY };
     html! {
         if !message.lost { { input_button(scene, DROP, Input::Drop(id)) }{ input_button(scene, DELAY, delay.into()) } }
     }

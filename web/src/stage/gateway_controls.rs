@@ -124,12 +124,18 @@ fn burst_button(scene: &Scene) -> Option<Html> {
         return None;
     }
     let Input::Submit(task) = frame.session().task_input()? else { return None };
-    let count = (BURST_PER_WORKER * workers_in_service(&frame.view).count() as u32).min(BURST_MAX);
+    // An exercise accepts only one task at a time.
+    let (count, label) = if scene.ui.exercise.is_some() {
+        (1, Text::SendTask)
+    } else {
+        let worker_count = workers_in_service(&frame.view).count() as u32;
+        ((BURST_PER_WORKER * worker_count).min(BURST_MAX), Text::SendBurst)
+    };
     let burst = Input::Submit(Submit { count, ..task });
     let onclick = scene.command_callback(input_command(frame, scene.ui.lang, burst).ok()?);
     Some(html! {
         <button class="plain boxed" data-testid="card-burst" {onclick}>
-            { scene.translate_with(Text::SendBurst, &[&count.to_string()]) }
+            { scene.translate_with(label, &[&count.to_string()]) }
         </button>
     })
 }

@@ -6,6 +6,7 @@ use super::cluster::ClusterDump;
 use super::column_mapping;
 use super::database;
 use super::direction::Direction;
+use super::game::GameRequest;
 use super::jobs::JobsRequest;
 use super::layout::Layout;
 use super::offer::SaveCommand;
@@ -168,6 +169,8 @@ pub enum Command {
     Build(BuildRequest),
     /// Changes or checks the design of the open brief.
     Brief(BriefRequest),
+    /// Opens a level of the game, or operates its controls.
+    Game(GameRequest),
     /// Shows a Kubernetes cluster, or the run again.
     Cluster(Option<ClusterDump>),
     /// Shows a database of runs and sweeps, or begins one of its runs.

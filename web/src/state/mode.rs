@@ -5,6 +5,7 @@
 use super::brief::BriefState;
 use super::builder::BuilderState;
 use super::cluster::ClusterDump;
+use super::game::GameState;
 use super::jobs::JobTable;
 use super::race::Race;
 use super::script::EditorState;
@@ -25,6 +26,8 @@ pub enum Mode {
     Builder(BuilderState),
     /// A design brief, in which a student changes a system until it meets its goals.
     Brief(Rc<BriefState>),
+    /// A level of a game, which is played in turns.
+    Game(Rc<GameState>),
     /// The table of jobs.
     Jobs(Box<JobTable>),
     /// A Kubernetes cluster, which leaves the run untouched.
@@ -54,6 +57,11 @@ impl Mode {
     /// Returns the cluster, if one is shown.
     pub fn cluster(&self) -> Option<&ClusterDump> {
         if let Self::Cluster { dump, .. } = self { Some(dump) } else { None }
+    }
+
+    /// Returns the level, if one is shown.
+    pub fn game(&self) -> Option<&Rc<GameState>> {
+        if let Self::Game(state) = self { Some(state) } else { None }
     }
 
     /// Returns the job table, if it is shown.
@@ -123,7 +131,7 @@ impl Mode {
         match self {
             Self::Jobs(_) => *self = Self::Run,
             Self::Cluster { suspended, .. } => *self = mem::take(suspended),
-            Self::Run | Self::Script(_) | Self::Builder(_) | Self::Brief(_) => {}
+            Self::Run | Self::Script(_) | Self::Builder(_) | Self::Brief(_) | Self::Game(_) => {}
         }
     }
 }

@@ -4,6 +4,7 @@ use super::brief::BriefState;
 use super::column_mapping::ColumnDialog;
 use super::database::OpenedDatabase;
 use super::exercise::ActiveExercise;
+use super::game::GameState;
 use super::knob::KnobState;
 use super::layout::Layout;
 use super::mode::{Mode, Overlay};
@@ -257,6 +258,7 @@ impl Ui {
         let session = frame.session();
         let title = Some(session.model().title()).filter(|title| !title.is_empty());
         (self.mode.cluster().map(|_| lang.translate(Text::ClusterTitle)))
+            .or_else(|| self.mode.game()?.index().map(|_| lang.translate(Text::GameTitle)))
             .or_else(|| self.exercise.as_ref()?.title(lang))
             .or_else(|| self.mode.editor().map(|_| lang.translate(Text::ScriptTitle)))
             .or_else(|| scenario_title(lang, self.base_builtin_key()?))
@@ -324,7 +326,10 @@ impl Ui {
     /// Returns whether the parts of the picture of `frame` open cards. A system has no nodes or
     /// messages, but tiers, which are selected.
     pub fn has_cards(&self, frame: &Frame) -> bool {
-        frame.side != StageSide::Compared && self.picture_kind(frame) != PictureKind::System
+        let is_ending = self.mode.game().is_some_and(|state| state.win.is_some());
+        !is_ending
+            && frame.side != StageSide::Compared
+            && self.picture_kind(frame) != PictureKind::System
     }
 
     /// Returns whether selecting an item opens the inspector.
@@ -370,7 +375,7 @@ impl Ui {
         }
     }
 
-    /// Chooses the mode for the newly loaded `config`: that of a brief, the script editor if the run
+    /// Chooses the mode for the newly loaded `config`: that of a brief or a level, the script editor if the run
     /// or the exercise has a script, or else the run. The builder stays open, except in an exercise.
     pub fn choose_mode_for(&mut self, config: &RunConfig) {
         let keeps_builder = self.mode.builder().is_some() && self.exercise.is_none();
@@ -383,6 +388,10 @@ impl Ui {
             let old = self.mode.brief().map(Rc::as_ref);
             let state = BriefState::new(&exercise.assignment, design.clone(), config.clone(), old);
             self.mode = Mode::Brief(Rc::new(state));
+        } else if let Some(state) =
+            self.exercise.as_ref().and_then(|it| GameState::new(&it.assignment))
+        {
+            self.mode = Mode::Game(Rc::new(state));
         } else {
             let editor = EditorState::for_run(&Model::new(config), self.exercise.as_deref());
             self.mode = editor.map_or(Mode::Run, Mode::Script);

@@ -18,6 +18,8 @@ use yew::{Callback, Component, Context, Event, Html, Properties, html};
 
 /// Maximum number of nodes in the node selector.
 const NODES_MAX: usize = 200;
+/// The kinds of input whose controls are on the card of a message.
+const MESSAGE_INPUTS: [&str; 2] = ["drop", "delay"];
 
 /// Returns the constructor of the input kind `name`, if that input acts on a node.
 fn node_input(name: &str) -> Option<fn(String) -> Input> {
@@ -28,6 +30,7 @@ fn node_input(name: &str) -> Option<fn(String) -> Input> {
         "resume" => Input::Resume,
         "timeout" => Input::Timeout,
         "isolate" => Input::Isolate,
+        "read" => Input::Read,
         "remove_node" => Input::RemoveNode,
         _ => return None,
     })
@@ -59,7 +62,7 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
     };
     let allowed_input_kinds = exercise.may.iter().map(String::as_str);
     let wants_node = allowed_input_kinds.clone().any(|name| node_input(name).is_some());
-    let buttons = allowed_input_kinds.clone().filter(|name| family(name).is_none()).filter_map(|name| {
+    let buttons = allowed_input_kinds.clone().filter(|name| family(name).is_none() && !MESSAGE_INPUTS.contains(name)).filter_map(|name| {
         // In Paxos no leader is elected: a node whose timer runs out proposes.
         let is_proposal = name == "timeout" && scene.frame.picture_kind == PictureKind::Paxos;
         let text = scene.translate(if is_proposal { Text::ExercisePropose } else { allowed_input_label(name)? });
@@ -78,6 +81,9 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
         <div class="deeds">
             { for allowed_input_kinds.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", active.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
             <div class="verbs">if wants_node { { node_selector(scene) } }{ for buttons }</div>
+            if exercise.may.iter().any(|name| MESSAGE_INPUTS.contains(&name.as_str())) {
+                <p class="soft">{ scene.translate(Text::GameClickMessage) }</p>
+            }
             if wants_node || exercise.inputs_max > 1 {
                 <h3>{ scene.translate_with(Text::ExerciseActionsLeft, &[&remaining.to_string(), &exercise.inputs_max.to_string()]) }</h3>
             }
@@ -133,6 +139,7 @@ fn command_for_input_kind(
         (Some(make), Some(node)) => make(node.clone()),
         (Some(_), None) => return Err(scene.translate(Text::ExerciseSelect).to_owned()),
         _ if name == "heal" => Input::Heal(All::All),
+        _ if name == "submit" => scene.frame.session().task_input().ok_or_else(String::new)?,
         _ => {
             let partition_in_half = actions::find_action("halves")
                 .map(|action| ActionContext::new(&scene.frame, &scene.ui).command(action));
@@ -211,14 +218,15 @@ impl Component for PolicyForm {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_api::exercise::SUPPORTED_INPUTS;
+    use switchyard_api::exercise::ALLOWED_INPUTS;
 
     #[test]
     fn every_allowed_input_has_a_control_and_a_label() {
-        for name in SUPPORTED_INPUTS {
+        for &name in ALLOWED_INPUTS {
             let has_control = node_input(name).is_some()
                 || family(name).is_some()
-                || ["heal", "partition"].contains(&name);
+                || MESSAGE_INPUTS.contains(&name)
+                || ["heal", "partition", "submit"].contains(&name);
             assert!(has_control, "{name}");
             assert!(allowed_input_label(name).is_some(), "{name}");
         }
