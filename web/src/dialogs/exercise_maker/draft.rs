@@ -10,6 +10,7 @@ use super::code::CodeExercise;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard_api::clock::Time;
+use switchyard_api::consensus::{BrokenRule, MISTAKE_PARAM_KEY, profile};
 use switchyard_api::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedText};
 use switchyard_api::scenario::{RunConfig, Scenario, Step, from_text};
 use switchyard_api::script::Script;
@@ -80,6 +81,14 @@ impl CapturedRun {
         (!system.tiers.is_empty()).then_some(system)
     }
 
+    /// Returns the key of the run's consensus protocol, and the rules of it that can be broken.
+    pub fn breakable_rules(&self) -> Option<(&str, &'static [BrokenRule])> {
+        let control = &self.scenario["control"];
+        let key =
+            control.as_str().or_else(|| Some(control.as_object()?.keys().next()?.as_str()))?;
+        Some((key, profile(key)?.mistakes))
+    }
+
     /// Returns the inputs in the scenario's `script` list.
     pub fn scenario_inputs(&self) -> &[Value] {
         self.scenario["script"].as_array().map_or(&[], Vec::as_slice)
@@ -107,6 +116,8 @@ pub struct ExerciseDraft {
     #[serde(rename = "may")]
     pub allowed_inputs: Vec<String>,
     pub inputs_max: usize,
+    /// The key of the protocol's rule that the exercise breaks, or empty to keep those of the run.
+    pub broken_rule: String,
     pub goals: Vec<GoalRow>,
     /// The possible answers of a prediction.
     pub choices: Vec<GoalRow>,
@@ -155,6 +166,23 @@ impl ExerciseDraft {
         self.is_prediction = false;
         self.code = None;
         self.brief = self.run.parse_system().map(|system| BriefDraft::new(&system));
+    }
+
+    /// Breaks the rule `key` of the protocol. A draft without goals then asks for a violation.
+    pub fn break_rule(&mut self, key: &str) {
+        key.clone_into(&mut self.broken_rule);
+        if self.goals.is_empty() && !key.is_empty() {
+            let mut goal = Goal::new("on violation", "");
+            goal.say = fill_bilingual(Text::GameViolation, "");
+            self.goals.push(GoalRow { kind: GoalKind::Reach, goal });
+        }
+    }
+
+    /// Returns the override that breaks the chosen rule, if the run's protocol has that rule.
+    fn rule_override(&self) -> Option<String> {
+        let (protocol, rules) = self.run.breakable_rules()?;
+        let rule = rules.iter().find(|rule| rule.key == self.broken_rule)?;
+        Some(format!("control.{protocol}.{MISTAKE_PARAM_KEY}={}", rule.key))
     }
 
     /// Replaces the run. A brief keeps the rules that still apply.
@@ -279,8 +307,11 @@ impl ExerciseDraft {
         let goals_of_kind = |kind| {
             filled_rows().filter(|row| row.kind == kind).map(|row| row.goal.clone()).collect()
         };
+        let rule_override = self.rule_override();
         let mut file = self.base_file(if self.is_prediction {
             Text::MakeDefaultQuestion
+        } else if rule_override.is_some() {
+            Text::GameShowTheHarm
         } else {
             Text::MakeDefaultTask
         });
@@ -288,6 +319,7 @@ impl ExerciseDraft {
             file.at = self.run.now;
             file.choices = filled_rows().map(|row| row.goal.clone()).collect();
         } else {
+            file.set.extend(rule_override);
             file.may = self.allowed_inputs.clone();
             file.inputs_max = self.inputs_max;
             file.reach = goals_of_kind(GoalKind::Reach);
@@ -325,6 +357,29 @@ mod tests {
 
     fn goal_row(when: &str) -> GoalRow {
         GoalRow { kind: GoalKind::Reach, goal: Goal::new(when, "") }
+    }
+
+    #[test]
+    fn every_injected_bug_of_every_protocol_makes_an_exercise() {
+        use switchyard_api::consensus::Consensus;
+        use switchyard_api::policy::Family as _;
+
+        let mut count = 0;
+        for protocol in Consensus::TABLE.iter().filter(|entry| profile(entry.key).is_some()) {
+            let text = format!("{{version: 1, until: 1s, nodes: [], control: {}}}", protocol.key);
+            let session = Session::from_config(RunConfig::parse(&text).unwrap()).unwrap();
+            let mut draft = ExerciseDraft::new(CapturedRun::from_session(&session, String::new()));
+            draft.allowed_inputs = vec!["drop".to_owned(), "delay".to_owned()];
+            for rule in draft.run.breakable_rules().unwrap().1 {
+                draft.break_rule(rule.key);
+                let (assignment, _) = draft.build(Lang::En).unwrap();
+                let view = Session::from_config(assignment.config()).unwrap().view();
+                assert_eq!(view.protocol.unwrap().mistake, Some(rule.key));
+                assert_eq!(assignment.file().reach.len(), 1);
+                count += 1;
+            }
+        }
+        assert!(count > 14, "{count}");
     }
 
     fn leader_crash(at: Time) -> Session {

@@ -10,7 +10,7 @@ use crate::widgets::icons::icon;
 use switchyard_api::clock::Time;
 use switchyard_api::script::Role;
 use switchyard_view::numbers::format_time;
-use switchyard_view::text::Text;
+use switchyard_view::text::{Text, translate_protocol_phrase};
 use switchyard_view::wording::exercise::allowed_input_label;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Callback, Context, Event, Html, MouseEvent, TargetCast, html};
@@ -105,7 +105,7 @@ impl ExerciseMaker {
                 </div>
                 { self.run_fields(cx) }
                 if let Some(rules) = rules { { rules } } else {
-                    if !draft.is_prediction { { self.allowed_input_fields(cx) } }
+                    if !draft.is_prediction { { self.broken_rule_field(cx) }{ self.allowed_input_fields(cx) } }
                     { self.goal_list(cx) }
                 }
                 <label class="field"><span>{ scene.translate(Text::MakeName) }</span>
@@ -153,6 +153,25 @@ impl ExerciseMaker {
                 </div>
             </fieldset>
         }
+    }
+
+    /// Renders the choice of a rule to break, if the run has a consensus protocol.
+    fn broken_rule_field(&self, cx: &Context<Self>) -> Option<Html> {
+        let scene = cx.props();
+        let (_, rules) = self.draft.run.breakable_rules()?;
+        let mut options = vec![(String::new(), scene.translate(Text::GameKeepRules).to_owned())];
+        for rule in rules {
+            let question = translate_protocol_phrase(scene.ui.lang, rule.question);
+            options.push((rule.key.to_owned(), question.to_owned()));
+        }
+
+        let choose = edit_callback(cx, move |draft, index: usize| {
+            draft.break_rule(index.checked_sub(1).map_or("", |index| rules[index].key));
+        });
+        let current = &self.draft.broken_rule;
+        let select =
+            labelled_select(scene, Text::GameChangeRule, "make-rule", &options, current, choose);
+        Some(html! { <div class="maker-rule">{ select }</div> })
     }
 
     fn allowed_input_fields(&self, cx: &Context<Self>) -> Html {

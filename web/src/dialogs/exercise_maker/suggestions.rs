@@ -3,7 +3,7 @@
 
 use super::bilingual::fill_bilingual;
 use super::draft::{GoalKind, GoalRow};
-use switchyard_api::exercise::{Goal, SUPPORTED_INPUTS};
+use switchyard_api::exercise::{ALLOWED_INPUTS, Goal};
 use switchyard_api::predicate::ValidNames;
 use switchyard_view::text::Text;
 
@@ -12,9 +12,11 @@ const LEADERS_MAX: usize = 5;
 
 /// Returns the kinds of input that have an effect in a scenario with the nodes in `names`.
 pub fn applicable_inputs(names: &ValidNames<'_>) -> Vec<&'static str> {
-    let needs_control = |name: &str| ["timeout", "partition"].contains(&name);
-    SUPPORTED_INPUTS
-        .into_iter()
+    let needs_control =
+        |name: &str| ["timeout", "partition", "submit", "read", "drop", "delay"].contains(&name);
+    ALLOWED_INPUTS
+        .iter()
+        .copied()
         .filter(|name| !names.control.is_empty() || !needs_control(name))
         .collect()
 }
