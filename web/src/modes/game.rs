@@ -104,7 +104,8 @@ fn bar(scene: &Scene, state: &GameState) -> Html {
         Outcome::Open => (Text::GameGoOn, Some(Text::GameWaits)),
         Outcome::Lost | Outcome::OutOfTime => (Text::GameGoOn, None),
     };
-    let can_go_on = is_open || state.win.is_some();
+    let has_replay = ending.is_some() || !game.level().repairs.is_empty();
+    let can_go_on = is_open || state.win.is_some() && has_replay;
     let challenge = Some(Command::Game(GameRequest::Challenge));
 
     html! {

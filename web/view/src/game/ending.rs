@@ -77,7 +77,8 @@ impl Game {
         if let Some(Difference { event, move_index, .. }) = difference {
             // Halfway along their wires, the messages that carry the decision can be read.
             session.seek(event.at);
-            let arrival = session.world().messages().map(|message| message.due).min();
+            let sent = session.world().messages().filter(|message| message.sent == event.at);
+            let arrival = sent.map(|message| message.due).min();
             let flight = arrival.map_or(Duration::ZERO, |due| due.since(event.at));
             rest_at = Some((event.at + Duration(flight.0 / 2)).min(won_at));
             session.seek(session.inputs().get(*move_index).map_or(event.at, |step| step.at));

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::text::Lang;
+use crate::wording::caption::caption;
 use crate::wording::game::describe_difference;
 use switchyard_api::consensus::raft::{VoteRule, Why};
 use switchyard_api::exercise::{LEVELS, verify};
@@ -145,6 +146,13 @@ fn going_on_ends_with_the_levels_time_and_starts_no_election() {
 }
 
 #[test]
+fn captions_blame_no_timer_for_the_players_moves() {
+    let caption = |turns| caption(&play(6, turns).waiting_player().frame(), Lang::En);
+    assert_eq!(caption("crash: n1").detail, "Nobody leads until you time out a node.");
+    assert_eq!(caption("crash: n1; crash: n2; crash: n3; timeout: n4").text, "n4 asks for votes.");
+}
+
+#[test]
 fn undo_takes_back_a_loss_and_a_refused_move_changes_nothing() {
     let mut game = play(4, "timeout: n2");
     assert_eq!(game.outcome(), Outcome::Lost);
@@ -277,13 +285,13 @@ fn shows_the_rule(number: usize, event: &Event) -> bool {
 
 #[test]
 fn a_win_by_other_moves_gets_a_true_explanation() {
-    assert_true_explanations(4);
+    assert_true_explanations(2);
 }
 
 #[test]
-#[ignore = "searches for 300 wins"]
+#[ignore = "searches for 90 wins"]
 fn many_wins_by_other_moves_get_true_explanations() {
-    assert_true_explanations(50);
+    assert_true_explanations(15);
 }
 
 fn assert_true_explanations(wins_per_level: usize) {

@@ -360,8 +360,10 @@ fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Even
         if matches!(**decision, Why::BecameCandidate { campaign: Campaign::Transfer, .. }));
     // Blame a silent leader only if the silence lasted at least half a timeout, since timeouts
     // usually vary by a factor of two. A shorter silence means that the timer was fired early.
-    let timeout = node.election.map_or(Duration::ZERO, |timer| timer.due.since(timer.set));
-    let text = match leader_silence(past(), node.id).filter(|silence| silence.0 >= timeout.0 / 2) {
+    let is_long = |silence: &Duration| {
+        node.election.is_some_and(|timer| silence.0 >= timer.due.since(timer.set).0 / 2)
+    };
+    let text = match leader_silence(past(), node.id).filter(is_long) {
         _ if is_transfer_target => {
             lang.translate_with(Text::CaptionCampaignsAfterTransfer, &[&node.name])
         }

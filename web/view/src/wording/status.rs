@@ -11,6 +11,7 @@ use crate::quorum::{
 };
 use crate::text::{Lang, Text};
 use switchyard_api::consensus::Role;
+use switchyard_api::ids::Seq;
 use switchyard_api::view::{ControlView, Health, View};
 
 /// Describes the current leader, or the reason why there is none.
@@ -19,7 +20,9 @@ pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let Some(leader) = frame.leader() else {
         return lang
-            .translate(if can_elect(&frame.view) {
+            .translate(if awaits_forced_timeout(&frame.view) {
+                Text::GameNoTimers
+            } else if can_elect(&frame.view) {
                 Text::ControlStatusNoLeader
             } else {
                 Text::ControlStatusNoMajority
@@ -59,10 +62,25 @@ pub fn describe_crash_effect(frame: &Frame, lang: Lang) -> String {
         None if frame.leader().is_none() && uses_lease_election(&frame.view) => {
             Text::CaptionAwaitsLease
         }
+        None if frame.leader().is_none() && awaits_forced_timeout(&frame.view) => {
+            Text::GameNoTimers
+        }
         None if frame.leader().is_none() && can_elect(&frame.view) => Text::CaptionCrashedLeader,
         None => return describe_leadership(frame, lang),
     };
     lang.translate(text).to_owned()
+}
+
+/// Returns whether Raft could elect a leader, but no election is under way and no timer will start
+/// one, as in a level of the game.
+fn awaits_forced_timeout(view: &View) -> bool {
+    view.protocol.is_some_and(|protocol| protocol.key == "raft")
+        && view.next > Seq(0)
+        && can_elect(view)
+        && view
+            .control
+            .iter()
+            .all(|node| node.election.is_none() && node.replica.role == Role::Follower)
 }
 
 /// Describes the links that are cut, or returns `None` if there are none.
