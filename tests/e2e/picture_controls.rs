@@ -2,6 +2,7 @@
 
 mod experiments;
 mod gateway;
+mod levels;
 mod map_zoom;
 mod steadiness;
 mod visitor;

@@ -322,7 +322,9 @@ impl App {
 
         let height = match self.ui.mode {
             Mode::Script(_) => editor_height(browser::window_width()),
-            Mode::Brief(_) => browser::height_of(".page").unwrap_or_default() + FRAME_BORDERS,
+            Mode::Brief(_) | Mode::Game(_) => {
+                browser::height_of(".page").unwrap_or_default() + FRAME_BORDERS
+            }
             _ => options.height(
                 browser::window_width(),
                 browser::height_of(".task"),

@@ -46,7 +46,7 @@ fn narration(scene: &Scene, state: &GameState) -> Html {
         Outcome::Won => ending::explanation(scene, state),
         Outcome::Lost => [sentence(Text::GameLost), String::new(), String::new()],
         Outcome::OutOfTime => [sentence(Text::GameOutOfTime), String::new(), String::new()],
-        Outcome::Open if state.game.has_begun() => return html! { <Caption ..scene.clone() /> },
+        Outcome::Open if state.game.has_begun() => Default::default(),
         Outcome::Open => {
             let click =
                 if browser::is_touch_device() { Text::GameTapNode } else { Text::GameClickNode };
@@ -55,6 +55,9 @@ fn narration(scene: &Scene, state: &GameState) -> Html {
             [sentence(click), draw, String::new()]
         }
     };
+    if first.is_empty() && second.is_empty() {
+        return html! { <Caption ..scene.clone() /> };
+    }
     html! {
         <div class="caption">
             <p data-testid="game-words"><strong>{ first }</strong>{ " " }{ second }<small>{ lesson }</small></p>

@@ -1,6 +1,7 @@
 //! The parts of a drawn picture and their positions in the window.
 
 use crate::state::Scene;
+use crate::state::action::picture_offers;
 use crate::state::picture::worker_of;
 use switchyard_api::ids::{NodeId, ReplicaId};
 use switchyard_api::view::View;
@@ -73,6 +74,17 @@ pub(super) fn pointed_part(
         if is_on_scissors || hit.is_some() && hit == target {
             return target;
         }
+    }
+
+    // A level waits with messages on its wires. If no move concerns them, they leave the wire free.
+    let offers = |kind| picture_offers(&scene.frame, &scene.ui, kind);
+    if scene.ui.mode.game().is_some()
+        && matches!(exact, None | Some(ClickAction::Message(_)))
+        && offers("partition")
+        && !(offers("drop") || offers("delay"))
+        && let Some(wire) = nearest_wire(drawing, point, wire_reach)
+    {
+        return Some(wire);
     }
 
     let reach = match exact {
