@@ -137,6 +137,8 @@ impl Player {
                 lane.speed = data.speed;
             }
         }
+        drop(session);
+        self.adapt_to_turn(&mut frame);
         frame
     }
 }
