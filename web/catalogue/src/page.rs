@@ -59,6 +59,7 @@ mod builder;
 mod settings;
 mod script;
 mod presentation;
+mod story;
 mod protocols;
 mod protocol_verdicts;
 mod resilience;
@@ -119,6 +120,7 @@ const SECTIONS: &[Section] = &[
     settings::SECTION,
     script::SECTION,
     presentation::SECTION,
+    story::SECTION,
     protocols::SECTION,
     protocol_verdicts::SECTION,
     resilience::SECTION,

@@ -7,6 +7,7 @@
 //! part of the run and summarises what is too large to draw. Adding a picture takes a submodule
 //! here, a file of texts, and a line in [`Picture::of_kind`].
 
+mod parts;
 mod canvas;
 #[cfg(test)]
 mod test_support;
@@ -45,6 +46,7 @@ pub use contrast::Contrast;
 pub use knob::{Knob, KnobChoice};
 pub use logs::captions::describe as describe_logs;
 pub use outcome::{FinalMetrics, MetricChange};
+pub use parts::Parts;
 pub use results::WrittenResults;
 pub use ring::ring_items;
 pub use system::{Phase, SystemDiagram, TimeChart, Waterfall, headline_text, run_summary};

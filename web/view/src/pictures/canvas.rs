@@ -1,6 +1,7 @@
 //! The canvas of a picture: its inputs, its drawing surface, and its animated and interactive
 //! groups.
 
+use super::parts::Parts;
 use crate::chart::line::Series;
 use crate::frame::Frame;
 use crate::layout::map_zoom::{MapZoom, ZoomStep};
@@ -49,11 +50,22 @@ pub struct Interaction {
     pub keeps_workers: bool,
     /// Whether messages stand still instead of moving along their wires.
     pub reduced_motion: bool,
+    /// The parts that the cluster picture leaves out.
+    pub hidden: Parts,
+}
+
+impl Interaction {
+    /// Returns whether the cluster picture draws `part`.
+    pub fn shows(&self, part: Parts) -> bool {
+        !self.hidden.contains(part)
+    }
 }
 
 impl<'a> Canvas<'a> {
     /// The width and height beyond which the page magnifies a picture.
     pub const SIZE_MAX: [f64; 2] = [1_400.0, 560.0];
+    /// The counterpart of `SIZE_MAX` for a ring that is alone in the cluster picture.
+    pub const LONE_RING_SIZE_MAX: [f64; 2] = [640.0, 300.0];
 
     /// Returns the size at which to lay out a picture that fills a container of this width and
     /// height. The picture is magnified if the container exceeds `max` in both directions.

@@ -14,6 +14,7 @@ pub mod state;
 pub(super) mod run_logs;
 pub(super) mod log_status;
 mod from_frame;
+mod hiding;
 mod surroundings;
 mod standalone;
 
@@ -41,7 +42,7 @@ mod truth_tests;
 
 use super::canvas::test_group;
 use super::metric_reader::control_plane_outcome;
-use super::{Canvas, DEFAULT_MAIN_HEIGHT, Picture};
+use super::{Canvas, DEFAULT_MAIN_HEIGHT, Parts, Picture};
 use crate::drawing::{heading_style, hit_area_style, small_style, text_width};
 use crate::text::Text;
 use crate::wording;
@@ -93,7 +94,7 @@ pub fn draw_logs(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 /// Draws a run that is about its logs: they have notes, and in a small canvas the ring gives way.
 pub(super) fn draw_about_logs(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let layout = Layout::about_logs(canvas.area, canvas.frame.view.control.len());
-    if layout.logs.is_some() {
+    if layout.logs.is_some() || !canvas.interaction.shows(Parts::LOGS) {
         return draw(svg, canvas, &layout, true);
     }
 
@@ -109,6 +110,7 @@ fn draw_ring_only(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout, has_log_notes: bool) -> f64 {
     let view = &canvas.frame.view;
+    let layout = &layout.without_hidden(canvas);
     let ring = layout.arrange_ring(view.control.len());
     let workers =
         layout.workers.map(|area| workers::Layout::new(canvas, area, !layout.has_columns));
@@ -142,6 +144,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout, has_log_notes: b
     if layout.logs.is_some() {
         from_frame::add_logs(&mut state, canvas, has_log_notes);
     }
+    hiding::apply(&mut state, canvas);
     let state_canvas = StateCanvas { state: &state, interaction: canvas.interaction };
     if let Some(area) = layout.logs {
         svg.with_parent(part("logs"), |svg| logs::draw(svg, &state_canvas, area));

@@ -4,6 +4,7 @@
 use super::ring::Ring;
 use super::{HEADING_HEIGHT, logs, workers};
 use crate::drawing::GAP;
+use crate::pictures::Parts;
 use crate::pictures::canvas::{Canvas, NARROW_WIDTH};
 use switchyard_diagram::svg::Area;
 
@@ -94,6 +95,36 @@ impl Layout {
         } else {
             Self::ring_and_logs(canvas)
         }
+    }
+
+    /// Returns this layout without the parts that `canvas` hides. The ring takes the space of the
+    /// logs, and that of the gateway and the workers if both are hidden. Otherwise nothing moves
+    /// when a part appears.
+    pub fn without_hidden(mut self, canvas: &Canvas) -> Self {
+        let (interaction, area) = (canvas.interaction, canvas.area);
+        let has_flow = interaction.shows(Parts::GATEWAY) || interaction.shows(Parts::WORKERS);
+        if !interaction.shows(Parts::LOGS) {
+            self = if !has_flow || self.gateway.is_none() && self.workers.is_none() {
+                Self::ring_only(area)
+            } else if self.has_columns {
+                Self::columns(canvas, area, RING_SIZE_MIN)
+            } else {
+                Self::rows(canvas, area, RING_SIZE_MIN)
+            };
+        } else if !has_flow && self.gateway.is_some() {
+            self = Self::ring_and_logs(canvas);
+        }
+
+        for (part, area) in [
+            (Parts::CLIENTS, &mut self.clients),
+            (Parts::GATEWAY, &mut self.gateway),
+            (Parts::WORKERS, &mut self.workers),
+        ] {
+            if !interaction.shows(part) {
+                *area = None;
+            }
+        }
+        self
     }
 
     /// Lays out the ring and, if they fit, the logs.

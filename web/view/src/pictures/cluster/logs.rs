@@ -13,6 +13,7 @@ use super::state::{ClusterState, IndexRange, StateCanvas};
 use crate::drawing::{
     FOLLOWED, draw_card_background, draw_centred_label, draw_label, small_style, text_width,
 };
+use crate::pictures::Parts;
 use crate::pictures::canvas::test_group;
 use crate::text::Text;
 use crate::wording::vocabulary::Vocabulary;
@@ -66,7 +67,9 @@ fn draw_table(svg: &mut SvgBuilder, table: &Table, area: Area) {
         }
         svg.with_parent(test_group("log-indexes"), |svg| table.draw_header(svg));
         svg.with_parent(test_group("log-rows"), |svg| rows::draw(svg, table));
-        notes::draw_footer(svg, table);
+        if table.canvas.interaction.shows(Parts::COMMIT) {
+            notes::draw_footer(svg, table);
+        }
     });
 }
 
@@ -114,7 +117,10 @@ impl<'a> Table<'a> {
 
         let has_side_column = area.width >= WITH_PROGRESS;
         let has_notes = has_side_column && state.nodes.iter().any(|node| node.log_note.is_some());
-        let has_progress = has_side_column && state.is_raft && !has_notes;
+        let has_progress = has_side_column
+            && state.is_raft
+            && !has_notes
+            && canvas.interaction.shows(Parts::INDEXES);
         let is_wide = area.width >= WIDE;
         let names = state.nodes.iter().map(|node| text_width(strong_style(), &node.name));
         let name_width = names.fold(14.0, f64::max).min(0.15 * area.width);

@@ -9,6 +9,7 @@ use super::state::{Node, StateCanvas};
 use crate::drawing::{Point, aligned_left, small_style, text_width};
 use crate::layout::card::health_names;
 use crate::numbers::format_decimal;
+use crate::pictures::Parts;
 use crate::pictures::canvas::test_group;
 use crate::text::Text;
 use switchyard_api::clock::Duration;
@@ -36,10 +37,16 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &StateCanvas, ring: &Ring, obstacles: 
     let notable = nodes.iter().filter(|node| is_notable(node));
     for node in notable.chain(nodes.iter().filter(|node| !is_notable(node) && !ring.is_crowded())) {
         let mut lines = lines(canvas, ring, node);
+        remove_hidden(&mut lines, canvas, node);
+        // A lone ring has few messages, so the top label makes way for all of their names.
+        let mut centre = ring.centre(node.id);
+        if node.id.index() == 0 && canvas.interaction.hidden.leaves_only_ring() {
+            centre.1 -= 0.8 * ring.radius;
+        }
         while !lines.is_empty() {
             let width = lines.iter().map(Line::width).fold(0.0, f64::max);
             let size = [width, LINE_HEIGHT * lines.len() as f64];
-            if let Some((area, anchor)) = claim_space(ring, ring.centre(node.id), size, obstacles) {
+            if let Some((area, anchor)) = claim_space(ring, centre, size, obstacles) {
                 svg.with_parent(test_group(&format!("role-{}", node.name)), |svg| {
                     let x = area.x - aligned_left(0.0, width, anchor);
                     for (row, line) in lines.iter().enumerate() {
@@ -51,6 +58,18 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &StateCanvas, ring: &Ring, obstacles: 
             lines.pop();
         }
     }
+}
+
+/// Removes the lines about hidden parts. A node's poor health is always named.
+fn remove_hidden(lines: &mut Vec<Line>, canvas: &StateCanvas, node: &Node) {
+    let shows = |part| canvas.interaction.shows(part);
+    let has_votes = lines.iter().any(|line| matches!(line, Line::Votes(..)));
+    lines.retain(|line| match line {
+        Line::Title(..) => shows(Parts::ROLES) || node.health != Health::Up,
+        _ if has_votes => shows(Parts::VOTES),
+        // The details speak of terms, or compete with a picture that is kept simple.
+        _ => shows(Parts::ROLES) && shows(Parts::TERMS),
+    });
 }
 
 fn is_notable(node: &Node) -> bool {

@@ -12,6 +12,7 @@ use crate::drawing::{
     Point, draw_crown, draw_difference_mark, draw_label, fit_label, small_style, text_width,
 };
 use crate::layout::card::health_names;
+use crate::pictures::Parts;
 use crate::pictures::canvas::{Canvas, ClickAction, clickable};
 use crate::text::Text;
 use crate::wording::vocabulary::Vocabulary;
@@ -147,7 +148,7 @@ impl Disc<'_> {
         if node.differs {
             draw_difference_mark(svg, ring.disc(node.id), ring.radius);
         }
-        if node.wears_crown() {
+        if node.wears_crown() && canvas.interaction.shows(Parts::ROLES) {
             let crown = ring.crown(node.id);
             let fill = if node.stale { Colour::Panel } else { colour };
             draw_crown(
@@ -211,13 +212,13 @@ impl Disc<'_> {
             Role::Follower => [Colour::Text, Colour::MutedText],
             _ => [Colour::Text; 2],
         };
-        let has_term = radius >= 17.0;
+        let has_term = radius >= 17.0 && self.canvas.interaction.shows(Parts::TERMS);
         let size = (0.55 * radius)
             .min(2.8 * radius / node.name.chars().count() as f64)
             .clamp(11.0, 18.0)
             .round();
         let style = TextStyle::new(size, name_colour).bold().centred();
-        let baseline = if has_term { y - 1.0 } else { y + 4.0 };
+        let baseline = if has_term { y - 1.0 } else { y + (0.36 * size).floor().max(4.0) };
         draw_label(svg, (x, baseline), style, (2.0 * radius - 4.0).max(24.0), &node.name);
         if has_term {
             let named = named_term(vocabulary, node);

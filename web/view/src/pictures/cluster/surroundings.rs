@@ -8,7 +8,7 @@ use super::routes::Routes;
 use super::state::{Message, Priority};
 use super::{HEADING_BASELINE, clients, from_frame, nodes};
 use crate::drawing::{TASK_FLOW, heading_style, text_width};
-use crate::pictures::Canvas;
+use crate::pictures::{Canvas, Parts};
 use crate::text::Text;
 use switchyard_api::trace::Site;
 use switchyard_api::view::MessageView;
@@ -51,6 +51,7 @@ impl<'a> RunSurroundings<'a> {
         for view in &canvas.frame.view.messages {
             let count = &mut counts[usize::from(view.what.purpose().is_some())];
             if *count < DRAWN_MAX
+                && canvas.interaction.shows(Parts::MESSAGES)
                 && let Some(ends) = Ends::of(view)
                 && let Some(track) = surroundings.track(view, ends)
             {

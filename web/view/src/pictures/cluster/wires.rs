@@ -8,6 +8,7 @@ use super::partition::Partition;
 use super::ring::Ring;
 use super::state::{Node, StateCanvas};
 use crate::drawing::{Point, draw_centred_label, text_width};
+use crate::pictures::Parts;
 use crate::pictures::canvas::{ClickAction, clickable, test_group};
 use crate::text::Text;
 use switchyard_api::consensus::Role;
@@ -57,7 +58,8 @@ impl<'a> Wires<'a> {
     /// Draws the lines and the marks on their cuts.
     pub fn draw(&self, svg: &mut SvgBuilder) {
         // Without any wire in use, the faint mesh shows that the nodes are still connected.
-        let shows_mesh = !self.canvas.state.nodes.iter().any(uses_its_wires);
+        let shows_mesh = self.canvas.interaction.shows(Parts::MESSAGES)
+            && !self.canvas.state.nodes.iter().any(uses_its_wires);
         for wire in self.wires.iter().filter(|wire| wire.is_shown || shows_mesh) {
             let dash = if wire.cuts == INTACT { "" } else { "3 4" };
             let opacity = if wire.is_shown { 1.0 } else { 0.3 };

@@ -6,6 +6,7 @@ use super::{Table, strong_style};
 use crate::drawing::{
     draw_centred_label, draw_label, draw_wrapped, small_style, text_width, title_style,
 };
+use crate::pictures::Parts;
 use crate::pictures::canvas::test_group;
 use crate::pictures::cluster::log_status::range_label;
 use crate::text::Text;
@@ -28,6 +29,10 @@ pub(super) fn draw_legend(svg: &mut SvgBuilder, table: &Table, area: Area) {
         inner.width,
         canvas.translate(Text::LogsTitle),
     );
+
+    if !canvas.interaction.shows(Parts::COMMIT) {
+        return;
+    }
 
     let is_primary_backup = table.state.elects_by_lease;
     let voters = voter_count(table);
@@ -110,6 +115,7 @@ fn draw_key(svg: &mut SvgBuilder, table: &Table, footer: Area) -> f64 {
     let canvas = table.canvas;
     let leader = table.state.leader().filter(|leader| !leader.replica.peers.is_empty());
     let texts: &[Text] = match leader {
+        _ if !canvas.interaction.shows(Parts::INDEXES) => &[],
         _ if table.state.is_raft => &[Text::LogsMatchMark, Text::LogsNextMark],
         Some(_) => &[Text::LogsAcknowledgedMark],
         None => &[],

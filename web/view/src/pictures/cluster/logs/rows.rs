@@ -6,6 +6,7 @@ use crate::drawing::{
     draw_centred_label, draw_cross, draw_crown, draw_label, draw_label_in, small_style, text_width,
 };
 use crate::pictures::ClickAction;
+use crate::pictures::Parts;
 use crate::pictures::canvas::test_group;
 use crate::pictures::cluster::state::{DiskMark, Node};
 use crate::text::Text;
@@ -93,6 +94,7 @@ impl Group<'_> {
 
         let is_member = |id| self.members.iter().any(|node| node.id == id);
         let known = table.state.leader().map_or(&[][..], |leader| &leader.replica.peers);
+        let known = if table.canvas.interaction.shows(Parts::INDEXES) { known } else { &[] };
         let peers = || known.iter().filter(|peer| is_member(peer.id));
         let matched: Vec<u64> = peers().map(|peer| peer.match_index.0).collect();
         let next: Vec<u64> = if table.state.is_raft {
