@@ -24,6 +24,7 @@
 //! | [`builder`] | a scenario as tiers, with its edits, its load and the plot of a capacity search |
 //! | [`pictures`] | a picture for the whole cluster and for each scenario topic, with its caption and its main adjustable setting |
 //! | [`still`] | figures as SVG |
+//! | [`story`] | runs that stop at chosen points and say a sentence: their files, reading and recording |
 //! | [`panel`], [`embed_layout`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
 //! | [`worker`] | the messages between the page and its background worker |
 
@@ -57,6 +58,7 @@ pub mod layout;
 pub mod builder;
 pub mod pictures;
 pub mod still;
+pub mod story;
 pub mod panel;
 pub mod embed_layout;
 pub mod share;

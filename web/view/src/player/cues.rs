@@ -3,7 +3,7 @@
 
 use super::{BATCH_STEPS, Player};
 use crate::cue::playback_start;
-use crate::speed::TimeRemainder;
+use crate::speed::{Speed, TimeRemainder};
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
 use switchyard_api::session::AdvanceOutcome;
@@ -28,13 +28,43 @@ impl Player {
             self.pause_at(target);
             return true;
         }
+        self.play_to(target);
+        true
+    }
+
+    /// Plays to `target` at a speed that takes a few seconds, unless the user has chosen one.
+    pub(crate) fn play_briefly_to(&mut self, target: Time) {
+        const PLAYBACK_MIN_US: u64 = 1_500_000;
+        if !self.is_speed_chosen {
+            let length = target.since(self.session.borrow().now()).min(Duration::from_secs(86_400));
+            self.speed = Speed::for_playback_time(length, PLAYBACK_MIN_US);
+            self.slow_motion.override_speed();
+        }
+        self.play_to(target);
+    }
+
+    /// Plays from the current time, and pauses at `target`.
+    pub(crate) fn resume_to(&mut self, target: Time) {
+        self.set_playing(true);
+        self.target_cue = self.playing.then_some(target);
+    }
+
+    /// Pauses at `at`, on a branch that has no later inputs.
+    pub(crate) fn rewind_to(&mut self, at: Time) {
+        self.pause_at(at);
+        let has_later_inputs = self.session.borrow().inputs().iter().any(|step| step.at > at);
+        if has_later_inputs {
+            self.fork();
+        }
+    }
+
+    fn play_to(&mut self, target: Time) {
+        let now = self.session.borrow().now();
         let from = playback_start(now, target, Duration(self.speed.simulated_micros(1)));
         if from > now {
             self.seek(from);
         }
-        self.set_playing(true);
-        self.target_cue = self.playing.then_some(target);
-        true
+        self.resume_to(target);
     }
 
     /// Goes back to the previous cue, or to the start.

@@ -1,0 +1,32 @@
+version: 1
+title:
+  en: Can refusing calls help a server?
+  zh: 拒绝调用能帮服务器恢复吗？
+scenario: circuit-breaker
+exact: true
+steps:
+  - after: 2500ms
+    say:
+      en: Every call passes a circuit breaker, which counts how many of them fail.
+      zh: 每次调用都要经过熔断器，它统计有多少调用失败。
+  - when: w1 is paused
+    after: 2500ms
+    say:
+      en: The server has stalled. Calls time out, and their retries make the queue longer.
+      zh: 服务器停顿了。调用接连超时，重试又让队列变得更长。
+  - when: failures.breaker_open >= 1
+    say:
+      en: Too many calls have failed, so the breaker opens and refuses new ones at once.
+      zh: 失败的调用太多，熔断器断开，新的调用立即被拒绝。
+  - when: w1 is idle
+    say:
+      en: With no new calls coming, the server has worked off its backlog.
+      zh: 没有新的调用进来，服务器清空了积压。
+  - when: w1 is busy
+    say:
+      en: After four seconds, the breaker lets three trial calls through.
+      zh: 四秒之后，熔断器放行三次试探调用。
+  - after: 4s
+    say:
+      en: They succeeded, so the breaker is closed again. Refusing a few calls saved the rest.
+      zh: 试探成功，熔断器重新闭合。拒绝少数调用，保住了其余的调用。

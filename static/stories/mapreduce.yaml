@@ -1,0 +1,29 @@
+version: 1
+title:
+  en: Can a copy overtake the slowest task?
+  zh: 备份任务能赶超最慢的任务吗？
+scenario: mapreduce
+exact: true
+steps:
+  - after: 20s
+    say:
+      en: This job has 64 map tasks. No reduce task can start until all of them are done.
+      zh: 这个作业有 64 个 map 任务。它们全部完成后，reduce 任务才能开始。
+  - after: 93s
+    point: map-50
+    say:
+      en: "map-50 is a straggler: it takes eight times as long, and would hold up the whole job."
+      zh: map-50 是个慢任务：耗时是正常的八倍，会拖住整个作业。
+  - when: batch.copies >= 1
+    after: 1s
+    say:
+      en: A processor is idle, so the scheduler starts a copy of map-50 on another node.
+      zh: 正好有处理器空闲，调度器就在另一个节点上启动了 map-50 的副本。
+  - when: batch.copies_won >= 1
+    say:
+      en: The copy finishes first. The original is cancelled, and the reduce tasks start.
+      zh: 副本先完成了。原任务被取消，reduce 任务随即开始。
+  - when: batch.done >= 1
+    say:
+      en: Three later copies lost their races, yet the job took 206 s instead of 362 s.
+      zh: 后来的三个副本都没跑赢原任务，但作业用时仍从 362 秒降到了 206 秒。

@@ -1,0 +1,54 @@
+//! Stories: real runs that stop at chosen points, say one sentence, and wait for the reader.
+//!
+//! A step is a breakpoint with a caption. [`Story`] is the contents of a file or a link, [`Reading`]
+//! leads a [`Player`](crate::player::Player) through it, and [`Recording`] makes one from a run.
+//! Stories are untrusted: their sizes are limited, and so is the work of finding a step.
+
+mod file;
+mod plan;
+mod reading;
+mod recording;
+#[cfg(test)]
+mod tests;
+
+pub use file::{STEPS_MAX, Story, StoryStep, TEXT_CHARS_MAX};
+pub use reading::{Limits, Progress, Reading};
+pub use recording::{Recording, Trigger};
+
+use crate::frame::Frame;
+
+/// The key of the story that introduces Raft on the sandbox.
+pub const OPENING_STORY: &str = "raft";
+
+/// The built-in scenarios that have a story with the same key in `static/stories`.
+const SCENARIO_STORIES: [&str; 12] = [
+    "figure-8",
+    "paxos-duel",
+    "lying-disk",
+    "detect-swim",
+    "metastable",
+    "circuit-breaker",
+    "sessions-ketama",
+    "kube-funnel",
+    "convoy-fcfs",
+    "easy-backfilling",
+    "gang-deadlock",
+    "mapreduce",
+];
+
+/// The protocols that have a story with the same key.
+const PROTOCOL_STORIES: [&str; 3] = [OPENING_STORY, "zab", "vr"];
+
+/// Returns the keys of all built-in stories.
+pub fn builtin_keys() -> impl Iterator<Item = &'static str> {
+    PROTOCOL_STORIES.into_iter().chain(SCENARIO_STORIES)
+}
+
+/// Returns the key of the story about the built-in `scenario`, or else about the protocol of the
+/// sandbox in `frame`.
+pub fn key_for(scenario: Option<&str>, is_sandbox: bool, frame: &Frame) -> Option<&'static str> {
+    let session = frame.session();
+    let protocol = session.model().control().as_ref().map(|control| control.key());
+    let wanted = if is_sandbox { protocol } else { scenario }?;
+    builtin_keys().find(|key| *key == wanted)
+}
