@@ -20,6 +20,7 @@ mod system_picture;
 mod experiment;
 mod legibility;
 mod presentation_mode;
+mod stories;
 mod jobs;
 mod opening;
 mod loading;

@@ -19,6 +19,7 @@ mod knob;
 mod frame_loop;
 mod time_travel;
 mod presentation;
+mod story;
 mod racing;
 mod picture;
 mod script;
@@ -180,7 +181,7 @@ impl Component for App {
         let mut knob_comparison = KnobComparison::default();
         knob_comparison.update(&frame, ui.knob.as_ref(), ui.base_builtin_key(), ui.lang);
 
-        let app = Self {
+        let mut app = Self {
             frame,
             knob_comparison,
             player,
@@ -216,6 +217,7 @@ impl Component for App {
             fullscreen_listener: None,
         };
         app.apply_theme();
+        app.open_story_from_url(cx);
         app
     }
 
@@ -277,6 +279,7 @@ impl Component for App {
                     && browser::focus_matches(".side :focus-visible");
                 self.on_command(cx, *command);
             }
+            Msg::Shortcut(action) if self.on_story_shortcut(action.verb) => {}
             Msg::Shortcut(action) => {
                 let action_context = ActionContext::new(&self.frame, &self.ui);
                 match action_context.command(action) {
@@ -372,6 +375,7 @@ impl App {
     /// builder, the exercise grade and the events for the host page.
     fn refresh_frame(&mut self) {
         self.is_paint_due = true;
+        self.follow_story();
         self.frame = self.player.frame();
         if self.ui.mode.shows_run() {
             self.knob_comparison.update(

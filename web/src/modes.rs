@@ -12,3 +12,4 @@ pub mod builder;
 pub mod brief;
 // Presentation mode.
 pub mod present;
+pub mod story;

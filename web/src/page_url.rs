@@ -28,6 +28,12 @@ pub fn exercise_parameter() -> Option<String> {
     parameter_in(&fragment(), "exercise").or_else(|| parameter("exercise"))
 }
 
+/// Returns the URL's `story` parameter: the key, link or text of the story to open. The playground
+/// reads only the fragment, which it overwrites when the reader leaves the story.
+pub fn story_parameter() -> Option<String> {
+    if is_embedded() { parameter("story") } else { parameter_in(&fragment(), "story") }
+}
+
 /// Returns whether the URL has an empty `student` parameter, which means that the student must type
 /// an ID.
 pub fn prompts_for_student_id() -> bool {

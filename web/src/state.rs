@@ -20,6 +20,7 @@ pub mod builder;
 pub mod brief;
 // Presentation mode.
 pub mod present;
+pub mod story;
 pub mod saved;
 // Prompts that offer to restore or export a run.
 pub mod offer;

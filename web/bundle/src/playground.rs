@@ -64,6 +64,18 @@ pub fn write_page(root: &Path, site: &Path, profile: Profile, engine: &str) -> R
     if unpacker.is_some() {
         packed::write(site, &name, &program.wasm)?;
     }
+    copy_stories(root, site)?;
     let written = WrittenProgram { name, bytes: program.wasm.len() };
     entry_pages::write(site, &page::write(root, site, &written, engine, unpacker.as_deref())?)
+}
+
+/// Copies the built-in stories, which the playground fetches when one is opened.
+fn copy_stories(root: &Path, site: &Path) -> Result<()> {
+    let folder = site.join("stories");
+    fs::create_dir_all(&folder)?;
+    for entry in fs::read_dir(root.join("static/stories"))? {
+        let entry = entry?;
+        fs::copy(entry.path(), folder.join(entry.file_name()))?;
+    }
+    Ok(())
 }

@@ -99,9 +99,9 @@ impl App {
         }
     }
 
-    /// Records that the run has unsaved changes, unless the page is embedded.
+    /// Records that the run has unsaved changes, unless the page is embedded or tells a story.
     pub(super) fn mark_dirty(&mut self) {
-        self.autosave.is_dirty = self.ui.embed.is_none();
+        self.autosave.is_dirty = self.ui.embed.is_none() && self.ui.story.is_none();
     }
 
     /// Schedules an autosave after `DEBOUNCE_MS` if there are unsaved changes and none is

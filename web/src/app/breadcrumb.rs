@@ -66,6 +66,7 @@ pub fn describe_command(command: &Command) -> String {
         Command::Cluster(_) => "cluster",
         // The presentation mode, for teaching.
         Command::Present(_) => "present",
+        Command::Story(_) => "story",
         Command::Saved(_) => "keep",
         Command::StartScenario(..)
         | Command::SetJumpTarget(_)

@@ -64,7 +64,8 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         return player;
     }
 
-    let fragment = if builtin_index.is_some() { String::new() } else { fragment };
+    let names_run = builtin_index.is_some() || page_url::story_parameter().is_some();
+    let fragment = if names_run { String::new() } else { fragment };
     if let Some(dump) = ClusterDump::from_link(&fragment) {
         ui.mode.open_cluster(dump);
     } else if !fragment.is_empty() {
@@ -141,6 +142,9 @@ impl App {
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
         panic_report::record_action(describe_command(&command));
+        if self.is_taken_by_story(&command) {
+            return;
+        }
         self.track_command(&command);
         if self.ui.mode.cluster().is_some() {
             self.close_cluster_view_if_needed(&command);
@@ -184,6 +188,7 @@ impl App {
             Command::Columns(request) => self.on_columns_request(cx, request),
             Command::ReadFailed(name, detail) => self.show_file_error(&name, &detail),
             Command::TryPolicy(input) => self.try_policy(cx, input),
+            Command::Reset if self.ui.embed.is_some() && self.open_story_from_url(cx) => {}
             Command::Reset => self.reset_embed_or_exercise(),
             Command::SetStudent(id) => self.set_student(&id),
             Command::Saved(request) => self.on_save_command(cx, request),
@@ -206,6 +211,7 @@ impl App {
             Command::Jobs(request) => self.on_jobs_request(request),
             Command::Script(request) => self.on_script_request(request),
             Command::Present(request) => self.on_presentation_request(cx, request),
+            Command::Story(request) => self.on_story_request(cx, request),
             // A race compares sets of policies, called lanes, side by side.
             Command::Race(open) => self.set_race_open(open),
             Command::RaceExactPredictor => self.race_exact_predictor(),
@@ -451,6 +457,8 @@ impl App {
         ui.builtin_index = builtin_index;
         ui.scaled_workers = scaled_workers;
         ui.knob = None;
+        ui.story = None;
+        ui.awaited_story = None;
         ui.takeover = Takeover::NotOffered;
         ui.forget_event();
     }
@@ -508,6 +516,7 @@ impl App {
     pub(super) fn write_url_fragment(&mut self) -> Result<String, usize> {
         self.player.reach_playhead();
         let fragment = match &self.ui.mode {
+            _ if let Some(address) = self.ui.story_address() => format!("story={address}"),
             Mode::Cluster { dump, .. } => dump.fragment(),
             // The design stays in the browser, so a link to a brief does not give it away.
             Mode::Brief(state) => page_url::exercise_fragment(&state.assignment.link()),
@@ -543,11 +552,19 @@ impl App {
             library::builtin_index(&std::mem::replace(&mut self.last_fragment, fragment.clone()))
                 .is_some();
 
+        if self.open_story_from_url(cx) {
+            return;
+        }
+        let was_in_story = self.ui.story_address().is_some();
+        self.leave_story();
+
         // Going back from the first chosen scenario yields an empty fragment, which means the
         // opening scenario.
-        let builtin_index = page_url::scenario_key()
-            .and_then(|key| library::builtin_index(&key))
-            .or((fragment.is_empty() && was_builtin).then(library::opening_index));
+        let builtin_index =
+            page_url::scenario_key()
+                .and_then(|key| library::builtin_index(&key))
+                .or((fragment.is_empty() && (was_builtin || was_in_story))
+                    .then(library::opening_index));
         if let Some(scenario) = builtin_index.and_then(library::builtin_config) {
             self.begin_scenario(Ok(scenario), "");
             return self.player.set_playing(!browser::prefers_reduced_motion());

@@ -186,7 +186,7 @@ impl App {
                 self.player.set_playing(false);
                 self.player.seek(to);
             }
-            HostCommand::Reset => self.reset_embed_or_exercise(),
+            HostCommand::Reset => self.on_command(cx, Command::Reset),
             HostCommand::State => {}
             HostCommand::LoadVariant(link) => result = self.replace_run(link),
             HostCommand::Theme(theme) => {

@@ -12,11 +12,12 @@ use switchyard_api::exercise::Assignment;
 use switchyard_api::import::UnsupportedFormat;
 use switchyard_api::import::table::{ColumnChooser, ColumnMap};
 use switchyard_view::library::{self, OpenResult};
+use switchyard_view::story::Story;
 use switchyard_view::text::Text;
 use yew::Context;
 
 impl App {
-    /// Opens a file as a script, a link, an exercise, a list of saved runs or a scenario.
+    /// Opens a file as a script, a link, an exercise, a story, a list of saved runs or a scenario.
     pub(super) fn open_file(&mut self, cx: &Context<Self>, name: String, bytes: Vec<u8>) {
         if name.ends_with(".rhai") {
             return self.open_script(&name, &bytes);
@@ -31,6 +32,9 @@ impl App {
                 Ok(exercise) => self.begin_exercise(exercise),
                 Err(detail) => self.show_file_error(&name, &detail),
             };
+        }
+        if let Some(text) = str::from_utf8(&bytes).ok().filter(|text| Story::is_file(text)) {
+            return self.begin_story(&Story::link_to(text), Ok(text.to_owned()));
         }
         if file::is_saved_run_list(&bytes) {
             return self.on_save_command(cx, SaveCommand::Import(name, bytes));

@@ -22,10 +22,11 @@ use crate::modes::cluster::cluster;
 use crate::modes::compare::compare;
 use crate::modes::exercise;
 use crate::modes::jobs::jobs;
-use crate::modes::present::present;
+use crate::modes::present::{present, presentation_frame};
 use crate::modes::protocols::{ProtocolChooser, broken_rule_notice, protocols};
 use crate::modes::race::race;
 use crate::modes::script::editor;
+use crate::modes::story::{recorder::recorder, story_page};
 use crate::panels::panels;
 use crate::shell::files::{has_files, open_dropped};
 use crate::shell::headline::headline;
@@ -55,6 +56,19 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
     let embed = ui.embed;
     let shows_exercise = !is_covered && ui.mode.brief().is_none();
     let active_exercise = if shows_exercise { ui.exercise.as_ref() } else { None };
+
+    if ui.story_address().is_some() {
+        let bar = match ui.presentation {
+            Some(presentation) => presentation_frame(scene, presentation),
+            None if embed.is_some() => embedding::heading(scene),
+            None => top_bar(scene),
+        };
+        return html! {
+            <div class="page story" data-playing={frame.playing.to_string()} ondragover={on_drag(scene, true)} ondrop={drop_file(scene)}>
+                { for [bar, story_page(scene, announcement), dialog(scene), banner(scene), toast_view(scene)] }
+            </div>
+        };
+    }
 
     if let Some(presentation) = ui.presentation {
         return html! {
@@ -106,6 +120,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
             if ui.mode.shows_run() && embed.is_none_or(|embed| embed.controls) { { playback_bar(scene, faults) } }
             if embed.is_some() { { embedding::footer(scene) } }
             <p class="unseen" role="status" data-testid="aloud">{ announcement }</p>
+            if ui.shows_recorder { { ui.recorder.as_ref().map(|state| recorder(scene, state)) } }
             <Tooltip ..scene.clone() />
             { dialog(scene) }
             { banner(scene) }

@@ -25,7 +25,14 @@ const GROUPS: [&[(&str, &str)]; 4] = [
         ("open", "browse"),
         ("saved", "saved"),
     ],
-    &[("present", "present"), ("export", "export"), ("embed", "embed"), ("make", "make")],
+    &[
+        ("story", "menu-story"),
+        ("record", "record"),
+        ("present", "present"),
+        ("export", "export"),
+        ("embed", "embed"),
+        ("make", "make"),
+    ],
     PLAYBACK_GROUP,
     &[("palette", "open-palette"), ("help", "help"), ("language", "language")],
 ];

@@ -59,7 +59,6 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
     let has_task_classes = !view.classes.is_empty();
     html! {
         <>
-            <Stylesheet text={STYLESHEET} />
             <main class="parts">
                 <div class="said" aria-live="polite">{ caption_html }</div>
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
@@ -72,6 +71,16 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
                 </section>
             </main>
             { footer(scene) }
+            { presentation_frame(scene, present) }
+        </>
+    }
+}
+
+/// Renders what a presented run and a presented story share: their sizes, and the black screen.
+pub fn presentation_frame(scene: &Scene, present: Presentation) -> Html {
+    html! {
+        <>
+            <Stylesheet text={STYLESHEET} />
             if present.blank { <button class="blank" data-testid="blank" aria-label={scene.translate(Text::PresentBlank)} onclick={scene.command_callback(Command::Present(PresentRequest::Blank))}></button> }
         </>
     }

@@ -34,7 +34,8 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
     }
     let name = key_name(&key, event.shift_key());
     if let Some(action_key) = remote_control_action(&name) {
-        return if browser::is_presenting() { find_action(action_key) } else { None };
+        let has_cues = browser::is_presenting() || browser::element_exists("story");
+        return if has_cues { find_action(action_key) } else { None };
     }
     ACTIONS.iter().find(|action| action.shortcuts.contains(&name.as_str()))
 }
@@ -55,8 +56,8 @@ pub fn forward_slide_keys(document: &Document) -> EventListener {
     })
 }
 
-/// Returns the action key bound to a key of a presenter's remote. Outside presentation mode, the
-/// page keys scroll instead.
+/// Returns the action key bound to a key of a presenter's remote. Outside presentations and
+/// stories, the page keys scroll instead.
 fn remote_control_action(name: &str) -> Option<&'static str> {
     match name {
         // A cue is a point at which a presentation pauses.

@@ -5,6 +5,7 @@
 //! appear in the event list. The numbers in a sentence keep up with the picture.
 
 use crate::browser;
+use crate::state::story::StoryRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::scenario_headline_text;
 use crate::widgets::icons::icon;
@@ -14,6 +15,7 @@ use switchyard_api::subject::PictureKind;
 use switchyard_view::frame::SystemRun;
 use switchyard_view::pictures::{Picture, run_summary};
 use switchyard_view::script::role_for_picture;
+use switchyard_view::story::OPENING_STORY;
 use switchyard_view::text::Text;
 use switchyard_view::wording::caption::StageCaption;
 use yew::{Component, Context, Html, html};
@@ -108,6 +110,20 @@ fn picture_buttons(scene: &Scene) -> Html {
     }
 }
 
+/// Renders the button that opens the story of the scenario. The opening screen has enough controls
+/// already, so it offers its story in the menu.
+fn story_button(scene: &Scene) -> Option<Html> {
+    let ui = &scene.ui;
+    let key = ui.story_key(&scene.frame).filter(|key| *key != OPENING_STORY)?;
+    if ui.embed.is_some() || ui.exercise.is_some() || ui.mode.editor().is_some() {
+        return None;
+    }
+    let onclick = scene.command_callback(Command::Story(StoryRequest::Open(key)));
+    Some(
+        html! { <button class="plain main tell" data-testid="open-story" {onclick}>{ scene.translate(Text::StoryAction) }</button> },
+    )
+}
+
 impl Component for Caption {
     type Message = ();
     type Properties = Scene;
@@ -163,7 +179,7 @@ impl Component for Caption {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let StageCaption { text, detail } = &self.caption;
-        if scene.ui.presentation.is_some() {
+        if scene.ui.presentation.is_some() || scene.ui.story.is_some() {
             return html! { <><p data-testid="said">{ text }</p><p data-testid="said-more">{ detail }</p></> };
         }
         let shows_details = scene.ui.shows_details();
@@ -171,6 +187,7 @@ impl Component for Caption {
         html! {
             <div class="caption">
                 <p data-testid="narration"><strong>{ text }</strong>if !detail.is_empty() { { " " }<span>{ detail }</span> }</p>
+                { story_button(scene) }
                 if scene.ui.has_picture(&scene.frame) { { picture_buttons(scene) } }
                 if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && scene.ui.mode.editor().is_none() {
                     <button class="plain boxed" data-testid="closer" aria-pressed={shows_details.to_string()} onclick={scene.command_callback(Command::ShowDetails(!shows_details))}>

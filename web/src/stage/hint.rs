@@ -16,6 +16,7 @@ pub(super) fn applies(frame: &Frame, ui: &Ui) -> bool {
     ui.picture_kind(frame) == PictureKind::Cluster
         && frame.view.control.len() > 1
         && ui.presentation.is_none()
+        && ui.story.is_none()
         && picture_offers(frame, ui, "partition")
 }
 

@@ -157,6 +157,9 @@ impl Drawing {
         }
         let kind = ui.picture_kind(frame);
         let size_max = match kind {
+            PictureKind::Cluster if ui.hidden_parts(frame).leaves_only_ring() => {
+                Canvas::LONE_RING_SIZE_MAX
+            }
             _ if !is_presented => Canvas::SIZE_MAX,
             PictureKind::Cluster => PRESENTED_CLUSTER_SIZE_MAX,
             _ => PRESENTED_SIZE_MAX,
@@ -172,6 +175,7 @@ fn interaction(frame: &Frame, ui: &Ui) -> Interaction {
         selected: ui.selected.part(),
         keeps_workers: ui.embed.is_none(),
         zoom: ui.picture.zoom,
+        hidden: ui.hidden_parts(frame),
         reduced_motion: browser::prefers_reduced_motion(),
         ..Interaction::default()
     };
@@ -180,7 +184,7 @@ fn interaction(frame: &Frame, ui: &Ui) -> Interaction {
     }
     let state = ui.picture;
     Interaction {
-        selected: ui.selected_part(),
+        selected: ui.selected_part().or_else(|| ui.story.as_ref()?.pointed()),
         hovered: state.target,
         marked: state.marked,
         shows_hint: !state.is_used && hint::applies(frame, ui),

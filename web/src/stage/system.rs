@@ -50,7 +50,7 @@ pub fn headline_bar(scene: &Scene) -> Html {
 }
 
 /// Renders the picture on the stage of the playground or of an embedded figure.
-pub(super) fn picture(scene: &Scene) -> Html {
+pub fn picture(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let is_whole = ui.embed.is_none_or(|embed| !embed.main_only);
     let is_plain_run = ui.exercise.is_none() && ui.mode.editor().is_none();

@@ -21,6 +21,7 @@ use super::offer::SaveCommand;
 use super::present::PresentRequest;
 use super::script::ScriptRequest;
 use super::selection::SelectedItem;
+use super::story::StoryRequest;
 use super::ui::{Dialog, Ui};
 use history::{compare, jump, redo, undo};
 use node::{
@@ -56,6 +57,8 @@ pub struct ActionContext<'a> {
     pub has_exercise: bool,
     /// Whether presentation mode is on.
     pub is_presenting: bool,
+    /// The key of the built-in story about the run.
+    pub story_key: Option<&'static str>,
     /// Whether the stage (the page's animated area) shows the scenario's own picture, or `None` if
     /// no picture is available.
     pub shows_picture: Option<bool>,
@@ -73,6 +76,7 @@ impl<'a> ActionContext<'a> {
             embedded: ui.embed.is_some(),
             has_exercise: ui.exercise.is_some(),
             is_presenting: ui.presentation.is_some(),
+            story_key: ui.story_key(frame),
         }
     }
 
@@ -187,6 +191,12 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
             || unavailable(context, Text::NoPicture),
             |shown| Ok(Command::ShowPicture(!shown)),
         ),
+        Verb::Story => context.story_key.map_or_else(
+            || unavailable(context, Text::StoryNone),
+            |key| Ok(Command::Story(StoryRequest::Open(key))),
+        ),
+        Verb::Record if context.embedded => unavailable(context, Text::AlreadyEmbedded),
+        Verb::Record => Ok(Command::Story(StoryRequest::Record)),
         Verb::Present => present(context),
         Verb::PresentToggleTheme => when_presenting(context, PresentRequest::ToggleDark),
         Verb::Blank => when_presenting(context, PresentRequest::Blank),

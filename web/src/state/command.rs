@@ -14,6 +14,7 @@ use super::present::PresentRequest;
 use super::race::{LaneRequest, RaceTab, SweepRequest};
 use super::script::ScriptRequest;
 use super::selection::SelectedItem;
+use super::story::StoryRequest;
 use super::ui::{Dialog, Pane};
 use switchyard_api::clock::Time;
 use switchyard_api::ids::Seq;
@@ -160,6 +161,8 @@ pub enum Command {
     Sweep(SweepRequest),
     /// Presents the run to a classroom.
     Present(PresentRequest),
+    /// Opens, follows or records a story.
+    Story(StoryRequest),
     /// Shows or changes the table of jobs.
     Jobs(JobsRequest),
     /// Opens the script editor, or changes the script.

@@ -13,6 +13,7 @@ use super::present::Presentation;
 use super::race::Race;
 use super::script::EditorState;
 use super::selection::{SelectedItem, Selection};
+use super::story::Recorder;
 use std::ops::Range;
 use std::rc::Rc;
 use switchyard_api::ids::Seq;
@@ -24,7 +25,8 @@ use switchyard_view::embed_layout::EmbedLayout;
 use switchyard_view::frame::{Frame, StageSide};
 use switchyard_view::library;
 use switchyard_view::panel::Tab;
-use switchyard_view::pictures::ClickAction;
+use switchyard_view::pictures::{ClickAction, Parts};
+use switchyard_view::story::{self, Reading};
 use switchyard_view::text::{Lang, Text, scenario_title};
 use switchyard_view::theme::Theme;
 
@@ -180,6 +182,14 @@ pub struct Ui {
     pub exercise: Option<Rc<ActiveExercise>>,
     /// The presentation settings, while presentation mode is on.
     pub presentation: Option<Presentation>,
+    /// The story that is being read, which replaces everything below the top bar.
+    pub story: Option<Reading>,
+    /// The address of the story that is being loaded.
+    pub awaited_story: Option<String>,
+    /// The story that is being recorded. It outlasts its form and its run, which Undo restores.
+    pub recorder: Option<Rc<Recorder>>,
+    /// Whether the form of the recorder is open.
+    pub shows_recorder: bool,
     /// The race (policy comparison), which is an overlay on the mode.
     pub race: Option<Race>,
     /// The category of events that the jump actions seek to.
@@ -227,6 +237,7 @@ impl Ui {
     pub fn precomputes_run(&self) -> bool {
         let may_pose_question = self.embed.is_some_and(|embed| !embed.headline)
             || self.exercise.is_some()
+            || self.story.is_some()
             || self.presentation.is_some();
         let is_hidden = !self.mode.shows_run();
         !(may_pose_question && self.mode.brief().is_none()
@@ -257,6 +268,7 @@ impl Ui {
         let session = frame.session();
         let title = Some(session.model().title()).filter(|title| !title.is_empty());
         (self.mode.cluster().map(|_| lang.translate(Text::ClusterTitle)))
+            .or_else(|| Some(self.story.as_ref()?.story.title.translate(lang.tag())))
             .or_else(|| self.exercise.as_ref()?.title(lang))
             .or_else(|| self.mode.editor().map(|_| lang.translate(Text::ScriptTitle)))
             .or_else(|| scenario_title(lang, self.base_builtin_key()?))
@@ -329,7 +341,32 @@ impl Ui {
 
     /// Returns whether selecting an item opens the inspector.
     pub fn has_inspector(&self) -> bool {
-        self.embed.is_none() && self.presentation.is_none() && self.exercise.is_none()
+        self.embed.is_none()
+            && self.presentation.is_none()
+            && self.exercise.is_none()
+            && self.story.is_none()
+    }
+
+    /// Returns the key or the link of the story that is being read or loaded.
+    pub fn story_address(&self) -> Option<&str> {
+        self.awaited_story.as_deref().or(self.story.as_ref().map(|reading| &*reading.address))
+    }
+
+    /// Returns the key of the built-in story about the run in `frame`.
+    pub fn story_key(&self, frame: &Frame) -> Option<&'static str> {
+        story::key_for(self.base_builtin_key(), self.is_sandbox, frame)
+    }
+
+    /// Returns the parts that the picture leaves out: for a story, or for the newest recorded step
+    /// while the run rests there.
+    pub fn hidden_parts(&self, frame: &Frame) -> Parts {
+        match (&self.story, &self.recorder) {
+            (Some(reading), _) => reading.hidden(),
+            (_, Some(recorder)) if self.shows_recorder => {
+                recorder.recording.hidden_at(frame.view.now)
+            }
+            _ => Parts::NONE,
+        }
     }
 
     /// Returns whether the inspector is open.

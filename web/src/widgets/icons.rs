@@ -15,7 +15,7 @@ pub fn icon(name: &str) -> Html {
         "step-back" => "M10 3v10L3 8zM11.5 3h2v10h-2z",
         "play" => "M4 2.5v11L13.5 8z",
         "pause" => "M4 3h3v10H4zM9 3h3v10H9z",
-        "step" => "M6 3v10l7-5zM2.5 3h2v10h-2z",
+        "step" | "story" => "M6 3v10l7-5zM2.5 3h2v10h-2z",
         "end" => "M11 3h2v10h-2zM3 3v10l7-5z",
         "slower" => "M3 7h10v2H3z",
         "faster" | "new" => "M7 3h2v4h4v2H9v4H7V9H3V7h4z",
@@ -27,7 +27,7 @@ pub fn icon(name: &str) -> Html {
             "M8 0a8 8 0 1 0 0 16A8 8 0 0 0 8 0zm0 6.7l2.3-2.3 1.3 1.3L9.3 8l2.3 2.3-1.3 1.3L8 9.3l-2.3 2.3-1.3-1.3L6.7 8 4.4 5.7l1.3-1.3z"
         }
         "theme" => "M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z",
-        "edit" | "make" => "M11.2 2.2l2.6 2.6-8 8L2.5 13.5l.7-3.3z",
+        "edit" | "make" | "record" => "M11.2 2.2l2.6 2.6-8 8L2.5 13.5l.7-3.3z",
         "widen" => {
             "M2 2h5v1.6H4.7L7.5 6.4 6.4 7.5 3.6 4.7V7H2zM14 14H9v-1.6h2.3L8.5 9.6l1.1-1.1 2.8 2.8V9H14z"
         }

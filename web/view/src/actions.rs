@@ -101,6 +101,8 @@ verbs! {
     Cluster "cluster" ClusterTitle Page [];
     // Switches the main view between the topic's picture and the whole cluster.
     SwitchStage "switch-stage" SwitchStage Page [];
+    Story "story" StoryAction Page [];
+    Record "record" RecorderAction Page [];
     Present "present" PresentAction Page ["z"];
     PresentToggleTheme "room" PresentToggleTheme Page [];
     Blank "blank" PresentBlank Page [];

@@ -76,7 +76,7 @@ fn figure_element_api() -> [BTreeSet<String>; 3] {
 #[test]
 fn guide_tables_match_the_element_api() {
     let [attributes, methods, events] = figure_element_api();
-    assert!(attributes.len() == 13, "{attributes:?} {methods:?} {events:?}");
+    assert!(attributes.len() == 14, "{attributes:?} {methods:?} {events:?}");
     assert!(methods.len() == 8, "{attributes:?} {methods:?} {events:?}");
     assert!(events.len() == 4, "{attributes:?} {methods:?} {events:?}");
     for (_, folder) in LANGUAGES {

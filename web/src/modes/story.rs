@@ -1,0 +1,133 @@
+//! The page of a story: the picture, one sentence, and the buttons that lead on and back. It also
+//! serves a presentation and an embedded figure.
+
+pub mod recorder;
+
+use super::protocols::replica_rings;
+use crate::stage::caption::Caption;
+use crate::stage::picture::picture;
+use crate::stage::system;
+use crate::state::story::StoryRequest;
+use crate::state::{Command, Direction, Scene};
+use crate::widgets::stylesheet::Stylesheet;
+use switchyard_view::library::opening_index;
+use switchyard_view::story::{OPENING_STORY, Progress, Reading};
+use switchyard_view::text::Text;
+use yew::{Html, html};
+
+const STYLESHEET: &str = include_str!("story/style.css");
+
+/// Renders the story, or an empty stage while it loads. `announcement` describes the latest event.
+pub fn story_page(scene: &Scene, announcement: &str) -> Html {
+    html! {
+        <>
+            <Stylesheet text={STYLESHEET} />
+            { scene.ui.story.as_ref().map(|reading| contents(scene, reading, announcement)) }
+        </>
+    }
+}
+
+fn contents(scene: &Scene, reading: &Reading, announcement: &str) -> Html {
+    let lang = scene.ui.lang;
+    let drawing = if !scene.frame.protocol_frames.is_empty() {
+        replica_rings(scene)
+    } else if scene.ui.shows_system(&scene.frame) {
+        system::picture(scene)
+    } else {
+        picture(scene)
+    };
+
+    let mut sentence = Vec::new();
+    let mut spoken = String::new();
+    for (piece, is_name) in reading.sentence(lang) {
+        sentence.push(if is_name {
+            html! { <b>{ piece }</b> }
+        } else {
+            piece.into()
+        });
+        spoken += piece;
+    }
+    let notice = match reading.progress() {
+        Progress::Branched => Some(scene.translate(Text::StoryBranched).to_owned()),
+        _ => reading.describe_obstacle(lang),
+    };
+    let telling = if reading.is_narrated() {
+        html! { <Caption ..scene.clone() /> }
+    } else {
+        html! { <p class="story-say" data-testid="story-say">{ for sentence }</p> }
+    };
+
+    html! {
+        <main id="story" data-testid="story" data-step={reading.position().to_string()}>
+            <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">{ drawing }</section>
+            <div class="story-text">{ telling }</div>
+            { buttons(scene, reading) }
+            <p class="unseen" role="status" data-testid="story-aloud">{ notice.clone().unwrap_or(spoken) }</p>
+            <p class="unseen" role="status">{ if reading.is_narrated() { announcement } else { "" } }</p>
+            { footer(scene, reading, notice) }
+        </main>
+    }
+}
+
+/// Returns whether the story is the opening one in the playground, which leads on to the sandbox.
+fn is_opening(scene: &Scene, reading: &Reading) -> bool {
+    &*reading.address == OPENING_STORY && scene.ui.embed.is_none()
+}
+
+/// Returns the command that ends the story.
+fn exit(scene: &Scene, reading: &Reading) -> Command {
+    if is_opening(scene, reading) {
+        Command::OpenBuiltin(opening_index())
+    } else {
+        Command::Story(StoryRequest::Leave)
+    }
+}
+
+/// Renders the two buttons. They stay the same elements in every state, and so keep the focus.
+fn buttons(scene: &Scene, reading: &Reading) -> Html {
+    let progress = reading.progress();
+    let go = |direction| Command::Story(StoryRequest::Move(direction));
+    let has_ended = progress == Progress::Telling && reading.is_at_end();
+    let offers_game = has_ended && is_opening(scene, reading);
+    let (label, command) = match progress {
+        Progress::Stranded => (Text::StoryExplore, Command::Story(StoryRequest::Leave)),
+        _ if offers_game => (Text::StorySandbox, exit(scene, reading)),
+        _ if has_ended => (Text::StoryExplore, exit(scene, reading)),
+        _ => (Text::StoryNext, go(Direction::Forward)),
+    };
+    let has_left = matches!(progress, Progress::Branched | Progress::Stranded);
+    let is_at_start = progress == Progress::Telling && reading.position() == 1;
+
+    html! {
+        <div class="story-buttons">
+            <button class="lead-do secondary" data-testid="story-back" aria-disabled={is_at_start.to_string()} onclick={scene.command_callback(go(Direction::Back))}>
+                { scene.translate(if has_left { Text::StoryReturn } else { Text::StoryBack }) }
+            </button>
+            <button class="lead-do" data-testid="story-next" onclick={scene.command_callback(command)}>{ scene.translate(label) }</button>
+            if offers_game { <a class="lead-do" data-testid="story-game" href="#game">{ scene.translate(Text::StoryGame) }</a> }
+        </div>
+    }
+}
+
+fn footer(scene: &Scene, reading: &Reading, notice: Option<String>) -> Html {
+    let hint = if reading.is_asking() {
+        Text::StoryHintAsk
+    } else if scene.ui.shows_picture(&scene.frame) {
+        Text::StoryHintRun
+    } else {
+        Text::StoryHint
+    };
+    let (position, count) = (reading.position(), reading.story.steps.len());
+    let label = if is_opening(scene, reading) { Text::StorySkip } else { Text::StoryLeave };
+
+    html! {
+        <div class="story-foot">
+            <p data-testid="story-hint" data-notice={notice.is_some().then_some("")}>{ notice.unwrap_or_else(|| scene.translate(hint).to_owned()) }</p>
+            <span data-testid="story-position">
+                <i ~style={format!("--steps:{count};--step:{position}")}></i>
+                { scene.translate_with(Text::StoryPosition, &[&position.to_string(), &count.to_string()]) }
+            </span>
+            <button data-testid="story-leave" onclick={scene.command_callback(exit(scene, reading))}>{ scene.translate(label) }</button>
+        </div>
+    }
+}
