@@ -99,7 +99,7 @@ impl App {
         }
     }
 
-    /// Records that the run has unsaved changes, unless the page is embedded or tells a story.
+    /// Records that the run has unsaved changes, unless it is embedded or a story.
     pub(super) fn mark_dirty(&mut self) {
         self.autosave.is_dirty = self.ui.embed.is_none() && self.ui.story.is_none();
     }

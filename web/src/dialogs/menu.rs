@@ -12,7 +12,8 @@ use switchyard_view::text::Text;
 use yew::{Callback, Html, html};
 
 /// The menu's entries in groups. Each entry is a key in the table of actions and a test ID.
-const GROUPS: [&[(&str, &str)]; 4] = [
+const GROUPS: [&[(&str, &str)]; 5] = [
+    &[("story", "menu-story"), ("record", "record")],
     &[
         ("new", "new"),
         ("build", "open-builder"),
@@ -25,14 +26,7 @@ const GROUPS: [&[(&str, &str)]; 4] = [
         ("open", "browse"),
         ("saved", "saved"),
     ],
-    &[
-        ("story", "menu-story"),
-        ("record", "record"),
-        ("present", "present"),
-        ("export", "export"),
-        ("embed", "embed"),
-        ("make", "make"),
-    ],
+    &[("present", "present"), ("export", "export"), ("embed", "embed"), ("make", "make")],
     PLAYBACK_GROUP,
     &[("palette", "open-palette"), ("help", "help"), ("language", "language")],
 ];

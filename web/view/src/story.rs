@@ -1,8 +1,8 @@
 //! Stories: real runs that stop at chosen points, say one sentence, and wait for the reader.
 //!
-//! A step is a breakpoint with a caption. [`Story`] is the contents of a file or a link, [`Reading`]
-//! leads a [`Player`](crate::player::Player) through it, and [`Recording`] makes one from a run.
-//! Stories are untrusted: their sizes are limited, and so is the work of finding a step.
+//! A step is a breakpoint with a caption. [`Story`] is the contents of a file or a link,
+//! [`Reading`] leads a [`Player`](crate::player::Player) through it, and [`Recording`] makes one
+//! from a run. Stories are untrusted, so their sizes and the work of finding a step are limited.
 
 mod file;
 mod plan;

@@ -187,7 +187,7 @@ fn draw_ring(
     obstacles.lines.extend(partition.lines.iter().cloned());
     svg.with_parent(part("labels").with("pointer-events", "none"), |svg| {
         node_labels::draw(svg, canvas, ring, &mut obstacles);
-        if state.nodes.len() > 1 {
+        if state.nodes.len() > 1 && !canvas.interaction.hidden.leaves_only_ring() {
             draw_hint(svg, canvas, ring, &mut obstacles);
         }
     });

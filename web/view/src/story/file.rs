@@ -37,7 +37,7 @@ pub struct Story {
     pub title: LocalisedText,
     /// The run, with the file's settings applied.
     pub config: RunConfig,
-    /// Whether the sentences describe only the undisturbed run, so that they cannot follow a branch.
+    /// Whether the sentences describe only the undisturbed run, and so follow no branch.
     pub is_exact: bool,
     /// The steps. A story that was read has at least one.
     pub steps: Vec<StoryStep>,

@@ -4,11 +4,12 @@
 mod opening;
 
 use super::*;
-use crate::pictures::Parts;
+use crate::pictures::{Canvas, Parts, Picture};
 use crate::player::Player;
 use crate::text::{Lang, Text};
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::scenario::Input;
+use switchyard_diagram::svg::{Colour, SvgBuilder};
 
 const JUMP: Limits = Limits { reduced_motion: true, is_out_of_time: &|| false };
 const PLAY: Limits = Limits { reduced_motion: false, ..JUMP };
@@ -82,7 +83,6 @@ fn every_built_in_story_plays_to_its_end_in_both_languages() {
             assert_ne!(english, chinese, "{key}, step {number}");
             let step = &reader.reading.story.steps[number - 1];
             assert_eq!(reader.reading.pointed().is_none(), step.point.is_empty(), "{key} {number}");
-            println!("{key} {} {}", reader.state().0, reader.sentence());
             if reader.reading.is_at_end() {
                 break;
             }
@@ -95,7 +95,6 @@ fn every_built_in_story_plays_to_its_end_in_both_languages() {
                 frames += 1;
                 assert!(frames < 150, "{key}: the way from step {number} takes 15 s");
             }
-            println!("    {frames} frames");
         }
     }
 }
@@ -288,9 +287,6 @@ fn a_recording_replays_the_points_at_which_the_teacher_paused() {
 
 #[test]
 fn the_picture_draws_only_the_parts_so_far() {
-    use crate::pictures::{Canvas, Picture};
-    use switchyard_diagram::svg::{Colour, SvgBuilder};
-
     // Each mark is in the picture from the step with this number on.
     let marks = [
         (2, "data-timer"),
@@ -306,15 +302,18 @@ fn the_picture_draws_only_the_parts_so_far() {
     let mut reader = Reader::new(builtin(OPENING_STORY));
     for number in 1..=8 {
         let frame = reader.player.frame();
-        let mut canvas = Canvas::new(&frame, Lang::En, [1_300.0, 420.0]);
-        canvas.interaction.hidden = reader.reading.hidden();
+        let hidden = reader.reading.hidden();
+        let max =
+            if hidden.leaves_only_ring() { Canvas::LONE_RING_SIZE_MAX } else { Canvas::SIZE_MAX };
+        let mut canvas = Canvas::new(&frame, Lang::En, Canvas::size_within([1_318.0, 410.0], max));
+        canvas.interaction.hidden = hidden;
         let mut svg = SvgBuilder::with_palette(Colour::variable);
         (Picture::of_kind(frame.picture_kind).draw)(&mut svg, &canvas);
-        let drawn = svg.finish([1_300.0, 420.0], Colour::Panel, "en", "", "");
+        let drawn = svg.finish([1_318.0, 410.0], Colour::Panel, "en", "", "");
         for (first, mark) in marks.into_iter().filter(|(first, _)| number <= *first) {
             assert_eq!(drawn.contains(mark), number == first, "{mark} at step {number}");
         }
-        assert_eq!(drawn.contains("Vote for me?"), number == 3);
+        assert_eq!(drawn.matches(">Vote for me?<").count(), if number == 3 { 4 } else { 0 });
         reader.next();
     }
 }

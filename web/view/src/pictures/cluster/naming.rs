@@ -82,12 +82,22 @@ pub struct Naming<'a> {
     /// The slots that earlier messages asked for, whether they got them or not.
     requested: Vec<Area>,
     named_count: usize,
+    /// The maximum of `named_count`.
+    pub named_max: usize,
 }
 
 impl<'a> Naming<'a> {
     pub fn new(frame: &'a Frame, routes: &'a Routes<'a>, obstacles: &'a Obstacles) -> Self {
         let stars = routes.ring.centres.iter().map(|_| None).collect();
-        Self { frame, routes, obstacles, stars, requested: Vec::new(), named_count: 0 }
+        Self {
+            frame,
+            routes,
+            obstacles,
+            stars,
+            requested: Vec::new(),
+            named_count: 0,
+            named_max: NAMED_MAX,
+        }
     }
 
     /// Returns the form and the [`Slot::offsets`] of a label for `message`, if it gets one.
@@ -108,8 +118,8 @@ impl<'a> Naming<'a> {
         self.requested.push(slot.area);
         let mut form = slot.form;
         if form != Form::Brief && matches!(ends.far_end, Site::Control(_)) {
-            if self.named_count < NAMED_MAX
-                && rank_in_broadcast(frame, message, ends, star) < NAMED_MAX
+            if self.named_count < self.named_max
+                && rank_in_broadcast(frame, message, ends, star) < self.named_max
             {
                 self.named_count += 1;
             } else {

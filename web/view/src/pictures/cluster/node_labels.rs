@@ -38,7 +38,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &StateCanvas, ring: &Ring, obstacles: 
     for node in notable.chain(nodes.iter().filter(|node| !is_notable(node) && !ring.is_crowded())) {
         let mut lines = lines(canvas, ring, node);
         remove_hidden(&mut lines, canvas, node);
-        // A lone ring has few messages, so the top label makes way for all of their names.
+        // A lone ring names all its messages, so the top label keeps clear of the wires.
         let mut centre = ring.centre(node.id);
         if node.id.index() == 0 && canvas.interaction.hidden.leaves_only_ring() {
             centre.1 -= 0.8 * ring.radius;

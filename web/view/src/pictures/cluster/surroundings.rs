@@ -139,6 +139,10 @@ impl Surroundings for RunSurroundings<'_> {
         }
 
         let mut naming = Naming::new(self.canvas.frame, self.routes, obstacles);
+        if self.canvas.interaction.hidden.leaves_only_ring() {
+            // Nothing else competes for the reader's attention.
+            naming.named_max = DRAWN_MAX;
+        }
         for priority in Priority::LABELLED {
             for (index, (message, ends, _)) in self.flights.iter().enumerate() {
                 if self.priorities[index] == priority {
