@@ -13,3 +13,4 @@ pub mod brief;
 pub mod game;
 // Presentation mode.
 pub mod present;
+pub mod story;

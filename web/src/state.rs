@@ -21,6 +21,7 @@ pub mod brief;
 pub mod game;
 // Presentation mode.
 pub mod present;
+pub mod story;
 pub mod saved;
 // Prompts that offer to restore or export a run.
 pub mod offer;

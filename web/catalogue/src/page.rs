@@ -60,6 +60,7 @@ mod builder;
 mod settings;
 mod script;
 mod presentation;
+mod story;
 mod protocols;
 mod protocol_verdicts;
 mod message_cards;
@@ -122,6 +123,7 @@ const SECTIONS: &[Section] = &[
     settings::SECTION,
     script::SECTION,
     presentation::SECTION,
+    story::SECTION,
     protocols::SECTION,
     protocol_verdicts::SECTION,
     message_cards::SECTION,

@@ -65,7 +65,8 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         return player;
     }
 
-    let fragment = if builtin_index.is_some() { String::new() } else { fragment };
+    let names_run = builtin_index.is_some() || page_url::story_parameter().is_some();
+    let fragment = if names_run { String::new() } else { fragment };
     if let Some(dump) = ClusterDump::from_link(&fragment) {
         ui.mode.open_cluster(dump);
     } else if !fragment.is_empty() {
@@ -148,7 +149,7 @@ impl App {
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
         panic_report::record_action(describe_command(&command));
-        if self.on_level_command(cx, &command) {
+        if self.on_level_command(cx, &command) || self.is_taken_by_story(&command) {
             return;
         }
         self.track_command(&command);
@@ -194,6 +195,7 @@ impl App {
             Command::Columns(request) => self.on_columns_request(cx, request),
             Command::ReadFailed(name, detail) => self.show_file_error(&name, &detail),
             Command::TryPolicy(input) => self.try_policy(cx, input),
+            Command::Reset if self.ui.embed.is_some() && self.open_story_from_url(cx) => {}
             Command::Reset => self.reset_embed_or_exercise(),
             Command::SetStudent(id) => self.set_student(&id),
             Command::Saved(request) => self.on_save_command(cx, request),
@@ -217,6 +219,7 @@ impl App {
             Command::Jobs(request) => self.on_jobs_request(request),
             Command::Script(request) => self.on_script_request(request),
             Command::Present(request) => self.on_presentation_request(cx, request),
+            Command::Story(request) => self.on_story_request(cx, request),
             // A race compares sets of policies, called lanes, side by side.
             Command::Race(open) => self.set_race_open(open),
             Command::RaceExactPredictor => self.race_exact_predictor(),
@@ -462,6 +465,8 @@ impl App {
         ui.builtin_index = builtin_index;
         ui.scaled_workers = scaled_workers;
         ui.knob = None;
+        ui.story = None;
+        ui.awaited_story = None;
         ui.takeover = Takeover::NotOffered;
         ui.forget_event();
     }
@@ -522,6 +527,7 @@ impl App {
     pub(super) fn write_url_fragment(&mut self) -> Result<String, usize> {
         self.player.reach_playhead();
         let fragment = match &self.ui.mode {
+            _ if let Some(address) = self.ui.story_address() => format!("story={address}"),
             Mode::Cluster { dump, .. } => dump.fragment(),
             // The design stays in the browser, so a link to a brief does not give it away.
             Mode::Brief(state) => page_url::exercise_fragment(&state.assignment.link()),
@@ -558,11 +564,19 @@ impl App {
             library::builtin_index(&std::mem::replace(&mut self.last_fragment, fragment.clone()))
                 .is_some();
 
+        if self.open_story_from_url(cx) {
+            return;
+        }
+        let was_in_story = self.ui.story_address().is_some();
+        self.leave_story();
+
         // Going back from the first chosen scenario yields an empty fragment, which means the
         // opening scenario.
-        let builtin_index = page_url::scenario_key()
-            .and_then(|key| library::builtin_index(&key))
-            .or((fragment.is_empty() && was_builtin).then(library::opening_index));
+        let builtin_index =
+            page_url::scenario_key()
+                .and_then(|key| library::builtin_index(&key))
+                .or((fragment.is_empty() && (was_builtin || was_in_story))
+                    .then(library::opening_index));
         if let Some(scenario) = builtin_index.and_then(library::builtin_config) {
             self.begin_scenario(Ok(scenario), "");
             return self.player.set_playing(!browser::prefers_reduced_motion());

@@ -12,7 +12,8 @@ use switchyard_view::text::Text;
 use yew::{Callback, Html, html};
 
 /// The menu's entries in groups. Each entry is a key in the table of actions and a test ID.
-const GROUPS: [&[(&str, &str)]; 4] = [
+const GROUPS: [&[(&str, &str)]; 5] = [
+    &[("story", "menu-story"), ("record", "record")],
     &[
         ("new", "new"),
         ("build", "open-builder"),

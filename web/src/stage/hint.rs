@@ -17,6 +17,7 @@ pub(super) fn applies(frame: &Frame, ui: &Ui) -> bool {
         && frame.view.control.len() > 1
         && ui.presentation.is_none()
         && ui.mode.game().is_none()
+        && ui.story.is_none()
         && picture_offers(frame, ui, "partition")
 }
 

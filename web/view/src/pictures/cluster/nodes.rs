@@ -12,6 +12,7 @@ use crate::drawing::{
     Point, draw_crown, draw_difference_mark, draw_label, fit_label, small_style, text_width,
 };
 use crate::layout::card::health_names;
+use crate::pictures::Parts;
 use crate::pictures::canvas::{Canvas, ClickAction, clickable};
 use crate::text::Text;
 use crate::wording::vocabulary::Vocabulary;
@@ -163,7 +164,7 @@ impl Disc<'_> {
         if node.differs {
             draw_difference_mark(svg, ring.disc(node.id), ring.radius);
         }
-        if node.wears_crown() {
+        if node.wears_crown() && canvas.interaction.shows(Parts::ROLES) {
             let crown = ring.crown(node.id);
             let fill = if node.stale { Colour::Panel } else { colour };
             draw_crown(
@@ -227,7 +228,7 @@ impl Disc<'_> {
             Role::Follower => [Colour::Text, Colour::MutedText],
             _ => [Colour::Text; 2],
         };
-        let has_term = radius >= 17.0;
+        let has_term = radius >= 17.0 && self.canvas.interaction.shows(Parts::TERMS);
         let size = (0.55 * radius)
             .min(2.8 * radius / node.name.chars().count() as f64)
             .clamp(11.0, 18.0)
@@ -239,7 +240,7 @@ impl Disc<'_> {
         let low_baseline = 6.5 + 0.23 * radius;
         let (name_baseline, term_baseline, term) =
             match (fit_term(ring, &named), fit_raised_term(ring, &named)) {
-                _ if !has_term => (4.0, 0.0, None),
+                _ if !has_term => ((0.36 * size).floor().max(4.0), 0.0, None),
                 (None, Some(raised)) => (-4.0, RAISED_BASELINE, Some(raised)),
                 (fitted, _) => (-1.0, low_baseline, fitted.or_else(|| fit_term(ring, &number))),
             };

@@ -8,7 +8,7 @@ use super::routes::Routes;
 use super::state::{Message, Priority};
 use super::{HEADING_BASELINE, clients, from_frame, nodes};
 use crate::drawing::{TASK_FLOW, heading_style, text_width};
-use crate::pictures::Canvas;
+use crate::pictures::{Canvas, Parts};
 use crate::text::Text;
 use switchyard_api::trace::Site;
 use switchyard_api::view::MessageView;
@@ -58,6 +58,7 @@ impl<'a> RunSurroundings<'a> {
         for view in &canvas.frame.view.messages {
             let count = &mut counts[usize::from(view.what.purpose().is_some())];
             if *count < DRAWN_MAX
+                && canvas.interaction.shows(Parts::MESSAGES)
                 && let Some(ends) = Ends::of(view)
                 && let Some(flight) = surroundings.flight(view, ends)
             {
@@ -146,6 +147,10 @@ impl Surroundings for RunSurroundings<'_> {
         }
 
         let mut naming = Naming::new(self.canvas.frame, self.routes, obstacles);
+        if self.canvas.interaction.hidden.leaves_only_ring() {
+            // Nothing else competes for the reader's attention.
+            naming.named_max = DRAWN_MAX;
+        }
         for priority in Priority::LABELLED {
             for (flight, placement) in self.flights.iter().zip(&mut placements) {
                 if flight.priority == priority {
