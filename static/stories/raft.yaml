@@ -1,4 +1,4 @@
-# Each sentence must be true whatever the reader has done before it. web/view/src/story/tests.rs checks that.
+# Each sentence must be true whatever the reader has done before it. web/view/src/story/tests/opening.rs checks that.
 version: 1
 title:
   en: How Raft works
@@ -14,7 +14,7 @@ steps:
     show: [timers]
     say:
       en: A computer waits to hear from a leader, but only until its timer runs out.
-      zh: 计算机会等待领导者的消息，但只等到自己的计时器走完。
+      zh: 它们都在等领导者的消息，但各有一个计时器，走完就不再等了。
   - when: 1 candidate
     after: 20ms
     show: [messages, votes]

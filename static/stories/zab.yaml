@@ -40,12 +40,12 @@ steps:
   - after: 50ms
     point: n2
     say:
-      en: n2 changes its vote to n3, whose log is as new and whose ID is higher. A vote in Raft is final.
-      zh: n2 改投 n3：两者日志一样新，而 n3 的编号更大。在 Raft 中，票投出去就不能改。
+      en: n2 changes its vote to n3, whose log is as new and whose ID is higher. Raft allows one vote per term.
+      zh: n2 改投 n3：两者日志一样新，而 n3 的编号更大。在 Raft 中，同一任期内不能改票。
   - after: 30ms
     point: n3
     say:
-      en: n3 is elected, but may not lead yet. First a majority must promise to follow a new epoch.
+      en: n3 is elected, but cannot lead yet. First a majority must promise to follow a new epoch.
       zh: n3 当选了，但还不能领导：先要让多数节点承诺接受新的纪元。
   - after: 20ms
     point: n3
@@ -55,5 +55,5 @@ steps:
   - when: on leader change
     point: leader
     say:
-      en: Only now does {leader} lead. Zab took three phases, where Raft has one round of votes.
-      zh: 直到这时 {leader} 才开始领导。Zab 用了三个阶段，Raft 只需一轮投票。
+      en: Only now does {leader} lead. Zab needs election, discovery and synchronisation; Raft only an election.
+      zh: 直到这时 {leader} 才开始领导。Zab 要经过选举、发现、同步三个阶段，Raft 只需选举。

@@ -101,7 +101,7 @@ pub async fn displayed_fingerprint(page: &Page) -> Result<String> {
 }
 
 /// Clicks the share button and returns the clipboard's text.
-async fn copy_share_link(page: &Page) -> Result<String> {
+pub async fn copy_share_link(page: &Page) -> Result<String> {
     let permissions = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
     page.devtools_command("Browser.grantPermissions", permissions).await?;
     page.click("share").await?;

@@ -5,9 +5,12 @@ use fantoccini::{Locator, key::Key};
 use switchyard::clock::Time;
 
 use crate::accessibility::{axe_source, check_accessibility};
-use crate::embed::ThirdPartySite;
+use crate::embed::{ThirdPartySite, call_figure, figure_element_html};
+use crate::export::{RECORD_DOWNLOADS, download};
 use crate::files::open_file;
-use crate::harness::{Page, with_page};
+use crate::harness::{Page, scratch_dir, with_page};
+use crate::sharing::copy_share_link;
+use crate::snippet::open_embed_dialog;
 
 /// Waits for the story's sentence to contain `phrase`.
 async fn expect_sentence(page: &Page, phrase: &str) -> Result<()> {
@@ -113,6 +116,88 @@ async fn a_scenario_offers_its_story_and_a_file_can_be_edited_again() -> Result<
         page.click_all(&["menu", "record"]).await?;
         let sentence = page.find("recorder-say").await?.prop("value").await?;
         ensure!(sentence.as_deref() == Some("One."), "{sentence:?}");
+        Ok(())
+    })
+    .await
+}
+
+/// Goes on until the step with this `number` is told.
+async fn go_to_step(page: &Page, number: usize) -> Result<()> {
+    let step = async || -> Result<usize> {
+        let step = page.attribute("[data-testid=story]", "data-step").await?;
+        Ok(step.context("a story")?.parse()?)
+    };
+    for current in step().await?..number {
+        page.click("story-next").await?;
+        page.wait_for("the next step", async || Ok((step().await? > current).then_some(())))
+            .await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_opening_story_is_shared_and_leads_to_level_1_and_back() -> Result<()> {
+    with_page("story_and_game", async |page| {
+        page.load("play/#story=raft").await?;
+        expect_sentence(page, "These five computers").await?;
+        // The story has made an input by now, and a run with inputs is shared as a replay.
+        go_to_step(page, 5).await?;
+        let link = copy_share_link(page).await?;
+        ensure!(link.ends_with("#story=raft"), "{link}");
+
+        go_to_step(page, 8).await?;
+        page.expect_text("story-hint", &["Zab", "Viewstamped Replication"]).await?;
+        page.click_all(&["menu", "present", "story-game"]).await?;
+        page.find("game-task").await?;
+        ensure!(page.client.current_url().await?.fragment() == Some("game=1"));
+
+        page.click_all(&["menu", "menu-story"]).await?;
+        expect_sentence(page, "These five computers").await?;
+        page.client.back().await?;
+        page.find("game-task").await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_embed_dialog_saves_a_story_as_one_file() -> Result<()> {
+    with_page("story_in_one_file", async |page| {
+        page.load("play/#story=convoy-fcfs").await?;
+        expect_sentence(page, "Three tasks").await?;
+        open_embed_dialog(page).await?;
+        let snippet = page.find("embed-snippet").await?.prop("value").await?.context("a value")?;
+        ensure!(snippet.contains("data-story=\"convoy-fcfs\""), "{snippet}");
+
+        page.evaluate::<bool>(RECORD_DOWNLOADS, vec![]).await?;
+        let (.., text) = download(page, "save-html").await?;
+        let file = scratch_dir()?.join("story.html");
+        std::fs::write(&file, text)?;
+        page.client.goto(&format!("file://{}", file.display())).await?;
+        expect_sentence(page, "Three tasks").await?;
+        page.click("story-next").await?;
+        expect_sentence(page, "only 3 s each").await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_figure_is_ready_with_its_story_or_reports_why_not() -> Result<()> {
+    with_page("story_in_a_figure", async |page| {
+        let figure = figure_element_html(page, "story=\"zab\"");
+        let host = ThirdPartySite::serve("story-figure", "", &figure)?;
+        page.client.goto(&host.server.address()).await?;
+        let state = call_figure(page, "state()").await?;
+        ensure!(state["value"]["view"]["now"] == 990_000, "{state}");
+
+        let figure = figure_element_html(page, "story=\"zap\" language=\"zh\"");
+        let host = ThirdPartySite::serve("story-unknown", "", &figure)?;
+        page.client.goto(&host.server.address()).await?;
+        call_figure(page, "start()").await?;
+        let error: String = page.evaluate("return heard.error[0].message", vec![]).await?;
+        ensure!(error.starts_with("\"zap\" is unknown"), "{error}");
         Ok(())
     })
     .await

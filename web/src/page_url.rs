@@ -42,7 +42,7 @@ pub fn challenge_parameter() -> Option<usize> {
 /// Returns the URL's `story` parameter: the key, link or text of the story to open. The playground
 /// reads only the fragment, which it overwrites when the reader leaves the story.
 pub fn story_parameter() -> Option<String> {
-    if is_embedded() { parameter("story") } else { parameter_in(&fragment(), "story") }
+    if is_embedded() { embed_options().ok()?.story } else { parameter_in(&fragment(), "story") }
 }
 
 /// Returns whether the URL has an empty `student` parameter, which means that the student must type

@@ -169,6 +169,7 @@ fn standalone_page(
         scenario,
         exercise: None,
         student: None,
+        story: None,
         at: builtin_key.map(|_| session.now()),
         autoplay: false,
         speed: None,

@@ -41,6 +41,8 @@ pub struct Embedding {
     next_to_post: (u64, Seq),
     /// The height last requested from the host page, in CSS pixels.
     height: u32,
+    /// Whether the event `ready` is held back until a story has been loaded.
+    owes_ready: bool,
     _brief_watcher: Option<browser::ResizeWatcher>,
 }
 
@@ -319,6 +321,12 @@ impl App {
 
     fn post_all(&mut self, is_first_post: bool) {
         let (Some(_), Some(options)) = (self.ui.embed, &self.embedding.options) else { return };
+        // The run behind a story that is loading is not the one that the host asked for.
+        if self.ui.awaited_story.is_some() {
+            self.embedding.owes_ready |= is_first_post;
+            return;
+        }
+        let is_first_post = is_first_post || std::mem::take(&mut self.embedding.owes_ready);
 
         let height = match self.ui.mode {
             Mode::Script(_) => editor_height(browser::window_width()),

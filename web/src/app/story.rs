@@ -4,14 +4,16 @@
 use super::{App, Msg};
 use crate::browser::{self, save};
 use crate::page_url;
+use crate::shell::host_messages;
 use crate::state::story::{Recorder, StoryEdit, StoryRequest};
 use crate::state::{Banner, Command, Dialog, Direction, Mode, Pane};
 use std::rc::Rc;
 use switchyard_api::clock::Time;
+use switchyard_text::with_language;
 use switchyard_view::actions::Verb;
 use switchyard_view::player::Player;
 use switchyard_view::story::{Limits, Progress, Reading, Recording, Story, builtin_keys};
-use switchyard_view::text::Text;
+use switchyard_view::text::{Lang, Text};
 use yew::Context;
 
 /// Time limit for finding a step, in milliseconds.
@@ -31,6 +33,10 @@ impl App {
         match request {
             StoryRequest::Open(key) => {
                 if self.ui.embed.is_none() {
+                    // The story replaces the run, so the browser's Back must restore the inputs.
+                    if self.player.has_past_input() {
+                        _ = self.write_url_fragment();
+                    }
                     page_url::push_fragment(&format!("story={key}"));
                     self.last_fragment = page_url::fragment();
                 }
@@ -61,16 +67,15 @@ impl App {
     fn load_story(&mut self, cx: &Context<Self>, address: String) {
         self.leave_story();
         self.player.set_playing(false);
+        // The text of a file would lose its line breaks in the address bar.
+        let address = if address.contains(':') { Story::link_to(&address) } else { address };
         self.ui_mut().awaited_story = Some(address.clone());
-        let lang = self.ui.lang;
         cx.link().send_future(async move {
             let text = if builtin_keys().any(|key| key == address) {
                 let root = page_url::site_root_url();
                 browser::fetch_text(&format!("{root}stories/{address}.yaml")).await
-            } else if address.contains(['.', ':']) {
-                Ok(address.clone())
             } else {
-                Err(lang.translate(Text::StoryUnknown).to_owned())
+                Ok(address.clone())
             };
             Msg::Command(Box::new(Command::Story(StoryRequest::Loaded(address, text))))
         });
@@ -78,11 +83,8 @@ impl App {
 
     /// Opens the story in `text` at its first step, or shows why it cannot be opened.
     pub(super) fn begin_story(&mut self, address: &str, text: Result<String, String>) {
-        let source = text.and_then(|text| Story::parse(&text));
-        with_limits(&mut |limits| match source
-            .clone()
-            .and_then(|source| Reading::open(source, address, limits))
-        {
+        let open = |limits: Limits| Reading::open(Story::parse(&text.clone()?)?, address, limits);
+        with_limits(&mut |limits| match open(limits) {
             Ok((reading, player)) => {
                 self.adopt_story_run(player);
                 self.ui_mut().story = Some(reading);
@@ -91,6 +93,12 @@ impl App {
                 }
             }
             Err(detail) => {
+                // Programs read the errors that go to the host page, so those are in English.
+                if self.ui.embed.is_some()
+                    && let Err(message) = with_language(Lang::En, || open(limits))
+                {
+                    host_messages::post(&[("event", "error".into()), ("message", message.into())]);
+                }
                 let title = self.ui.lang.translate(Text::StoryFailed).to_owned();
                 self.ui_mut().banner = Some(Banner::error(title, detail));
             }

@@ -38,6 +38,7 @@ use crate::shell::topbar::top_bar;
 use crate::stage::stage;
 use crate::state::column_mapping::Request as ColumnsRequest;
 use crate::state::exercise::ActiveExercise;
+use crate::state::offer::Offer;
 use crate::state::{Banner, Command, Dialog, Mode, Overlay, Scene, SelectedItem};
 use crate::widgets::dialog::Modal;
 use crate::widgets::field_link::field_link;
@@ -66,9 +67,15 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
             None if embed.is_some() => embedding::heading(scene),
             None => top_bar(scene),
         };
+        // The offer of an earlier run would distract from the story.
+        let offer = if matches!(ui.offer, Some(Offer::File(_))) {
+            offer_bar(scene)
+        } else {
+            html! {}
+        };
         return html! {
             <div class="page story" data-playing={frame.playing.to_string()} ondragover={on_drag(scene, true)} ondrop={drop_file(scene)}>
-                { for [bar, story_page(scene, announcement), dialog(scene), banner(scene), toast_view(scene)] }
+                { for [bar, story_page(scene, announcement), dialog(scene), banner(scene), offer, toast_view(scene)] }
             </div>
         };
     }

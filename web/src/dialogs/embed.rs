@@ -24,6 +24,7 @@ use switchyard_view::panel::Tab;
 use switchyard_view::share;
 use switchyard_view::speed::Speed;
 use switchyard_view::still::{self, ColourScheme, ExportRequest};
+use switchyard_view::story::Story;
 use switchyard_view::text::{Lang, Text};
 use switchyard_view::theme::Theme;
 use wasm_bindgen::JsCast;
@@ -72,6 +73,14 @@ pub struct DownloadSizes {
     figure: u32,
     /// Size of the self-contained offline HTML file.
     offline: u32,
+}
+
+/// The two ways to name a story.
+struct EmbeddedStory {
+    /// Its key or its link.
+    address: String,
+    /// Its link, which works without the site.
+    link: String,
 }
 
 /// A message to the embed dialog.
@@ -131,6 +140,8 @@ pub struct EmbedDialog {
     builtin_key: Option<&'static str>,
     /// The key or link of the open design brief or level, which is embedded instead of the run.
     brief: Option<String>,
+    /// The story that is being read, which is embedded instead of the run.
+    story: Option<EmbeddedStory>,
     /// The simulated time at which the dialog was opened.
     at: Time,
     title: String,
@@ -175,10 +186,19 @@ impl Component for EmbedDialog {
         let link_at_now = RunLink::from_branch(&session, now, Some(hash)).encode();
         let link_at_start = RunLink::from_branch(&session, Time::ZERO, None).encode();
 
+        let story = scene.ui.story.as_ref().map(|reading| EmbeddedStory {
+            address: reading.address.to_string(),
+            link: Story::link_to(&reading.story.to_yaml()),
+        });
+        let title = match story {
+            Some(_) => scene.ui.title(&scene.frame),
+            None => still::title(&scene.frame, scene.ui.lang),
+        };
+
         let mut dialog = Self {
             link_at_now,
             link_at_start,
-            builtin_key: if session.inputs().is_empty() {
+            builtin_key: if session.inputs().is_empty() && story.is_none() {
                 builtin::key_of_config(session.config())
             } else {
                 None
@@ -188,7 +208,8 @@ impl Component for EmbedDialog {
                 mode => mode.brief().map(|state| state.assignment.link()),
             },
             at: now,
-            title: still::title(&scene.frame, scene.ui.lang),
+            story,
+            title,
             starts_now: true,
             form: SnippetForm::Element,
             layout: EmbedLayout {
@@ -347,7 +368,7 @@ impl EmbedDialog {
     /// a file next to that page.
     fn options(&self) -> EmbedOptions {
         let (scenario, at) = match self.builtin_key {
-            _ if self.brief.is_some() => (String::new(), None),
+            _ if self.brief.is_some() || self.story.is_some() => (String::new(), None),
             Some(key) => {
                 (key.to_owned(), (self.starts_now && self.at > Time::ZERO).then_some(self.at))
             }
@@ -360,6 +381,7 @@ impl EmbedDialog {
             scenario,
             exercise: self.brief.clone(),
             student: None,
+            story: self.story.as_ref().map(|story| story.address.clone()),
             at,
             autoplay,
             speed,
@@ -368,10 +390,12 @@ impl EmbedDialog {
         }
     }
 
-    /// Returns the chosen options without any reference to a separate run file.
+    /// Returns the chosen options without any reference to a separate file.
     fn inline_options(&self) -> EmbedOptions {
         let options = self.options();
-        if self.builtin_key.is_some() || self.brief.is_some() {
+        if let Some(story) = &self.story {
+            EmbedOptions { story: Some(story.link.clone()), ..options }
+        } else if self.builtin_key.is_some() || self.brief.is_some() {
             options
         } else {
             EmbedOptions { scenario: self.run_link().to_owned(), ..options }
@@ -388,6 +412,7 @@ impl EmbedDialog {
     fn needs_separate_run_file(&self) -> bool {
         self.form == SnippetForm::Element
             && self.builtin_key.is_none()
+            && self.story.is_none()
             && self.run_link().len() > share::FRAGMENT_LENGTH_MAX
     }
 
@@ -396,6 +421,8 @@ impl EmbedDialog {
     fn playground_url(&self) -> String {
         if let Some(brief) = &self.brief {
             page_url::exercise_url(brief)
+        } else if let Some(story) = &self.story {
+            page_url::playground_url(&format!("story={}", story.address))
         } else if self.run_link().len() > share::FRAGMENT_LENGTH_MAX {
             String::new()
         } else {

@@ -368,6 +368,7 @@ impl ExerciseMaker {
             scenario: String::new(),
             exercise: Some(assignment.link()),
             student: None,
+            story: None,
             at: None,
             autoplay: false,
             speed: None,

@@ -7,11 +7,12 @@ use super::protocols::replica_rings;
 use crate::stage::caption::Caption;
 use crate::stage::picture::picture;
 use crate::stage::system;
+use crate::state::present::PresentRequest;
 use crate::state::story::StoryRequest;
 use crate::state::{Command, Direction, Scene};
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard_view::library::opening_index;
-use switchyard_view::story::{OPENING_STORY, Progress, Reading};
+use switchyard_view::story::{OPENING_STORY, PROTOCOL_STORIES, Progress, Reading};
 use switchyard_view::text::Text;
 use yew::{Html, html};
 
@@ -103,8 +104,11 @@ fn buttons(scene: &Scene, reading: &Reading) -> Html {
             <button class="lead-do secondary" data-testid="story-back" aria-disabled={is_at_start.to_string()} onclick={scene.command_callback(go(Direction::Back))}>
                 { scene.translate(if has_left { Text::StoryReturn } else { Text::StoryBack }) }
             </button>
-            <button class="lead-do" data-testid="story-next" onclick={scene.command_callback(command)}>{ scene.translate(label) }</button>
-            if offers_game { <a class="lead-do" data-testid="story-game" href="#game">{ scene.translate(Text::StoryGame) }</a> }
+            <button class={if offers_game { "lead-do secondary" } else { "lead-do" }} data-testid="story-next" onclick={scene.command_callback(command)}>{ scene.translate(label) }</button>
+            if offers_game {
+                // A level cannot be presented.
+                <a class="lead-do" data-testid="story-game" href="#game=1" onclick={scene.command_callback(Command::Present(PresentRequest::End))}>{ scene.translate(Text::GameTitle) }</a>
+            }
         </div>
     }
 }
@@ -117,12 +121,17 @@ fn footer(scene: &Scene, reading: &Reading, notice: Option<String>) -> Html {
     } else {
         Text::StoryHint
     };
+    let has_notice = notice.is_some();
+    let contents = match notice {
+        Some(notice) => notice.into(),
+        None => other_protocols(scene, reading).unwrap_or_else(|| scene.translate(hint).into()),
+    };
     let (position, count) = (reading.position(), reading.story.steps.len());
     let label = if is_opening(scene, reading) { Text::StorySkip } else { Text::StoryLeave };
 
     html! {
         <div class="story-foot">
-            <p data-testid="story-hint" data-notice={notice.is_some().then_some("")}>{ notice.unwrap_or_else(|| scene.translate(hint).to_owned()) }</p>
+            <p data-testid="story-hint" data-notice={has_notice.then_some("")}>{ contents }</p>
             <span data-testid="story-position">
                 <i ~style={format!("--steps:{count};--step:{position}")}></i>
                 { scene.translate_with(Text::StoryPosition, &[&position.to_string(), &count.to_string()]) }
@@ -130,4 +139,19 @@ fn footer(scene: &Scene, reading: &Reading, notice: Option<String>) -> Html {
             <button data-testid="story-leave" onclick={scene.command_callback(exit(scene, reading))}>{ scene.translate(label) }</button>
         </div>
     }
+}
+
+/// Renders links to the stories of the other protocols, at the end of the story about one.
+fn other_protocols(scene: &Scene, reading: &Reading) -> Option<Html> {
+    let is_current = |key: &str| key == &*reading.address;
+    let is_about_protocol = PROTOCOL_STORIES.iter().any(|(key, _)| is_current(key));
+    if !is_about_protocol || !reading.is_at_end() || scene.ui.embed.is_some() {
+        return None;
+    }
+
+    let mut pieces = vec![scene.translate(Text::StoryOthers).into()];
+    for (key, name) in PROTOCOL_STORIES.into_iter().filter(|(key, _)| !is_current(key)) {
+        pieces.push(html! { <a href={format!("#story={key}")}>{ name }</a> });
+    }
+    Some(pieces.into_iter().collect::<Html>())
 }

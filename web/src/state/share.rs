@@ -35,6 +35,7 @@ pub fn replay_fragment_of(player: &Player, ui: &Ui) -> Option<String> {
         && ui.race.is_none()
         && ui.exercise.is_none()
         && ui.presentation.is_none()
+        && ui.story.is_none()
         && ui.selected_event.is_none();
     let has_space = run_link.link.view.len() + player.stop_conditions().count() < PARAMS_MAX;
     if !is_plain_run || !has_space || !player.has_past_input() {

@@ -358,8 +358,11 @@ impl Ui {
         self.awaited_story.as_deref().or(self.story.as_ref().map(|reading| &*reading.address))
     }
 
-    /// Returns the key of the built-in story about the run in `frame`.
+    /// Returns the key of the built-in story about the run in `frame`. A level is about Raft.
     pub fn story_key(&self, frame: &Frame) -> Option<&'static str> {
+        if self.mode.game().is_some() {
+            return Some(story::OPENING_STORY);
+        }
         story::key_for(self.base_builtin_key(), self.is_sandbox, frame)
     }
 

@@ -32,6 +32,8 @@ pub const VALUE_BYTES_MAX: usize = 200_000;
 const EXERCISE_SCREEN_HEIGHT: u32 = 600;
 /// The height of the row that the timeline of an exercise has to itself on a phone, in CSS pixels.
 const TIMELINE_ROW_HEIGHT: u32 = 44;
+/// The height of a story with its sentence and its buttons, in CSS pixels.
+const STORY_HEIGHT: u32 = 600;
 
 /// The options of an embedded figure, as given in its URL.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,6 +48,8 @@ pub struct EmbedOptions {
     /// The student ID that the exercise's completion codes (proofs of a solution) carry. Empty if
     /// the student types it.
     pub student: Option<String>,
+    /// The story to tell instead: a built-in key, a link, or the text of a story's file.
+    pub story: Option<String>,
     /// The simulated time at which the figure starts.
     pub at: Option<Time>,
     /// Whether playback starts automatically.
@@ -122,6 +126,7 @@ impl EmbedOptions {
             scenario: value("scenario")?.unwrap_or_default(),
             exercise,
             student: value("student")?,
+            story: value("story")?,
             at,
             autoplay: flag("autoplay", false)?,
             speed: value("speed")?.as_deref().map(parse_speed).transpose()?,
@@ -155,6 +160,7 @@ impl EmbedOptions {
             ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
             ("exercise", self.exercise.clone()),
             ("student", self.student.clone()),
+            ("story", self.story.clone()),
             ("views", (views != "stage").then_some(views)),
             ("at", self.at.map(|at| at.to_string())),
             ("autoplay", self.autoplay.then(|| "true".to_owned())),
@@ -175,6 +181,7 @@ impl EmbedOptions {
         topic: Option<PictureKind>,
     ) -> u32 {
         match self.exercise {
+            _ if self.story.is_some() => STORY_HEIGHT,
             None => self.layout.height(width, topic),
             Some(_) if width < PHONE_WIDTH_MAX => {
                 self.layout.height(width, topic)

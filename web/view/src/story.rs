@@ -36,12 +36,13 @@ const SCENARIO_STORIES: [&str; 12] = [
     "mapreduce",
 ];
 
-/// The protocols that have a story with the same key.
-const PROTOCOL_STORIES: [&str; 3] = [OPENING_STORY, "zab", "vr"];
+/// The key and the name of each protocol that has a story with the same key.
+pub const PROTOCOL_STORIES: [(&str, &str); 3] =
+    [(OPENING_STORY, "Raft"), ("zab", "Zab"), ("vr", "Viewstamped Replication")];
 
 /// Returns the keys of all built-in stories.
 pub fn builtin_keys() -> impl Iterator<Item = &'static str> {
-    PROTOCOL_STORIES.into_iter().chain(SCENARIO_STORIES)
+    PROTOCOL_STORIES.into_iter().map(|(key, _)| key).chain(SCENARIO_STORIES)
 }
 
 /// Returns the key of the story about the built-in `scenario`, or else about the protocol of the

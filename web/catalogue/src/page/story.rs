@@ -4,7 +4,6 @@
 texts! {
     StoryAction: "Step by step", "分步讲解";
     StoryNone: "This scenario has no story", "这个场景没有分步讲解";
-    StoryUnknown: "No built-in story has this name.", "没有叫这个名字的内置故事。";
     StoryFailed: "The story cannot be opened", "无法打开这个故事";
     StoryBack: "Back", "上一步";
     StoryNext: "Next", "下一步";
@@ -13,7 +12,7 @@ texts! {
     StorySkip: "Skip to the sandbox", "跳过，直接进入沙盒";
     StoryLeave: "Leave the story", "退出故事";
     StorySandbox: "Open the sandbox", "进入沙盒";
-    StoryGame: "Can you break Raft?", "你能攻破 Raft 吗？";
+    StoryOthers: "Other protocols:", "其他协议：";
     StoryPosition: "{0} of {1}", "{0} / {1}";
     StoryStepNumber: "Step {0}", "第 {0} 步";
     StoryHint: "This is a real run. Choose a computer or a message to interfere.", "这是一次真实的运行。点选计算机或消息，就能插手干预。";

@@ -69,9 +69,12 @@ impl EmbedDialog {
             <>
                 { labelled_select(scene, Text::EmbedDialogForm, "embed-form", &forms, self.form.key(), link.callback(|index: usize| Msg::Form(SnippetForm::ALL[index.min(2)]))) }
                 <p class="soft">{ scene.translate(self.form_hint()) }</p>
-                { checkbox(scene, Text::EmbedDialogStage, "embed-stage", self.layout.stage, link.callback(Msg::Stage)) }
-                { labelled_select(scene, Text::EmbedDialogPanel, "embed-panel", &panel_options, panel, on_panel) }
-                { labelled_select(scene, Text::EmbedDialogFrom, "embed-from", &start_options, if self.starts_now { "now" } else { "start" }, link.callback(|index: usize| Msg::StartAtCurrentTime(index == 0))) }
+                // A story chooses its own picture, start and controls.
+                if self.story.is_none() {
+                    { checkbox(scene, Text::EmbedDialogStage, "embed-stage", self.layout.stage, link.callback(Msg::Stage)) }
+                    { labelled_select(scene, Text::EmbedDialogPanel, "embed-panel", &panel_options, panel, on_panel) }
+                    { labelled_select(scene, Text::EmbedDialogFrom, "embed-from", &start_options, if self.starts_now { "now" } else { "start" }, link.callback(|index: usize| Msg::StartAtCurrentTime(index == 0))) }
+                }
                 <div class="quote-two">
                     { labelled_select(scene, Text::EmbedDialogTheme, "embed-theme", &themes, theme, on_theme) }
                     { labelled_select(scene, Text::Language, "embed-language", &langs, lang, on_lang) }
@@ -79,10 +82,12 @@ impl EmbedDialog {
                 if is_interactive {
                     <div class="quote-two">
                         { self.height_field(cx) }
-                        <div>
-                            { checkbox(scene, Text::EmbedDialogControls, "embed-controls", self.layout.controls, link.callback(Msg::Controls)) }
-                            { checkbox(scene, Text::EmbedDialogAutoplay, "embed-autoplay", self.autoplay, link.callback(Msg::Autoplay)) }
-                        </div>
+                        if self.story.is_none() {
+                            <div>
+                                { checkbox(scene, Text::EmbedDialogControls, "embed-controls", self.layout.controls, link.callback(Msg::Controls)) }
+                                { checkbox(scene, Text::EmbedDialogAutoplay, "embed-autoplay", self.autoplay, link.callback(Msg::Autoplay)) }
+                            </div>
+                        }
                     </div>
                 }
                 { self.file_controls(cx) }

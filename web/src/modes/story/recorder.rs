@@ -7,7 +7,8 @@ use crate::state::{Command, Scene};
 use crate::widgets::form::{checkbox, labelled_select};
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard_view::embed::snippet::escape_attribute;
+use switchyard_view::embed::EmbedOptions;
+use switchyard_view::embed::snippet::{Snippet, SnippetForm};
 use switchyard_view::numbers::format_duration;
 use switchyard_view::pictures::Parts;
 use switchyard_view::story::{Recording, StoryStep, TEXT_CHARS_MAX};
@@ -137,11 +138,8 @@ fn newest_step(scene: &Scene, recording: &Recording, step: &StoryStep) -> Html {
 /// Renders the finished story as a link, an embed and a file.
 fn results(scene: &Scene, link: &str, title: &str) -> Html {
     let url = page_url::playground_url(&format!("story={link}"));
-    let frame = format!(
-        "<iframe src=\"{}embed/#story={link}\" title=\"{}\" width=\"100%\" height=\"600\" loading=\"lazy\" frameborder=\"0\"></iframe>",
-        escape_attribute(&page_url::site_root_url()),
-        escape_attribute(title)
-    );
+    let options = EmbedOptions::read(|key| (key == "story").then(|| link.to_owned()));
+    let frame = options.map_or_else(|_| String::new(), |options| iframe_markup(&options, title));
     let result = |label, id: &'static str, value: String| {
         let onclick =
             |event: yew::MouseEvent| event.target_unchecked_into::<HtmlInputElement>().select();
@@ -157,4 +155,18 @@ fn results(scene: &Scene, link: &str, title: &str) -> Html {
             { result(Text::RecorderEmbed, "recorder-embed", frame) }
         </>
     }
+}
+
+fn iframe_markup(options: &EmbedOptions, title: &str) -> String {
+    let snippet = Snippet {
+        form: SnippetForm::Iframe,
+        options,
+        height: None,
+        site: &page_url::site_root_url(),
+        title,
+        picture_url: "",
+        playground_url: "",
+        start_label: "",
+    };
+    snippet.markup()
 }

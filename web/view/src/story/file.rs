@@ -68,6 +68,11 @@ impl Story {
     /// # Errors
     /// Returns the first problem, with its line, column and path.
     pub fn parse(text: &str) -> Result<Self, String> {
+        if !text.contains([':', '.']) {
+            let keys: Vec<_> = super::builtin_keys().collect();
+            return Err(describe_unknown(text, &keys).to_string());
+        }
+
         let unpacked;
         let mut text = text.trim_start_matches('\u{feff}');
         if let Some(payload) = text.strip_prefix(LINK_PREFIX) {

@@ -178,6 +178,7 @@ fn a_step_that_never_comes_is_explained() {
         ("figure-8", "do: {crash: n9}", "Step 2 cannot be played: "),
         ("convoy-fcfs", "point: leader", "Step 2 never comes"),
         (endless, "after: 900h", "Step 2 never comes"),
+        ("figure-8", "do: {at: 5000000h, crash: n1}", "Step 2 cannot be played: the run is over"),
     ] {
         let steps = format!("- say: A\n- say: B\n  {step}");
         let mut reader = Reader::new(with_steps(scenario, &steps).unwrap());
@@ -217,6 +218,7 @@ fn errors_have_a_location() {
     let error = Story::parse("version: 2\nchapters: []").unwrap_err();
     assert_eq!(error, "line 1, column 10, version: this page reads version 1 only");
     assert_eq!(Story::parse("s1.eNp").unwrap_err(), "the link was cut or changed");
+    assert!(Story::parse("rafd").unwrap_err().starts_with("\"rafd\" is unknown"));
     let bomb = Story::link_to(&" ".repeat(200_000));
     assert_eq!(Story::parse(&bomb).unwrap_err(), "a story has at most 100000 bytes");
 
@@ -315,5 +317,69 @@ fn the_picture_draws_only_the_parts_so_far() {
         }
         assert_eq!(drawn.matches(">Vote for me?<").count(), if number == 3 { 4 } else { 0 });
         reader.next();
+    }
+}
+
+#[test]
+#[ignore = "with --all"]
+fn temp_dump() {
+    for key in builtin_keys() {
+        let mut reader = Reader::new(builtin(key));
+        loop {
+            let frame = reader.player.frame();
+            let picture = Picture::of_kind(frame.picture_kind);
+            println!(
+                "\n## {key} {} at {}: {}",
+                reader.reading.position(),
+                frame.view.now,
+                reader.sentence()
+            );
+            let caption = (picture.caption)(&frame, Lang::En);
+            println!("CAP {} / {}", caption.text, caption.detail);
+            println!("DESC {}", (picture.describe)(&frame, Lang::En).join(" "));
+            if reader.reading.is_at_end() || reader.reading.progress() != Progress::Telling {
+                break;
+            }
+            reader.next();
+        }
+    }
+}
+
+#[test]
+#[ignore = "with --all"]
+fn temp_edge() {
+    for scenario in [
+        "{version: 1, nodes: [{count: 1}], workload: [{class: a, tasks: [{name: P, work: 1s}]}]}",
+        "{version: 1, control: raft, nodes: []}",
+        "{version: 1, nodes: [{count: 1}]}",
+    ] {
+        for step in [
+            "after: 5000000h",
+            "after: 18446744073709551615",
+            "do: {at: 5000000h, crash: w1}",
+            "do: {at: 18446744073709551615, crash: w1}",
+            "when: time >= 10s",
+            "ask: {crash: n9}",
+        ] {
+            let result = std::panic::catch_unwind(|| {
+                let mut reader = Reader::new(with_steps(
+                    scenario,
+                    &format!("- say: A\n- say: B\n  {step}\n- say: C"),
+                )?);
+                for _ in 0..2 {
+                    reader.reading.next(&mut reader.player, PLAY);
+                    for _ in 0..100 {
+                        reader.animate();
+                    }
+                }
+                Ok::<_, String>((
+                    reader.reading.progress(),
+                    reader.reading.position(),
+                    reader.state().0,
+                    reader.reading.describe_obstacle(Lang::En),
+                ))
+            });
+            println!("{scenario} {step}: {:?}", result.ok());
+        }
     }
 }

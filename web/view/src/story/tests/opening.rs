@@ -5,9 +5,10 @@ use super::*;
 use crate::frame::Frame;
 use switchyard_api::consensus::Role;
 use switchyard_api::consensus::raft::Why;
+use switchyard_api::exercise::MESSAGE_DELAY;
 use switchyard_api::ids::TaskId;
 use switchyard_api::rng::Rng;
-use switchyard_api::scenario::All;
+use switchyard_api::scenario::{All, Intervention};
 use switchyard_api::trace::{EventKind, Site};
 use switchyard_api::view::{ControlView, EntryKind, Health};
 
@@ -16,7 +17,7 @@ fn random_input(rng: &mut Rng, player: &Player) -> Option<Input> {
     let view = player.view();
     let [first, second] = [0; 2].map(|_| format!("n{}", 1 + rng.below(5)));
     let worker = format!("w{}", 1 + rng.below(3));
-    Some(match rng.below(14) {
+    Some(match rng.below(19) {
         0 | 1 => Input::Crash(first),
         2 => Input::Crash(Frame::leader_in(&view)?.name.clone()),
         3 => Input::Restart(
@@ -33,6 +34,18 @@ fn random_input(rng: &mut Rng, player: &Player) -> Option<Input> {
         10 => Input::Drop(view.messages.first()?.id.0),
         11 => Input::Crash(worker),
         12 => Input::Pause(worker),
+        13 => Input::Isolate(worker),
+        14 => Intervention::MendLink(&first, &second).into(),
+        15 => {
+            let message = view.messages.last()?.id.0;
+            Intervention::DelayMessage { message, by: MESSAGE_DELAY }.into()
+        }
+        16 => {
+            let names = view.control.iter().map(|node| node.name.clone());
+            let (near, far) = names.partition(|name| *name == first || *name == second);
+            Input::Partition(vec![near, far])
+        }
+        17 => Input::Isolate(Frame::leader_in(&view)?.name.clone()),
         _ => player.session().borrow().task_input()?,
     })
 }
@@ -159,4 +172,20 @@ fn every_sentence_is_true_and_the_reader_is_never_stuck() {
 #[ignore = "with --all"]
 fn every_sentence_is_true_in_200_readings() {
     check_seeds(200);
+}
+
+#[test]
+#[ignore = "with --all"]
+fn temp_many() {
+    let source = builtin(OPENING_STORY);
+    let mut bad = 0;
+    for seed in 0..3000 {
+        bad += u32::from(
+            std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
+                read_with_interference(&source, seed)
+            }))
+            .is_err(),
+        );
+    }
+    assert_eq!(bad, 0);
 }
