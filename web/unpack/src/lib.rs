@@ -23,6 +23,8 @@ pub fn pack(content: &[u8]) -> io::Result<Vec<u8>> {
     options.lzma_options.dict_size = DICTIONARY;
     // Use no position bits, because wasm code is not aligned.
     options.lzma_options.pb = 0;
+    // Search for the longest matches that the format can express.
+    options.lzma_options.nice_len = 273;
     let mut writer = Lzma2Writer::new(Vec::new(), options);
     writer.write_all(&streams::split(content))?;
     writer.finish()
