@@ -123,11 +123,8 @@ fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
 /// Applies the UI state of a shared link and returns its player. The user's language, theme and
 /// layout are kept.
 fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
-    if loaded.is_replay {
+    if loaded.is_replay && !browser::prefers_reduced_motion() {
         loaded.player.replay_inputs();
-        if browser::prefers_reduced_motion() {
-            loaded.player.set_playing(false);
-        }
     }
     let banner = loaded.banner(ui.lang);
     let (builtin_index, scaled_workers) = identify_builtin(&loaded.player);

@@ -2,7 +2,7 @@
 
 use super::accessibility::TabStops;
 use super::card_position::move_card;
-use super::focus::focus_part_soon;
+use super::focus::restore_focus;
 use super::hint;
 use super::hit_test::{bounds, part_of};
 use crate::browser::{self, ResizeWatcher};
@@ -158,7 +158,7 @@ impl Drawing {
             reconcile_children(document, &self.svg, std::mem::take(&mut self.content), elements);
         // The focused part may have been replaced, such as a tile by a card, or may be gone.
         if had_focus && !has_focus() {
-            focus_part_soon(focused.or(ui.picture.target));
+            restore_focus(&self.svg, focused.or(ui.picture.target));
         }
 
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {

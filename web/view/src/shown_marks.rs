@@ -72,6 +72,7 @@ pub fn mark_name(frame: &Frame, lang: Lang, mark: &TimelineMark) -> String {
 
     let trace = frame.trace();
     let label = match mark.event(&trace).map(|event| &event.kind) {
+        _ if mark.label == Text::MarkLinkMended => mark.label,
         // A partition has no subject, and isolating a node cuts links in both directions.
         Some(EventKind::NetworkCut { ways: 1 }) => Text::MarkLinkCut,
         Some(EventKind::NetworkCut { ways: 2.. }) if !subject.is_empty() => Text::MarkCutOff,
@@ -131,7 +132,7 @@ fn suits(label: Text, picture: PictureKind) -> bool {
         Text::MarkRetry | Text::MarkHedge | Text::MarkRefusal => {
             matches!(picture, PictureKind::Requests | PictureKind::System)
         }
-        Text::MarkTiersRetry => picture == PictureKind::System,
+        Text::MarkSecondRetrier => picture == PictureKind::System,
         Text::MarkRequeued | Text::MarkStepsDown => picture == PictureKind::Cluster,
         Text::MarkFailure => false,
         _ => true,
@@ -166,6 +167,7 @@ mod tests {
     use super::*;
     use crate::player::Player;
     use switchyard_api::builtin;
+    use switchyard_api::scenario::{Input, Intervention};
     use switchyard_support::scope::quick_or_full;
 
     fn final_marks(key: &str) -> Vec<TimelineMark> {
@@ -219,7 +221,7 @@ mod tests {
             ("deadlines", "w3 stalls; expired call skipped; longest queue; w3 resumes"),
             (
                 "retry-layers",
-                "errors change; first retry; several tiers retry; longest queue; errors change",
+                "errors change; first retry; a second caller retries; longest queue; errors change",
             ),
         ];
         for (key, expected) in cases {
@@ -232,6 +234,36 @@ mod tests {
             names.dedup();
             assert_eq!(names.join("; "), expected, "{key}");
         }
+    }
+
+    /// Returns the labels of the sandbox's marks, with each input applied at its second.
+    fn labels_after(inputs: &[(u64, Input)], end: u64) -> Vec<Text> {
+        let mut player = Player::new(builtin::config("raft-sandbox").unwrap()).unwrap();
+        for (second, input) in inputs {
+            player.seek(Time(second * 1_000_000));
+            player.apply_input(input.clone()).unwrap();
+        }
+        player.seek(Time(end * 1_000_000));
+        shown_marks(&player.frame()).iter().map(|mark| mark.label).collect()
+    }
+
+    #[test]
+    fn a_term_that_had_a_leader_is_not_marked_as_without_a_winner() {
+        let time_out = |second, node: &str| (second, Input::Timeout(node.to_owned()));
+        let isolation = (6, Input::Isolate("n5".to_owned()));
+        let won = [isolation, time_out(6, "n2"), time_out(7, "n5"), time_out(8, "n3")];
+        assert!(!labels_after(&won, 9).contains(&Text::MarkNewElection));
+
+        let lost = [won[0].clone(), time_out(7, "n5"), time_out(8, "n5")];
+        assert!(labels_after(&lost, 9).contains(&Text::MarkNewElection));
+    }
+
+    #[test]
+    fn a_mended_link_is_not_marked_as_a_partition() {
+        let mend = Intervention::MendLink("n4", "n5").into();
+        let labels = labels_after(&[(4, Input::Isolate("n5".to_owned())), (5, mend)], 6);
+        let count = |label| labels.iter().filter(|it| **it == label).count();
+        assert_eq!([Text::MarkPartition, Text::MarkLinkMended].map(count), [1, 1]);
     }
 
     #[test]

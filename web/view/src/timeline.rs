@@ -132,7 +132,7 @@ impl Timeline {
         }
         for event in trace.since(self.next_seq) {
             self.record_flushes_before(event);
-            self.record_event(event);
+            self.record_event(event, steps);
             self.key_events.record(event);
             self.term_history.record(event);
             self.next_seq = Seq(event.seq.0 + 1);
@@ -231,7 +231,7 @@ impl Timeline {
         }
     }
 
-    fn record_event(&mut self, event: &Event) {
+    fn record_event(&mut self, event: &Event, steps: [&[Step]; 2]) {
         while event.at.0 / self.bucket_width >= BUCKETS_MAX as u64 {
             self.bucket_width *= 2;
             self.counts = self.counts.chunks(2).map(|pair| pair.iter().sum()).collect();
@@ -264,7 +264,7 @@ impl Timeline {
         }
 
         // Mark only the first violation, because it causes many more.
-        if let Some((kind, name)) = marks::for_event(&event.kind)
+        if let Some((kind, name)) = marks::for_event_after(event, steps)
             && self.marks.len() < MARKS_MAX
             && (name != Text::MarkViolation
                 || self.marks.iter().all(|earlier| earlier.label != name))

@@ -6,6 +6,7 @@ texts! {
     TellsRecorded: "It tells {0} that its message is on record.", "它告诉 {0}：之前的消息已经记录在案。";
     TellsLeader: "It tells {0} that {1} has taken the lead.", "它告诉 {0}：{1} 已成为领导者。";
     TellsNotLeader: "It tells {0} that {1} does not lead.", "它告诉 {0}：{1} 不是领导者。";
+    TellsAnswer: "It brings {0} the answer to a request, which may be a failure.", "它把请求的答复带给 {0}，答复也可能是失败。";
     TellsDone: "It tells {0} that a task is done.", "它告诉 {0}：任务已经完成。";
     AsksToSchedule: "It asks {0} to schedule a task.", "它请 {0} 调度一个任务。";
     AsksToRun: "It asks {0} to run a task.", "它请 {0} 运行一个任务。";

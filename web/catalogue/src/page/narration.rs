@@ -8,6 +8,7 @@ texts! {
     EntrySubmit: "submit {0}", "登记 {0}";
     EntryReject: "reject {0}", "拒绝 {0}";
     EntryAssign: "{0} to {1}", "{0} 给 {1}";
+    MessageAnswer: "answer to {0}", "{0} 的答复";
     EntryFinish: "{0} done", "{0} 完成";
     EntryRequeue: "requeue {0}", "{0} 重排";
     EntryJoin: "{1} joins", "{1} 加入";

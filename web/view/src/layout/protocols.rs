@@ -10,6 +10,7 @@ use crate::wording::vocabulary::{Vocabulary, protocol_profile};
 use switchyard_api::clock::Duration;
 use switchyard_api::consensus::{COMPARISON_ROWS, Consensus, DecisionKind, Role};
 use switchyard_api::policy::{Family as _, Value};
+use switchyard_api::scenario::Input;
 use switchyard_api::view::{ControlView, Failover, Health, ProbeMetrics};
 
 // Row indexes of `COMPARISON_ROWS`, the table of what each protocol calls the same concept.
@@ -209,8 +210,9 @@ pub fn write_cost(lane: &Frame, lanes: &[Frame], lang: Lang) -> Option<WriteCost
     for (param, value) in lane.session().model().control().as_ref()?.params() {
         if let ("sync", Value::Duration(sync)) = (param.key, value)
             && !sync.is_zero()
+            && !has_changed_disk(lane)
         {
-            let writes = format_decimal(probe.disk_writes / lane.view.control.len() as f64, 1);
+            let writes = format_decimal(disk_writes_per_replica(lane), 1);
             labels.push(
                 lang.translate_with(Text::LaneDiskWrites, &[&writes, &format_duration(*sync)]),
             );
@@ -218,6 +220,21 @@ pub fn write_cost(lane: &Frame, lanes: &[Frame], lang: Lang) -> Option<WriteCost
     }
     let slowest = lanes.iter().map(|it| probe_metrics(it).round_trips).fold(0.0, f64::max);
     Some(WriteCost { share: probe.round_trips / slowest, labels })
+}
+
+/// Returns the disk writes for a command on each node that keeps a log. The view service and the
+/// spares of primary-backup keep none.
+fn disk_writes_per_replica(lane: &Frame) -> f64 {
+    let keeps_log = |node: &&ControlView| node.details.is_none() || node.replica.last_index > 0;
+    let replicas = lane.view.control.iter().filter(keeps_log).count();
+    probe_metrics(lane).disk_writes / replicas.max(1) as f64
+}
+
+/// Returns whether a step so far has changed a disk's speed, so that no one time holds for all.
+fn has_changed_disk(lane: &Frame) -> bool {
+    let session = lane.session();
+    let mut steps = session.model().script().iter().chain(session.inputs());
+    steps.any(|step| step.at <= lane.view.now && matches!(step.input, Input::SlowDisk { .. }))
 }
 
 /// Returns an axis length that fits every lane's failover. The length grows by doubling, so that
@@ -369,9 +386,7 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         Row { label: lang.translate(Text::AllOutages), cells: lanes.iter().map(outage).collect() },
         predicted_row(MESSAGES_ROW, |lane| probe_metrics(lane).messages),
         predicted_row(ROUND_TRIPS_ROW, |lane| probe_metrics(lane).round_trips),
-        predicted_row(DISK_WRITES_ROW, |lane| {
-            probe_metrics(lane).disk_writes / lane.view.control.len() as f64
-        }),
+        predicted_row(DISK_WRITES_ROW, disk_writes_per_replica),
         measured_row(Text::LostWrites, |it| Cell {
             is_bad: it.lost > 0,
             ..text_cell(it.lost.to_string())

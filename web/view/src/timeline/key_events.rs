@@ -33,6 +33,8 @@ pub(crate) struct KeyEvents {
     has_rejection: bool,
     /// The latest candidate of an election that has no winner yet, and its term.
     candidate: Option<(Site, Term)>,
+    /// The greatest term that has had a leader.
+    won_term: Option<Term>,
     /// The latest node that has asked for pre-votes, until it wins them or a leader is elected.
     pre_candidate: Option<Site>,
     /// The nodes that are up and consider themselves leaders.
@@ -94,7 +96,7 @@ impl KeyEvents {
                     return None;
                 };
                 let first = *self.first_retrier.get_or_insert(event.site);
-                return (first != event.site).then_some((Change, Text::MarkTiersRetry));
+                return (first != event.site).then_some((Change, Text::MarkSecondRetrier));
             }
             _ => return self.track_election(event),
         };
@@ -112,12 +114,17 @@ impl KeyEvents {
             Role::Follower if has_led => Some((Change, Text::MarkStepsDown)),
             Role::Leader => {
                 self.leaders.push(event.site);
+                self.won_term = self.won_term.max(Some(term));
                 self.candidate = None;
                 self.pre_candidate = None;
                 None
             }
             Role::Candidate => {
                 self.pre_candidate.take_if(|site| *site == event.site);
+                // A node that is cut off can stand in a term that another node has already won.
+                if is_raft && self.won_term >= Some(term) {
+                    return None;
+                }
                 let (rival, previous_term) = self.candidate.replace((event.site, term))?;
                 // In the other protocols, rivals have different ballots or epochs.
                 if is_raft && term > previous_term {

@@ -8,8 +8,8 @@ use switchyard_api::guard::Circuit;
 use switchyard_api::heal::Remedy;
 use switchyard_api::scenario::{Input, Intervention, Step};
 use switchyard_api::trace::{
-    DiskEvent, EventKind, JobEvent, ReconfiguredPart, ResilienceEvent, RetirementReason,
-    ScalingEvent,
+    DiskEvent, Event, EventKind, JobEvent, ReconfiguredPart, ResilienceEvent, RetirementReason,
+    ScalingEvent, Site,
 };
 
 /// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label
@@ -61,6 +61,20 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
         EventKind::ServiceUpdated { .. } => (Change, Text::MarkUpdate),
         _ => return None,
     })
+}
+
+/// Returns the mark of `event` like [`for_event`], and tells a mended link from a cut one by the
+/// script and the inputs in `steps`: the trace reports the links that stay cut after a mend.
+pub fn for_event_after(event: &Event, steps: [&[Step]; 2]) -> Option<(MarkKind, Text)> {
+    if matches!(event.kind, EventKind::NetworkCut { .. }) {
+        let mut simultaneous = steps.into_iter().flatten().filter(|step| step.at == event.at);
+        let is_mend =
+            |step: &Step| matches!(step.input.intervention(), Some(Intervention::MendLink(..)));
+        if event.site == Site::Gateway && simultaneous.any(is_mend) {
+            return Some((Recovered, Text::MarkLinkMended));
+        }
+    }
+    for_event(&event.kind)
 }
 
 /// Returns the times of up to `max_count` cache flushes that take effect, latest first.

@@ -17,7 +17,7 @@ use switchyard_api::ids::Seq;
 use switchyard_api::scenario::{FOLLOWER, Input, Intervention, LEADER, OTHER_CONTROL_NODES, Step};
 use switchyard_api::trace::{Event, EventKind, Site};
 use switchyard_api::view::{ControlView, Health, View};
-use switchyard_text::remove_cjk_spaces;
+use switchyard_text::{capitalised, remove_cjk_spaces};
 
 /// The maximum number of pending faults that are named.
 const FAULTS_NAMED_MAX: usize = 2;
@@ -49,7 +49,13 @@ pub fn describe_pending_faults(frame: &Frame, lang: Lang) -> Option<String> {
 fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
     let word = |text: Text, names: &[&str]| {
         let text = if frame.is_last_input_linked { without_actor(text) } else { text };
-        lang.translate_with(text, names)
+        let sentence = lang.translate_with(text, names);
+        // A node's name keeps its case at the start of a sentence, but "the leader" does not.
+        let is_role = |role| sentence.starts_with(lang.translate(role));
+        if is_role(Text::TargetLeader) || is_role(Text::TargetFollower) {
+            return capitalised(&sentence);
+        }
+        sentence
     };
     let fill = |text: Text, name: &str| word(text, &[name]);
     let message = || match *frame.trace().get(Seq(input.target_message()?))? {

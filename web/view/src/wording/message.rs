@@ -28,6 +28,7 @@ pub fn message_label(frame: &Frame, lang: Lang, message: &MessageView) -> Messag
         (MessageKind::Submit, _, Some(_)) => Some(Text::EntrySubmit),
         (kind, _, Some(_)) if is_call(kind, message.from) => Some(Text::MessageCall),
         (MessageKind::Order, _, Some(_)) => Some(Text::MessageRun),
+        (MessageKind::Reply, _, Some(_)) if may_report_failure(frame) => Some(Text::MessageAnswer),
         (MessageKind::Report | MessageKind::Reply, _, Some(_)) => Some(Text::EntryFinish),
         (MessageKind::Ack, _, Some(_)) => Some(Text::MessageAck),
         (kind, granted, _) => reply_name(kind, granted),
@@ -41,6 +42,12 @@ pub fn message_label(frame: &Frame, lang: Lang, message: &MessageView) -> Messag
         .or_else(|| acknowledged_position(frame, lang, message))
         .unwrap_or_else(|| (main_field(frame, lang, message).unwrap_or_default(), task));
     MessageLabel { name, content, brief }
+}
+
+/// Returns whether a reply can stand for a rejected or failed task, which holds if clients wait for
+/// replies.
+pub(super) fn may_report_failure(frame: &Frame) -> bool {
+    frame.view.metrics.clients().is_some()
 }
 
 /// Returns the name of a reply of this `kind`, if it depends on whether the request is `granted`.

@@ -268,6 +268,9 @@ fn silent_verdict(frame: &Frame, message: &MessageView, prediction: &Prediction)
         MessageKind::Ack => (Text::TellsRecorded, Some(Text::BecauseRepeatedUntilAck)),
         MessageKind::Announce => (Text::TellsLeader, Some(Text::BecauseOnlyLeaderServes)),
         MessageKind::Redirect => (Text::TellsNotLeader, Some(Text::BecauseOnlyLeaderServes)),
+        MessageKind::Reply if super::message::may_report_failure(frame) => {
+            (Text::TellsAnswer, None)
+        }
         MessageKind::Reply | MessageKind::Report if message.task.is_some() => {
             (Text::TellsDone, None)
         }

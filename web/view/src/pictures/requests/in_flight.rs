@@ -23,9 +23,11 @@ pub fn count(frame: &Frame) -> Option<f64> {
     if group.count() != 1 || groups.next().is_some() {
         return None;
     }
-    // A deadline or a hedge ends calls without an event, so their history cannot be counted.
+    // A deadline, a cancellation or a hedge ends calls without an event, so their history cannot
+    // be counted.
     let client = frame.view.metrics.resilience.as_ref()?.policies.client;
-    if client.is_some_and(|it| it.deadline.is_some()) || group.retry_schedule().hedge.is_some() {
+    let gives_up = client.is_some_and(|it| it.deadline.is_some() || it.cancel);
+    if gives_up || group.retry_schedule().hedge.is_some() {
         return None;
     }
 
