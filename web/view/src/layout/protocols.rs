@@ -225,7 +225,7 @@ pub fn write_cost(lane: &Frame, lanes: &[Frame], lang: Lang) -> Option<WriteCost
 /// Returns the disk writes for a command on each node that keeps a log. The view service and the
 /// spares of primary-backup keep none.
 fn disk_writes_per_replica(lane: &Frame) -> f64 {
-    let keeps_log = |node: &&ControlView| node.details.is_none() || node.replica.last_index > 0;
+    let keeps_log = |node: &&ControlView| node.details.is_none() || node.replica.last_index.0 > 0;
     let replicas = lane.view.control.iter().filter(keeps_log).count();
     probe_metrics(lane).disk_writes / replicas.max(1) as f64
 }
