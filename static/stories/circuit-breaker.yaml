@@ -15,9 +15,10 @@ steps:
       en: The server has stalled. Calls time out, and their retries make the queue longer.
       zh: 服务器停顿了。调用接连超时，重试又让队列变得更长。
   - when: failures.breaker_open >= 1
+    after: 1s
     say:
-      en: Too many calls have failed, so the breaker opens and refuses new ones at once.
-      zh: 失败的调用太多，熔断器断开，新的调用立即被拒绝。
+      en: Too many calls have failed, so the breaker has opened. It refuses new calls at once.
+      zh: 失败的调用太多，熔断器断开了，新的调用一来就被拒绝。
   - when: w1 is idle
     say:
       en: With no new calls coming, the server has worked off its backlog.

@@ -13,24 +13,24 @@ steps:
     point: first
     say:
       en: “first” needs two, so it waits. As the head of the queue, it is promised a start at 10 s.
-      zh: first 需要两个处理器，只能等待。它排在队首，预约到了第 10 秒。
+      zh: “队首”需要两个处理器，只能等待。它排在最前，调度器为它预留了第 10 秒起的位置。
   - when: task "second" arrived
     point: second
     say:
       en: “second” needs two as well. It waits without a reservation.
-      zh: second 也需要两个。它同样要等，但没有预约。
+      zh: “第二位”也需要两个。它同样要等，但得不到预留。
   - when: task "long" running
     point: long
     say:
       en: “long” fits on the idle processor and will not delay “first”, so it jumps the queue.
-      zh: long 正好能用那个空闲的处理器，又不会推迟 first，于是插队运行。
+      zh: “长任务”正好能用那个空闲的处理器，又不会推迟“队首”，于是插队运行。
   - when: task "first" running
     point: first
     say:
       en: “first” starts on time. But “long” still holds a processor that “second” needs.
-      zh: first 准时开始。可是 second 需要的一个处理器还被 long 占着。
+      zh: “队首”准时开始。可是“第二位”需要的一个处理器，还被“长任务”占着。
   - when: task "second" running
     point: second
     say:
       en: “second” starts 5 s late. EASY protects only the head of the queue.
-      zh: second 晚了 5 秒才开始。EASY 只保护队首的作业。
+      zh: “第二位”晚了 5 秒才开始。EASY 只保护排在最前的作业。

@@ -15,7 +15,7 @@ steps:
   - when: time >= 20s
     say:
       en: urgent-1 needs two CPUs. Four nodes are too full and vault has a taint, so it is pending.
-      zh: urgent-1 需要两个 CPU。四个节点余量不足，vault 又有污点，它只能 Pending。
+      zh: urgent-1 需要两个 CPU。四个节点余量不足，vault 又有污点，它只能等待调度（Pending）。
   - after: 500ms
     say:
       en: But it has a high priority, so the scheduler evicts batch-6 to make room.
@@ -23,4 +23,4 @@ steps:
   - when: services.urgent.ready >= 1
     say:
       en: urgent-1 runs. Now batch-6 is pending, and each node’s row says why.
-      zh: urgent-1 运行起来了。现在轮到 batch-6 Pending，每个节点那一行都写着原因。
+      zh: urgent-1 运行起来了。现在轮到 batch-6 等待调度，每个节点那一行都写着原因。

@@ -8,7 +8,7 @@ steps:
   - after: 20s
     say:
       en: This job has 64 map tasks. No reduce task can start until all of them are done.
-      zh: 这个作业有 64 个 map 任务。它们全部完成后，reduce 任务才能开始。
+      zh: 这个作业有 64 个映射（map）任务。它们全部完成后，归约（reduce）任务才能开始。
   - after: 93s
     point: map-50
     say:
@@ -22,8 +22,8 @@ steps:
   - when: batch.copies_won >= 1
     say:
       en: The copy finishes first. The original is cancelled, and the reduce tasks start.
-      zh: 副本先完成了。原任务被取消，reduce 任务随即开始。
+      zh: 副本先完成了。原任务被取消，归约任务随即开始。
   - when: batch.done >= 1
     say:
-      en: Three later copies lost their races, yet the job took 206 s instead of 362 s.
-      zh: 后来的三个副本都没跑赢原任务，但作业用时仍从 362 秒降到了 206 秒。
+      en: Three later copies lost their races, yet the job took 206 s. Without copies it takes 362 s.
+      zh: 后来的三个副本都没跑赢原任务，但作业只用了 206 秒；没有副本则要 362 秒。

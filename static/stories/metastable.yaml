@@ -20,8 +20,8 @@ steps:
       zh: 停顿结束了。可是客户端只等半秒，超时就重试。
   - after: 3s
     say:
-      en: With the retries, 140 attempts come each second. That is more than the server can handle.
-      zh: 算上重试，每秒有 140 次尝试，超出了服务器的能力。
+      en: With the retries, about 140 attempts come each second, more than the server can handle.
+      zh: 算上重试，每秒约有 140 次尝试，超出了服务器的能力。
   - after: 6s
     say:
       en: The server works flat out, but only on attempts whose clients have already given up.

@@ -14,7 +14,7 @@ steps:
     show: [timers]
     say:
       en: A computer waits to hear from a leader, but only until its timer runs out.
-      zh: 它们都在等领导者的消息，但各有一个计时器，走完就不再等了。
+      zh: 计算机在等领导者的消息，可计时器一走完，它就不再等了。
   - when: 1 candidate
     after: 20ms
     show: [messages, votes]
@@ -29,7 +29,7 @@ steps:
       en: A majority voted for {leader}, so it leads.
       zh: 多数计算机把票投给了 {leader}，它成了领导者。
   - do: {submit: {class: web, work: 10s}}
-    show: [clients, gateway, logs, terms]
+    show: [clients, gateway, logs]
     point: task
     say:
       en: A client has sent task {task}, and {leader} has written it in its log.

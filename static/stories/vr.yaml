@@ -19,8 +19,8 @@ steps:
     show: [roles, terms, messages, votes, logs, commit]
     point: leader
     say:
-      en: Viewstamped Replication calls the leader the primary, and a term a view. n1 got view 0 without an election.
-      zh: Viewstamped Replication 把领导者叫作“主节点”，任期叫作“视图”。n1 不经选举就是视图 0 的主节点。
+      en: Here a leader is called a primary, and a term a view. n1 got view 0 without an election.
+      zh: 在这个协议里，领导者叫“主节点”，任期叫“视图”。n1 不经选举就是视图 0 的主节点。
   - when: log of n1 >= 1
     after: 5ms
     say:

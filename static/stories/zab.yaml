@@ -40,7 +40,7 @@ steps:
   - after: 50ms
     point: n2
     say:
-      en: n2 changes its vote to n3, whose log is as new and whose ID is higher. Raft allows one vote per term.
+      en: n2 changes its vote to n3, for its equal log and higher ID. Raft allows one vote per term.
       zh: n2 改投 n3：两者日志一样新，而 n3 的编号更大。在 Raft 中，同一任期内不能改票。
   - after: 30ms
     point: n3
@@ -55,5 +55,5 @@ steps:
   - when: on leader change
     point: leader
     say:
-      en: Only now does {leader} lead. Zab needs election, discovery and synchronisation; Raft only an election.
+      en: Only now does {leader} lead, after election, discovery and syncing. Raft needs just the election.
       zh: 直到这时 {leader} 才开始领导。Zab 要经过选举、发现、同步三个阶段，Raft 只需选举。

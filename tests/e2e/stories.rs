@@ -52,7 +52,8 @@ async fn the_opening_story_waits_and_survives_interference() -> Result<()> {
         page.expect_text("story-next", &["Keep exploring"]).await?;
         page.click("story-back").await?;
         expect_sentence(page, &sentence).await?;
-        ensure!(page.client.current_url().await?.fragment() == Some("story=raft"));
+        page.wait_for_js("the step in the address", "location.hash === '#story=raft&step=3'")
+            .await?;
 
         page.click("story-leave").await?;
         page.expect_text("scenario", &["Raft sandbox"]).await?;
@@ -146,7 +147,9 @@ async fn the_opening_story_is_shared_and_leads_to_level_1_and_back() -> Result<(
         let link = copy_share_link(page).await?;
         ensure!(link.ends_with("#story=raft"), "{link}");
 
-        go_to_step(page, 8).await?;
+        page.client.refresh().await?;
+        expect_sentence(page, "A client has sent").await?;
+        page.press(&[Key::End]).await?;
         page.expect_text("story-hint", &["Zab", "Viewstamped Replication"]).await?;
         page.click_all(&["menu", "present", "story-game"]).await?;
         page.find("game-task").await?;

@@ -281,7 +281,9 @@ impl Component for App {
                     && browser::focus_matches(".side :focus-visible");
                 self.on_command(cx, *command);
             }
-            Msg::Shortcut(action) if self.on_story_shortcut(action.verb) => {}
+            Msg::Shortcut(action) if self.on_story_shortcut(action.verb) => {
+                self.schedule_url_update(cx)
+            }
             Msg::Shortcut(action) => {
                 let action_context = ActionContext::new(&self.frame, &self.ui);
                 match action_context.command(action) {

@@ -45,6 +45,11 @@ pub fn story_parameter() -> Option<String> {
     if is_embedded() { embed_options().ok()?.story } else { parameter_in(&fragment(), "story") }
 }
 
+/// Returns the fragment's `step` parameter: the number of the step at which a story opens.
+pub fn step_parameter() -> Option<usize> {
+    parameter_in(&fragment(), "step")?.parse::<u8>().ok().map(usize::from)
+}
+
 /// Returns whether the URL has an empty `student` parameter, which means that the student must type
 /// an ID.
 pub fn prompts_for_student_id() -> bool {

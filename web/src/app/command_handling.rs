@@ -146,8 +146,11 @@ impl App {
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
         panic_report::record_action(describe_command(&command));
-        if self.on_level_command(cx, &command) || self.is_taken_by_story(&command) {
+        if self.on_level_command(cx, &command) {
             return;
+        }
+        if self.is_taken_by_story(&command) {
+            return self.schedule_url_update(cx);
         }
         self.track_command(&command);
         if self.ui.mode.cluster().is_some() {
@@ -524,7 +527,7 @@ impl App {
     pub(super) fn write_url_fragment(&mut self) -> Result<String, usize> {
         self.player.reach_playhead();
         let fragment = match &self.ui.mode {
-            _ if let Some(address) = self.ui.story_address() => format!("story={address}"),
+            _ if let Some(fragment) = self.story_fragment() => fragment,
             Mode::Cluster { dump, .. } => dump.fragment(),
             // The design stays in the browser, so a link to a brief does not give it away.
             Mode::Brief(state) => page_url::exercise_fragment(&state.assignment.link()),

@@ -12,7 +12,9 @@ use switchyard_api::clock::Time;
 use switchyard_text::with_language;
 use switchyard_view::actions::Verb;
 use switchyard_view::player::Player;
-use switchyard_view::story::{Limits, Progress, Reading, Recording, Story, builtin_keys};
+use switchyard_view::story::{
+    Limits, OPENING_STORY, Progress, Reading, Recording, STEPS_MAX, Story, builtin_keys,
+};
 use switchyard_view::text::{Lang, Text};
 use yew::Context;
 
@@ -46,6 +48,7 @@ impl App {
                 // The user may have opened something else in the meantime.
                 if self.ui_mut().awaited_story.take_if(|awaited| *awaited == address).is_some() {
                     self.begin_story(&address, text);
+                    self.skip_in_story(page_url::step_parameter().unwrap_or(1));
                 }
             }
             StoryRequest::Move(direction) => self.move_in_story(direction),
@@ -59,8 +62,21 @@ impl App {
     /// Starts loading the story that the address names, and returns whether there is one.
     pub(super) fn open_story_from_url(&mut self, cx: &Context<Self>) -> bool {
         let Some(address) = page_url::story_parameter() else { return false };
-        self.load_story(cx, address);
+        self.load_story(cx, if address.is_empty() { OPENING_STORY.to_owned() } else { address });
         true
+    }
+
+    /// Returns the fragment with which a reload returns to the current step, if a story is open.
+    pub(super) fn story_fragment(&self) -> Option<String> {
+        // The address of a story that is loading has yet to be read for its step.
+        if self.ui.awaited_story.is_some() {
+            return Some(page_url::fragment());
+        }
+        let reading = self.ui.story.as_ref()?;
+        Some(match reading.position() {
+            1 => format!("story={}", reading.address),
+            step => format!("story={}&step={step}", reading.address),
+        })
     }
 
     /// Loads the story at `address`, which is a built-in key, a link, or the text of a file.
@@ -136,6 +152,12 @@ impl App {
         });
     }
 
+    fn skip_in_story(&mut self, number: usize) {
+        if let Some(reading) = &mut Rc::make_mut(&mut self.ui).story {
+            with_limits(&mut |limits| reading.skip_to(number, &mut self.player, limits));
+        }
+    }
+
     /// Ends the story, or stops waiting for it. Its run goes on.
     pub(super) fn leave_story(&mut self) {
         self.ui_mut().awaited_story = None;
@@ -181,6 +203,7 @@ impl App {
                     self.move_in_story(Direction::Back);
                 }
             }
+            Command::SeekEnd => self.skip_in_story(STEPS_MAX),
             Command::Play(_) => return reading.progress() != Progress::Stranded,
             // A click on a chart or a tier does nothing.
             Command::Seek(_) | Command::Select(_) => {}

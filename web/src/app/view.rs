@@ -63,7 +63,9 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
 
     if ui.story_address().is_some() {
         let bar = match ui.presentation {
-            Some(presentation) => presentation_frame(scene, presentation),
+            Some(presentation) => {
+                html! { <>{ embedding::heading(scene) }{ presentation_frame(scene, presentation) }</> }
+            }
             None if embed.is_some() => embedding::heading(scene),
             None => top_bar(scene),
         };

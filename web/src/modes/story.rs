@@ -44,7 +44,7 @@ fn contents(scene: &Scene, reading: &Reading, announcement: &str) -> Html {
         sentence.push(if is_name {
             html! { <b>{ piece }</b> }
         } else {
-            piece.into()
+            join_to_chinese(piece).into()
         });
         spoken += piece;
     }
@@ -68,6 +68,20 @@ fn contents(scene: &Scene, reading: &Reading, announcement: &str) -> Html {
             { footer(scene, reading, notice) }
         </main>
     }
+}
+
+/// Makes each space before a Chinese character unbreakable, so that a number or a name stays with
+/// its measure word.
+fn join_to_chinese(text: &str) -> String {
+    let mut joined = String::new();
+    for character in text.chars() {
+        if ('\u{4e00}'..='\u{9fff}').contains(&character) && joined.ends_with(' ') {
+            joined.pop();
+            joined.push('\u{a0}');
+        }
+        joined.push(character);
+    }
+    joined
 }
 
 /// Returns whether the story is the opening one in the playground, which leads on to the sandbox.

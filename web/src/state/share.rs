@@ -27,15 +27,19 @@ pub fn fragment_of(player: &Player, ui: &Ui) -> String {
     encode(link_of(&player.session().borrow(), ui), player)
 }
 
-/// Returns the URL fragment for somebody else, which replays the inputs so far. Returns `None` if
-/// there are none, or if the page shows more than the plain run: [`fragment_of`] then serves.
+/// Returns the URL fragment for somebody else, which begins the story or replays the inputs so far.
+/// Returns `None` if there are none, or if the page shows more than the plain run: [`fragment_of`]
+/// then serves.
 pub fn replay_fragment_of(player: &Player, ui: &Ui) -> Option<String> {
+    if let Some(address) = ui.story_address() {
+        return Some(format!("story={address}"));
+    }
+
     let mut run_link = link_of(&player.session().borrow(), ui);
     let is_plain_run = ui.mode == Mode::default()
         && ui.race.is_none()
         && ui.exercise.is_none()
         && ui.presentation.is_none()
-        && ui.story.is_none()
         && ui.selected_event.is_none();
     let has_space = run_link.link.view.len() + player.stop_conditions().count() < PARAMS_MAX;
     if !is_plain_run || !has_space || !player.has_past_input() {

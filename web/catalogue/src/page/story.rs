@@ -41,7 +41,7 @@ texts! {
     RecorderAdd: "Add a step here", "在此添加一步";
     RecorderRemove: "Remove this step", "删除这一步";
     RecorderTrigger: "Stop at", "停在";
-    RecorderAfterEvent: "{0}, then {1}", "{0}之后 {1}";
+    RecorderAfterEvent: "{1} after the next {0}", "下一次{0}之后 {1}";
     RecorderAfterTime: "{0} later", "{0} 之后";
     RecorderParts: "Show", "显示";
     RecorderPoint: "Point at", "指向";

@@ -34,6 +34,7 @@ pub fn recorder(scene: &Scene, Recorder { recording, link }: &Recorder) -> Html 
     }
 
     let obstacle = recording.obstacle(&scene.frame.session());
+    let advice = obstacle.or(steps.is_empty().then_some(Text::RecorderIntro));
     let on_adapt = scene.emit.reform(|adapts| edit(StoryEdit::Adapt(adapts)));
     html! {
         <aside class="recorder" data-testid="recorder" aria-label={scene.translate(Text::RecorderAction)}>
@@ -44,7 +45,7 @@ pub fn recorder(scene: &Scene, Recorder { recording, link }: &Recorder) -> Html 
             </header>
             { for rows }
             { steps.last().map(|step| newest_step(scene, recording, step)) }
-            <p class="soft" role="status">{ scene.translate(obstacle.unwrap_or(Text::RecorderIntro)) }</p>
+            <p class="soft" role="status">{ advice.map(|text| scene.translate(text)) }</p>
             { button(scene, "plain main", "recorder-add", Text::RecorderAdd, StoryEdit::Add) }
             { checkbox(scene, Text::RecorderAdapts, "recorder-adapts", !recording.story.is_exact, on_adapt) }
             { match link {

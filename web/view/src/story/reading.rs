@@ -185,6 +185,14 @@ impl Reading {
         }
     }
 
+    /// Jumps ahead to the step with this `number`, or as far towards it as the story leads.
+    pub fn skip_to(&mut self, number: usize, player: &mut Player, limits: Limits) {
+        let number = number.min(self.story.steps.len());
+        while self.position() < number && self.progress != Progress::Stranded {
+            self.next(player, Limits { reduced_motion: true, ..limits });
+        }
+    }
+
     /// Goes back to the previous sentence. From a branch that leads nowhere, goes back to the step
     /// at which the reader last interfered, so that doing so repeatedly always leads out.
     pub fn back(&mut self, player: &mut Player) {

@@ -2,7 +2,7 @@
 //! condition that leads to exactly the point at which the teacher paused.
 
 use super::file::{STEPS_MAX, Story, StoryStep};
-use super::reading::{Limits, Progress, Reading};
+use super::reading::{Limits, Reading};
 use crate::pictures::Parts;
 use crate::player::Player;
 use crate::text::{Lang, Text};
@@ -49,9 +49,7 @@ impl Recording {
     pub fn resume(reading: &Reading, limits: Limits) -> Result<(Self, Player), String> {
         let mut source = Story::clone(&reading.story);
         let (mut replay, mut player) = Reading::open(source.clone(), "", limits)?;
-        while replay.progress() == Progress::Telling && !replay.is_at_end() {
-            replay.next(&mut player, Limits { reduced_motion: true, ..limits });
-        }
+        replay.skip_to(STEPS_MAX, &mut player, limits);
 
         source.steps.truncate(replay.position());
         let inputs = player.session().borrow().inputs().to_vec();

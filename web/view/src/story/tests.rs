@@ -99,6 +99,31 @@ fn every_built_in_story_plays_to_its_end_in_both_languages() {
     }
 }
 
+/// The sentences of an exact story cite names and numbers of its run. If a hash here changes, check
+/// each sentence of that story against the new run.
+#[test]
+fn the_exact_stories_have_the_runs_that_they_were_written_for() {
+    let mut hashes = Vec::new();
+    for key in builtin_keys().filter(|key| builtin(key).is_exact) {
+        let mut reader = Reader::new(builtin(key));
+        reader.reading.skip_to(STEPS_MAX, &mut reader.player, JUMP);
+        hashes.push((key, reader.state().1 as u16));
+    }
+    assert_eq!(hashes, [("", 0)]);
+}
+
+#[test]
+fn a_crash_before_the_first_election_is_not_told_as_that_of_a_leader() {
+    let mut reader = Reader::new(builtin(OPENING_STORY));
+    for (number, has_led) in [(3, false), (4, true)] {
+        reader.reading.skip_to(number, &mut reader.player, JUMP);
+        reader.crash("n1");
+        let detail = crate::wording::caption::caption(&reader.player.frame(), Lang::En).detail;
+        assert_eq!(detail.contains("no heartbeat"), has_led, "{detail}");
+        reader.back();
+    }
+}
+
 #[test]
 fn the_example_in_the_guide_plays_to_its_end() {
     let chapter = std::fs::read_to_string(format!("{FOLDER}/../guide/en/stories.md")).unwrap();
@@ -178,7 +203,7 @@ fn a_step_that_never_comes_is_explained() {
         ("figure-8", "do: {crash: n9}", "Step 2 cannot be played: "),
         ("convoy-fcfs", "point: leader", "Step 2 never comes"),
         (endless, "after: 900h", "Step 2 never comes"),
-        ("figure-8", "do: {at: 5000000h, crash: n1}", "Step 2 cannot be played: the run is over"),
+        ("figure-8", "do: {at: 900h, crash: n1}", "Step 2 cannot be played: the run is over"),
     ] {
         let steps = format!("- say: A\n- say: B\n  {step}");
         let mut reader = Reader::new(with_steps(scenario, &steps).unwrap());
@@ -294,12 +319,12 @@ fn the_picture_draws_only_the_parts_so_far() {
         (2, "data-timer"),
         (3, "data-testid=\"message\""),
         (4, ">leader<"),
-        (5, ">term 1<"),
         (5, "data-part=\"gateway\""),
         (5, "data-part=\"logs\""),
         (6, "commit-index"),
         (7, "data-part=\"workers\""),
         (8, "log-progress"),
+        (8, ">term 2<"),
     ];
     let mut reader = Reader::new(builtin(OPENING_STORY));
     for number in 1..=8 {
@@ -317,69 +342,5 @@ fn the_picture_draws_only_the_parts_so_far() {
         }
         assert_eq!(drawn.matches(">Vote for me?<").count(), if number == 3 { 4 } else { 0 });
         reader.next();
-    }
-}
-
-#[test]
-#[ignore = "with --all"]
-fn temp_dump() {
-    for key in builtin_keys() {
-        let mut reader = Reader::new(builtin(key));
-        loop {
-            let frame = reader.player.frame();
-            let picture = Picture::of_kind(frame.picture_kind);
-            println!(
-                "\n## {key} {} at {}: {}",
-                reader.reading.position(),
-                frame.view.now,
-                reader.sentence()
-            );
-            let caption = (picture.caption)(&frame, Lang::En);
-            println!("CAP {} / {}", caption.text, caption.detail);
-            println!("DESC {}", (picture.describe)(&frame, Lang::En).join(" "));
-            if reader.reading.is_at_end() || reader.reading.progress() != Progress::Telling {
-                break;
-            }
-            reader.next();
-        }
-    }
-}
-
-#[test]
-#[ignore = "with --all"]
-fn temp_edge() {
-    for scenario in [
-        "{version: 1, nodes: [{count: 1}], workload: [{class: a, tasks: [{name: P, work: 1s}]}]}",
-        "{version: 1, control: raft, nodes: []}",
-        "{version: 1, nodes: [{count: 1}]}",
-    ] {
-        for step in [
-            "after: 5000000h",
-            "after: 18446744073709551615",
-            "do: {at: 5000000h, crash: w1}",
-            "do: {at: 18446744073709551615, crash: w1}",
-            "when: time >= 10s",
-            "ask: {crash: n9}",
-        ] {
-            let result = std::panic::catch_unwind(|| {
-                let mut reader = Reader::new(with_steps(
-                    scenario,
-                    &format!("- say: A\n- say: B\n  {step}\n- say: C"),
-                )?);
-                for _ in 0..2 {
-                    reader.reading.next(&mut reader.player, PLAY);
-                    for _ in 0..100 {
-                        reader.animate();
-                    }
-                }
-                Ok::<_, String>((
-                    reader.reading.progress(),
-                    reader.reading.position(),
-                    reader.state().0,
-                    reader.reading.describe_obstacle(Lang::En),
-                ))
-            });
-            println!("{scenario} {step}: {:?}", result.ok());
-        }
     }
 }

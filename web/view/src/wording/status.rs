@@ -56,6 +56,7 @@ pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
 
 /// Describes the effect of a control node's crash on the remaining nodes.
 pub fn describe_crash_effect(frame: &Frame, lang: Lang) -> String {
+    let is_leader_expected = frame.view.control.iter().any(|node| node.replica.leader.is_some());
     let text = match frame.effective_leader() {
         Some(_) if uses_lease_election(&frame.view) => Text::CaptionCrashedOther,
         Some(_) => Text::CaptionCrashedFollower,
@@ -65,7 +66,9 @@ pub fn describe_crash_effect(frame: &Frame, lang: Lang) -> String {
         None if frame.leader().is_none() && awaits_forced_timeout(&frame.view) => {
             Text::GameNoTimers
         }
-        None if frame.leader().is_none() && can_elect(&frame.view) => Text::CaptionCrashedLeader,
+        None if frame.leader().is_none() && can_elect(&frame.view) && is_leader_expected => {
+            Text::CaptionCrashedLeader
+        }
         None => return describe_leadership(frame, lang),
     };
     lang.translate(text).to_owned()

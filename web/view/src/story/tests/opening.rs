@@ -173,19 +173,3 @@ fn every_sentence_is_true_and_the_reader_is_never_stuck() {
 fn every_sentence_is_true_in_200_readings() {
     check_seeds(200);
 }
-
-#[test]
-#[ignore = "with --all"]
-fn temp_many() {
-    let source = builtin(OPENING_STORY);
-    let mut bad = 0;
-    for seed in 0..3000 {
-        bad += u32::from(
-            std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
-                read_with_interference(&source, seed)
-            }))
-            .is_err(),
-        );
-    }
-    assert_eq!(bad, 0);
-}
