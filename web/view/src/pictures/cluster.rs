@@ -142,6 +142,11 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout, has_log_notes: b
 
     let routes = Routes::new(layout, &ring, workers.as_ref());
     let mut state = from_frame::ring(canvas.frame, canvas.lang);
+    if layout.gateway.is_none()
+        && let Some(read) = gateway::read::Read::latest(canvas)
+    {
+        read.remark_on(&mut state, canvas);
+    }
     let surroundings = RunSurroundings::new(canvas, &routes, &mut state.messages);
     if layout.logs.is_some() {
         from_frame::add_logs(&mut state, canvas, has_log_notes);

@@ -14,6 +14,8 @@ texts! {
     RingVotedFor: "voted for {0}", "已投票给 {0}";
     RingVoteCount: "{0} of {1} votes", "得票 {0}/{1}";
     RingSupportCount: "{0} of {1} agree", "{0}/{1} 同意";
+    RingSameTermAs: "same term as {0}", "与 {0} 同一任期";
+    RingRead: "read: {0}", "读取：{0}";
     RingUnawareOfTerm: "has not heard of term {0}", "尚不知道任期 {0}";
     RingWithoutMajority: "without a majority", "联系不上多数节点";
     RingNotAMember: "not a member", "不是成员";

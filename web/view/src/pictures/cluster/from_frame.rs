@@ -18,7 +18,8 @@ use switchyard_api::clock::Time;
 use switchyard_api::consensus::Role;
 use switchyard_api::ids::TaskId;
 use switchyard_api::trace::Site;
-use switchyard_api::view::{ControlView, EntryKind, EntryView, MessageView};
+use switchyard_api::view::{ControlView, EntryKind, EntryView, Health, MessageView, View};
+use switchyard_diagram::svg::Colour;
 
 /// The maximum number of entries of one log that are searched for a task.
 const SEARCHED_MAX: usize = 128;
@@ -121,7 +122,13 @@ fn node(frame: &Frame, vocabulary: Vocabulary, control: &ControlView) -> Node {
     let view = &frame.view;
     let (name, replica) = (control.name.clone(), control.replica.clone());
     let leads = replica.role == Role::Leader;
-    let mut node = Node::new(vocabulary, name, replica, control.details.as_ref(), control.stale);
+    // Of two leaders of one term, neither is the older.
+    let rival = rival_of(view, control);
+    let is_stale = control.stale && rival.is_none();
+    let mut node = Node::new(vocabulary, name, replica, control.details.as_ref(), is_stale);
+    node.remark = rival.map(|rival| {
+        (Colour::Bad, vocabulary.lang.translate_with(Text::RingSameTermAs, &[&rival.name]))
+    });
     node.health = control.health;
     node.has_lease = control.lease.is_some();
     node.lacks_majority = leads && !reaches_majority(view, control) && !uses_lease_election(view);
@@ -138,6 +145,22 @@ fn node(frame: &Frame, vocabulary: Vocabulary, control: &ControlView) -> Node {
         node.timer = Some(Countdown { left, total });
     }
     node
+}
+
+/// Returns another leader of the term that `control` leads, if that is the latest term of a Raft
+/// cluster. Only a broken rule allows one.
+fn rival_of<'a>(view: &'a View, control: &ControlView) -> Option<&'a ControlView> {
+    let term = control.replica.current_term;
+    let is_latest = view.control.iter().all(|node| node.replica.current_term <= term);
+    let leads_term = |node: &ControlView| {
+        node.replica.role == Role::Leader
+            && node.replica.current_term == term
+            && node.health != Health::Crashed
+    };
+    if !is_latest || control.details.is_some() || !leads_term(control) {
+        return None;
+    }
+    view.control.iter().find(|node| node.id != control.id && leads_term(node))
 }
 
 /// Returns the part of an entry that is the same in all logs that have it.

@@ -1,7 +1,7 @@
 //! The gateway, which holds each task until the control plane has committed it, and the central
 //! queue, in which tasks and containers wait under late binding or while no worker can take them.
 
-mod read;
+pub(super) mod read;
 
 use super::chips::{Chip, SLOTS_MAX, Slots};
 use super::{TOUCH_TARGET, hit_area_style};

@@ -335,3 +335,42 @@ fn requests_for_votes_are_named_first() {
         );
     }
 }
+
+/// Returns the texts of the ring without a gateway, at `second`.
+fn ring_texts(scenario: &str, second: u64) -> Vec<String> {
+    let mut player = player(scenario);
+    player.seek(Time(second * 1_000_000));
+    let frame = player.frame();
+    let drawn = RenderedPicture::draw(RING_ONLY, &Canvas::new(&frame, Lang::En, [640.0, 380.0]));
+    drawn.texts.into_iter().map(|(text, ..)| text).collect()
+}
+
+/// The start of a scenario in which only the script starts elections.
+const UNTIMED_RAFT: &str = "version: 1\nuntil: 20s\nnetwork: {latency: {fixed: 50ms}}\n\
+    control: {raft: {nodes: 3, election_timeout_min: 10m, election_timeout_max: 20m, \
+    pre_vote: false, check_quorum: false, leader_stickiness: false,";
+
+#[test]
+fn two_leaders_of_one_term_are_a_fault_and_neither_is_stale() {
+    let scenario = format!(
+        "{UNTIMED_RAFT} mistake: vote_twice}}}}\nscript: [{{at: 0s, partition: [[n1], [n3]]}}, \
+         {{at: 1s, timeout: n1}}, {{at: 1010ms, timeout: n3}}]"
+    );
+    let texts = ring_texts(&scenario, 2);
+    let count = |part: &str| texts.iter().filter(|text| text.contains(part)).count();
+    assert_eq!(["same term as n1", "same term as n3", "stale"].map(count), [1, 1, 0], "{texts:?}");
+}
+
+#[test]
+fn a_ring_without_a_gateway_shows_the_answer_to_a_read() {
+    for (reads, remark) in [("local", "read: stale answer"), ("read_index", "read: no answer yet")]
+    {
+        let scenario = format!(
+            "{UNTIMED_RAFT} reads: {reads}}}}}\nscript: [{{at: 1s, timeout: n1}}, \
+             {{at: 2s, partition: [[n1], [n2, n3]]}}, {{at: 3s, timeout: n2}}, \
+             {{at: 4s, write: a}}, {{at: 7s, read: n1}}]"
+        );
+        let texts = ring_texts(&scenario, 10);
+        assert!(texts.iter().any(|text| text == remark), "{texts:?}");
+    }
+}

@@ -28,6 +28,7 @@ enum Line {
     Title(&'static str, TextStyle),
     Votes(Votes, Colour),
     Detail(String),
+    Remark(Colour, String),
 }
 
 /// Draws the labels that fit, and adds them to `obstacles`.
@@ -66,6 +67,7 @@ fn remove_hidden(lines: &mut Vec<Line>, canvas: &StateCanvas, node: &Node) {
     let has_votes = lines.iter().any(|line| matches!(line, Line::Votes(..)));
     lines.retain(|line| match line {
         Line::Title(..) => shows(Parts::ROLES) || node.health != Health::Up,
+        Line::Remark(..) => true,
         _ if has_votes => shows(Parts::VOTES),
         // The details speak of terms, or compete with a picture that is kept simple.
         _ => shows(Parts::ROLES) && shows(Parts::TERMS),
@@ -73,7 +75,7 @@ fn remove_hidden(lines: &mut Vec<Line>, canvas: &StateCanvas, node: &Node) {
 }
 
 fn is_notable(node: &Node) -> bool {
-    node.replica.role != Role::Follower || node.health != Health::Up
+    node.replica.role != Role::Follower || node.health != Health::Up || node.remark.is_some()
 }
 
 fn lines(canvas: &StateCanvas, ring: &Ring, node: &Node) -> Vec<Line> {
@@ -103,7 +105,9 @@ fn lines(canvas: &StateCanvas, ring: &Ring, node: &Node) -> Vec<Line> {
     }];
 
     let votes = node.replica.votes;
-    if matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
+    if let Some((colour, remark)) = node.remark.clone() {
+        lines.push(Line::Remark(colour, remark));
+    } else if matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
         && !votes.granted.is_empty()
     {
         if !ring.is_crowded() {
@@ -177,6 +181,10 @@ fn claim_space(
     obstacles.claim(&areas).map(|index| (areas[index], candidates[index].1))
 }
 
+fn remark_style(colour: Colour) -> TextStyle {
+    TextStyle::new(12.0, colour).bold()
+}
+
 fn voter_count(votes: Votes) -> usize {
     votes.granted.union(votes.refused).union(votes.pending).len()
 }
@@ -187,6 +195,7 @@ impl Line {
             Self::Title(text, style) => text_width(*style, text),
             Self::Votes(votes, _) => VOTE_PITCH * voter_count(*votes) as f64 - 3.0,
             Self::Detail(text) => text_width(small_style(), text).max(DETAIL_WIDTH_MIN),
+            Self::Remark(colour, text) => text_width(remark_style(*colour), text),
         }
     }
 
@@ -197,6 +206,7 @@ impl Line {
         match self {
             Self::Title(text, style) => draw_text(*style, text),
             Self::Detail(text) => draw_text(small_style(), text),
+            Self::Remark(colour, text) => draw_text(remark_style(*colour), text),
             Self::Votes(votes, colour) => {
                 let first = (aligned_left(x, self.width(), anchor) + 5.0, y - 4.0);
                 svg.with_parent(test_group("votes"), |svg| draw_votes(svg, first, *votes, *colour));

@@ -87,6 +87,8 @@ pub struct Node {
     pub disk_marks: Vec<(IndexRange, DiskMark)>,
     /// A sentence about the log, which is written beside it in this colour.
     pub log_note: Option<(Colour, String)>,
+    /// A few words in this colour, which take the place of the detail below the node's role.
+    pub remark: Option<(Colour, String)>,
 }
 
 /// A running timer.
@@ -270,6 +272,7 @@ impl Node {
             entries: Vec::new(),
             disk_marks: Vec::new(),
             log_note: None,
+            remark: None,
         }
     }
 

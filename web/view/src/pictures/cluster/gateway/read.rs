@@ -3,6 +3,7 @@
 use crate::drawing::{GAP, draw_label, small_style};
 use crate::pictures::Canvas;
 use crate::pictures::canvas::test_group;
+use crate::pictures::cluster::state::ClusterState;
 use crate::text::Text;
 use switchyard_api::clock::Duration;
 use switchyard_api::scenario::{Input, LEADER};
@@ -13,11 +14,13 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 pub(super) const SIZE: [f64; 2] = [106.0, 38.0];
 /// The simulated time for which an answer stays in the picture.
 const LINGER: Duration = Duration::from_millis(2_000);
+/// The same for a stale answer, which is the evidence of a violation.
+const STALE_LINGER: Duration = Duration::from_millis(10_000);
 /// The number of events after a read that are searched for answers.
 const EVENT_WINDOW: usize = 10_000;
 
 /// A read that waits for its answer, or has just got it.
-pub(super) struct Read {
+pub struct Read {
     node: String,
     state: Text,
     colour: Colour,
@@ -59,7 +62,8 @@ impl Read {
             };
             let Site::Control(node) = event.site else { continue };
             is_waiting &= named.is_some_and(|target| target.id != node);
-            if frame.view.now.since(event.at) < LINGER {
+            let linger = if state == Text::ReadAnsweredStale { STALE_LINGER } else { LINGER };
+            if frame.view.now.since(event.at) < linger {
                 answer = Some(Self { node: frame.replica_name(node), state, colour });
             }
         }
@@ -70,6 +74,14 @@ impl Read {
         let leader = if target == LEADER { frame.leader() } else { None };
         let node = named.or(leader)?.name.clone();
         Some(Self { node, state: Text::ReadWaits, colour: Colour::Accent })
+    }
+
+    /// Writes the read's state beside its node, for a picture without a gateway.
+    pub fn remark_on(&self, state: &mut ClusterState, canvas: &Canvas) {
+        let remark = canvas.translate_with(Text::RingRead, &[canvas.translate(self.state)]);
+        if let Some(node) = state.nodes.iter_mut().find(|node| node.name == self.node) {
+            node.remark = Some((self.colour, remark));
+        }
     }
 
     /// Draws the section in `area`.
