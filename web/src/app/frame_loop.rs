@@ -72,6 +72,7 @@ impl App {
             if !self.frame.at_end()
                 || switchyard_api::link::is_link(&self.last_fragment)
                 || self.last_fragment.is_empty()
+                || self.ui.story.is_some()
             {
                 self.schedule_url_update(cx);
             }

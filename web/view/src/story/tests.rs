@@ -109,7 +109,23 @@ fn the_exact_stories_have_the_runs_that_they_were_written_for() {
         reader.reading.skip_to(STEPS_MAX, &mut reader.player, JUMP);
         hashes.push((key, reader.state().1 as u16));
     }
-    assert_eq!(hashes, [("", 0)]);
+    let expected = [
+        ("zab", 24766),
+        ("vr", 16261),
+        ("figure-8", 44926),
+        ("paxos-duel", 52636),
+        ("lying-disk", 48386),
+        ("detect-swim", 32897),
+        ("metastable", 10141),
+        ("circuit-breaker", 11104),
+        ("sessions-ketama", 16225),
+        ("kube-funnel", 50955),
+        ("convoy-fcfs", 8913),
+        ("easy-backfilling", 7533),
+        ("gang-deadlock", 62478),
+        ("mapreduce", 433),
+    ];
+    assert_eq!(hashes, expected);
 }
 
 #[test]

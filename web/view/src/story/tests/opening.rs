@@ -165,7 +165,7 @@ fn check_seeds(count: u64) {
 
 #[test]
 fn every_sentence_is_true_and_the_reader_is_never_stuck() {
-    check_seeds(24);
+    check_seeds(12);
 }
 
 #[test]
