@@ -88,6 +88,9 @@ async fn a_recorded_story_plays_in_a_page_of_another_origin() -> Result<()> {
         page.client.find(Locator::Css("iframe")).await?.enter_frame().await?;
         expect_sentence(page, "<b>n1</b> leads.").await?;
         ensure!(page.text("logs").await?.is_none());
+        if let Some(axe) = axe_source()? {
+            check_accessibility(page, &axe, "an embedded story").await?;
+        }
         page.click("story-next").await?;
         expect_sentence(page, "It has crashed.").await?;
         let health = page.attribute("[data-testid=control-n1]", "data-health").await?;
@@ -109,7 +112,7 @@ async fn a_scenario_offers_its_story_and_a_file_can_be_edited_again() -> Result<
         page.click("open-story").await?;
         expect_sentence(page, "disagree about entry 2").await?;
 
-        let file = "version: 1\ntitle: Mine\nscenario: figure-8\nsteps:\n- say: One.\n- {when: three leaders, say: Two.}";
+        let file = "version: 1\ntitle: Mine\nscenario: figure-8\nsteps:\n- {say: One., point: leader, when: 1 leader}\n- {when: three leaders, say: Two.}";
         open_file(page, "mine.yaml", file.as_bytes()).await?;
         expect_sentence(page, "One.").await?;
         page.click("story-next").await?;
@@ -117,6 +120,8 @@ async fn a_scenario_offers_its_story_and_a_file_can_be_edited_again() -> Result<
         page.click_all(&["menu", "record"]).await?;
         let sentence = page.find("recorder-say").await?.prop("value").await?;
         ensure!(sentence.as_deref() == Some("One."), "{sentence:?}");
+        let point = page.find("recorder-point").await?.prop("value").await?;
+        ensure!(point.as_deref() == Some("leader"), "{point:?}");
         Ok(())
     })
     .await
@@ -152,13 +157,13 @@ async fn the_opening_story_is_shared_and_leads_to_level_1_and_back() -> Result<(
         page.press(&[Key::End]).await?;
         page.expect_text("story-hint", &["Zab", "Viewstamped Replication"]).await?;
         page.click_all(&["menu", "present", "story-game"]).await?;
-        page.find("game-task").await?;
+        page.expect_text("exercise", &["Level 1 of 10"]).await?;
         ensure!(page.client.current_url().await?.fragment() == Some("game=1"));
 
         page.click_all(&["menu", "menu-story"]).await?;
         expect_sentence(page, "These five computers").await?;
         page.client.back().await?;
-        page.find("game-task").await.map(drop)
+        page.expect_text("exercise", &["Level 1 of 10"]).await.map(drop)
     })
     .await
 }
@@ -193,7 +198,7 @@ async fn a_figure_is_ready_with_its_story_or_reports_why_not() -> Result<()> {
         let host = ThirdPartySite::serve("story-figure", "", &figure)?;
         page.client.goto(&host.server.address()).await?;
         let state = call_figure(page, "state()").await?;
-        ensure!(state["value"]["view"]["now"] == 990_000, "{state}");
+        ensure!(state["value"]["view"]["now"] == "990ms", "{state}");
 
         let figure = figure_element_html(page, "story=\"zap\" language=\"zh\"");
         let host = ThirdPartySite::serve("story-unknown", "", &figure)?;

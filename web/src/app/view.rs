@@ -64,9 +64,9 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
     if ui.story_address().is_some() {
         let bar = match ui.presentation {
             Some(presentation) => {
-                html! { <>{ embedding::heading(scene) }{ presentation_frame(scene, presentation) }</> }
+                html! { <><header>{ embedding::heading(scene) }</header>{ presentation_frame(scene, presentation) }</> }
             }
-            None if embed.is_some() => embedding::heading(scene),
+            None if embed.is_some() => html! { <header>{ embedding::heading(scene) }</header> },
             None => top_bar(scene),
         };
         // The offer of an earlier run would distract from the story.

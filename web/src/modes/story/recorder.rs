@@ -110,6 +110,10 @@ fn newest_step(scene: &Scene, recording: &Recording, step: &StoryStep) -> Html {
     for name in names.take(TARGETS_MAX) {
         targets.push((name.clone(), name.clone()));
     }
+    // A story that was written as a file may point at a task or a role.
+    if targets.iter().all(|(name, _)| *name != step.point) {
+        targets.push((step.point.clone(), step.point.clone()));
+    }
     let values = targets.clone();
     let on_point =
         scene.emit.reform(move |index: usize| edit(StoryEdit::Point(values[index].0.clone())));
