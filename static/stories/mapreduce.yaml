@@ -8,7 +8,7 @@ steps:
   - after: 20s
     say:
       en: This job has 64 map tasks. No reduce task can start until all of them are done.
-      zh: 这个作业有 64 个映射（map）任务。它们全部完成后，归约（reduce）任务才能开始。
+      zh: 这个作业有 64 个映射任务。它们全部完成后，归约任务才能开始。
   - after: 93s
     point: map-50
     say:

@@ -33,9 +33,6 @@ async fn the_opening_story_waits_and_survives_interference() -> Result<()> {
     with_page("the_opening_story", async |page| {
         page.load("play/#story=raft").await?;
         expect_sentence(page, "These five computers").await?;
-        if let Some(axe) = axe_source()? {
-            check_accessibility(page, &axe, "a story").await?;
-        }
         page.press(&[Key::PageDown]).await?;
         expect_sentence(page, "until its timer runs out").await?;
 
@@ -147,6 +144,9 @@ async fn the_opening_story_is_shared_and_leads_to_level_1_and_back() -> Result<(
     with_page("story_and_game", async |page| {
         page.load("play/#story=raft").await?;
         expect_sentence(page, "These five computers").await?;
+        if let Some(axe) = axe_source()? {
+            check_accessibility(page, &axe, "a story").await?;
+        }
         // The story has made an input by now, and a run with inputs is shared as a replay.
         go_to_step(page, 5).await?;
         let link = copy_share_link(page).await?;
