@@ -51,5 +51,5 @@ steps:
     show: [all]
     point: T1
     say:
-      en: "{leader} has won a new election, and T1 is still in its log."
-      zh: "{leader} 赢得了新一轮选举，T1 仍在它的日志里。"
+      en: "{leader} has won a new election, which starts a new term, and T1 is still in its log."
+      zh: "{leader} 赢得了新一轮选举，新的任期由此开始，而 T1 仍在它的日志里。"

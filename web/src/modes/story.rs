@@ -49,8 +49,8 @@ fn contents(scene: &Scene, reading: &Reading, announcement: &str) -> Html {
         spoken += piece;
     }
     let notice = match reading.progress() {
-        Progress::Branched => Some(scene.translate(Text::StoryBranched).to_owned()),
-        _ => reading.describe_obstacle(lang),
+        Progress::Stranded => reading.describe_obstacle(lang),
+        _ => reading.has_left_story().then(|| scene.translate(Text::StoryBranched).to_owned()),
     };
     let telling = if reading.is_narrated() {
         html! { <Caption ..scene.clone() /> }
@@ -110,7 +110,7 @@ fn buttons(scene: &Scene, reading: &Reading) -> Html {
         _ if has_ended => (Text::StoryExplore, exit(scene, reading)),
         _ => (Text::StoryNext, go(Direction::Forward)),
     };
-    let has_left = matches!(progress, Progress::Branched | Progress::Stranded);
+    let has_left = reading.has_left_story();
     let is_at_start = progress == Progress::Telling && reading.position() == 1;
 
     html! {

@@ -120,6 +120,16 @@ impl Reading {
         !self.is_answered && self.current().is_some_and(|step| step.ask.is_some())
     }
 
+    /// Returns whether the reader has changed the run, and no sentence has caught up with it yet.
+    pub fn has_left_story(&self) -> bool {
+        let has_just_interfered = self.interferences.last() == Some(&self.stops.len());
+        match self.progress {
+            Progress::Telling => false,
+            Progress::Playing => has_just_interfered,
+            Progress::Branched | Progress::Stranded => true,
+        }
+    }
+
     /// Returns whether the run's own captions tell what happens, because an input of the reader's
     /// is taking effect.
     pub fn is_narrated(&self) -> bool {
