@@ -8,6 +8,7 @@
 mod bilingual;
 mod code;
 mod brief;
+mod broken_rule;
 mod draft;
 mod form;
 mod code_form;

@@ -12,6 +12,11 @@ texts! {
     GameKeepRules: "Keep the rules of this run", "保持这次运行的规则";
     GameShowTheHarm: "One rule of the protocol is changed. Show what goes wrong.", "协议的一条规则被改动了。请演示会出什么问题。";
     GameViolation: "A safety property is violated", "某条安全性质被违反";
+    GameStaleRead: "A read gets an outdated answer", "一次读取得到过时的答复";
+    GameNoLateLoss: "No message is lost in the second half of the run", "运行的后半段没有消息丢失";
+    GameLeftBehind: "At the end, one node leads and another still asks for votes", "结束时，一个节点是领导者，另一个却仍在拉票";
+    GameExampleHint: "Not every run lets this bug do harm. Its example does, and replaces the run, the actions and the goals.", "这个缺陷并非在每次运行中都能造成危害，但在它的示例中可以。改用示例会替换运行、操作和目标。";
+    GameUseExample: "Use the bug’s example", "改用这个缺陷的示例";
     GameKept: "true so far", "目前满足";
     GameMoves: "Your moves", "你的操作";
     GameYourMove: "Your move", "轮到你了";
@@ -26,6 +31,7 @@ texts! {
     GameLost: "A goal can no longer be met. Undo, or start over.", "有一个目标已经无法达成。请撤销或重新开始。";
     GameOutOfTime: "The level’s time is up. Undo, or start over.", "本关的时间已用完。请撤销或重新开始。";
     GameNoMovesLeft: "You have used all {0} moves. Undo, or start over.", "{0} 步已经用完。请撤销或重新开始。";
+    GameOver: "The level is over. Undo, or start over.", "本关已经结束。请撤销或重新开始。";
     GameUnavailable: "This is not available in a level.", "关卡中不能这样做。";
     GameClickNode: "Click a node to make a move.", "点击节点即可操作。";
     GameTapNode: "Tap a node to make a move.", "轻点节点即可操作。";

@@ -10,7 +10,7 @@ use super::code::CodeExercise;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard_api::clock::Time;
-use switchyard_api::consensus::{BrokenRule, MISTAKE_PARAM_KEY, profile};
+use switchyard_api::consensus::{BrokenRule, profile};
 use switchyard_api::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedText};
 use switchyard_api::scenario::{RunConfig, Scenario, Step, from_text};
 use switchyard_api::script::Script;
@@ -166,23 +166,6 @@ impl ExerciseDraft {
         self.is_prediction = false;
         self.code = None;
         self.brief = self.run.parse_system().map(|system| BriefDraft::new(&system));
-    }
-
-    /// Breaks the rule `key` of the protocol. A draft without goals then asks for a violation.
-    pub fn break_rule(&mut self, key: &str) {
-        key.clone_into(&mut self.broken_rule);
-        if self.goals.is_empty() && !key.is_empty() {
-            let mut goal = Goal::new("on violation", "");
-            goal.say = fill_bilingual(Text::GameViolation, "");
-            self.goals.push(GoalRow { kind: GoalKind::Reach, goal });
-        }
-    }
-
-    /// Returns the override that breaks the chosen rule, if the run's protocol has that rule.
-    fn rule_override(&self) -> Option<String> {
-        let (protocol, rules) = self.run.breakable_rules()?;
-        let rule = rules.iter().find(|rule| rule.key == self.broken_rule)?;
-        Some(format!("control.{protocol}.{MISTAKE_PARAM_KEY}={}", rule.key))
     }
 
     /// Replaces the run. A brief keeps the rules that still apply.
@@ -357,29 +340,6 @@ mod tests {
 
     fn goal_row(when: &str) -> GoalRow {
         GoalRow { kind: GoalKind::Reach, goal: Goal::new(when, "") }
-    }
-
-    #[test]
-    fn every_injected_bug_of_every_protocol_makes_an_exercise() {
-        use switchyard_api::consensus::Consensus;
-        use switchyard_api::policy::Family as _;
-
-        let mut count = 0;
-        for protocol in Consensus::TABLE.iter().filter(|entry| profile(entry.key).is_some()) {
-            let text = format!("{{version: 1, until: 1s, nodes: [], control: {}}}", protocol.key);
-            let session = Session::from_config(RunConfig::parse(&text).unwrap()).unwrap();
-            let mut draft = ExerciseDraft::new(CapturedRun::from_session(&session, String::new()));
-            draft.allowed_inputs = vec!["drop".to_owned(), "delay".to_owned()];
-            for rule in draft.run.breakable_rules().unwrap().1 {
-                draft.break_rule(rule.key);
-                let (assignment, _) = draft.build(Lang::En).unwrap();
-                let view = Session::from_config(assignment.config()).unwrap().view();
-                assert_eq!(view.protocol.unwrap().mistake, Some(rule.key));
-                assert_eq!(assignment.file().reach.len(), 1);
-                count += 1;
-            }
-        }
-        assert!(count > 14, "{count}");
     }
 
     fn leader_crash(at: Time) -> Session {

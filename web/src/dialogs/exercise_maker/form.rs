@@ -171,7 +171,16 @@ impl ExerciseMaker {
         let current = &self.draft.broken_rule;
         let select =
             labelled_select(scene, Text::GameChangeRule, "make-rule", &options, current, choose);
-        Some(html! { <div class="maker-rule">{ select }</div> })
+        let use_example = edit_callback(cx, |draft, _| draft.use_example());
+        Some(html! {
+            <div class="maker-rule">
+                { select }
+                if self.draft.chosen_rule().is_some() {
+                    <p class="soft">{ scene.translate(Text::GameExampleHint) }</p>
+                    <button class="plain boxed" data-testid="make-example" onclick={use_example}>{ scene.translate(Text::GameUseExample) }</button>
+                }
+            </div>
+        })
     }
 
     fn allowed_input_fields(&self, cx: &Context<Self>) -> Html {
