@@ -34,7 +34,7 @@ async function exerciseIn(link) {
 async function save() {
   const { pack } = await import("./pack.js");
   const [kind, folder] = [value("kind"), say("en", "zh")];
-  const builtin = ["coding", "brief"].includes(kind)
+  const builtin = ["coding", "brief", "level"].includes(kind)
     ? { exercise: value(kind), title: form.querySelector(`[name=${kind}] :checked`)?.textContent ?? "" }
     : undefined;
   const own = kind === "own" ? { exercise: await exerciseIn(value("link")), title: value("heading") } : builtin;

@@ -89,6 +89,27 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
     .await
 }
 
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_level_of_the_game_is_scored() -> Result<()> {
+    let choices = [("scorm-kind", "level"), ("scorm-level", "break-two-votes")];
+    with_moodle("scorm_level", &choices, async |moodle| {
+        moodle.launch("student-a").await?;
+        let play = format!(
+            "{LESSON_PRELUDE} await figure.start();
+            await figure.act({{ timeout: 'n1' }});
+            await figure.act({{ timeout: 'n3' }});
+            await figure.play();"
+        );
+        moodle.evaluate(&play).await?;
+        moodle.expect_sent(100).await?;
+        let solved = exercise::verify(&moodle.cmi_field(RESPONSE).await?)?;
+        ensure!(solved.exercise.key == "break-two-votes");
+        Ok(())
+    })
+    .await
+}
+
 async fn solving_offline(moodle: &Moodle<'_>) -> Result<()> {
     start_halfway(moodle, "student-a").await?;
     moodle

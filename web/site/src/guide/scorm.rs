@@ -4,7 +4,7 @@
 use crate::book::read_chapters;
 use crate::learn::{self, element::escape_xml};
 use anyhow::Result;
-use switchyard::exercise::{Assignment, BRIEFS, CODE_EXERCISES};
+use switchyard::exercise::{Assignment, BRIEFS, CODE_EXERCISES, LEVELS};
 use switchyard_view::text::Lang;
 
 /// Returns the form's HTML, hidden until its script runs. The HTML is a single line, so that
@@ -24,24 +24,32 @@ pub fn form(lang: Lang) -> Result<String> {
     let kinds = format!(
         "<select name=\"kind\" data-testid=\"scorm-kind\"><option value=\"lesson\">{}</option>\
          <option value=\"exercise\">{}</option><option value=\"coding\">{}</option>\
-         <option value=\"brief\">{}</option><option value=\"own\">{}</option></select>",
+         <option value=\"brief\">{}</option><option value=\"level\">{}</option>\
+         <option value=\"own\">{}</option></select>",
         translate("A whole lesson", "一整课"),
         translate("A lesson's exercise", "某一课的练习"),
         translate("A code exercise", "编程练习"),
         translate("A design brief", "设计题"),
+        translate("A level of the game", "游戏关卡"),
         translate("An exercise of your own", "自己编写的练习"),
     );
     let lesson = format!("<select name=\"lesson\" data-testid=\"scorm-lesson\">{options}</select>");
     let coding = exercise_select("coding", CODE_EXERCISES, lang);
     let brief = exercise_select("brief", BRIEFS, lang);
+    let level = exercise_select("level", LEVELS, lang);
     let link = "<input name=\"link\" type=\"text\" required spellcheck=\"false\" data-testid=\"scorm-link\">";
     let title = "<input name=\"heading\" type=\"text\" required maxlength=\"100\" data-testid=\"scorm-title\">";
 
     let fields = [
-        field("lesson exercise coding brief own", translate("What to pack", "打包内容"), &kinds),
+        field(
+            "lesson exercise coding brief level own",
+            translate("What to pack", "打包内容"),
+            &kinds,
+        ),
         field("lesson exercise", translate("Lesson", "课程"), &lesson),
         field("coding", translate("Exercise", "练习"), &coding),
         field("brief", translate("Design brief", "设计题"), &brief),
+        field("level", translate("Level", "关卡"), &level),
         field("own", translate("The exercise's link", "练习的链接"), link),
         field("own", translate("Title in the LMS", "在教学平台中的标题"), title),
     ];
