@@ -43,7 +43,7 @@ reach:
   - when: n1 leads and commit of n1 >= 2 or n2 leads and commit of n2 >= 2
     say: {en: "The entry is committed", zh: "条目被提交"}
   - when: on violation
-    say: {en: "A node without it is elected", zh: "没有这个条目的节点当选"}
+    say: {en: "A node without the entry is elected", zh: "没有这个条目的节点当选"}
   - when: on overwrite
     say: {en: "The entry is erased", zh: "条目被擦掉"}
 ending:

@@ -44,7 +44,7 @@ reach:
   - when: task T1 running
     say: {en: "A task is committed", zh: "一个任务被提交"}
   - when: on violation
-    say: {en: "A node without it is elected", zh: "没有这个任务的节点当选"}
+    say: {en: "A node without the task wins", zh: "没有这个任务的节点当选"}
   - when: on overwrite
     say: {en: "The task is erased", zh: "任务被擦掉"}
 never:

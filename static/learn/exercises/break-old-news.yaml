@@ -2,8 +2,8 @@ title:
   en: "Old news"
   zh: "旧闻"
 task:
-  en: "Read from the cluster, and get an answer that is out of date."
-  zh: "向集群读取，并得到一个过时的答复。"
+  en: "Elect a second leader, and read an answer that is out of date."
+  zh: "再选出一个领导者，然后读到一个过时的答复。"
 rule:
   en: "A read is answered only after a majority confirms the leader."
   zh: "多数派确认了领导者之后，才答复读请求。"

@@ -39,7 +39,7 @@ reach:
   - when: two candidates
     say: {en: "Two nodes ask for votes", zh: "两个节点同时拉票"}
   - when: two leaders and on violation
-    say: {en: "Both win the same term", zh: "两个节点在同一任期当选"}
+    say: {en: "Two nodes win the same term", zh: "两个节点在同一任期当选"}
 ending:
   set: [control.raft.mistake=none]
   say:

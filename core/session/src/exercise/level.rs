@@ -138,6 +138,10 @@ fn check_kind(file: &ExerciseFile, scenario: &Scenario) -> Result<(), String> {
             "关卡需要运行同一种协议的控制节点，且必须在运行结束之前开始"
         ));
     }
+    // A level has only the picture, where no single click removes a node or sets a policy.
+    if let Some(name) = file.may.iter().find(|it| *it == "remove_node" || it.starts_with("set_")) {
+        return Err(localise!("a level cannot allow {name}", "关卡不能允许 {name}"));
+    }
     if !file.ending.set.is_empty() && !file.ending.repairs.is_empty() {
         return Err(localise!("an ending has either set or do", "ending 只能有 set 和 do 之一"));
     }

@@ -202,6 +202,10 @@ fn a_teachers_level_has_limits() {
         let error = level(&keys).unwrap_err();
         assert!(error.contains(reason), "{keys}: {error}");
     }
+
+    let mut without_control = valid.file().clone();
+    without_control.may = vec!["remove_node".to_owned()];
+    assert!(Assignment::new(without_control).unwrap_err().contains("cannot allow remove_node"));
 }
 
 proptest! {

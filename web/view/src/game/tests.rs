@@ -263,6 +263,31 @@ fn a_thousand_random_games_win_no_level_with_its_rule_on() {
     assert_that_the_rules_hold(1_000);
 }
 
+#[test]
+fn a_goal_counts_although_it_was_met_before_the_one_above_it() {
+    // The new leader's first entry is the one that misses a node.
+    let game = play(3, "partition: [[n1], [n2, n3]]; timeout: n2");
+    assert_eq!(game.grade.reached.len(), 2);
+}
+
+#[test]
+#[ignore = "plays 1,000 games"]
+fn moves_that_do_what_the_task_says_win() {
+    // In these levels, the last goal is the whole task.
+    for number in [1, 2, 3, 5, 8] {
+        let level = assignment(number);
+        let mut file = level.file().clone();
+        file.reach.drain(..file.reach.len() - 1);
+        let task_alone = Assignment::new(file).unwrap();
+
+        for seed in 0..200 {
+            let moves = play_randomly(&task_alone, number, seed).moves();
+            let solves = |it: &Assignment| it.grade(&moves).unwrap().is_solved(it.exercise());
+            assert_eq!(solves(&level), solves(&task_alone), "level {number}: {moves:?}");
+        }
+    }
+}
+
 /// Returns whether `event` is the decision that the rule of level `number` is about.
 fn shows_the_rule(number: usize, event: &Event) -> bool {
     let why = match &event.kind {
