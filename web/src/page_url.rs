@@ -36,7 +36,13 @@ pub fn game_parameter() -> Option<String> {
 
 /// Returns the URL's `beat` parameter: the number of moves in which a friend has solved the level.
 pub fn challenge_parameter() -> Option<usize> {
-    parameter("beat")?.parse::<u8>().ok().map(usize::from)
+    parameter("beat")?.parse::<u8>().ok().filter(|count| *count > 0).map(usize::from)
+}
+
+/// Returns the fragment's `student` parameter with its leading `&`, or else an empty string.
+pub fn student_in_fragment() -> String {
+    let id = parameter_in(&fragment(), "student");
+    id.map(|id| format!("&student={}", js_sys::encode_uri_component(&id))).unwrap_or_default()
 }
 
 /// Returns the URL's `story` parameter: the key, link or text of the story to open. The playground

@@ -1,6 +1,7 @@
 //! The levels of the game "Can you break Raft?", solved by mouse, touch and keyboard.
 
 use super::visitor::{Device, Point, Visitor, by_id};
+use crate::exercise_maker::expect_valid_in_class_table;
 use crate::harness::{Page, with_page};
 use crate::resilience::expect_accessible;
 use anyhow::{Result, bail, ensure};
@@ -172,7 +173,7 @@ async fn a_level_is_won_and_its_ending_shows_the_rule() -> Result<()> {
 
         gamer.solve(6, false).await?;
         page.expect_text("game-words", &["after move 4", "n5, whose log ends at entry 1"]).await?;
-        page.expect_text("stage", &["Prevented: A node without it is elected"]).await?;
+        page.expect_text("stage", &["Prevented: A node without the task wins"]).await?;
         expect_accessible(page, "the ending of a level").await?;
 
         gamer.press("undo").await?;
@@ -222,6 +223,55 @@ async fn keys_alone_solve_levels() -> Result<()> {
         let gamer = Gamer::open(page, Controls::Keyboard, "#game").await?;
         gamer.solve(3, true).await?;
         gamer.solve(9, false).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_students_id_and_code_survive_a_reload_and_count_in_the_class_table() -> Result<()> {
+    with_page("levels_for_a_student", async |page| {
+        let gamer = Gamer::open(page, Controls::Mouse, "#game=2&student=ada").await?;
+        let code = gamer.solve(5, false).await?;
+        ensure!(exercise::student_id_in_code(&code).as_deref() == Some("ada"));
+
+        page.client.refresh().await?;
+        page.expect_text("student", &["ada"]).await?;
+        gamer.press("game-code").await?;
+        page.expect_text("earlier-code", &[&code]).await?;
+        expect_valid_in_class_table(page, &code, "").await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_level_works_with_shortcuts_history_and_reduced_motion() -> Result<()> {
+    with_page("levels_and_the_page", async |page| {
+        let media =
+            json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
+        page.devtools_command("Emulation.setEmulatedMedia", media).await?;
+        let visitor = Visitor::new(page, Device::Mouse).await?;
+        page.load("play/").await?;
+        let damage =
+            "localStorage['switchyard.game.v1'] = 'break-standstill=3 break-two-crowns=x ='";
+        page.evaluate::<()>(damage, Vec::new()).await?;
+        page.click_all(&["scenario", "open-game"]).await?;
+        page.expect_text("game-level", &["Level 2 of 10"]).await?;
+
+        // With reduced motion, a turn is over as soon as it has been taken.
+        let begun = "[data-testid=game] [data-testid=undo][aria-disabled=false]";
+        page.click("game-go").await?;
+        visitor.expect(begun).await?;
+        ensure!(page.attribute(&by_id("game"), "data-waiting").await?.as_deref() == Some("true"));
+        page.press_with_control('z').await?;
+        visitor.expect_none(begun).await?;
+
+        page.click("menu").await?;
+        visitor.expect("[data-testid=present][aria-disabled=true]").await?;
+        page.press(&[Key::Escape]).await?;
+        page.client.back().await?;
+        visitor.expect_none(&by_id("game")).await
     })
     .await
 }

@@ -566,14 +566,14 @@ impl App {
         }
         let was_in_story = self.ui.story_address().is_some();
         self.leave_story();
+        let was_in_game = self.ui.mode.game().is_some() && !page_url::query_names_run();
 
         // Going back from the first chosen scenario yields an empty fragment, which means the
         // opening scenario.
-        let builtin_index =
-            page_url::scenario_key()
-                .and_then(|key| library::builtin_index(&key))
-                .or((fragment.is_empty() && (was_builtin || was_in_story))
-                    .then(library::opening_index));
+        let builtin_index = page_url::scenario_key()
+            .and_then(|key| library::builtin_index(&key))
+            .or((fragment.is_empty() && (was_builtin || was_in_story || was_in_game))
+                .then(library::opening_index));
         if let Some(scenario) = builtin_index.and_then(library::builtin_config) {
             self.begin_scenario(Ok(scenario), "");
             return self.player.set_playing(!browser::prefers_reduced_motion());

@@ -196,6 +196,9 @@ impl App {
                 self.ui_mut().theme = theme;
                 self.apply_theme();
             }
+            HostCommand::ApplyInput(input) if self.ui.mode.game().is_some() => {
+                result = self.try_turn(Some(*input))
+            }
             HostCommand::ApplyInput(input) => {
                 result = self.player.apply_input(*input).map(drop).map_err(|rejected| rejected.0)
             }
@@ -302,11 +305,12 @@ impl App {
         }
     }
 
-    /// Follows the size of an embedded brief, whose content decides the height of its frame.
+    /// Follows the size of an embedded brief or level, whose content decides the height of its frame.
     pub(super) fn watch_embedded_brief(&mut self, cx: &Context<Self>) {
         if self.ui.embed.is_some() {
+            let id = if self.ui.mode.game().is_some() { "level" } else { "brief" };
             self.embedding._brief_watcher =
-                browser::watch_size("brief", cx.link().callback(|()| Msg::Resized));
+                browser::watch_size(id, cx.link().callback(|()| Msg::Resized));
         }
     }
 

@@ -3,13 +3,16 @@
 
 use super::App;
 use crate::state::exercise::ActiveExercise;
-use crate::state::game::{GameRequest, GameState, Progress, Win, level_key};
+use crate::state::game::{
+    GameRequest, GameState, Progress, Win, is_unavailable_in_level, level_key,
+};
 use crate::state::picture::PictureRequest;
 use crate::state::{Command, Mode, SelectedItem, Ui};
 use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard_api::exercise::RuleViolation;
 use switchyard_api::scenario::Input;
+use switchyard_text::selected_language;
 use switchyard_view::game::{Outcome, Refusal};
 use switchyard_view::pictures::ClickAction;
 use switchyard_view::player::Player;
@@ -18,7 +21,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
 /// Makes `player` show the open level, unless it does. A level that has just been opened has the
-/// player of its link, and the page that embeds a level can seek or apply an input.
+/// player of its link, and the page that embeds a level can seek.
 pub(super) fn restore_player(ui: &mut Ui, player: &mut Player) {
     let Mode::Game(state) = &mut ui.mode else { return };
     if is_shown_by(state, player) {
@@ -65,25 +68,7 @@ impl App {
                 }
                 return false;
             }
-            Command::Step
-            | Command::StepBack
-            | Command::Seek(_)
-            | Command::SeekEnd
-            | Command::Jump(..)
-            | Command::ExplainEvent(_)
-            | Command::Redo
-            | Command::Fork
-            | Command::SwitchBranch(_)
-            | Command::Compare(_)
-            | Command::AddBreakpoint(_)
-            | Command::AutoSpeed
-            | Command::ShowDetails(_)
-            | Command::ShowPanel(_)
-            | Command::FocusFilter
-            | Command::Race(_)
-            | Command::RaceExactPredictor
-            | Command::Script(_)
-            | Command::Present(_) => {
+            _ if is_unavailable_in_level(command) => {
                 self.show_toast(cx, self.ui.lang.translate(Text::GameUnavailable).to_owned());
             }
             _ => return false,
@@ -166,6 +151,14 @@ impl App {
         ui.picture.has_paused = false;
     }
 
+    /// Shows what a move leads to. With reduced motion, only its result is shown.
+    fn show_move(&mut self, mut player: Player) {
+        if browser::prefers_reduced_motion() {
+            player.finish_turn();
+        }
+        self.show_player(player);
+    }
+
     fn go_on(&mut self, cx: &Context<Self>) {
         let Some(state) = self.ui.mode.game().cloned() else { return };
         match &state.win {
@@ -175,21 +168,31 @@ impl App {
         }
     }
 
-    /// Takes a turn. If the last one is still playing, its rest is skipped.
     fn take_turn(&mut self, cx: &Context<Self>, input: Option<Input>) {
+        if let Err(reason) = self.try_turn(input) {
+            self.show_toast(cx, reason);
+        }
+    }
+
+    /// Takes a turn, or returns the reason why that is not possible. If the last turn is still
+    /// playing, its rest is skipped.
+    pub(super) fn try_turn(&mut self, input: Option<Input>) -> Result<(), String> {
         self.player.finish_turn();
-        let lang = self.ui.lang;
-        let Some(state) = self.game_mut() else { return };
-        let message = match state.game.take_turn(input) {
-            Ok(player) => return self.show_player(player),
-            Err(Refusal::Over) => return,
+        let lang = selected_language();
+        let Some(state) = self.game_mut() else { return Ok(()) };
+        let reason = match state.game.take_turn(input) {
+            Ok(player) => {
+                self.show_move(player);
+                return Ok(());
+            }
+            Err(Refusal::Over) => lang.translate(Text::GameOver).to_owned(),
             Err(Refusal::Rejected(reason)) => reason,
             Err(Refusal::Violation(RuleViolation::TooMany(max))) => {
                 lang.translate_with(Text::GameNoMovesLeft, &[&max.to_string()])
             }
             Err(Refusal::Violation(_)) => lang.translate(Text::GameUnavailable).to_owned(),
         };
-        self.show_toast(cx, message);
+        Err(reason)
     }
 
     fn undo_turns(&mut self, undoes_all: bool) {
@@ -211,7 +214,12 @@ impl App {
         self.publish_completion_code(&code);
 
         let ending = game.ending();
-        self.show_player(game.ending_player(ending.as_ref()));
+        if ending.is_none() && browser::prefers_reduced_motion() {
+            // The end of the repairs would hide the win, so they wait for "Replay".
+            self.show_player(game.waiting_player());
+        } else {
+            self.show_move(game.ending_player(ending.as_ref()));
+        }
         self.ui_mut().forget_selection();
         self.next_focus = Some("game-result");
         if let Some(state) = self.game_mut() {
@@ -225,7 +233,7 @@ impl App {
     fn copy_challenge(&mut self) {
         let Some(state) = self.ui.mode.game() else { return };
         let level_url = match state.index() {
-            Some(_) => page_url::playground_url(&state.fragment()),
+            Some(index) => page_url::playground_url(&format!("game={}", index + 1)),
             None => page_url::exercise_url(&state.game.assignment().link()),
         };
         let url = format!("{level_url}&beat={}", state.game.moves().len());

@@ -65,7 +65,7 @@ fn playground_menu(scene: &Scene) -> Html {
         <div class="menu-columns">
             // A phone has these controls only here, so they come first.
             <ul class="menu">
-                if ui.mode.shows_run() { <li>{ speed_slider(scene, "menu-speed") }</li> }
+                if ui.mode.shows_run() && ui.mode.game().is_none() { <li>{ speed_slider(scene, "menu-speed") }</li> }
                 <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::ShowDetails(!shows_details))}>
                     { icon(if shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
                 { entry(scene, "share", "menu-share") }

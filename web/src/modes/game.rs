@@ -27,7 +27,7 @@ pub fn game(scene: &Scene, state: &GameState) -> Html {
     let runs = ending::compared_runs(scene, state);
     let stage = runs.unwrap_or_else(|| picture(scene));
     html! {
-        <div class="game" data-testid="game" data-outcome={outcome} data-waiting={state.is_waiting.to_string()}>
+        <div class="game" id="level" data-testid="game" data-outcome={outcome} data-waiting={state.is_waiting.to_string()}>
             <Stylesheet text={include_str!("game/style.css")} />
             { sidebar::sidebar(scene, state) }
             <section class="game-stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
@@ -109,6 +109,9 @@ fn bar(scene: &Scene, state: &GameState) -> Html {
     };
     let has_replay = ending.is_some() || !game.level().repairs.is_empty();
     let can_go_on = is_open || state.win.is_some() && has_replay;
+    // A click on "Skip" that arrives after the end of the turn must not begin another one.
+    let command =
+        if state.is_waiting { Command::Game(GameRequest::GoOn) } else { Command::Play(false) };
     let challenge = Some(Command::Game(GameRequest::Challenge));
 
     html! {
@@ -121,7 +124,7 @@ fn bar(scene: &Scene, state: &GameState) -> Html {
                 <span>{ scene.translate_with(Text::GamePar, &[&game.level().par.to_string()]) }</span>
             </p>
             <p class="game-time">{ status.map(|text| scene.translate(text)) }</p>
-            { button(scene, "game-go", go_on, can_go_on.then_some(Command::Game(GameRequest::GoOn))) }
+            { button(scene, "game-go", go_on, can_go_on.then_some(command)) }
             { state.win.as_ref().map(|_| button(scene, "game-challenge", Text::GameChallenge, challenge)) }
         </div>
     }

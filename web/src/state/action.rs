@@ -16,6 +16,7 @@ use super::builder::BuildRequest;
 use super::cluster::{ClusterDump, DumpSource};
 use super::command::Command;
 use super::direction::Direction;
+use super::game::is_unavailable_in_level;
 use super::jobs::JobsRequest;
 use super::offer::SaveCommand;
 use super::present::PresentRequest;
@@ -55,6 +56,8 @@ pub struct ActionContext<'a> {
     pub embedded: bool,
     /// Whether the user is working on an exercise or a prediction question.
     pub has_exercise: bool,
+    /// Whether the open level has a turn to undo, or `None` outside a level.
+    pub has_level_begun: Option<bool>,
     /// Whether presentation mode is on.
     pub is_presenting: bool,
     /// The key of the built-in story about the run.
@@ -75,6 +78,7 @@ impl<'a> ActionContext<'a> {
             jump_target: ui.jump_target,
             embedded: ui.embed.is_some(),
             has_exercise: ui.exercise.is_some(),
+            has_level_begun: ui.mode.game().map(|state| state.game.has_begun()),
             is_presenting: ui.presentation.is_some(),
             story_key: ui.story_key(frame),
         }
@@ -86,7 +90,11 @@ impl<'a> ActionContext<'a> {
     /// Returns an error with a localised reason if the action is unavailable or would have no
     /// effect.
     pub fn command(&self, action: &Action) -> Result<Command, String> {
-        command_for(self, action.verb)
+        let command = command_for(self, action.verb)?;
+        if self.has_level_begun.is_some() && is_unavailable_in_level(&command) {
+            return unavailable(self, Text::GameUnavailable);
+        }
+        Ok(command)
     }
 }
 

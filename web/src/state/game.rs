@@ -1,5 +1,8 @@
 //! The state of a level that is being played, and the progress that the browser keeps.
 
+use super::command::Command;
+use super::story::StoryRequest;
+use super::ui::Dialog;
 use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard_api::exercise::{Assignment, LEVELS};
@@ -13,7 +16,7 @@ const PROGRESS_KEY: &str = "game.v1";
 pub enum GameRequest {
     /// Opens the level at this index of [`LEVELS`], or else the first unsolved one.
     Open(Option<usize>),
-    /// Lets time go on, skips the rest of a turn, or replays the ending.
+    /// Lets time go on, or replays the ending.
     GoOn,
     /// Shows the next hint.
     Hint,
@@ -92,10 +95,10 @@ impl GameState {
             && (self.is_waiting || !["drop", "delay"].contains(&kind))
     }
 
-    /// Returns the fragment of the address that opens the level.
+    /// Returns the fragment with which this page's address opens the level, for the same student.
     pub fn fragment(&self) -> String {
         match self.index() {
-            Some(index) => format!("game={}", index + 1),
+            Some(index) => format!("game={}{}", index + 1, page_url::student_in_fragment()),
             None => page_url::exercise_fragment(&self.game.assignment().link()),
         }
     }
@@ -141,6 +144,36 @@ impl Progress {
     pub fn first_unsolved(&self) -> Option<usize> {
         self.0.iter().position(Option::is_none)
     }
+}
+
+/// Returns whether `command` would move time outside a turn, or show something that a level has no
+/// room for.
+pub fn is_unavailable_in_level(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Step
+            | Command::StepBack
+            | Command::Seek(_)
+            | Command::SeekEnd
+            | Command::Jump(..)
+            | Command::ExplainEvent(_)
+            | Command::Redo
+            | Command::Fork
+            | Command::SwitchBranch(_)
+            | Command::Compare(_)
+            | Command::AddBreakpoint(_)
+            | Command::SetSpeed(_)
+            | Command::AutoSpeed
+            | Command::ShowDetails(_)
+            | Command::ShowPanel(_)
+            | Command::FocusFilter
+            | Command::Race(_)
+            | Command::RaceExactPredictor
+            | Command::Script(_)
+            | Command::Present(_)
+            | Command::Story(StoryRequest::Record)
+            | Command::ToggleDialog(Dialog::Branches | Dialog::Breakpoints)
+    )
 }
 
 /// Returns the key of the level at `index`, or else of the first unsolved one.

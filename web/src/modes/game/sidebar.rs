@@ -9,6 +9,7 @@ use crate::state::{Command, Scene};
 use std::sync::LazyLock;
 use switchyard_api::exercise::{ExerciseFile, LEVELS, LocalisedText};
 use switchyard_view::text::Text;
+use switchyard_view::wording::vocabulary::injected_bug_description;
 use yew::{Html, html};
 
 static TITLES: LazyLock<Vec<LocalisedText>> = LazyLock::new(|| {
@@ -26,7 +27,12 @@ pub(super) fn sidebar(scene: &Scene, state: &GameState) -> Html {
             scene.translate_with(Text::GameLevel, &[&numbers[0], &numbers[1], title])
         },
     );
-    let rule = file.rule.translate(tag);
+    // A teacher who injects a bug need not put it into words.
+    let rule = match file.rule.translate(tag) {
+        "" => injected_bug_description(&scene.frame.view, scene.ui.lang)
+            .map(|question| (Text::RuleBroken, question)),
+        rule => Some((Text::GameRuleOff, rule)),
+    };
     let help = match &state.win {
         Some(win) => result(scene, state, win),
         None => hints(scene, state),
@@ -37,8 +43,8 @@ pub(super) fn sidebar(scene: &Scene, state: &GameState) -> Html {
             { levels(scene, state) }
             <p class="game-level" data-testid="game-level">{ heading }</p>
             <h2 id="game-task" tabindex="-1">{ file.task.translate(tag) }</h2>
-            if !rule.is_empty() {
-                <p class="game-rule"><b class="game-switch">{ scene.translate(Text::GameRuleOff) }</b>{ " " }{ rule }</p>
+            if let Some((label, rule)) = rule {
+                <p class="game-rule"><b class="game-switch">{ scene.translate(label) }</b>{ " " }{ rule }</p>
             }
             { scene.ui.exercise.as_ref().map(|exercise| student(scene, exercise)) }
             <ol class="game-goals" aria-live="polite">{ goals(scene, state) }</ol>
@@ -118,11 +124,14 @@ fn hints(scene: &Scene, state: &GameState) -> Html {
     });
     let label = if shown.is_some() { Text::ExerciseNextHint } else { Text::ExerciseHint };
     let has_other_hint = hints.len() > usize::from(shown.is_some());
+    let exercise = scene.ui.exercise.as_ref().filter(|_| !state.game.has_begun());
+    let earlier_code = exercise.and_then(|exercise| exercise.stored_completion_code());
     let may_mark = picture_offers(&scene.frame, &scene.ui, "partition");
 
     html! {
         <div class="game-help">
             <p class="game-score" data-testid="game-score">{ score }</p>
+            { earlier_code.map(|code| code_details(scene, Text::SolvedEarlier, &code, false)) }
             <p class="game-keys">{ may_mark.then(|| scene.translate(Text::GameKeys)) }</p>
             <p role="status" data-testid="game-hint-text"><small>{ number }</small>{ shown.map(|index| hints[index].translate(scene.ui.lang.tag())) }</p>
             { has_other_hint.then(|| button(scene, "game-hint", label, Some(Command::Game(GameRequest::Hint)))) }
@@ -164,14 +173,20 @@ fn result(scene: &Scene, state: &GameState, win: &Win) -> Html {
         <div class="game-help game-result">
             <h3 id="game-result" data-testid="game-result" tabindex="-1">{ scene.translate_with(Text::GameSolved, &[&format_moves(scene, move_count)]) }</h3>
             <small>{ lang.join_sentences(sentences) }</small>
-            <details open={!has_other_levels(scene, state)}>
-                <summary data-testid="game-code">{ scene.translate(Text::GameCode) }</summary>{ solved_notice(scene, Text::Solved, &win.code) }
-            </details>
+            { code_details(scene, Text::Solved, &win.code, !has_other_levels(scene, state)) }
             if let Some(index) = next {
                 <button class="plain main" data-testid="game-next" onclick={scene.command_callback(Command::Game(GameRequest::Open(next)))}>
                     { scene.translate_with(Text::GameNext, &[TITLES[index].translate(lang.tag())]) }
                 </button>
             }
         </div>
+    }
+}
+
+fn code_details(scene: &Scene, heading: Text, code: &str, is_open: bool) -> Html {
+    html! {
+        <details open={is_open}>
+            <summary data-testid="game-code">{ scene.translate(Text::GameCode) }</summary>{ solved_notice(scene, heading, code) }
+        </details>
     }
 }

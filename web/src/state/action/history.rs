@@ -9,9 +9,11 @@ use switchyard_view::text::Text;
 
 pub(super) fn undo(context: &ActionContext) -> Result<Command, String> {
     let [action_to_undo, _] = &context.frame.undo_redo;
-    match action_to_undo {
-        Some(_) => Ok(Command::Undo),
-        None => Err(context.lang.translate(Text::NothingToUndo).to_owned()),
+    // In a level, a turn without a move can be undone too.
+    if context.has_level_begun.unwrap_or(action_to_undo.is_some()) {
+        Ok(Command::Undo)
+    } else {
+        Err(context.lang.translate(Text::NothingToUndo).to_owned())
     }
 }
 
