@@ -37,7 +37,7 @@ par: 4
 reach:
   - when: on drop and log of leader > commit of leader
     say: {en: "A new entry does not reach every node", zh: "新条目没能到达所有节点"}
-  - when: control.leaders_elected >= 2
+  - when: term of leader >= 2
     say: {en: "A new leader is elected", zh: "选出新的领导者"}
   - when: on overwrite
     say: {en: "A node erases an entry", zh: "一个节点擦掉了条目"}

@@ -268,6 +268,11 @@ fn a_goal_counts_although_it_was_met_before_the_one_above_it() {
     // The new leader's first entry is the one that misses a node.
     let game = play(3, "partition: [[n1], [n2, n3]]; timeout: n2");
     assert_eq!(game.grade.reached.len(), 2);
+
+    // The entry is erased before the new leader has committed anything.
+    let turns = "partition: [[n1], [n2, n3]]; send; partition: [[n2], [n1, n3]]; timeout: n2; \
+                 heal: all; partition: [[n1], [n3]]; on; timeout: n3; timeout: n2";
+    assert_eq!(play(3, turns).outcome(), Outcome::Won);
 }
 
 #[test]
