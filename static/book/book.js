@@ -176,7 +176,7 @@
       const link = one(":scope > .open a", question);
       const stills = all(":scope > .still", question);
       if (!link || !question.dataset.views || !customElements.get("switchyard-figure")) return;
-      const figure = make("switchyard-figure", "", { scenario: link.hash.slice(1), views: question.dataset.views, controls: "transport", language: root.lang });
+      const figure = make("switchyard-figure", "", { scenario: link.hash.slice(1), views: question.dataset.views, parts: question.dataset.parts ?? "", controls: "transport", language: root.lang });
       stills[0].before(figure);
       figure.append(...stills);
       // The running figure is higher than its still, so it needs the room below.

@@ -181,6 +181,31 @@ async fn a_node_of_a_raft_lesson_is_crashed_from_its_card() -> Result<()> {
     .await
 }
 
+#[tokio::test]
+async fn a_running_figure_shows_only_its_parts_and_follows_the_command() -> Result<()> {
+    with_page("lesson_parts", async |page| {
+        set_preferences(page, "light", "reduce").await?;
+        open(page, "en/log.html").await?;
+        let start = "const figure = document.querySelector('switchyard-figure');
+            figure.scrollIntoView(); return figure.seek('125ms').then(() => null)";
+        page.evaluate::<()>(start, Vec::new()).await?;
+        let read = format!("{FIRST_FIGURE_PRELUDE} return inner.body.textContent");
+        let poll = async || {
+            let text: String = page.evaluate(&read, Vec::new()).await?;
+            Ok(text.contains("The client sends “A” to n1.").then_some(()))
+        };
+        page.wait_for("the caption", poll).await?;
+        let read = format!(
+            "{FIRST_FIGURE_PRELUDE} return [...inner.querySelectorAll('.stage svg text')].map((it) => it.textContent)"
+        );
+        let labels: Vec<String> = page.evaluate(&read, Vec::new()).await?;
+        ensure!(labels.iter().any(|label| label == "Client"), "{labels:?}");
+        ensure!(!labels.iter().any(|label| label.contains("term")), "{labels:?}");
+        Ok(())
+    })
+    .await
+}
+
 /// Scrolls the top of the first figure to this `share` of the window's height, and returns whether
 /// the figure then begins to load.
 async fn starts_after_scrolling(page: &Page, share: f64) -> Result<bool> {

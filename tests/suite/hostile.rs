@@ -165,6 +165,8 @@ fn attributes() -> Vec<(&'static str, Vec<String>)> {
     vec![
         ("scenario", [to_strings(&scenarios), LINKS.clone()].concat()),
         ("views", to_strings(&["stage", "stage,lanes", "gantt", "events stage"])),
+        ("parts", to_strings(&["nodes", "clients,logs", "workers names", "all"])),
+        ("follow", to_strings(&["", "no"])),
         ("at", to_strings(&["0s", "20ms", "49ms"])),
         ("autoplay", to_strings(&["", "true", "no"])),
         ("controls", to_strings(&["false", "1"])),

@@ -14,6 +14,7 @@ use switchyard::{builtin, link};
 use switchyard_view::embed::EmbedOptions;
 use switchyard_view::embed::offline::{self, OfflinePage};
 use switchyard_view::embed_layout::EmbedLayout;
+use switchyard_view::pictures::Parts;
 use switchyard_view::player::Player;
 use switchyard_view::still::{
     self, ColourScheme, FigureKind, FigureOptions, STORYBOARD_FRAMES_MAX, WIDTH_RANGE,
@@ -32,6 +33,9 @@ pub struct Options {
     /// What it shows
     #[arg(long, default_value = "stage", value_parser = PossibleValuesParser::new(FigureKind::ALL.map(FigureKind::key)))]
     view: String,
+    /// The only parts that its picture shows, such as roles,messages,logs
+    #[arg(long = "parts", value_name = "PARTS", value_parser = parse_parts)]
+    hidden: Option<Parts>,
     /// Its language
     #[arg(long, default_value = "en", value_parser = PossibleValuesParser::new(["en", "zh"]))]
     language: String,
@@ -61,6 +65,11 @@ pub struct Options {
     /// The folder of a built site, which such a file is made from
     #[arg(long, default_value = "dist")]
     site: PathBuf,
+}
+
+/// Returns the parts that are hidden if those in `list` are shown.
+fn parse_parts(list: &str) -> Result<Parts, String> {
+    Parts::hidden_by_list(list).map_err(|error| error.to_string())
 }
 
 fn parse_width(text: &str) -> Result<u32, String> {
@@ -122,6 +131,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
         kind,
         // Draw the whole figure, not just its main part.
         main_only: false,
+        hidden: options.hidden.unwrap_or_default(),
         lang: Lang::from_tag(&options.language),
         colour_scheme,
         width: options.width,
@@ -165,7 +175,10 @@ fn standalone_page(
     };
 
     let embed_options = EmbedOptions {
-        layout: EmbedLayout::from_figure_kind(request.kind),
+        layout: EmbedLayout {
+            hidden: request.hidden,
+            ..EmbedLayout::from_figure_kind(request.kind)
+        },
         scenario,
         exercise: None,
         student: None,

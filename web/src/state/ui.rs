@@ -363,15 +363,15 @@ impl Ui {
         story::key_for(self.base_builtin_key(), self.is_sandbox, frame)
     }
 
-    /// Returns the parts that the picture leaves out: for a story, or for the newest recorded step
-    /// while the run rests there.
+    /// Returns the parts that the picture leaves out: for a story, for the newest recorded step
+    /// while the run rests there, or for an embedded figure.
     pub fn hidden_parts(&self, frame: &Frame) -> Parts {
         match (&self.story, &self.recorder) {
             (Some(reading), _) => reading.hidden(),
             (_, Some(recorder)) if self.shows_recorder => {
                 recorder.recording.hidden_at(frame.view.now)
             }
-            _ => Parts::NONE,
+            _ => self.embed.map_or(Parts::NONE, |embed| embed.hidden),
         }
     }
 

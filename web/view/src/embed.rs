@@ -12,6 +12,7 @@ pub mod offline;
 
 use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT, PHONE_WIDTH_MAX};
 use crate::panel::Tab;
+use crate::pictures::Parts;
 use crate::player::Player;
 use crate::share::{self, ViewRequest};
 use crate::speed::Speed;
@@ -99,6 +100,8 @@ impl EmbedOptions {
         let shows_knob = value("controls")?.as_deref() != Some("transport");
         let controls = !shows_knob || flag("controls", true)?;
         let views = parse_views(value("views")?.as_deref().unwrap_or("stage"))?;
+        let hidden = Parts::hidden_by_list(&value("parts")?.unwrap_or_default())?;
+        let follows = flag("follow", false)?;
         let exercise = value("exercise")?;
         // An exercise has its own task and buttons.
         let headline = views.headline && exercise.is_none();
@@ -118,7 +121,7 @@ impl EmbedOptions {
             .map(|index| [Lang::En, Lang::Zh, Lang::Zh][index]);
 
         Ok(Self {
-            layout: EmbedLayout { headline, controls, knob: shows_knob, ..views },
+            layout: EmbedLayout { headline, controls, knob: shows_knob, hidden, follows, ..views },
             scenario: value("scenario")?.unwrap_or_default(),
             exercise,
             student: value("student")?,
@@ -151,11 +154,14 @@ impl EmbedOptions {
             _ => None,
         };
 
+        let hidden = self.layout.hidden;
         let params = [
             ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
             ("exercise", self.exercise.clone()),
             ("student", self.student.clone()),
             ("views", (views != "stage").then_some(views)),
+            ("parts", (hidden != Parts::NONE).then(|| hidden.shown_list())),
+            ("follow", self.layout.follows.then(|| "true".to_owned())),
             ("at", self.at.map(|at| at.to_string())),
             ("autoplay", self.autoplay.then(|| "true".to_owned())),
             ("speed", self.speed.map(Speed::ratio)),
@@ -213,8 +219,9 @@ impl EmbedOptions {
         Ok((player, ViewRequest { embed: Some(self.layout), ..view_request }))
     }
 
-    /// Applies `speed` and `autoplay` to `player`.
+    /// Applies `follow`, `speed` and `autoplay` to `player`.
     pub fn apply_playback(&self, player: &mut Player) {
+        player.follow_scenario(self.layout.follows);
         if let Some(speed) = self.speed {
             player.set_speed(speed);
         }
@@ -386,6 +393,17 @@ mod tests {
     }
 
     #[test]
+    fn the_parts_option_hides_all_other_parts() {
+        let options = read(&[("parts", "roles,logs names"), ("follow", "")]).unwrap();
+        let shown = Parts::ROLES.with(Parts::LOGS);
+        assert_eq!(options.layout.hidden, Parts::ALL.with(Parts::LOAD).without(shown));
+        let params = options.params();
+        let pairs: Vec<_> = params.iter().map(|(key, value)| (*key, value.as_str())).collect();
+        assert_eq!(read(&pairs).unwrap(), options);
+        assert_eq!(read(&[("parts", "all")]).unwrap().layout.hidden, Parts::NONE);
+    }
+
+    #[test]
     fn the_speed_option_sets_the_playback_speed() {
         for text in ["1/20", "1/20x", "1/20×"] {
             let options = read(&[("speed", text)]).unwrap();
@@ -453,6 +471,7 @@ mod tests {
         for (pair, english, chinese) in [
             (("views", ""), "is empty", "是空的"),
             (("speed", "slow"), "one of 1/1000, 1/500", "可用的有"),
+            (("parts", "log"), "no part \"log\": expected all, nodes, timers", "没有“log”"),
             (("at", "soon"), "is not a time", "不是时间"),
             (("scenario", "leader-crush"), "did you mean", "是否应为"),
             (("scenario", "version: 1\nnodes: 3\n"), "line 2", "第 2 行"),

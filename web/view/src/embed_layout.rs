@@ -2,7 +2,7 @@
 //! they need.
 
 use crate::panel::Tab;
-use crate::pictures::{DEFAULT_MAIN_HEIGHT, Picture};
+use crate::pictures::{DEFAULT_MAIN_HEIGHT, Parts, Picture};
 use crate::still::FigureKind;
 use switchyard_api::subject::PictureKind;
 
@@ -38,6 +38,10 @@ pub struct EmbedLayout {
     /// Whether the picture's knob, a control that varies one setting, is shown. The cluster picture
     /// has the headline's buttons in its place.
     pub knob: bool,
+    /// The parts that the picture leaves out.
+    pub hidden: Parts,
+    /// Whether the caption follows the scenario's first task, or the writes of its script.
+    pub follows: bool,
 }
 
 impl EmbedLayout {
@@ -51,6 +55,8 @@ impl EmbedLayout {
         panel: None,
         controls: true,
         knob: true,
+        hidden: Parts::NONE,
+        follows: false,
     };
 
     /// Returns the value of the `data-embed` attribute: the names of the visible parts, separated
@@ -118,6 +124,7 @@ impl EmbedLayout {
                 topic.map_or(DEFAULT_MAIN_HEIGHT, |topic| Picture::of_kind(topic).main_height)
             }
             _ if self.headline => HEADLINE_PICTURE_HEIGHT + height_at(CAPTION_ROW, width),
+            _ if shows_cluster && self.hidden.leaves_only_ring() => DEFAULT_MAIN_HEIGHT,
             ..PHONE_WIDTH_MAX => 600,
             // The host page has its own knob above the figure, and both must fit on a laptop
             // screen.

@@ -2,13 +2,13 @@
 //!
 //! The followed task and its step are derived from the run and its inputs, so they rewind with the
 //! run and need no place in a link. In a run without workers the user sends a write instead, which
-//! is followed until it is committed.
+//! is followed until it is committed. A figure can also follow what its scenario sends.
 
 pub mod unfinished;
 
 use crate::frame::{Frame, TaskStep};
 use crate::quorum::{is_single_decree_paxos, uses_lease_election};
-use switchyard_api::clock::Duration;
+use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::{DecisionKind, MessagePurpose};
 use switchyard_api::ids::{NodeId, Seq, TaskId};
 use switchyard_api::scenario::{Input, Step};
@@ -58,8 +58,13 @@ pub fn is_heartbeat(frame: &Frame, message: &MessageView) -> bool {
 
 /// Returns the task to follow at the time of `view`: the last one that the user sent alone. A
 /// sandbox otherwise follows a task that the user has since stranded or, while the user has acted
-/// on nothing but messages, one of the workload.
-pub(crate) fn followed_task(session: &Session, view: &View, is_sandbox: bool) -> Option<TaskId> {
+/// on nothing but messages, one of the workload. With `follows_scenario`, it is the first task.
+pub(crate) fn followed_task(
+    session: &Session,
+    view: &View,
+    is_sandbox: bool,
+    follows_scenario: bool,
+) -> Option<TaskId> {
     view.protocol?;
     let trace = session.trace();
     let is_current = |task: &TaskId| {
@@ -72,8 +77,11 @@ pub(crate) fn followed_task(session: &Session, view: &View, is_sandbox: bool) ->
         })
     };
     let inputs = || session.inputs().iter().rev().filter(|step| step.at <= view.now);
-    if is_sandbox && inputs().all(|step| step.input.target_message().is_some()) {
-        let number = view.tally.arrived.checked_sub(1)? / FOLLOW_EVERY * FOLLOW_EVERY;
+    if (is_sandbox || follows_scenario)
+        && inputs().all(|step| step.input.target_message().is_some())
+    {
+        let newest = view.tally.arrived.checked_sub(1)?;
+        let number = if follows_scenario { 0 } else { newest / FOLLOW_EVERY * FOLLOW_EVERY };
         return Some(TaskId(number as u32)).filter(is_current);
     }
 
@@ -112,12 +120,33 @@ fn lost_task(session: &Session, view: &View, fault: &Step) -> Option<TaskId> {
     requeued.chain(oldest_stranded_task(session.world(), view)).min()
 }
 
-/// Returns the letter of the user's last input, if that input is a write.
+/// Returns the letter of the user's last input, if that input is a write. Until the user acts on
+/// more than a message, a figure that follows its scenario has that of the script's latest write.
 pub(crate) fn followed_write(frame: &Frame) -> Option<char> {
-    match frame.last_input()? {
-        Input::Write(character) => Some(character),
+    match frame.last_input() {
+        Some(Input::Write(character)) => Some(character),
+        Some(input) if input.target_message().is_none() => None,
+        _ if frame.follows_scenario => {
+            let session = frame.session();
+            let past = session.model().script().iter().filter(|step| step.at <= frame.view.now);
+            let writes = past.filter(|step| letter(step).is_some());
+            letter(writes.max_by_key(|step| step.at)?)
+        }
         _ => None,
     }
+}
+
+/// Returns the letter of the write that the script or the user sent `at` this time, unless there
+/// are several.
+pub(crate) fn write_sent_at(frame: &Frame, at: Time) -> Option<char> {
+    let session = frame.session();
+    let steps = session.model().script().iter().chain(session.inputs());
+    let mut letters = steps.filter(|step| step.at == at).filter_map(letter);
+    letters.next().filter(|_| letters.next().is_none())
+}
+
+fn letter(step: &Step) -> Option<char> {
+    if let Input::Write(character) = step.input { Some(character) } else { None }
 }
 
 /// Returns whether the user has just sent a write, which has no step until the leader appends it.
@@ -224,9 +253,20 @@ fn last_transition<'a>(trace: &'a Trace, view: &View, task: TaskId) -> Option<&'
 
 fn write_step(frame: &Frame) -> Option<TaskStep> {
     let character = followed_write(frame)?;
-    let leader = frame.effective_leader()?;
+    let leader = if frame.follows_scenario { frame.leader() } else { frame.effective_leader() }?;
+    let is_on_its_way = |message: &MessageView| {
+        (message.what, message.to) == (MessageKind::Operate, Site::Control(leader.id))
+            && write_sent_at(frame, message.sent) == Some(character)
+    };
+    if frame.follows_scenario && frame.view.messages.iter().any(is_on_its_way) {
+        return Some(TaskStep::Forwarded);
+    }
+
     let entry = leader.log.last().filter(|entry| entry.letter == Some(character))?;
     if entry.index > leader.replica.commit_index {
+        if frame.effective_leader().is_none() {
+            return Some(TaskStep::Stalled);
+        }
         return Some(replication_step(&frame.view, leader, entry));
     }
     let trace = frame.trace();

@@ -86,6 +86,8 @@ pub struct FrameData {
     pub view: View,
     /// The task that the caption follows and the picture highlights.
     pub followed_task: Option<TaskId>,
+    /// Whether the caption follows the scenario's first task, or the writes of its script.
+    pub(crate) follows_scenario: bool,
     /// The result of [`Frame::followed_step`], once it has been computed.
     pub(crate) step_cache: OnceCell<Option<TaskStep>>,
     /// The tasks that have arrived and not ended, once they have been searched.
@@ -154,6 +156,7 @@ impl FrameData {
             timeline,
             unused_setting_notes: Rc::clone(&self.unused_setting_notes),
             followed_task: None,
+            follows_scenario: false,
             step_cache: OnceCell::new(),
             unfinished_cache: OnceCell::new(),
             undo_redo: [None, None],

@@ -63,6 +63,8 @@ pub struct Player {
     picture_kind: PictureKind,
     /// Whether the scenario is the sandbox. It is cached, because determining it parses a file.
     is_sandbox: bool,
+    /// Whether the caption follows the scenario's first task, or the writes of its script.
+    follows_scenario: bool,
     /// The cached warnings about scenario settings that have no effect.
     notes: NotesCache,
     playing: bool,
@@ -140,6 +142,7 @@ impl Player {
             run_id: 0,
             picture_kind,
             is_sandbox,
+            follows_scenario: false,
             notes: NotesCache::default(),
             playing: true,
             speed,
@@ -208,6 +211,11 @@ impl Player {
         if let (Some(protocols), Some(_)) = (&mut self.protocols, self.turn) {
             protocols.run_id = self.run_id;
         }
+    }
+
+    /// Sets whether the caption follows the scenario's first task, or the writes of its script.
+    pub fn follow_scenario(&mut self, follows: bool) {
+        self.follows_scenario = follows;
     }
 
     /// Starts a race with one lane for each of `choices`, replacing any current race. The lanes

@@ -24,7 +24,7 @@ pub use switchyard_diagram::svg::ColourScheme;
 use crate::frame::Frame;
 use crate::layout::protocols::{headline, protocol_names};
 use crate::numbers::format_time;
-use crate::pictures::Picture;
+use crate::pictures::{Parts, Picture};
 use crate::player::Player;
 use crate::text::{Lang, Text, scenario_title};
 use crate::wording;
@@ -122,6 +122,8 @@ pub struct FigureOptions {
     pub kind: FigureKind,
     /// Whether a [`FigureKind::TopicPicture`] figure is limited to its main part.
     pub main_only: bool,
+    /// The parts that a picture leaves out.
+    pub hidden: Parts,
     /// The language of the texts.
     pub lang: Lang,
     /// The colour scheme, which should suit the background.
@@ -143,6 +145,7 @@ impl Default for FigureOptions {
         Self {
             kind: FigureKind::Stage,
             main_only: false,
+            hidden: Parts::NONE,
             lang: Lang::En,
             colour_scheme: ColourScheme::Light,
             width: 960,

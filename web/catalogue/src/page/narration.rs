@@ -59,6 +59,8 @@ texts! {
     FollowArriving: "A client sends {0} to the gateway.", "客户端把 {0} 发给网关。";
     FollowArrivingWhy: "The gateway keeps it until it is committed.", "提交之前，网关会一直保留它。";
     FollowForwarded: "The gateway forwards {0} to {1}.", "网关把 {0} 转发给 {1}。";
+    FollowSent: "The client sends {0} to {1}.", "客户端把 {0} 发给 {1}。";
+    FollowAnswered: "{1} has committed {0}, and answers the client.", "{1} 已提交 {0}，于是答复客户端。";
     FollowForwardedWhy: "Only the {4} adds entries to the log.", "只有{4}能向日志添加条目。";
     FollowProposing: "{0} waits for a round of Paxos.", "{0} 在等待一轮 Paxos。";
     FollowProposingWhy: "Each decree is chosen in two phases, Prepare and Accept.", "每项决议都要经过 Prepare 和 Accept 两个阶段才被选定。";
@@ -106,6 +108,15 @@ texts! {
     MessageEntries: "entries {0} to {1}", "条目 {0} 至 {1}";
     MessageEntriesFrom: "entries from {0}", "{0} 起的条目";
     MessageStored: "stored {0}", "已保存 {0}";
+
+    // The words that replace a protocol's own names in a figure.
+    PlainStore: "Store this", "请保存";
+    PlainStoreLetter: "Store {0}", "请保存 {0}";
+    PlainStored: "Stored", "已保存";
+    PlainDone: "Done", "已完成";
+    PlainNoop: "new leader", "领导者上任";
+    PlainNoopShort: "leader", "上任";
+    PlainViewService: "picks the leader", "任命领导者";
     MessageRoute: "{0} to {1}", "{0} 发往 {1}";
 
     // The decision of a message's receiver `{0}`, and its reason. `{1}` is the sender.

@@ -10,18 +10,20 @@
 //! gives their labels. `names` overrides the display names of the values. `from` makes the
 //! interactive figure play from that time to the still's. `slider` makes the page's script show the
 //! values as a slider. `steps` and `says` make the buttons select times in a single run, each with
-//! a caption.
+//! a caption. `parts` lists what the picture shows, and `follow` makes it follow the scenario's
+//! commands.
 
 use super::element::{Element, escape_xml};
 use super::funnel;
 use super::labels::{UiText, setting_value_label};
 use super::marker::{format_value, parse_overrides};
 use super::run_cache::{RunCache, RunSpec, parse_time};
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, anyhow, ensure};
 use switchyard::clock::Time;
 use switchyard::link;
 use switchyard::session::Session;
 use switchyard_view::numbers::format_time;
+use switchyard_view::pictures::Parts;
 use switchyard_view::player::Player;
 use switchyard_view::share::run_until_params;
 use switchyard_view::speed::Speed;
@@ -30,9 +32,9 @@ use switchyard_view::text::Lang;
 use switchyard_view::wording;
 
 /// The attributes that a figure accepts.
-const ATTRIBUTES: [&str; 15] = [
+const ATTRIBUTES: [&str; 17] = [
     "scenario", "from", "slider", "at", "views", "set", "knob", "values", "names", "label", "show",
-    "labels", "width", "steps", "says",
+    "labels", "width", "steps", "says", "parts", "follow",
 ];
 /// Maximum number of values of a knob, limited by the variants that the style sheet can switch
 /// between.
@@ -49,17 +51,19 @@ pub const PHONE_WIDTH: u32 = 380;
 const PLAYBACK_US: u64 = 12_000_000;
 
 /// Renders each of `views` at time `at`, once at `wide_width` pixels and once for narrow screens.
-/// Each image contains its own text description.
+/// The pictures show only the listed `parts`, if any. Each image contains its own text description.
 ///
 /// # Errors
-/// Returns an error if a view is unknown.
+/// Returns an error if a view or a part is unknown.
 pub fn render_stills(
     player: &mut Player,
     at: Time,
     views: &str,
+    parts: &str,
     wide_width: u32,
     lang: Lang,
 ) -> Result<String> {
+    let hidden = Parts::hidden_by_list(parts).map_err(|error| anyhow!("{error}"))?;
     let mut out = String::new();
     for view in views.split_whitespace() {
         // The funnel shows how filters and scores narrow down the nodes for a placement.
@@ -84,6 +88,7 @@ pub fn render_stills(
                 &FigureOptions {
                     kind,
                     main_only,
+                    hidden,
                     lang,
                     width,
                     caption: false,
@@ -148,9 +153,14 @@ pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang)
     }
 
     // All values share one live figure, so that the knob acts on it while it runs.
-    let controls = if variants.len() > 1 { " controls=\"transport\"" } else { "" };
+    let mut options = String::from(if variants.len() > 1 { " controls=\"transport\"" } else { "" });
+    for (name, value) in element.attributes() {
+        if ["parts", "follow"].contains(&name) {
+            options += &format!(" {name}=\"{value}\"");
+        }
+    }
     let figure = format!(
-        "<switchyard-figure scenario=\"{}\" views=\"{}\" language=\"{}\"{controls}>{pictures}</switchyard-figure>",
+        "<switchyard-figure scenario=\"{}\" views=\"{}\" language=\"{}\"{options}>{pictures}</switchyard-figure>",
         first_address
             .unwrap_or_default()
             .trim_start_matches(PLAYGROUND_URL)
@@ -206,7 +216,9 @@ fn knob_variants<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a
 
 /// Returns a variant for each time in the `steps` attribute.
 fn step_variants<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
-    element.check_attributes(&["scenario", "set", "views", "width", "steps", "says"])?;
+    element.check_attributes(&[
+        "scenario", "set", "views", "width", "steps", "says", "parts", "follow",
+    ])?;
     let times: Vec<_> =
         split_list(element.attribute("steps")).map(parse_time).collect::<Result<_>>()?;
     let run = run_of(element)?;
@@ -289,11 +301,12 @@ fn render_variant(
         width => width.parse().with_context(|| format!("width=\"{width}\""))?,
     };
     let mut player = Player::from_session(session);
+    let follow = element.attribute("follow");
+    ensure!(["", "yes"].contains(&follow), "follow is {follow:?}: expected yes");
+    player.follow_scenario(follow == "yes");
     let transcript = transcript(&mut player, lang);
-    Ok((
-        address,
-        render_stills(&mut player, at, element.attribute("views"), wide_width, lang)? + &transcript,
-    ))
+    let [views, parts] = ["views", "parts"].map(|name| element.attribute(name));
+    Ok((address, render_stills(&mut player, at, views, parts, wide_width, lang)? + &transcript))
 }
 
 /// The playground's URL. `[[root]]` is later replaced by the relative path of the site root.

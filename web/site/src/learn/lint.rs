@@ -122,6 +122,7 @@ impl LessonStructure {
                 overrides,
                 at: asked_at,
                 views,
+                parts,
                 prompt,
                 choices,
                 minimised,
@@ -132,7 +133,7 @@ impl LessonStructure {
                 choices.iter().map(|choice| [&choice.condition, &choice.overrides]).collect();
             shared.push(format!(
                 "the question {:?} {criteria:?}",
-                [&id, &scenario, &overrides, &asked_at, &views, &minimised, &maximised]
+                [&id, &scenario, &overrides, &asked_at, &views, &parts, &minimised, &maximised]
             ));
             questions.push((id, choices.len()));
             figure_text += &format!("{prompt}\n{explanation}\n");

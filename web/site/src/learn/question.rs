@@ -49,6 +49,9 @@ pub struct Question {
     /// The views to draw at that time, named as in a figure's `views` attribute.
     #[serde(default)]
     pub views: String,
+    /// The parts that the picture shows, listed as in a figure's `parts` attribute.
+    #[serde(default)]
+    pub parts: String,
     /// The question text.
     #[serde(rename = "ask")]
     pub prompt: String,
@@ -263,6 +266,7 @@ impl Question {
                     &mut Player::from_session(session),
                     at,
                     &self.views,
+                    &self.parts,
                     WIDE_WIDTH,
                     lang,
                 )?;
@@ -273,8 +277,12 @@ impl Question {
             }
         };
 
+        let parts = match self.parts.as_str() {
+            "" => String::new(),
+            parts => format!(" data-parts=\"{}\"", escape_xml(parts)),
+        };
         Ok(format!(
-            "<section class=\"question\" data-place=\"{question_id}\" data-views=\"{}\"><p class=\"kind\">{}</p>{link}\
+            "<section class=\"question\" data-place=\"{question_id}\" data-views=\"{}\"{parts}><p class=\"kind\">{}</p>{link}\
              <fieldset><legend>{}</legend>{choices}</fieldset>\
              <details data-right=\"{}\"><summary>{}</summary><p class=\"answer\">{} <strong>{}</strong></p>\
              <p>{}</p><p class=\"kind\">{}</p>{}</details>{}</section>",

@@ -7,10 +7,11 @@
 use switchyard::exercise::{CODE_EXERCISES, EXERCISES};
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::read_chapters;
+use switchyard_site::learn::element::replace_elements;
 use switchyard_site::learn::lint::{lint_lesson, read_lesson};
 use switchyard_site::learn::question::Question;
 use switchyard_site::learn::run_cache::RunCache;
-use switchyard_site::learn::{exercise, lessons_folder};
+use switchyard_site::learn::{exercise, figure, lessons_folder};
 use switchyard_view::text::Lang;
 
 /// The lessons of released versions, whose URLs must not change.
@@ -107,6 +108,24 @@ fn every_lesson_is_listed_by_title_and_on_a_learning_path() {
             );
         }
     }
+}
+
+#[test]
+fn the_parts_of_a_figure_hold_for_its_stills_and_its_run_and_must_exist() {
+    let render = |parts: &str| {
+        let text = format!(
+            "<x scenario=\"log-three\" at=\"125ms\" views=\"stage\" parts=\"{parts}\">A.</x>"
+        );
+        replace_elements(&text, "x", |element| figure::html(element, "f", &runs(), Lang::En))
+    };
+    let html = render("clients logs").unwrap();
+    assert!(html.contains(" parts=\"clients logs\">"));
+    assert_eq!(html.matches(">Client<").count(), 2);
+    assert!(!html.contains(">term 1<"));
+    assert!(render("all").unwrap().contains(">term 1<"));
+
+    let error = format!("{:#}", render("clients log").unwrap_err());
+    assert!(error.contains("there is no part \"log\": expected all, nodes, timers"), "{error}");
 }
 
 #[test]

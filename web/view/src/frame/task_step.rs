@@ -9,7 +9,7 @@ use switchyard_api::view::{EntryView, TimerView};
 pub(crate) enum TaskStep {
     /// The task travels from its client to the gateway.
     Arriving,
-    /// The task travels from the gateway to the leader.
+    /// The task travels from the gateway to the leader, or the write from its client.
     Forwarded,
     /// The gateway looks for the leader, or waits to send the task again.
     Held,

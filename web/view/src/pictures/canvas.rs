@@ -50,12 +50,12 @@ pub struct Interaction {
     pub keeps_workers: bool,
     /// Whether messages stand still instead of moving along their wires.
     pub reduced_motion: bool,
-    /// The parts that the cluster picture leaves out.
+    /// The parts that the picture leaves out.
     pub hidden: Parts,
 }
 
 impl Interaction {
-    /// Returns whether the cluster picture draws `part`.
+    /// Returns whether the picture draws `part`.
     pub fn shows(&self, part: Parts) -> bool {
         !self.hidden.contains(part)
     }

@@ -102,6 +102,7 @@ pub(super) fn draw_about_logs(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
     let mut state = from_frame::ring(canvas.frame, canvas.lang);
     from_frame::add_logs(&mut state, canvas, true);
+    hiding::apply(&mut state, canvas, false);
     logs::draw(svg, &StateCanvas { state: &state, interaction: canvas.interaction }, canvas.area);
     canvas.area.height
 }
@@ -134,7 +135,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout, has_log_notes: b
         svg.with_parent(part("clients"), |svg| clients::draw(svg, canvas, area));
     }
     if let Some(area) = layout.gateway {
-        svg.with_parent(part("gateway"), |svg| gateway::draw(svg, canvas, area));
+        let draw = if layout.has_client { clients::draw_writer } else { gateway::draw };
+        svg.with_parent(part("gateway"), |svg| draw(svg, canvas, area));
     }
     if let Some(workers) = &workers {
         svg.with_parent(part("workers"), |svg| workers.draw(svg, canvas));
@@ -146,7 +148,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout, has_log_notes: b
     if layout.logs.is_some() {
         from_frame::add_logs(&mut state, canvas, has_log_notes);
     }
-    hiding::apply(&mut state, canvas);
+    hiding::apply(&mut state, canvas, layout.has_client);
     let state_canvas = StateCanvas { state: &state, interaction: canvas.interaction };
     if let Some(area) = layout.logs {
         svg.with_parent(part("logs"), |svg| logs::draw(svg, &state_canvas, area));

@@ -1,9 +1,11 @@
-//! The parts of the cluster picture that can be left out, so that a story or a figure shows only
-//! what its text is about.
+//! The parts of the pictures that can be left out, so that a story or a figure shows only what its
+//! text is about.
 
 use crate::text::Text;
+use switchyard_api::hint;
+use switchyard_text::{Message, message};
 
-/// A set of parts of the cluster picture. The control nodes are always drawn, and so are faults.
+/// A set of parts of a picture. The control nodes are always drawn, and so are faults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Parts(u16);
 
@@ -18,9 +20,9 @@ impl Parts {
     pub const VOTES: Self = Self(1 << 2);
     /// The role beside each node, and the leader's crown.
     pub const ROLES: Self = Self(1 << 3);
-    /// The term in each node.
+    /// The terms in the nodes and the logs, and the ballots in the picture of Paxos.
     pub const TERMS: Self = Self(1 << 4);
-    /// The clients.
+    /// The clients. Without the gateway, a run that has no tasks shows the client that writes.
     pub const CLIENTS: Self = Self(1 << 5);
     /// The gateway.
     pub const GATEWAY: Self = Self(1 << 6);
@@ -32,8 +34,12 @@ impl Parts {
     pub const INDEXES: Self = Self(1 << 9);
     /// The workers.
     pub const WORKERS: Self = Self(1 << 10);
-    /// The set of all parts.
+    /// The set of all parts that a story can reveal.
     pub const ALL: Self = Self((1 << 11) - 1);
+    /// The protocol's own names for roles, messages and entries, which otherwise have plain words.
+    pub const NAMES: Self = Self(1 << 11);
+    /// The requests and attempts in the chart of goodput.
+    pub const LOAD: Self = Self(1 << 12);
     /// The parts within the ring of control nodes.
     pub const RING: Self = Self(Self::CLIENTS.0 - 1);
 
@@ -61,6 +67,48 @@ impl Parts {
         }
     }
 
+    /// Returns the parts that a figure hides if it shows those named in `list`, which is separated
+    /// by commas or spaces. An empty list hides nothing.
+    ///
+    /// # Errors
+    /// Returns an error that names the first unknown part, and the known ones.
+    pub fn hidden_by_list(list: &str) -> Result<Self, Message> {
+        let all = Self::ALL.with(Self::NAMES).with(Self::LOAD);
+        let mut hidden = if list.trim().is_empty() { Self::NONE } else { all };
+        for name in list.split([',', ' ']).filter(|name| !name.is_empty()) {
+            let part = match name {
+                "names" => Some(Self::NAMES),
+                "load" => Some(Self::LOAD),
+                "all" => Some(all),
+                _ => Self::from_name(name),
+            };
+            let Some(part) = part else {
+                let known = Self::NONE.shown_list();
+                return Err(message!(
+                    "there is no part {:?}: expected all, {known}",
+                    "没有“{}”这个部分：可用的有 all, {known}",
+                    hint::truncate_for_message(name)
+                ));
+            };
+            hidden = hidden.without(part);
+        }
+        Ok(hidden)
+    }
+
+    /// Returns the list of the parts that remain if these are hidden. This is the inverse of
+    /// [`Self::hidden_by_list`].
+    pub fn shown_list(self) -> String {
+        let named = Self::NAMED.iter().map(|(part, name, _)| (*part, *name));
+        let mut list = "nodes".to_owned();
+        for (part, name) in named.chain([(Self::NAMES, "names"), (Self::LOAD, "load")]) {
+            if !self.contains(part) {
+                list += ", ";
+                list += name;
+            }
+        }
+        list
+    }
+
     /// Returns whether every part of `other` is in this set.
     pub fn contains(self, other: Self) -> bool {
         self.0 & other.0 == other.0
@@ -83,3 +131,6 @@ impl Parts {
         self.contains(Self::GATEWAY.with(Self::WORKERS).with(Self::LOGS))
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -133,7 +133,7 @@ impl Pace {
 fn followed_time(frame: &Frame, step: TaskStep, message: &MessageView) -> Option<Duration> {
     let is_consensus = message.what.purpose().is_some();
     let time = match (step, message.what) {
-        (TaskStep::Arriving | TaskStep::Forwarded, MessageKind::Submit)
+        (TaskStep::Arriving | TaskStep::Forwarded, MessageKind::Submit | MessageKind::Operate)
         | (TaskStep::Ordered(_), MessageKind::Order)
         | (TaskStep::Reporting(_), MessageKind::Report) => CAPTION_TIME,
         (TaskStep::Replicating(entry), _)

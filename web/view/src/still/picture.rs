@@ -1,6 +1,6 @@
 //! Places a [`Picture`] in a static figure.
 
-use super::FigureOptions;
+use super::{FigureKind, FigureOptions};
 use crate::frame::Frame;
 use crate::pictures::{Canvas, Picture};
 use switchyard_diagram::svg::{Area, Element, SvgBuilder, svg_number};
@@ -19,9 +19,11 @@ pub fn draw(
     request: &FigureOptions,
     width: f64,
 ) -> f64 {
+    let is_ring = request.kind == FigureKind::Stage && request.hidden.leaves_only_ring();
     let canvas_height =
-        if request.main_only { MAIN_HEIGHT } else { (width * 0.42).max(HEIGHT_MIN) };
-    let canvas = Canvas::new(frame, request.lang, [width - 2.0 * MARGIN, canvas_height]);
+        if request.main_only || is_ring { MAIN_HEIGHT } else { (width * 0.42).max(HEIGHT_MIN) };
+    let mut canvas = Canvas::new(frame, request.lang, [width - 2.0 * MARGIN, canvas_height]);
+    canvas.interaction.hidden = request.hidden;
     let mut height = if request.main_only { 0.0 } else { canvas_height };
     svg.transformed(MARGIN, MARGIN, 1.0, |svg| {
         height = height.max((picture.main_only_if(request.main_only).draw)(svg, &canvas))

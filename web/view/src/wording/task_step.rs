@@ -9,6 +9,7 @@ use crate::frame::{Frame, TaskStep};
 use crate::numbers::format_duration;
 use crate::text::{Lang, Text};
 use switchyard_api::consensus::{Datum, Role};
+use switchyard_api::trace::{MessageKind, Site};
 use switchyard_api::view::{EntryKind, EntryView, View};
 
 /// Returns the caption for `step` of the followed task or write.
@@ -30,6 +31,9 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
 
     match step {
         TaskStep::Arriving => plain(Text::FollowArriving, Text::FollowArrivingWhy),
+        TaskStep::Forwarded if frame.followed_task.is_none() => {
+            plain(Text::FollowSent, Text::FollowForwardedWhy)
+        }
         TaskStep::Forwarded => plain(Text::FollowForwarded, Text::FollowForwardedWhy),
         TaskStep::Proposing => plain(Text::FollowProposing, Text::FollowProposingWhy),
         TaskStep::Held => plain(Text::FollowHeld, Text::FollowHeldWhy),
@@ -89,6 +93,9 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
             caption(Text::FollowDone, Text::FollowDoneWhy, [&format_duration(turnaround), ""])
         }
         TaskStep::Rejected => plain(Text::FollowRejected, Text::FollowRejectedWhy),
+        TaskStep::Written(_) if frame.follows_scenario && is_answering(&frame.view) => {
+            plain(Text::FollowAnswered, Text::FollowDurable)
+        }
         TaskStep::Written(entry) => {
             caption(Text::FollowWritten, Text::FollowDurable, [&entry.index.to_string(), ""])
         }
@@ -127,6 +134,11 @@ fn zxid(frame: &Frame, entry: &EntryView) -> Option<String> {
     let (epoch, last_counter) = last.split_once('.')?;
     let later_count = leader.replica.last_index.0 - entry.index.0;
     Some(format!("{epoch}.{}", last_counter.parse::<u64>().ok()?.checked_sub(later_count)?))
+}
+
+/// Returns whether an answer is on its way to the sender of a write.
+fn is_answering(view: &View) -> bool {
+    view.messages.iter().any(|it| (it.what, it.to) == (MessageKind::Ack, Site::Gateway))
 }
 
 /// Returns whether the followed task has had a worker already.

@@ -4,7 +4,10 @@ use super::chips::class_colour;
 use super::geometry::Track;
 use super::wires::draw_arrow;
 use super::workers::PORT_OFFSET;
-use crate::drawing::{TASK_FLOW, draw_class_symbol, draw_label, draw_wrapped, small_style};
+use crate::drawing::{
+    Point, TASK_FLOW, draw_card_background, draw_class_symbol, draw_label, draw_wrapped,
+    small_style,
+};
 use crate::pictures::Canvas;
 use crate::pictures::canvas::test_group;
 use crate::text::Text;
@@ -17,6 +20,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 /// The vertical distance between two clients.
 const PITCH: f64 = 50.0;
 const LINE_HEIGHT: f64 = 16.0;
+const WRITER_WIDTH: f64 = 104.0;
 /// The number of computers that stand for the clients of a run's only task class.
 const UNNAMED_COUNT: usize = 3;
 
@@ -31,10 +35,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         let wire = wire(area, position);
         draw_arrow(svg, &wire, wire.length(), TASK_FLOW);
         let middle = (area.x + 20.0, area.y + PORT_OFFSET - 1.0 + PITCH * position as f64);
-        let screen = Area::centred_at(middle, 32.0, 22.0);
-        let base = screen.bottom() + 4.0;
-        svg.rect(screen, 4.0, Style::fill(Colour::Panel).with_outline(Colour::MutedText, 1.5));
-        svg.line([area.x, base, area.x + 40.0, base], Style::line(Colour::MutedText, 1.5));
+        let base = draw_computer(svg, middle);
 
         if !has_names {
             continue;
@@ -71,6 +72,30 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         );
         draw_wrapped(svg, notes, small_style(), &sent);
     }
+}
+
+/// Draws the client that sends the writes of a run without tasks, at the left end of `strip`.
+pub(super) fn draw_writer(svg: &mut SvgBuilder, canvas: &Canvas, strip: Area) {
+    let card = writer_area(strip);
+    let y = card.middle().1;
+    draw_card_background(svg, card);
+    draw_computer(svg, (card.x + 28.0, y - 2.0));
+    let style = TextStyle::new(13.0, Colour::Text).bold();
+    svg.text(card.x + 54.0, y + 4.5, style, canvas.translate(Text::ClientSingular));
+}
+
+/// Returns the part of `strip` that [`draw_writer`] fills.
+pub(super) fn writer_area(strip: Area) -> Area {
+    Area { width: WRITER_WIDTH, ..strip }
+}
+
+/// Draws a computer whose screen is centred on a point, and returns the y of its base.
+fn draw_computer(svg: &mut SvgBuilder, (x, y): Point) -> f64 {
+    let screen = Area::centred_at((x, y), 32.0, 22.0);
+    let base = screen.bottom() + 4.0;
+    svg.rect(screen, 4.0, Style::fill(Colour::Panel).with_outline(Colour::MutedText, 1.5));
+    svg.line([x - 20.0, base, x + 20.0, base], Style::line(Colour::MutedText, 1.5));
+    base
 }
 
 /// Returns the track from the gateway to the computer of a task class.

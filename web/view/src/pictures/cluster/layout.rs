@@ -15,6 +15,7 @@ const CARD_SHIFT: f64 = 54.0;
 const CLIENTS_WIDTH: f64 = 88.0;
 const GATEWAY_WIDTH: f64 = 164.0;
 const GATEWAY_STRIP_HEIGHT: f64 = 36.0;
+const CLIENT_STRIP_HEIGHT: f64 = 40.0;
 const WORKER_STRIP_HEIGHT_MIN: f64 = 56.0;
 /// The smallest width and height of a ring that shares the canvas with the gateway and the workers.
 const RING_SIZE_MIN: [f64; 2] = [300.0, 130.0];
@@ -48,6 +49,8 @@ const WORKER_STRIP_SHARE_MIN: f64 = 0.22;
 pub struct Layout {
     /// Whether tasks flow from left to right, under headings. Otherwise they flow downwards.
     pub has_columns: bool,
+    /// Whether the area of the gateway has the client that sends the writes instead.
+    pub has_client: bool,
     pub clients: Option<Area>,
     pub gateway: Option<Area>,
     pub ring: Area,
@@ -98,12 +101,17 @@ impl Layout {
     }
 
     /// Returns this layout without the parts that `canvas` hides. The ring takes the space of the
-    /// logs, and that of the gateway and the workers if both are hidden. Otherwise nothing moves
-    /// when a part appears.
+    /// logs, and that of the gateway and the workers if both are hidden. An unreplicated control
+    /// plane takes that of the gateway. Otherwise nothing moves when a part appears.
     pub fn without_hidden(mut self, canvas: &Canvas) -> Self {
         let (interaction, area) = (canvas.interaction, canvas.area);
         let has_flow = interaction.shows(Parts::GATEWAY) || interaction.shows(Parts::WORKERS);
-        if !interaction.shows(Parts::LOGS) {
+        let view = &canvas.frame.view;
+        if view.control.is_empty() && has_flow {
+            if !interaction.shows(Parts::GATEWAY) {
+                self = Self::ring_above_workers(canvas, area, LEDGER_SIZE_MIN);
+            }
+        } else if !interaction.shows(Parts::LOGS) {
             self = if !has_flow || self.gateway.is_none() && self.workers.is_none() {
                 Self::ring_only(area)
             } else if self.has_columns {
@@ -123,6 +131,17 @@ impl Layout {
             if !interaction.shows(part) {
                 *area = None;
             }
+        }
+
+        // In a run without tasks, the gateway only sends writes and reads, as a client would.
+        self.has_client = interaction.shows(Parts::CLIENTS)
+            && !interaction.shows(Parts::GATEWAY)
+            && view.workers.is_empty()
+            && view.classes.is_empty();
+        if self.has_client {
+            let (strip, ring) = self.ring.split_top(CLIENT_STRIP_HEIGHT, 0.0);
+            self.gateway = Some(strip);
+            self.ring = ring;
         }
         self
     }
@@ -188,6 +207,7 @@ impl Layout {
         let (ring, workers) = rest.split_left(ring_width, BUS_GAP);
         Self {
             has_columns: true,
+            has_client: false,
             clients: has_clients.then(|| under_heading(clients)),
             gateway: Some(under_heading(gateway)),
             ring,

@@ -97,7 +97,7 @@ struct Table<'a> {
     has_legend: bool,
     /// Whether the match and next indexes are given as numbers.
     has_progress: bool,
-    /// Whether the recent entries are from several terms, so that cells name theirs.
+    /// Whether the recent entries are from several terms that are shown, so that cells name theirs.
     has_several_terms: bool,
 }
 
@@ -153,7 +153,8 @@ impl<'a> Table<'a> {
             has_notes,
             has_legend: legend_width > 0.0,
             has_progress,
-            has_several_terms: terms.any(|term| Some(term) != first_term),
+            has_several_terms: canvas.interaction.shows(Parts::TERMS)
+                && terms.any(|term| Some(term) != first_term),
         }
     }
 

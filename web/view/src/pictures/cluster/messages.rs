@@ -114,6 +114,7 @@ impl<'a> Flight<'a> {
         let [max_width, max_height] = form.size();
         let verdict_width = self.verdict_width();
         let (title, size) = match form {
+            _ if words.name.is_empty() => return None,
             Form::Full => (words.name.as_str(), 13.0),
             Form::Name => (words.name.as_str(), 12.0),
             Form::Brief if verdict_width > 0.0 => ("", 12.0),

@@ -7,7 +7,7 @@ use super::geometry::{Track, distance, distance_to_segment, towards};
 use super::layout::{BUS_GAP, Layout};
 use super::ring::Ring;
 use super::wires::{draw_arrow, draw_cut_mark};
-use super::workers;
+use super::{clients, workers};
 use crate::drawing::{Point, TASK_FLOW};
 use crate::frame::Frame;
 use crate::layout::card::workers_in_service;
@@ -18,7 +18,7 @@ use switchyard_api::consensus::{REPLICAS_MAX, Role};
 use switchyard_api::ids::{NodeId, ReplicaId};
 use switchyard_api::trace::Site;
 use switchyard_api::view::{ControlView, Health};
-use switchyard_diagram::svg::{Style, SvgBuilder};
+use switchyard_diagram::svg::{Area, Style, SvgBuilder};
 
 /// The distance from the discs at which a route counts as clear.
 const CLEARANCE: f64 = 7.0;
@@ -157,9 +157,29 @@ impl<'a> Routes<'a> {
     fn gateway_track(&self, node: ReplicaId) -> Track {
         let area = self.ring.area;
         let [route, _] = &self.cache[node.index()];
-        let corners: &Vec<Point> =
-            route.get_or_init(|| self.route(node, self.orient((area.x, area.y)).0));
+        let corners: &Vec<Point> = route.get_or_init(|| {
+            let corners = self.route(node, self.orient((area.x, area.y)).0);
+            match self.layout.gateway {
+                Some(strip) if self.layout.has_client => self.on_to_client(node, corners, strip),
+                _ => corners,
+            }
+        });
         Track::rounded(corners)
+    }
+
+    /// Continues the `corners` of a route from `node` to the client in `strip`.
+    fn on_to_client(&self, node: ReplicaId, mut corners: Vec<Point>, strip: Area) -> Vec<Point> {
+        let client = clients::writer_area(strip);
+        let port = (client.right(), client.middle().1);
+        let centre = self.ring.centre(node);
+        let (x, _) = corners[corners.len() - 1];
+        if node.index() == 0 && centre.0 > port.0 {
+            // Nothing lies between the client and the first node.
+            corners = vec![towards(centre, port, self.ring.radius), port];
+        } else if x > port.0 - 4.0 {
+            corners.extend([(x, port.1), port]);
+        }
+        corners
     }
 
     /// Returns the corners of the part that the wires from `node` to all workers share.

@@ -1,7 +1,7 @@
 //! The parts of the ring's area that only a run has: the heading, the task wires with their
 //! messages, and the disc of an unreplicated control plane.
 
-use super::geometry::{Obstacles, Track};
+use super::geometry::{Obstacles, Track, union};
 use super::messages::Placement;
 use super::naming::{Ends, Naming};
 use super::routes::Routes;
@@ -129,6 +129,11 @@ impl Surroundings for RunSurroundings<'_> {
     fn draw_background(&self, svg: &mut SvgBuilder, obstacles: &mut Obstacles) {
         if self.routes.layout.has_columns {
             self.draw_heading(svg, obstacles);
+        }
+        if let Some(strip) = self.routes.layout.gateway.filter(|_| self.routes.layout.has_client) {
+            // The client's wire is short within the ring's area, so its labels may use the strip.
+            obstacles.bounds = union(obstacles.bounds, strip);
+            obstacles.boxes.push(clients::writer_area(strip));
         }
         obstacles.lines.extend(self.routes.draw(svg, self.canvas.frame));
     }

@@ -6,6 +6,7 @@ use super::decree::{
 };
 use crate::frame::{Frame, StageSide};
 use crate::numbers::format_duration;
+use crate::pictures::{Canvas, Parts};
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use crate::wording::unfinished_work::unfinished_sentence;
@@ -283,18 +284,21 @@ pub fn describe_attempt(
 /// Returns three texts for a message: its label with the value, its label without it, and a note on
 /// anything else it reports.
 pub fn message_labels(
-    lang: Lang,
+    canvas: &Canvas,
     decree: &DecreeHistory,
     ballot_event: BallotEvent,
     name: &str,
 ) -> [String; 3] {
+    let lang = canvas.lang;
     let attempt = &decree.attempts[ballot_event.attempt];
-    let short = format!("{name} {}", attempt.ballot);
+    let shows_ballot = canvas.interaction.shows(Parts::TERMS);
+    let short = if shows_ballot { format!("{name} {}", attempt.ballot) } else { name.to_owned() };
     let value = value_label(lang, attempt.value);
 
     let (long, note) = match (name, ballot_event.reported_ballot) {
         ("Accept", _) => (format!("{short} {value}"), String::new()),
         ("Chosen", _) => return [format!("{name} {value}"), name.to_owned(), String::new()],
+        _ if !shows_ballot => (short.clone(), String::new()),
         ("Values", _) => {
             return [
                 name.to_owned(),

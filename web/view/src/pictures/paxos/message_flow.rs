@@ -271,12 +271,8 @@ fn draw_arrow(
 
     let progress = canvas.frame.view.now.since(message.sent).0 as f64
         / message.due.since(message.sent).0.max(1) as f64;
-    let texts = captions::message_labels(
-        canvas.lang,
-        decree,
-        decree.ballot_event(message.id)?,
-        name.name(),
-    );
+    let texts =
+        captions::message_labels(canvas, decree, decree.ballot_event(message.id)?, name.name());
     Some(Label {
         message: message.id,
         segment,

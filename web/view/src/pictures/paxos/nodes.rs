@@ -8,6 +8,7 @@ use crate::drawing::{
     text_width,
 };
 use crate::numbers::{NO_VALUE, format_duration};
+use crate::pictures::Parts;
 use crate::pictures::canvas::{clickable_group, keyed_group};
 use crate::pictures::{Canvas, ClickAction};
 use crate::text::Text;
@@ -102,8 +103,13 @@ pub fn draw_acceptor(
                     1.0
                 }),
             );
-            let short = ballot.to_string();
-            let long = if phase == PREPARE_PHASE {
+            let shows_ballot = canvas.interaction.shows(Parts::TERMS);
+            let short = match phase {
+                _ if shows_ballot => ballot.to_string(),
+                PREPARE_PHASE => canvas.frame.replica_name(ballot.owner()),
+                _ => captions::value_label(canvas.lang, decree.value_of(ballot)),
+            };
+            let long = if phase == PREPARE_PHASE || !shows_ballot {
                 short.clone()
             } else {
                 captions::proposal_label(canvas.lang, decree, ballot)
@@ -203,7 +209,8 @@ pub fn draw_proposer(
     };
 
     let colour = proposer_colour(node.id);
-    let ballot = attempt.ballot.to_string();
+    let shows_ballot = canvas.interaction.shows(Parts::TERMS);
+    let ballot = if shows_ballot { attempt.ballot.to_string() } else { node.name.clone() };
     let opacity = if node.health == Health::Crashed { 0.45 } else { 1.0 };
     svg.circle(
         x,
@@ -217,7 +224,7 @@ pub fn draw_proposer(
         .min(radius * 1.7 * 12.0 / text_width(small_style().bold(), &ballot))
         .max(11.0)
         .floor();
-    let y_offset = if radius > 36.0 { 0.2 * radius } else { 0.0 };
+    let y_offset = if radius > 36.0 && shows_ballot { 0.2 * radius } else { 0.0 };
     draw_centred_label(
         svg,
         Area::centred_at((x, y + y_offset), 2.0 * radius + 4.0, 40.0),
@@ -237,7 +244,11 @@ pub fn draw_proposer(
     let proposal =
         canvas.translate_with(proposal, &[&captions::value_label(canvas.lang, attempt.value)]);
     let title = format!("{} {}", canvas.translate(Text::PaxosProposer), node.name);
-    let [phase, quorum_status, retry] = progress_labels(canvas, decree, attempt, node);
+    let [phase, quorum_status, retry] = if canvas.interaction.shows(Parts::VOTES) {
+        progress_labels(canvas, decree, attempt, node)
+    } else {
+        Default::default()
+    };
     let is_large = area.width > 135.0 && radius > 30.0;
     let size = if is_large { 15.0 } else { 12.0 };
     let title = if text_width(TextStyle::new(size, colour).bold(), &title) + 48.0 > area.width
@@ -295,7 +306,8 @@ fn progress_labels(
     };
 
     // The next ballot starts when the node's election timer fires.
-    let retry = node.election.map(|timer| {
+    let election = node.election.filter(|_| canvas.interaction.shows(Parts::TIMERS));
+    let retry = election.map(|timer| {
         // Round up to whole milliseconds.
         let mut remaining = timer.due.since(canvas.frame.view.now);
         remaining.0 = remaining.0.div_ceil(1_000) * 1_000;

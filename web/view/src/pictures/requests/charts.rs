@@ -13,8 +13,8 @@ use crate::drawing::{
 };
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
-use crate::pictures::Canvas;
 use crate::pictures::canvas::keyed_group;
+use crate::pictures::{Canvas, Parts};
 use crate::pictures::{recent_events, waiting_chart};
 use crate::text::Text;
 use crate::ticks;
@@ -117,11 +117,14 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let mut lines = canvas.compared_series(&|run| rate(run, ANSWERED_LINE));
     let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
     let fill = Some(Style::fill(Colour::Good).fill_opacity(0.14));
-    lines.extend([
-        line(Text::Requests, requested, Style::line(Colour::MutedText, 1.0).dash("3 3")),
-        line(Text::Attempts, sent, Style::line(Colour::Orange, 1.3)),
-        Series { fill, ..line(Text::RequestsInTime, answered, Style::line(Colour::Good, 2.5)) },
-    ]);
+    if canvas.interaction.shows(Parts::LOAD) {
+        lines.extend([
+            line(Text::Requests, requested, Style::line(Colour::MutedText, 1.0).dash("3 3")),
+            line(Text::Attempts, sent, Style::line(Colour::Orange, 1.3)),
+        ]);
+    }
+    let in_time = line(Text::RequestsInTime, answered, Style::line(Colour::Good, 2.5));
+    lines.push(Series { fill, ..in_time });
     let is_crowded = canvas.is_narrow() || canvas.other_run.is_some();
     let title = canvas.translate(if is_crowded { Text::PerSecond } else { Text::RequestsChart });
     let top = axis_max(Series::peak(&lines, other_peak));

@@ -4,8 +4,8 @@ use super::{Table, overlap};
 use crate::drawing::{
     FOLLOWED, draw_centred_label, draw_cross, draw_with_emphasis, small_style, text_width,
 };
-use crate::pictures::ClickAction;
 use crate::pictures::cluster::state::{DiskMark, Entry, IndexRange, Node};
+use crate::pictures::{ClickAction, Parts};
 use crate::text::Text;
 use switchyard_api::consensus::Term;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
@@ -202,7 +202,7 @@ impl<'a> Cell<'a> {
         if follows_snapshot {
             return [format!("{snapshot} {more}"), more];
         }
-        if !is_earlier {
+        if !is_earlier || !table.canvas.interaction.shows(Parts::TERMS) {
             return [
                 table.canvas.translate_with(Text::LogsMoreEntries, &[&count.to_string()]),
                 more,
