@@ -125,6 +125,11 @@ impl EmbedLayout {
             }
             _ if self.headline => HEADLINE_PICTURE_HEIGHT + height_at(CAPTION_ROW, width),
             _ if shows_cluster && self.hidden.leaves_only_ring() => DEFAULT_MAIN_HEIGHT,
+            ..PHONE_WIDTH_MAX
+                if self.hidden.contains(Parts::GATEWAY.with(Parts::WORKERS)) && shows_cluster =>
+            {
+                480
+            }
             ..PHONE_WIDTH_MAX => 600,
             // The host page has its own knob above the figure, and both must fit on a laptop
             // screen.

@@ -56,9 +56,12 @@ pub fn add_logs(state: &mut ClusterState, canvas: &Canvas, has_notes: bool) {
     state.violation = logs.violation_range;
     state.has_lost_commits = logs.has_lost_commits;
     state.has_short_entries = frame.view.classes.is_empty() && frame.view.services.is_empty();
-    state.followed_index = frame.followed_task.and_then(|task| newest_index_of(&logs, task));
+    state.followed_index =
+        frame.followed_task.and_then(|task| newest_index_of(&logs, task, frame.follows_scenario));
     state.pinned_index = match canvas.interaction.selected {
-        Some(ClickAction::Task(task)) => newest_index_of(&logs, task).or(state.followed_index),
+        Some(ClickAction::Task(task)) => {
+            newest_index_of(&logs, task, false).or(state.followed_index)
+        }
         _ => state.followed_index,
     };
     for (node, row) in state.nodes.iter_mut().zip(&logs.rows) {
@@ -187,10 +190,14 @@ fn is_repeat(row: &Row, entry: &EntryView) -> bool {
 }
 
 /// Returns the index of the newest entry about `task`: in the leader's log, or else in any other.
-fn newest_index_of(logs: &Logs, task: TaskId) -> Option<u64> {
+/// With `is_submission`, only an entry that submits the task counts.
+fn newest_index_of(logs: &Logs, task: TaskId, is_submission: bool) -> Option<u64> {
+    let is_wanted = |entry: EntryView| {
+        entry.task == Some(task) && (!is_submission || entry.what == EntryKind::Submit)
+    };
     logs.leader().into_iter().chain(&logs.rows).find_map(|row| {
         let mut newest = (1..=row.last_index).rev().take(SEARCHED_MAX);
-        newest.find(|index| row.entry(*index).is_some_and(|entry| entry.task == Some(task)))
+        newest.find(|index| row.entry(*index).is_some_and(is_wanted))
     })
 }
 

@@ -32,9 +32,12 @@ pub fn apply(state: &mut ClusterState, canvas: &Canvas, has_client: bool) {
         else {
             continue;
         };
+        let mut brief = String::new();
         let name = match view.what {
             MessageKind::Operate if has_client => {
-                Some(with_letter(canvas, Text::EntryWrite, write_sent_at(canvas.frame, view.sent)))
+                let letter = write_sent_at(canvas.frame, view.sent);
+                brief.extend(letter);
+                Some(with_letter(canvas, Text::EntryWrite, letter))
             }
             MessageKind::Ack if has_client => Some(canvas.translate(Text::PlainDone).to_owned()),
             _ if !shows(Parts::NAMES) && !is_lone_ring => plain_name(canvas, view),
@@ -42,7 +45,7 @@ pub fn apply(state: &mut ClusterState, canvas: &Canvas, has_client: bool) {
             _ => None,
         };
         if let Some(name) = name {
-            message.label = MessageLabel { name, ..MessageLabel::default() };
+            message.label = MessageLabel { name, brief, content: String::new() };
         }
     }
 }

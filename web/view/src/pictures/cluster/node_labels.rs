@@ -67,7 +67,7 @@ fn remove_hidden(lines: &mut Vec<Line>, canvas: &StateCanvas, node: &Node) {
     lines.retain(|line| match line {
         Line::Title(..) => shows(Parts::ROLES) || node.health != Health::Up,
         _ if has_votes => shows(Parts::VOTES),
-        _ if node.has_lease && node.timer.is_some() => true,
+        _ if node.has_lease && node.timer.is_some() && !node.stale => true,
         // The details speak of terms, or compete with a picture that is kept simple.
         _ => shows(Parts::ROLES) && shows(Parts::TERMS),
     });

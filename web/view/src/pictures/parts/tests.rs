@@ -38,6 +38,12 @@ fn a_write_is_named_in_plain_words_from_its_client_and_back() {
         {
             let frame = followed_frame(WRITES, millis);
             let texts = texts(PictureKind::Cluster, &frame, "clients messages roles logs", size);
+            // On a phone, the client's wire has space only for a letter or a tick.
+            let label = match label {
+                "write A" if size == SIZES[1] => "A",
+                "Done" if size == SIZES[1] => continue,
+                other => other,
+            };
             for expected in ["Client", label] {
                 assert!(texts.iter().any(|text| text == expected), "{expected}: {texts:?}");
             }
@@ -61,6 +67,13 @@ fn the_caption_follows_a_scripted_write_or_the_first_task() {
     ] {
         assert_eq!(caption(&followed_frame(scenario, millis), Lang::En).text, expected);
     }
+}
+
+#[test]
+fn the_submission_of_the_followed_task_stays_in_sight_on_a_phone() {
+    let frame = followed_frame(RETRY, 1_400);
+    let texts = texts(PictureKind::Cluster, &frame, "gateway logs workers", SIZES[1]);
+    assert!(texts.iter().any(|text| text.contains("submit")), "{texts:?}");
 }
 
 #[test]
