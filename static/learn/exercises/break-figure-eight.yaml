@@ -33,7 +33,7 @@ scenario:
   nodes: []
   logs: {n1: [1, 2], n2: [1, 2], n3: [1], n4: [1], n5: [1, 3]}
 at: 2s
-may: [partition, timeout]
+may: [partition, timeout, heal]
 inputs_max: 20
 par: 4
 wait: [on leader change, on commit]
@@ -46,6 +46,9 @@ reach:
     say: {en: "A node without the entry is elected", zh: "没有这个条目的节点当选"}
   - when: on overwrite
     say: {en: "The entry is erased", zh: "条目被擦掉"}
+never:
+  - when: on overwrite and control.leaders_elected <= 1
+    say: {en: "The first leader erases nothing", zh: "第一个领导者不擦掉任何条目"}
 ending:
   set: [control.raft.mistake=none]
   say:

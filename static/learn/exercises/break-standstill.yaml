@@ -36,11 +36,11 @@ par: 3
 turn: 12s
 reach:
   - when: 1 control node down and on commit
-    say: {en: "Raft commits with one node down", zh: "一个节点宕机，Raft 照常提交"}
+    say: {en: "See that one crash is not enough", zh: "先看到：只宕机一个还不够"}
   - when: 3 control nodes down
     say: {en: "No entry can be committed any more", zh: "再也无法提交任何条目"}
 ending:
   do: [{restart: n1}, {restart: n2}, {restart: n3}, {restart: n4}, {restart: n5}]
   say:
-    en: "Without a majority Raft stops, but it loses nothing. Once the nodes are back, it commits again."
-    zh: "没有多数派，Raft 会停下来，但不会丢失任何数据。节点恢复后，它又能继续提交。"
+    en: "Without a majority, here 3 of 5 nodes, Raft stops, but it loses nothing. Once the nodes are back, it commits again."
+    zh: "没有多数派（这里是 5 个节点中的 3 个），Raft 会停下来，但不会丢失任何数据。节点恢复后，它又能继续提交。"

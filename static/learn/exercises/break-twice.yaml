@@ -34,6 +34,7 @@ at: 2s
 may: [submit, crash, pause, resume, isolate]
 inputs_max: 20
 par: 2
+wait: [running on w1 >= 1 and running on w2 >= 1]
 reach:
   - when: task T1 running
     say: {en: "A worker runs the task", zh: "一个工作节点运行任务"}

@@ -173,7 +173,7 @@ async fn a_level_is_won_and_its_ending_shows_the_rule() -> Result<()> {
 
         gamer.solve(6, false).await?;
         page.expect_text("game-words", &["after move 4", "n5, whose log ends at entry 1"]).await?;
-        page.expect_text("stage", &["Prevented: A node without the task wins"]).await?;
+        page.expect_text("stage", &["Never happens: “A node without the task wins”"]).await?;
         expect_accessible(page, "the ending of a level").await?;
 
         gamer.press("undo").await?;

@@ -52,7 +52,7 @@ fn narration(scene: &Scene, state: &GameState) -> Html {
                 if browser::is_touch_device() { Text::GameTapNode } else { Text::GameClickNode };
             let may_draw = picture_offers(&scene.frame, &scene.ui, "partition");
             let draw = if may_draw { sentence(Text::GameDrawLine) } else { String::new() };
-            [sentence(click), draw, String::new()]
+            [sentence(click), draw, special_rule(scene).map(sentence).unwrap_or_default()]
         }
     };
     if first.is_empty() && second.is_empty() {
@@ -62,6 +62,19 @@ fn narration(scene: &Scene, state: &GameState) -> Html {
         <div class="caption">
             <p data-testid="game-words"><strong>{ first }</strong>{ " " }{ second }<small>{ lesson }</small></p>
         </div>
+    }
+}
+
+/// Returns what a player who knows the sandbox would not expect of this level.
+fn special_rule(scene: &Scene) -> Option<Text> {
+    let view = &scene.frame.view;
+    let offers = |kind| picture_offers(&scene.frame, &scene.ui, kind);
+    if offers("timeout") && view.control.iter().all(|node| node.election.is_none()) {
+        Some(Text::GameFrozenTimers)
+    } else if offers("isolate") && !view.workers.is_empty() {
+        Some(Text::GameClickWorker)
+    } else {
+        None
     }
 }
 

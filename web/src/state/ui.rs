@@ -367,7 +367,7 @@ impl Ui {
     }
 
     /// Returns the parts that the picture leaves out: for a story, for the newest recorded step
-    /// while the run rests there, or for a level.
+    /// while the run rests there, for a level, or for an embedded figure.
     pub fn hidden_parts(&self, frame: &Frame) -> Parts {
         match (&self.story, &self.recorder) {
             (Some(reading), _) => reading.hidden(),
@@ -375,7 +375,7 @@ impl Ui {
                 recorder.recording.hidden_at(frame.view.now)
             }
             _ if self.mode.game().is_some() => Parts::INDEXES,
-            _ => Parts::NONE,
+            _ => self.embed.map_or(Parts::NONE, |embed| embed.hidden),
         }
     }
 

@@ -28,6 +28,8 @@ texts! {
     GameGoOn: "Go on", "继续";
     GameSkip: "Skip", "跳过";
     GameNoTimers: "Nobody leads until you time out a node.", "在你让某个节点超时之前，不会有领导者。";
+    GameFrozenTimers: "In this level no timer runs out by itself: you decide who times out.", "本关的计时器不会自己走完：由你决定让谁超时。";
+    GameClickWorker: "You can act on the workers too.", "你也可以操作工作节点。";
     GameLost: "A goal can no longer be met. Undo, or start over.", "有一个目标已经无法达成。请撤销或重新开始。";
     GameOutOfTime: "The level’s time is up. Undo, or start over.", "本关的时间已用完。请撤销或重新开始。";
     GameNoMovesLeft: "You have used all {0} moves. Undo, or start over.", "{0} 步已经用完。请撤销或重新开始。";
@@ -63,7 +65,7 @@ texts! {
     GameYourRun: "Your run, with the rule off", "你的运行：规则关闭";
     GameRuledRun: "The same moves, with the rule on", "同样的操作：规则开启";
     GameRuleSwitch: "Switch the rule on", "开启这条规则";
-    GamePrevented: "Prevented: {0}", "已阻止：{0}";
+    GamePrevented: "Never happens: “{0}”", "不会发生：“{0}”";
     GameNotPrevented: "The rule prevents none of the goals", "这条规则没有阻止任何目标";
     GameRuleActs: "The rule steps in after move {0}:", "规则在第 {0} 步之后起了作用：";
     GameRulePrevents: "After move {0}, the rule prevents this:", "第 {0} 步之后，规则阻止了这件事：";

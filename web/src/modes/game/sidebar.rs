@@ -8,6 +8,7 @@ use crate::state::game::{GameRequest, GameState, Win};
 use crate::state::{Command, Scene};
 use std::sync::LazyLock;
 use switchyard_api::exercise::{ExerciseFile, LEVELS, LocalisedText};
+use switchyard_view::library::opening_index;
 use switchyard_view::text::Text;
 use switchyard_view::wording::vocabulary::injected_bug_description;
 use yew::{Html, html};
@@ -164,19 +165,24 @@ fn result(scene: &Scene, state: &GameState, win: &Win) -> Html {
         } else {
             state.progress.first_unsolved()
         };
-        if state.progress.first_unsolved().is_none() {
-            sentences.push(scene.translate(Text::GameAllSolved).to_owned());
-        }
     }
+    let is_finished = has_other_levels(scene, state) && state.progress.first_unsolved().is_none();
 
     html! {
         <div class="game-help game-result">
             <h3 id="game-result" data-testid="game-result" tabindex="-1">{ scene.translate_with(Text::GameSolved, &[&format_moves(scene, move_count)]) }</h3>
             <small>{ lang.join_sentences(sentences) }</small>
+            if is_finished {
+                <p><b>{ scene.translate(Text::GameAllSolved) }</b></p>
+            }
             { code_details(scene, Text::Solved, &win.code, !has_other_levels(scene, state)) }
             if let Some(index) = next {
                 <button class="plain main" data-testid="game-next" onclick={scene.command_callback(Command::Game(GameRequest::Open(next)))}>
                     { scene.translate_with(Text::GameNext, &[TITLES[index].translate(lang.tag())]) }
+                </button>
+            } else if is_finished {
+                <button class="plain main" data-testid="game-sandbox" onclick={scene.command_callback(Command::OpenBuiltin(opening_index()))}>
+                    { scene.translate(Text::StorySandbox) }
                 </button>
             }
         </div>

@@ -64,6 +64,17 @@ fn every_solution_wins_at_par_and_its_code_is_valid() {
 }
 
 #[test]
+fn a_dead_end_is_announced() {
+    for number in [8, 9] {
+        assert_eq!(play(number, "timeout: n1").outcome(), Outcome::Open, "level {number}");
+        let mut game = play(number, "timeout: n1; on");
+        // Level 9 also waits at the commit.
+        _ = game.take_turn(None);
+        assert_eq!(game.outcome(), Outcome::Lost, "level {number}");
+    }
+}
+
+#[test]
 fn the_rule_stops_every_solution_and_gives_its_reason() {
     let expected = [
         (4, 2, "n3 has not heard from a leader and asks whether it could win term 2."),

@@ -69,6 +69,7 @@ fn remove_hidden(lines: &mut Vec<Line>, canvas: &StateCanvas, node: &Node) {
         Line::Title(..) => shows(Parts::ROLES) || node.health != Health::Up,
         Line::Remark(..) => true,
         _ if has_votes => shows(Parts::VOTES),
+        _ if node.has_lease && node.timer.is_some() && !node.stale => true,
         // The details speak of terms, or compete with a picture that is kept simple.
         _ => shows(Parts::ROLES) && shows(Parts::TERMS),
     });
