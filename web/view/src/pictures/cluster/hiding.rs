@@ -35,9 +35,9 @@ pub fn apply(state: &mut ClusterState, canvas: &Canvas, has_client: bool) {
         let mut brief = String::new();
         let name = match view.what {
             MessageKind::Operate if has_client => {
-                let letter = write_sent_at(canvas.frame, view.sent);
-                brief.extend(letter);
-                Some(with_letter(canvas, Text::EntryWrite, letter))
+                let character = write_sent_at(canvas.frame, view.sent);
+                brief.extend(character);
+                Some(with_letter(canvas, Text::EntryWrite, character))
             }
             MessageKind::Ack if has_client => Some(canvas.translate(Text::PlainDone).to_owned()),
             _ if !shows(Parts::NAMES) && !is_lone_ring => plain_name(canvas, view),
@@ -84,8 +84,8 @@ fn ring_name(canvas: &Canvas, message: &MessageView) -> Option<String> {
 fn plain_name(canvas: &Canvas, message: &MessageView) -> Option<String> {
     let entries = canvas.frame.world().message_entries(message.id);
     Some(match (message.what.purpose()?, &entries[..]) {
-        (MessagePurpose::Replicate, [entry]) if entry.letter.is_some() => {
-            with_letter(canvas, Text::PlainStoreLetter, entry.letter)
+        (MessagePurpose::Replicate, [entry]) if entry.character.is_some() => {
+            with_letter(canvas, Text::PlainStoreLetter, entry.character)
         }
         (MessagePurpose::Replicate, [_, ..]) => canvas.translate(Text::PlainStore).to_owned(),
         (MessagePurpose::Acknowledge, _) if message.granted != Some(false) => {
@@ -99,7 +99,7 @@ fn plain_name(canvas: &Canvas, message: &MessageView) -> Option<String> {
 }
 
 /// Fills `text` with the letter of a write, if it has one.
-fn with_letter(canvas: &Canvas, text: Text, letter: Option<char>) -> String {
-    let letter = letter.map(String::from).unwrap_or_default();
-    canvas.translate_with(text, &[&letter]).trim().to_owned()
+fn with_letter(canvas: &Canvas, text: Text, character: Option<char>) -> String {
+    let character = character.map(String::from).unwrap_or_default();
+    canvas.translate_with(text, &[&character]).trim().to_owned()
 }
