@@ -84,8 +84,8 @@ fn ring_name(canvas: &Canvas, message: &MessageView) -> Option<String> {
 fn plain_name(canvas: &Canvas, message: &MessageView) -> Option<String> {
     let entries = canvas.frame.world().message_entries(message.id);
     Some(match (message.what.purpose()?, &entries[..]) {
-        (MessagePurpose::Replicate, [entry]) if entry.character.is_some() => {
-            with_letter(canvas, Text::PlainStoreLetter, entry.character)
+        (MessagePurpose::Replicate, [entry]) if entry.letter.is_some() => {
+            with_letter(canvas, Text::PlainStoreLetter, entry.letter)
         }
         (MessagePurpose::Replicate, [_, ..]) => canvas.translate(Text::PlainStore).to_owned(),
         (MessagePurpose::Acknowledge, _) if message.granted != Some(false) => {
