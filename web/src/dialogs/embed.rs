@@ -186,11 +186,11 @@ impl Component for EmbedDialog {
         let link_at_now = RunLink::from_branch(&session, now, Some(hash)).encode();
         let link_at_start = RunLink::from_branch(&session, Time::ZERO, None).encode();
 
-        let story = scene.ui.story.as_ref().map(|reading| EmbeddedStory {
+        let embedded_story = scene.ui.story.as_ref().map(|reading| EmbeddedStory {
             address: reading.address.to_string(),
             link: Story::link_to(&reading.story.to_yaml()),
         });
-        let title = match story {
+        let title = match embedded_story {
             Some(_) => scene.ui.title(&scene.frame),
             None => still::title(&scene.frame, scene.ui.lang),
         };
@@ -198,7 +198,7 @@ impl Component for EmbedDialog {
         let mut dialog = Self {
             link_at_now,
             link_at_start,
-            builtin_key: if session.inputs().is_empty() && story.is_none() {
+            builtin_key: if session.inputs().is_empty() && embedded_story.is_none() {
                 builtin::key_of_config(session.config())
             } else {
                 None
@@ -208,7 +208,7 @@ impl Component for EmbedDialog {
                 mode => mode.brief().map(|state| state.assignment.link()),
             },
             at: now,
-            story,
+            story: embedded_story,
             title,
             starts_now: true,
             form: SnippetForm::Element,
@@ -381,7 +381,7 @@ impl EmbedDialog {
             scenario,
             exercise: self.brief.clone(),
             student: None,
-            story: self.story.as_ref().map(|story| story.address.clone()),
+            story: self.story.as_ref().map(|it| it.address.clone()),
             at,
             autoplay,
             speed,
@@ -393,8 +393,8 @@ impl EmbedDialog {
     /// Returns the chosen options without any reference to a separate file.
     fn inline_options(&self) -> EmbedOptions {
         let options = self.options();
-        if let Some(story) = &self.story {
-            EmbedOptions { story: Some(story.link.clone()), ..options }
+        if let Some(embedded) = &self.story {
+            EmbedOptions { story: Some(embedded.link.clone()), ..options }
         } else if self.builtin_key.is_some() || self.brief.is_some() {
             options
         } else {
@@ -421,8 +421,8 @@ impl EmbedDialog {
     fn playground_url(&self) -> String {
         if let Some(brief) = &self.brief {
             page_url::exercise_url(brief)
-        } else if let Some(story) = &self.story {
-            page_url::playground_url(&format!("story={}", story.address))
+        } else if let Some(embedded) = &self.story {
+            page_url::playground_url(&format!("story={}", embedded.address))
         } else if self.run_link().len() > share::FRAGMENT_LENGTH_MAX {
             String::new()
         } else {

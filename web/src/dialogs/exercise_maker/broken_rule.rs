@@ -126,8 +126,8 @@ fn student_step(step: &Step) -> Option<(&'static str, Step)> {
         Input::Partition(_) => "partition",
         Input::Heal(_) => "heal",
         Input::Read(_) => "read",
-        Input::Write(letter) => {
-            letter.make_ascii_lowercase();
+        Input::Write(character) => {
+            character.make_ascii_lowercase();
             "submit"
         }
         _ => return None,
