@@ -77,9 +77,9 @@ pub struct DownloadSizes {
 
 /// The two ways to name a story.
 struct EmbeddedStory {
-    /// Its key or its link.
+    /// The story's key or link.
     address: String,
-    /// Its link, which works without the site.
+    /// The story's link, which works without the site.
     link: String,
 }
 

@@ -14,7 +14,7 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 pub(super) const SIZE: [f64; 2] = [106.0, 38.0];
 /// The simulated time for which an answer stays in the picture.
 const LINGER: Duration = Duration::from_millis(2_000);
-/// The same for a stale answer, which is the evidence of a violation.
+/// The time for which a stale answer stays, because it is the evidence of a violation.
 const STALE_LINGER: Duration = Duration::from_millis(10_000);
 /// The number of events after a read that are searched for answers.
 const EVENT_WINDOW: usize = 10_000;
