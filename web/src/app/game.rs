@@ -3,9 +3,7 @@
 
 use super::App;
 use crate::state::exercise::ActiveExercise;
-use crate::state::game::{
-    GameRequest, GameState, Progress, Win, is_unavailable_in_level, level_key,
-};
+use crate::state::game::{GameRequest, GameState, Progress, Win, level_key};
 use crate::state::picture::PictureRequest;
 use crate::state::{Command, Mode, SelectedItem, Ui};
 use crate::{browser, page_url};
@@ -68,7 +66,7 @@ impl App {
                 }
                 return false;
             }
-            _ if is_unavailable_in_level(command) => {
+            _ if command.is_unavailable_in_level() => {
                 self.show_toast(cx, self.ui.lang.translate(Text::GameUnavailable).to_owned());
             }
             _ => return false,

@@ -16,7 +16,6 @@ use super::builder::BuildRequest;
 use super::cluster::{ClusterDump, DumpSource};
 use super::command::Command;
 use super::direction::Direction;
-use super::game::is_unavailable_in_level;
 use super::jobs::JobsRequest;
 use super::offer::SaveCommand;
 use super::present::PresentRequest;
@@ -91,7 +90,7 @@ impl<'a> ActionContext<'a> {
     /// effect.
     pub fn command(&self, action: &Action) -> Result<Command, String> {
         let command = command_for(self, action.verb)?;
-        if self.has_level_begun.is_some() && is_unavailable_in_level(&command) {
+        if self.has_level_begun.is_some() && command.is_unavailable_in_level() {
             return unavailable(self, Text::GameUnavailable);
         }
         Ok(command)

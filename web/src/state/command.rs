@@ -181,3 +181,35 @@ pub enum Command {
     /// Saves a run or opens a saved one.
     Saved(SaveCommand),
 }
+
+impl Command {
+    /// Returns whether the command would move time outside a turn, or show something that a level has no
+    /// room for.
+    pub fn is_unavailable_in_level(&self) -> bool {
+        matches!(
+            self,
+            Self::Step
+                | Self::StepBack
+                | Self::Seek(_)
+                | Self::SeekEnd
+                | Self::Jump(..)
+                | Self::ExplainEvent(_)
+                | Self::Redo
+                | Self::Fork
+                | Self::SwitchBranch(_)
+                | Self::Compare(_)
+                | Self::AddBreakpoint(_)
+                | Self::SetSpeed(_)
+                | Self::AutoSpeed
+                | Self::ShowDetails(_)
+                | Self::ShowPanel(_)
+                | Self::FocusFilter
+                | Self::Race(_)
+                | Self::RaceExactPredictor
+                | Self::Script(_)
+                | Self::Present(_)
+                | Self::Story(StoryRequest::Record)
+                | Self::ToggleDialog(Dialog::Branches | Dialog::Breakpoints)
+        )
+    }
+}

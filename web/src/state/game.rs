@@ -1,8 +1,5 @@
 //! The state of a level that is being played, and the progress that the browser keeps.
 
-use super::command::Command;
-use super::story::StoryRequest;
-use super::ui::Dialog;
 use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard_api::exercise::{Assignment, LEVELS};
@@ -144,36 +141,6 @@ impl Progress {
     pub fn first_unsolved(&self) -> Option<usize> {
         self.0.iter().position(Option::is_none)
     }
-}
-
-/// Returns whether `command` would move time outside a turn, or show something that a level has no
-/// room for.
-pub fn is_unavailable_in_level(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::Step
-            | Command::StepBack
-            | Command::Seek(_)
-            | Command::SeekEnd
-            | Command::Jump(..)
-            | Command::ExplainEvent(_)
-            | Command::Redo
-            | Command::Fork
-            | Command::SwitchBranch(_)
-            | Command::Compare(_)
-            | Command::AddBreakpoint(_)
-            | Command::SetSpeed(_)
-            | Command::AutoSpeed
-            | Command::ShowDetails(_)
-            | Command::ShowPanel(_)
-            | Command::FocusFilter
-            | Command::Race(_)
-            | Command::RaceExactPredictor
-            | Command::Script(_)
-            | Command::Present(_)
-            | Command::Story(StoryRequest::Record)
-            | Command::ToggleDialog(Dialog::Branches | Dialog::Breakpoints)
-    )
 }
 
 /// Returns the key of the level at `index`, or else of the first unsolved one.

@@ -100,7 +100,7 @@ fn every_iframe_parameter_is_documented() {
         .into_iter()
         .flat_map(|call| strings_after(parser_source, call))
         .collect();
-    assert_eq!(parameters.len(), 12, "{parameters:?}");
+    assert_eq!(parameters.len(), 13, "{parameters:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let (_, frame) = text.split_once("`embed/`").expect("the frame's page");
