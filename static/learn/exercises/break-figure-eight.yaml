@@ -47,8 +47,8 @@ reach:
   - when: on overwrite
     say: {en: "The entry is erased", zh: "条目被擦掉"}
 never:
-  - when: on overwrite and control.leaders_elected <= 1
-    say: {en: "The first leader erases nothing", zh: "第一个领导者不擦掉任何条目"}
+  - when: on overwrite and control.broken < 1
+    say: {en: "No entry is erased before that", zh: "在此之前，没有条目被擦掉"}
 ending:
   set: [control.raft.mistake=none]
   say:

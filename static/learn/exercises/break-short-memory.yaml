@@ -44,7 +44,7 @@ reach:
   - when: two leaders and on violation
     say: {en: "Another node wins the same term", zh: "另一个节点在同一任期当选"}
 never:
-  - when: log of n2 >= 1 and control.leaders_elected <= 1
+  - when: log of n2 >= 1 and control.broken < 1
     say: {en: "n2’s log is empty until the second win", zh: "第二次当选之前，n2 的日志保持为空"}
 ending:
   set: [control.raft.mistake=none]

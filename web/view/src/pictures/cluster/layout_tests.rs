@@ -346,7 +346,7 @@ fn ring_texts(scenario: &str, second: u64) -> Vec<String> {
 }
 
 /// The start of a scenario in which only the script starts elections.
-const UNTIMED_RAFT: &str = "version: 1\nuntil: 20s\nnetwork: {latency: {fixed: 50ms}}\n\
+const UNTIMED_RAFT: &str = "version: 1\nuntil: 20s\nnodes: []\nnetwork: {latency: {fixed: 50ms}}\n\
     control: {raft: {nodes: 3, election_timeout_min: 10m, election_timeout_max: 20m, \
     pre_vote: false, check_quorum: false, leader_stickiness: false,";
 
