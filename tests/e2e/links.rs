@@ -14,6 +14,7 @@ use std::{
 use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, lab::LabInput, link};
 use switchyard_view::embed::EmbedOptions;
+use switchyard_view::story;
 use url::Url;
 use xtask::{files::list_files, site};
 
@@ -79,7 +80,11 @@ impl Site {
 
         match file.application {
             Some(extract::Application::Playground)
-                if matches!(&*fragment, "build" | "jobs" | "cluster" | "write") => {}
+                if matches!(&*fragment, "build" | "jobs" | "cluster" | "game" | "write") => {}
+            Some(extract::Application::Playground)
+                if fragment
+                    .strip_prefix("story=")
+                    .is_some_and(|key| story::builtin_keys().any(|known| known == key)) => {}
             Some(extract::Application::Playground)
                 if fragment
                     .strip_prefix("practice=")
