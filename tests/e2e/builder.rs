@@ -67,6 +67,7 @@ async fn cure_the_database(page: &Page) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_shop_is_flushed_cured_shared_and_embedded() -> Result<()> {
     with_page("builder_shop", async |page| {
         open_template(page, "template-shop").await?;
@@ -188,6 +189,7 @@ async fn the_leader_of_the_replicated_scheduler_can_be_crashed() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link() -> Result<()> {
     with_page("builder_servers", async |page| {
         page.open_and_pause().await?;
