@@ -85,13 +85,15 @@ impl WorkloadBuilder {
         let name = format!("{}/{}/{}", key.namespace, key.kind.to_lowercase(), key.name);
         let is_stateful = controller_for_kind(&key.kind) == Controller::Stateful;
         for ordinal in (owner.first_ordinal..).filter(|ordinal| !self.ordinals.contains(ordinal)) {
-            let outdated = self.outdated.as_ref().filter(|_| ordinal < owner.first_updated());
-            let spec = match outdated {
-                Some(model) => Some(owner.outdated_spec(model, ordinal)),
-                None => owner.next_spec(
+            let spec = if let Some(model) = &self.outdated
+                && ordinal < owner.first_updated()
+            {
+                Some(owner.outdated_spec(model, ordinal))
+            } else {
+                owner.next_spec(
                     self.newest.as_ref().map(|(_, model)| model),
                     is_stateful.then_some(ordinal),
-                ),
+                )
             };
             let mut pod = snapshot.admit_new(&spec.expect("a workload has a pod or a template"))?;
             if self.stuck_ordinals.contains(&ordinal) {

@@ -107,7 +107,9 @@ fn misleading_value_notes(cx: &Context, role: Role, script: &Script, notes: &mut
         notes.push(Note::new("", reason));
     }
 
-    if let Some(field) = unchecked_divisor(&code).filter(|_| code.contains(['<', '>'])) {
+    if code.contains(['<', '>'])
+        && let Some(field) = unchecked_divisor(&code)
+    {
         let reason = message!(
             "the script divides by {field}, which can be 0, but Rhai does not compare infinity \
              correctly; test for 0 first, or add a number to the divisor",

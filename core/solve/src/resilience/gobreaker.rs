@@ -192,7 +192,7 @@ fn parse_calls(text: &str) -> Option<(Vec<bool>, u32)> {
     // A number in a remark counts only if it is marked, as in `fail (x5, trips)` or `fail (5 times)`.
     let parse_marked = |part: &str| {
         let part = part.replace("times", "x").replace(' ', "");
-        parse_count(&part).filter(|_| part.contains(['x', '×']))
+        if part.contains(['x', '×']) { parse_count(&part) } else { None }
     };
     let clauses = remark.split([',', ';', ')']).chain(remark.split_inclusive("times"));
     let mut parts = clauses.chain(remark.split([' ', ')']));

@@ -267,7 +267,11 @@ pub fn history(frame: &Frame, lang: Lang, needed: usize) -> Vec<Timeline> {
                 _ => continue,
             };
             changes.push((period.from, during));
-            changes.extend(period.to.filter(|_| during.label != after.label).map(|to| (to, after)));
+            if let Some(to) = period.to
+                && during.label != after.label
+            {
+                changes.push((to, after));
+            }
             role = after;
         }
         Timeline { name: name.to_owned(), changes }

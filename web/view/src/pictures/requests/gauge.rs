@@ -224,11 +224,14 @@ fn admission_reading(
                 .chain([&frame.view.central])
                 .filter_map(|queue| queue.tasks.first());
             let world = frame.world();
-            let oldest = world
-                .waiting_attempts()
-                .find(|(_, class, _)| *class == source.class())
-                .filter(|_| source.queue_policy().key() != "fcfs")
-                .and_then(|(task, ..)| world.time_waited(task));
+            let oldest = if source.queue_policy().key() == "fcfs" {
+                None
+            } else {
+                world
+                    .waiting_attempts()
+                    .find(|(_, class, _)| *class == source.class())
+                    .and_then(|(task, ..)| world.time_waited(task))
+            };
             let wait = heads
                 .map(|task| frame.view.now.since(task.since))
                 .chain(oldest)
