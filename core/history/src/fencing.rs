@@ -23,6 +23,14 @@ struct ClientLocks<'h> {
     latest: Option<&'h Value>,
 }
 
+/// The tokens of a history's grants and writes.
+struct AssignedTokens<'h> {
+    grants: Tokens<'h>,
+    writes: Tokens<'h>,
+    /// Whether the tokens of the writes rest on a guess of the lock that guards a resource.
+    has_guessed: bool,
+}
+
 impl ClientLocks<'_> {
     /// Returns the token of the last grant of `lock` before the operation at `index`.
     fn token_before(&self, index: usize, lock: &Value) -> Option<i64> {
@@ -38,17 +46,32 @@ impl ClientLocks<'_> {
 /// # Errors
 /// Returns an error if a lock grant returns something other than an integer token.
 pub fn check(history: &History) -> Result<Verdict, Error> {
-    check_and_report_guess(history).map(|(verdict, _)| verdict)
+    let AssignedTokens { grants, writes, .. } = assign_tokens(history)?;
+
+    let grant = grants
+        .values()
+        .find_map(|grants| find_duplicate(grants).or_else(|| find_decrease(history, grants)));
+    let write = writes.values().find_map(|writes| find_decrease(history, writes));
+    let findings = [
+        grant.map(|[(earlier, _), (later, _)]| Finding::TokenNotHigher { earlier, later }),
+        write.map(|[(newer, highest), (write, token)]| Finding::NotFenced {
+            write,
+            token,
+            newer,
+            highest,
+        }),
+    ];
+    Ok(Verdict::from_findings(Ok(findings.into_iter().flatten())))
 }
 
 /// Returns whether [`check`] has to guess which of several locks guards a resource.
 #[doc(hidden)]
 pub fn guesses_lock(history: &History) -> bool {
-    check_and_report_guess(history).is_ok_and(|(_, has_guessed)| has_guessed)
+    assign_tokens(history).is_ok_and(|tokens| tokens.has_guessed)
 }
 
-/// Returns the verdict, and whether it rests on a guess of the lock that guards a resource.
-fn check_and_report_guess(history: &History) -> Result<(Verdict, bool), Error> {
+/// Finds the token of each grant and of each accepted write.
+fn assign_tokens(history: &History) -> Result<AssignedTokens<'_>, Error> {
     let mut grants = Tokens::new();
     let mut writes = Tokens::new();
     let mut locks_by_client = vec![ClientLocks::default(); history.clients.len()];
@@ -116,20 +139,7 @@ fn check_and_report_guess(history: &History) -> Result<(Verdict, bool), Error> {
         }
     }
 
-    let grant = grants
-        .values()
-        .find_map(|grants| find_duplicate(grants).or_else(|| find_decrease(history, grants)));
-    let write = writes.values().find_map(|writes| find_decrease(history, writes));
-    let findings = [
-        grant.map(|[(earlier, _), (later, _)]| Finding::TokenNotHigher { earlier, later }),
-        write.map(|[(newer, highest), (write, token)]| Finding::NotFenced {
-            write,
-            token,
-            newer,
-            highest,
-        }),
-    ];
-    Ok((Verdict::from_findings(Ok(findings.into_iter().flatten())), has_guessed))
+    Ok(AssignedTokens { grants, writes, has_guessed })
 }
 
 fn find_duplicate(grants: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
