@@ -135,12 +135,13 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         let configs = lanes.iter().map(|lane| &lane.config);
         loaded.notes.extend(scripts::suppressed_output_note(configs));
     }
-    let notes = notes::report_lane_notes(
+    let mut notes = notes::report_lane_notes(
         &loaded.notes,
         &options.overrides.pairs(),
         lanes.iter().map(|lane| (&lane.setting, &lane.config)),
     );
 
+    let lane_settings: Vec<_> = lanes.iter().map(|lane| lane.setting.clone()).collect();
     let mut out;
     match &options.sweep {
         None => {
@@ -155,10 +156,11 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             drop(lanes); // Frees memory: each lane holds a copy of the tasks.
             let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1))
                 .with_context(name)?;
-            let (table, rows) = with_progress(|on_progress| {
+            let (table, rows, limit_notes) = with_progress(|on_progress| {
                 race.run_to_end_with_rows(&metrics, options.percentiles, on_progress)
             })
             .with_context(name)?;
+            notes.extend(notes::report_attempt_limits(&lane_settings, &limit_notes));
 
             out = output::open(options.output.as_deref())?;
             match options.format {
@@ -189,8 +191,10 @@ pub fn race(options: &Options) -> Result<ExitCode> {
                 options.seeds.unwrap_or(DEFAULT_LOAD_SWEEP_SEEDS),
             );
             let sweep = sweep.with_context(name)?;
-            let curves =
-                with_progress(|on_progress| sweep.run_to_end(on_progress)).with_context(name)?;
+            let (curves, limit_notes) =
+                with_progress(|on_progress| sweep.run_to_end_with_notes(on_progress))
+                    .with_context(name)?;
+            notes.extend(notes::report_attempt_limits(&lane_settings, &limit_notes));
 
             out = output::open(options.output.as_deref())?;
             match options.format {

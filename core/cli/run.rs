@@ -268,10 +268,10 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         });
     }
 
-    for note in &run.world.append_skipped_step_notes(Vec::new()) {
+    for note in &run.world.append_run_notes(Vec::new()) {
         output::print_note(note);
     }
-    let notes = run.world.append_skipped_step_notes(notes);
+    let notes = run.world.append_run_notes(notes);
     let view = run.world.view();
     let report = Report::new(&loaded.config.scenario, &view, &run.world, run.fingerprint);
     let run_progress = run.world.progress();

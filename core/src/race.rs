@@ -15,8 +15,8 @@ pub use switchyard_api::race::{
 
 #[doc(hidden)]
 pub use switchyard_api::race::{
-    ComparedMetric, MetricRow, MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan,
-    MinimumSearchResults, MinimumSearchTrial, Percentiles, ValueTrials,
+    AttemptLimitNotes, ComparedMetric, MetricRow, MinimumSearch, MinimumSearchOutcome,
+    MinimumSearchPlan, MinimumSearchResults, MinimumSearchTrial, Percentiles, ValueTrials,
 };
 
 old_names!(race);

@@ -25,6 +25,7 @@ mod divergence;
 mod pairs;
 pub(crate) mod unusable_seeds;
 mod metric_row;
+mod attempt_limit;
 mod seed_run;
 mod table;
 mod frontier;
@@ -59,7 +60,10 @@ pub use sweep::{DEFAULT_LOAD_COUNT, Sweep, loads_between, parse_loads};
 pub use table::{FirstDifference, PairedComparison, Row, Table};
 pub use work::{WorkCounts, shortfalls};
 #[doc(hidden)]
-pub use {compared_metric::ComparedMetric, metric_row::MetricRow, percentiles::Percentiles};
+pub use {
+    attempt_limit::AttemptLimitNotes, compared_metric::ComparedMetric, metric_row::MetricRow,
+    percentiles::Percentiles,
+};
 
 use seed_run::{SeedOutcome, SeedRun};
 use switchyard_scenario::{RunConfig, Scenario};
@@ -158,11 +162,12 @@ impl Race {
     /// Returns an error if a lane fails, as for [`Race::advance`].
     #[cfg(not(target_arch = "wasm32"))]
     pub fn run_to_end(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, RaceError> {
-        self.run_to_end_with_rows(&[], false, on_progress).map(|(table, _)| table)
+        self.run_to_end_with_rows(&[], false, on_progress).map(|(table, ..)| table)
     }
 
     /// Runs the race like [`Race::run_to_end`], and also returns the rows of a report: the
-    /// standard metrics and the `added` ones, optionally with percentiles over the seeds.
+    /// standard metrics and the `added` ones, optionally with percentiles over the seeds. The notes
+    /// name the lanes whose retry script was cut short.
     #[doc(hidden)]
     #[cfg(not(target_arch = "wasm32"))]
     pub fn run_to_end_with_rows(
@@ -170,7 +175,7 @@ impl Race {
         added: &[ComparedMetric],
         has_percentiles: bool,
         on_progress: &(dyn Fn(f64) + Sync),
-    ) -> Result<(Table, Vec<MetricRow>), RaceError> {
+    ) -> Result<(Table, Vec<MetricRow>, AttemptLimitNotes), RaceError> {
         // Every race measures the standard metrics.
         let extra: Vec<_> = added
             .iter()
@@ -184,9 +189,18 @@ impl Race {
             while !seed_run.advance(lanes, PROGRESS_STEPS)? {
                 on_progress(seed_run.progress(lanes));
             }
-            Ok(seed_run.outcome(lanes, &extra))
+            Ok((seed_run.outcome(lanes, &extra), seed_run.attempt_limit_notes()))
         };
-        let outcomes = parallel::run_all(self.seeds as usize, run_seed, on_progress)?;
+        let results = parallel::run_all(self.seeds as usize, run_seed, on_progress)?;
+
+        let mut outcomes = Vec::new();
+        let mut limit_notes = AttemptLimitNotes::default();
+        for (outcome, notes) in results {
+            outcomes.push(outcome);
+            for (lane, note) in notes.into_iter().enumerate() {
+                limit_notes.record(lane, note);
+            }
+        }
 
         let table = Table::new(lanes, &outcomes);
         let shortfalls = table.shortfalls();
@@ -205,7 +219,7 @@ impl Race {
                 rows.push(row);
             }
         }
-        Ok((table, rows))
+        Ok((table, rows, limit_notes))
     }
 
     /// Returns the finished fraction of the race, from 0 to 1.

@@ -169,7 +169,7 @@ fn a_retry_script_that_is_cut_short_gets_a_note() {
         workload: [{tasks: [{work: 1s}]}]}";
     let notes = |source: &str| {
         let (world, _) = run_to_end(&scenario_with_script(scenario, Role::Retry, source));
-        world.append_skipped_step_notes(Vec::new())
+        world.append_run_notes(Vec::new())
     };
 
     // The 1,000 attempts and the 999 delays between them take 1 ms each.
@@ -177,6 +177,36 @@ fn a_retry_script_that_is_cut_short_gets_a_note() {
     assert_eq!(endless.len(), 1);
     assert!(endless[0].reason.contains("cut short, first at 1.999s"), "{endless:?}");
     assert!(notes("fn delay(attempt) { if attempt < 999 { 0.001 } }").is_empty());
+}
+
+#[test]
+fn races_and_sweeps_note_once_that_a_retry_script_is_cut_short() {
+    let scenario = "{version: 1, nodes: [{}], policies: {client: {timeout: 1ms, cancel: true}},
+        workload: [{arrivals: {poisson: {rate: 0.1}}, service: 1s, limit: 1}]}";
+    let plan =
+        "{version: 1, scenario: one.yaml, seeds: 2, vary: {retry: [brief.rhai, endless.rhai]}}";
+    let folder = folder_with_files(
+        "cut-short",
+        &[
+            ("one.yaml", scenario),
+            ("plan.yaml", plan),
+            ("brief.rhai", "fn delay(attempt) { if attempt < 3 { 0.001 } }"),
+            ("endless.rhai", "fn delay(attempt) { 0.001 }"),
+        ],
+    );
+
+    let one_lane = "note: under retry=endless.rhai, the retry script";
+    let all_lanes = "note: the retry script";
+    for (line, start) in [
+        ("race one.yaml --policy retry=brief.rhai,endless.rhai --seeds 2", one_lane),
+        ("race one.yaml --policy retry=brief.rhai,endless.rhai --load 0.1,0.2", one_lane),
+        ("race one.yaml --script retry=endless.rhai --policy queue=fcfs,sjf", all_lanes),
+        ("sweep plan.yaml", one_lane),
+    ] {
+        let (_, stderr) = run_cli(&folder, line);
+        assert_eq!(stderr.matches("cut short").count(), 1, "{line}: {stderr}");
+        assert!(stderr.contains(start), "{line}: {stderr}");
+    }
 }
 
 #[test]

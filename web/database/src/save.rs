@@ -70,7 +70,7 @@ pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, S
         provenance.footer_line(source)
     );
     // Warnings about the scenario, and about scripted steps that could not be taken.
-    let notes = world.append_skipped_step_notes(config.notes());
+    let notes = world.append_run_notes(config.notes());
     let json = Document::new(&report, &view, &provenance, is_stopped_early)
         .with_progress(&progress)
         .with_layers(&layers)

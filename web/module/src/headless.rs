@@ -68,7 +68,7 @@ pub fn outcome_to_js(
     let report = Report::new(&config.scenario, view, world, fingerprint);
     let progress = world.progress();
     let overrides: Vec<_> = set_paths.iter().map(|path| (path.as_str(), "")).collect();
-    let notes = world.append_skipped_step_notes(config.notes_after_overrides(&overrides));
+    let notes = world.append_run_notes(config.notes_after_overrides(&overrides));
     to_js(&Outcome {
         over: view.over,
         met: report.meets_expectations(),

@@ -5,6 +5,8 @@
 //! load ρ ([`super::load`]). Every load uses the same random draws. A run with a fixed end time
 //! leaves more tasks undone at higher loads; a run without one waits for all of its tasks.
 
+#[cfg(not(target_arch = "wasm32"))]
+use super::attempt_limit::AttemptLimitNotes;
 use super::curves::{Curves, LaneAtLoad, LoadPoint};
 use super::load::{factor_for_load, model_load, scale_arrivals};
 use super::seed_run::progress_of;
@@ -169,7 +171,18 @@ impl Sweep {
     /// # Errors
     /// Returns an error if a lane cannot be run at some load.
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn run_to_end(mut self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, RaceError> {
+    pub fn run_to_end(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, RaceError> {
+        self.run_to_end_with_notes(on_progress).map(|(curves, _)| curves)
+    }
+
+    /// Runs the sweep like [`Sweep::run_to_end`], and also returns the notes of the lanes whose
+    /// retry script was cut short.
+    #[doc(hidden)]
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn run_to_end_with_notes(
+        mut self,
+        on_progress: &(dyn Fn(f64) + Sync),
+    ) -> Result<(Curves, AttemptLimitNotes), RaceError> {
         let lanes = &self.lanes;
         let rhos = &self.rhos;
         let seeds = self.curves.seeds;
@@ -179,6 +192,7 @@ impl Sweep {
                 on_progress(progress_of(&world, &lanes[run % lanes.len()].config.scenario));
             }
             outcome(&world, &lanes[run % lanes.len()])
+                .map(|outcome| (outcome, world.attempt_limit_note()))
         };
         let outcomes = super::parallel::run_all(
             rhos.len() * seeds as usize * lanes.len(),
@@ -188,10 +202,12 @@ impl Sweep {
 
         self.run = 0;
         self.curves.points.clear();
-        for outcome in outcomes {
+        let mut limit_notes = AttemptLimitNotes::default();
+        for (outcome, note) in outcomes {
+            limit_notes.record(self.run % self.lanes.len(), note);
             self.record_outcome(outcome);
         }
-        Ok(self.curves())
+        Ok((self.curves(), limit_notes))
     }
 
     /// Returns the finished fraction of the sweep, from 0 to 1.

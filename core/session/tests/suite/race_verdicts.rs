@@ -114,7 +114,7 @@ fn every_requested_metric_has_one_row() {
     let (config, settings) = parse(SLOW_RETRIES, "queue=fcfs,sjf");
     let requested: Vec<_> = RACE_METRICS.iter().map(ComparedMetric::Standard).collect();
     let race = Race::from_config(&config, &settings, 1).unwrap();
-    let (table, rows) = race.run_to_end_with_rows(&requested, false, &|_| ()).unwrap();
+    let (table, rows, _) = race.run_to_end_with_rows(&requested, false, &|_| ()).unwrap();
     assert_eq!(rows.len(), RACE_METRICS.len());
 
     let text = export::race::text_with_rows(&config.scenario, &table, &rows);

@@ -26,7 +26,7 @@ impl NotesCache {
             let mut notes = session.config().notes_at(now, inputs);
             // After the user has acted, a skipped step is no mistake of the scenario.
             if inputs.is_empty() {
-                notes = session.world().append_skipped_step_notes(notes);
+                notes = session.world().append_run_notes(notes);
             } else {
                 notes.extend(limit_note);
             }

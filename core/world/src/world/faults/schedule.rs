@@ -58,7 +58,7 @@ impl World {
     /// Returns all notes of the run: the given `notes` about the scenario, followed by those about
     /// skipped steps and the limit on attempts.
     #[doc(hidden)]
-    pub fn append_skipped_step_notes(&self, mut notes: Vec<Note>) -> Vec<Note> {
+    pub fn append_run_notes(&self, mut notes: Vec<Note>) -> Vec<Note> {
         notes.extend_from_slice(&self.inputs.notes);
         notes.extend(self.attempt_limit_note());
         notes
