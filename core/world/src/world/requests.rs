@@ -12,6 +12,7 @@
 //! | `delivery`, `connections` | a call's journey to a replica and back; connection pools |
 //! | `caches`, `lru`, `warming` | the caches of replicas; their initial keys |
 //! | `interruptions` | requests and calls on replicas that crash or freeze |
+//! | `waste` | the work that is lost with a replica, or done twice |
 //! | `migration` | the calls that self-healing may move |
 //! | `client_metrics` | the metrics that clients observe |
 //! | `tier_stats`, `layer_metrics` | the measurements of each source; the metrics of each class |
@@ -37,6 +38,7 @@ mod caches;
 mod lru;
 mod warming;
 mod interruptions;
+mod waste;
 mod migration;
 mod client_metrics;
 mod tier_stats;
@@ -90,9 +92,9 @@ pub(super) struct Requests {
     /// Whether a `Timer::CallerSteps` is pending.
     has_caller_timer: bool,
     /// The copies whose work has yet to be counted as wasted, by ascending task and attempt.
-    outdated_copies: Vec<interruptions::OutdatedCopy>,
+    outdated_copies: Vec<waste::OutdatedCopy>,
     /// The earlier work of the requests that are about to start over.
-    earlier_work: Vec<interruptions::EarlierWork>,
+    earlier_work: Vec<waste::EarlierWork>,
     instant_reply: replies::InstantReply,
     /// The calls begun since [`World::record_calls`]. A [`SpanReplay`] clears them at each step.
     begun_calls: Option<Vec<BegunCall>>,

@@ -71,6 +71,27 @@ fn the_work_of_a_worker_that_was_wrongly_declared_dead_is_wasted() {
     }
 }
 
+/// The first worker runs the request from 0 s to 10 s, but is declared dead before the warm-up ends.
+/// Only its work after the warm-up is wasted. The second run ends later, so its 10 s all count.
+#[test]
+fn the_work_of_an_outdated_copy_is_wasted_only_after_the_warm_up() {
+    for (warm_up, script, expected) in [
+        ("6s", "[{at: 1s, isolate: w1}]", 4.0 / 14.0),
+        ("6s", "[{at: 1s, isolate: w1}, {at: 20s, heal: all}]", 4.0 / 14.0),
+        ("6s", "[{at: 1s, isolate: w1}, {at: 9s, crash: w1}]", 3.0 / 13.0),
+        ("11s", "[{at: 1s, isolate: w1}, {at: 20s, heal: all}]", 0.0),
+    ] {
+        let overrides = [
+            ("warm_up", warm_up),
+            ("nodes", "[{count: 2}]"),
+            ("policies.detect", "{fixed_timeout: {timeout: 3s}}"),
+            ("workload.0.tasks", "[{work: 10s}]"),
+            ("script", script),
+        ];
+        assert_wasted(CRASH, &overrides, expected);
+    }
+}
+
 /// The crash comes during the second call, so all the work is done twice.
 #[test]
 fn a_request_that_runs_again_has_wasted_its_finished_calls() {
