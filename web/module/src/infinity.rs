@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 use switchyard_api::scenario::model::{ArrivalProcess, Model, SourceModel};
-use switchyard_api::scenario::{Arrivals, RunConfig, ScenarioError};
+use switchyard_api::scenario::{Arrivals, Input, RunConfig, ScenarioError};
 
 /// The text that stands for `Infinity` in JSON until its path has been noted.
 pub const PLACEHOLDER: &str = "<Infinity>";
@@ -88,8 +88,7 @@ fn is_unlimited(config: &RunConfig, path: &str, class: Option<&str>) -> bool {
 
     match (keys.as_slice(), source) {
         (["workload", _, "timeout"], Some(source)) => {
-            policies.client.is_none_or(|client| client.timeout.is_none())
-                || has_only_messages(&model, source)
+            !has_client_timeout(config) || has_only_messages(&model, source)
         }
         (["workload", _, "queue_limit"], Some(source)) => {
             source.tier().queue_limit.or(policies.queue_limit).is_none()
@@ -104,6 +103,16 @@ fn is_unlimited(config: &RunConfig, path: &str, class: Option<&str>) -> bool {
         ([.., key], _) => LIMIT_KEYS.split(' ').any(|limit| limit == *key),
         _ => false,
     }
+}
+
+/// Returns whether `policies.client` has a timeout, from the start or after a step of the script.
+fn has_client_timeout(config: &RunConfig) -> bool {
+    let scenario = &config.scenario;
+    let later_clients = scenario.script.iter().filter_map(|step| match &step.input {
+        Input::SetClient(client) => Some(client),
+        _ => None,
+    });
+    scenario.policies.client.iter().chain(later_clients).any(|client| client.timeout.is_some())
 }
 
 /// Returns whether the tasks of `source` inherit a period.
@@ -132,6 +141,11 @@ mod tests {
             r#"{{"version": 1, "nodes": [{{}}], "policies": {{{policies}}},
             "workload": [{{{source} "tasks": [{{{task} "work": 5}}]}}]}}"#
         );
+        refused_path_in(&text)
+    }
+
+    /// Returns the path of the refused field of the scenario `text`, if there is one.
+    fn refused_path_in(text: &str) -> Option<String> {
         let mut fields = InfiniteFields::default();
         let text = fields.take_from_json(&text.replace("INF", "\"<Infinity>\""));
         fields.check(&RunConfig::parse_with(&text, &[]).unwrap()).err().map(|error| error.path)
@@ -150,6 +164,21 @@ mod tests {
             ("", r#""limit": INF, "end": INF,"#, "", None),
         ] {
             assert_eq!(refused_path(policies, source, task).as_deref(), path, "{source} {task}");
+        }
+    }
+
+    #[test]
+    fn infinity_is_refused_where_a_later_step_sets_the_inherited_timeout() {
+        for (client, path) in [
+            (r#"{"timeout": 2}"#, Some("workload.0.timeout")),
+            (r#"{"timeout": INF}"#, None),
+            (r#"{"deadline": 2}"#, None),
+        ] {
+            let text = format!(
+                r#"{{"version": 1, "nodes": [{{}}], "script": [{{"at": 1, "set_client": {client}}}],
+                "workload": [{{"timeout": INF, "tasks": [{{"work": 5, "arrival": 2}}]}}]}}"#
+            );
+            assert_eq!(refused_path_in(&text).as_deref(), path, "{client}");
         }
     }
 }
