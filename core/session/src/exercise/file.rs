@@ -39,20 +39,8 @@ pub const ALLOWED_INPUTS: &[&str] = &[
 ];
 
 /// The first twelve of [`ALLOWED_INPUTS`]. The length of this array is part of its released type.
-pub const SUPPORTED_INPUTS: [&str; 12] = [
-    "crash",
-    "restart",
-    "pause",
-    "resume",
-    "timeout",
-    "isolate",
-    "partition",
-    "heal",
-    "remove_node",
-    "set_queue",
-    "set_balance",
-    "set_place",
-];
+pub const SUPPORTED_INPUTS: [&str; 12] =
+    *ALLOWED_INPUTS.first_chunk().expect("at least twelve inputs are allowed");
 
 /// The contents of an exercise file.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
