@@ -13,6 +13,7 @@ mod canvas;
 mod test_support;
 mod knob;
 mod metric_reader;
+mod names;
 mod recent_events;
 mod gantt_helpers;
 mod waiting_chart;

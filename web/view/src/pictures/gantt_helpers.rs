@@ -231,11 +231,6 @@ pub fn result_caption(frame: &Frame, lang: Lang, summary: String, detail: String
     }
 }
 
-/// Truncates `name` for use in a sentence.
-pub fn truncate_name(name: &str) -> String {
-    crate::layout::layers::truncate(name, 24)
-}
-
 /// Returns a knob (an adjustable setting) that chooses among policies of the family `F`.
 pub fn policy_knob<F: Family>(lang: Lang, label: Text, current: &str, presets: &[&str]) -> Knob {
     let name = |key: &str| policy_name_by_key::<F>(lang, key);

@@ -5,7 +5,7 @@
 
 mod period;
 mod model;
-pub(super) mod gauge;
+mod gauge;
 mod cards;
 mod pipeline_boxes;
 mod pipeline;

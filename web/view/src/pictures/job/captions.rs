@@ -7,8 +7,8 @@ use crate::numbers::{format_percent, format_trimmed};
 use crate::pictures::balance::columns::unavailable_reason;
 use crate::pictures::gantt_helpers::{
     duration_label, latest_ranked_event, result_caption, run_time_and_node, seconds_label,
-    truncate_name,
 };
+use crate::pictures::names::truncate_name;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use crate::wording::event_headline;

@@ -2,8 +2,9 @@
 //! speculation, placement, the order of tasks, or the speed of a node.
 
 use crate::numbers::format_trimmed;
-use crate::pictures::gantt_helpers::{policy_knob, truncate_name};
+use crate::pictures::gantt_helpers::policy_knob;
 use crate::pictures::knob::{Knob, KnobChoice};
+use crate::pictures::names::truncate_name;
 use crate::text::{Lang, Text};
 use switchyard_api::place::Place;
 use switchyard_api::queue::Queue;

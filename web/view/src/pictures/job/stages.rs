@@ -8,7 +8,7 @@ use crate::drawing::{
     text_width,
 };
 use crate::pictures::canvas::{ClickAction, clickable_group, keyed_group};
-use crate::pictures::gantt_helpers::truncate_name;
+use crate::pictures::names::truncate_name;
 use crate::text::{Text, class_name};
 use switchyard_api::view::{BatchJobView, BatchStageView, BatchStatus, BatchView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};

@@ -5,6 +5,7 @@ use super::bars;
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, format_processors};
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
+use crate::pictures::names::truncate_name;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use crate::wording::event_headline;
@@ -21,6 +22,8 @@ use switchyard_diagram::svg::Font;
 const PREEMPTION_AGE_MAX_MICROS: u64 = 10_000_000;
 /// The number of recent events that are searched for a preemption.
 const RECENT_EVENTS_MAX: usize = 400;
+/// The maximum width, in ems, of each name in a caption that lists several.
+const LISTED_NAME_EMS_MAX: f64 = 9.0;
 
 /// Returns the caption below the stage (the area that shows the picture).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -69,9 +72,9 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     [state_summary(&model)].into_iter().chain(nodes).chain(waits).chain(rows).collect()
 }
 
-/// Shortens `name` so that the sentence around it still fits.
-fn truncate_name(name: &str) -> String {
-    Font::plain(10.0).truncate(name, 90.0)
+/// Shortens `name` for a list, in which several names share one sentence.
+fn list_entry(name: &str) -> String {
+    Font::plain(1.0).truncate(name, LISTED_NAME_EMS_MAX)
 }
 
 fn time_text(at: Time) -> String {
@@ -127,8 +130,7 @@ fn stuck_caption(model: &Model) -> Option<StageCaption> {
 
     let mut jobs: Vec<_> = holding_gangs(model).map(GangView::job).collect();
     jobs.order_by(Ord::cmp);
-    let names: Vec<_> =
-        jobs.iter().take(2).map(|job| truncate_name(&model.job_name(*job))).collect();
+    let names: Vec<_> = jobs.iter().take(2).map(|job| list_entry(&model.job_name(*job))).collect();
     let names = if jobs.len() > 2 {
         lang.translate_with(Text::PackingJobs, &[&jobs.len().to_string()])
     } else {
@@ -311,7 +313,7 @@ fn describe_shares(model: &Model) -> Option<String> {
     let entries = rows
         .iter()
         .take(4)
-        .map(|row| format!("{} {}", truncate_name(row.name.trim_start_matches("› ")), row.value));
+        .map(|row| format!("{} {}", list_entry(row.name.trim_start_matches("› ")), row.value));
     let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };
     describe_guarantee(model).or_else(|| {
         Some(lang.translate_with(

@@ -4,8 +4,9 @@ use super::metrics::{metric_rows, run_metric};
 use super::model::{DRAWN_NODE, KeyedTask, Model};
 use crate::frame::Frame;
 use crate::pictures::gantt_helpers::{
-    duration_label, latest_ranked_event, result_caption, run_time_and_node, truncate_name,
+    duration_label, latest_ranked_event, result_caption, run_time_and_node,
 };
+use crate::pictures::names::truncate_name;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use crate::wording::{event_headline, fill_text};

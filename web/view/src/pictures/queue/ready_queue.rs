@@ -9,7 +9,8 @@ use crate::drawing::{
     pending_style, small_style, text_width,
 };
 use crate::pictures::canvas::{Canvas, ClickAction, clickable_group, keyed_group};
-use crate::pictures::gantt_helpers::{duration_label, truncate_name};
+use crate::pictures::gantt_helpers::duration_label;
+use crate::pictures::names::truncate_name;
 use crate::text::Text;
 use switchyard_api::clock::Duration;
 use switchyard_api::policy::ScoreUnit;

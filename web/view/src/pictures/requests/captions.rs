@@ -5,7 +5,6 @@
 //! Captions leave the lengths of queues to the picture, which is redrawn more often.
 
 use super::charts::alarm_state;
-use super::gauge::truncate_name;
 use super::model::{
     ADMISSION_GAUGE, GUARD_GAUGE, LOST_AT_ADMISSION, LOST_AT_GUARD, LOST_AT_SERVER, Model, Tier,
     format_per_second,
@@ -13,6 +12,7 @@ use super::model::{
 use super::pipeline_boxes::fault_label;
 use crate::frame::Frame;
 use crate::numbers::{format_client_p99, format_duration, format_percent, format_trimmed};
+use crate::pictures::names::truncate_name;
 use crate::pictures::recent_events;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
@@ -173,7 +173,7 @@ impl CaptionContext<'_> {
         let sentence = match loss_point {
             LOST_AT_SERVER if reason == Failure::Shed => self.fill(
                 Text::RequestsCaptionDropped,
-                &[&truncate_name(&tier.gauges[ADMISSION_GAUGE].title), &lost],
+                &[&tier.gauges[ADMISSION_GAUGE].short_title(), &lost],
             ),
             LOST_AT_SERVER => self.fill(
                 Text::RequestsCaptionDropped,
@@ -181,7 +181,7 @@ impl CaptionContext<'_> {
             ),
             _ => self.fill(
                 Text::RequestsCaptionRefused,
-                &[&truncate_name(&tier.gauges[loss_point + 1].title), &lost, &offered],
+                &[&tier.gauges[loss_point + 1].short_title(), &lost, &offered],
             ),
         };
 

@@ -3,6 +3,7 @@
 
 use crate::frame::Frame;
 use crate::numbers::{format_seconds, format_trimmed};
+use crate::pictures::names::truncate_name;
 use crate::text::{Lang, Text, policy_name};
 use switchyard_api::admit::Admit;
 use switchyard_api::guard::{Circuit, Guard};
@@ -13,6 +14,8 @@ use switchyard_diagram::svg::{Colour, Font};
 
 /// The maximum number of readings in a gauge.
 const READINGS_MAX: usize = 3;
+/// The maximum width of a gauge's title in a sentence, in ems.
+const TITLE_EMS_MAX: f64 = 20.0;
 
 /// The displayed state of the policies of one family: retry, guard or admission.
 pub struct Gauge {
@@ -22,6 +25,14 @@ pub struct Gauge {
     pub is_enabled: bool,
     /// One reading for each pair of a policy and a request source, up to `READINGS_MAX`.
     pub readings: Vec<Reading>,
+}
+
+impl Gauge {
+    /// Returns the title, shortened for a sentence. It may name several policies, so it gets more
+    /// space than a name.
+    pub fn short_title(&self) -> String {
+        Font::plain(1.0).truncate(&self.title, TITLE_EMS_MAX)
+    }
 }
 
 /// The current level of one policy, such as the tokens left in a bucket.
@@ -249,9 +260,4 @@ fn admission_reading(
         }
         _ => reading(Text::RequestsQueueAndLimit),
     }
-}
-
-/// Shortens `name` so that the sentence around it still fits.
-pub fn truncate_name(name: &str) -> String {
-    Font::plain(1.0).truncate(name, 20.0).chars().take(40).collect()
 }
