@@ -2,10 +2,12 @@
 //! laboratory (consistency checks and protocol experiments). Operations that the browser refuses,
 //! such as storage in a sandbox, are skipped, because the pages work without them.
 //!
-//! The crate must not depend on the simulator or on Yew: the laboratory's page is small because it
-//! does not link the core.
+//! The crate must not depend on the simulator: the laboratory's page is small because it does not
+//! link the core. Only the feature `header` uses Yew.
 
 mod document;
+#[cfg(feature = "header")]
+mod header;
 mod storage;
 mod theme;
 pub mod read;
@@ -17,6 +19,8 @@ mod worker;
 pub use document::{
     ResizeWatcher, document, error_message, focus_first, query_element, root_element, window,
 };
+#[cfg(feature = "header")]
+pub use header::header_html;
 pub use save::{copy_to_clipboard, download};
 pub use site::{encode_clip, open_files_in_app, open_periodic_tasks, search_site};
 pub use storage::{load_stored, remove_stored, store, try_store};

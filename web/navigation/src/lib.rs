@@ -1,8 +1,9 @@
 //! The sections of the site. The playground, the laboratory and the static pages all build their
 //! [`header`] from this table.
 //!
-//! The crate must not depend on the simulator or on browser APIs. Its styles and scripts are in
-//! `static/header/`.
+//! The crate must not depend on the simulator, on browser APIs or on Yew. Even an optional
+//! dependency on Yew would make the site's generator wait for a native build of it. The header's
+//! styles and scripts are in `static/header/`.
 
 pub mod header;
 mod node;

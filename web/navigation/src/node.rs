@@ -7,10 +7,14 @@ use switchyard_diagram::escape_xml;
 /// An element with its text, which follows its children.
 #[derive(Clone, Debug)]
 pub struct HtmlNode {
-    tag: &'static str,
-    attributes: Vec<(&'static str, String)>,
-    children: Vec<HtmlNode>,
-    text: &'static str,
+    /// The element's name, such as `nav`.
+    pub tag: &'static str,
+    /// The names and the unescaped values of the attributes.
+    pub attributes: Vec<(&'static str, String)>,
+    /// The child elements.
+    pub children: Vec<HtmlNode>,
+    /// The unescaped text, which may be empty.
+    pub text: &'static str,
 }
 
 impl HtmlNode {
@@ -40,18 +44,6 @@ impl HtmlNode {
         for child in &mut self.children {
             child.unlink_current();
         }
-    }
-
-    /// Converts the tree to Yew's virtual DOM.
-    #[cfg(feature = "yew")]
-    pub fn into_yew_html(self) -> yew::Html {
-        let mut tag = yew::virtual_dom::VTag::new(self.tag);
-        for (name, value) in self.attributes {
-            tag.add_attribute(name, value);
-        }
-        let text = (!self.text.is_empty()).then(|| self.text.into());
-        tag.add_children(self.children.into_iter().map(Self::into_yew_html).chain(text));
-        tag.into()
     }
 }
 

@@ -6,6 +6,7 @@ use crate::widgets::dialog::Modal;
 use crate::widgets::headline::related_links;
 use crate::widgets::icons::icon;
 use crate::widgets::speed::speed_slider;
+use switchyard_browser::header_html;
 use switchyard_navigation::header;
 use switchyard_view::actions::{self, shortcut_label};
 use switchyard_view::text::Text;
@@ -71,7 +72,7 @@ fn playground_menu(scene: &Scene) -> Html {
                     { icon(if shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
                 { entry(scene, "share", "menu-share") }
             </ul>
-            <div class="menu-places">{ header::site_map("../", ui.lang).into_yew_html() }{ related_links(scene) }</div>
+            <div class="menu-places">{ header_html(header::site_map("../", ui.lang)) }{ related_links(scene) }</div>
             { for GROUPS.iter().map(|entries| group(scene, entries)) }
             <ul class="menu">
                 <li><button class="plain" data-testid="theme" onclick={close_and_send(scene, Command::SetTheme(ui.theme.next()))}>

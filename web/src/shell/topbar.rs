@@ -5,6 +5,7 @@ use crate::browser;
 use crate::dialogs::menu;
 use crate::state::{Command, Dialog, Mode, Scene};
 use crate::widgets::icons::icon;
+use switchyard_browser::header_html;
 use switchyard_navigation::{Place, header};
 use switchyard_view::library::opening_index;
 use switchyard_view::text::Text;
@@ -36,9 +37,9 @@ pub fn top_bar(scene: &Scene) -> Html {
                 crate::stage::focus::focus_part_soon(None);
             }}>{ scene.translate(Text::SkipToStage) }</a>
             <h1 class="unseen">{ "Switchyard" }</h1>
-            { navigation.into_yew_html() }
+            { header_html(navigation) }
             { chooser_button(scene) }
-            { header::search_button(lang).into_yew_html() }
+            { header_html(header::search_button(lang)) }
             <button class="plain" data-testid="share" title={scene.translate(Text::ShareHint)} aria-label={scene.translate(Text::Share)} onclick={scene.command_callback(Command::Share)}>
                 { icon("share") }<span class="word">{ scene.translate(Text::Share) }</span>
             </button>

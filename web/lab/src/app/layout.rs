@@ -12,6 +12,7 @@ use crate::futures::Futures;
 use crate::hunt::Hunt;
 use crate::share::Share;
 use std::rc::Rc;
+use switchyard_browser::header_html;
 use switchyard_navigation::{SiteSection, header};
 use switchyard_text::translate;
 use web_sys::HtmlInputElement;
@@ -88,16 +89,16 @@ impl Lab {
             <header class="top">
                 <a class="skip" href="#headline" onclick={skip}>{ translate!(language, "Skip to the picture", "跳到图") }</a>
                 <h1 class="unseen">{ SiteSection::Laboratory.name(language) }</h1>
-                { header::navigation("../", language, Some(SiteSection::Laboratory)).into_yew_html() }
-                { header::search_button(language).into_yew_html() }
+                { header_html(header::navigation("../", language, Some(SiteSection::Laboratory))) }
+                { header_html(header::search_button(language)) }
                 <div class="tools">
                     <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::ToggleLanguage)}>
                         { translate!(language, "中文", "English") }
                     </button>
                     <details class="site-menu">
-                        { header::menu_summary(language).into_yew_html() }
+                        { header_html(header::menu_summary(language)) }
                         <div>
-                            { header::site_map("../", language).into_yew_html() }
+                            { header_html(header::site_map("../", language)) }
                             <button data-testid="theme" onclick={|_| browser::toggle_theme()}>{ theme }</button>
                         </div>
                     </details>
