@@ -1,5 +1,6 @@
 //! The modules of the core under one name, with everything that they make public. The page, the ES
-//! module and the command line are built on this crate, which has no code of its own.
+//! module, the site's generator and the command line are built on this crate, which has no code of
+//! its own.
 //!
 //! This crate must not depend on `solve` (the exercise solvers) or `lab` (the protocol
 //! experiments), so that building the page does not wait for them. It promises no compatibility:

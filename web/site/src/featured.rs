@@ -6,7 +6,7 @@ use crate::miniature::{
 };
 use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
-use switchyard::session::Session;
+use switchyard_api::session::Session;
 use switchyard_diagram::svg::SvgBuilder;
 use switchyard_view::text::{Lang, scenario_title};
 

@@ -11,7 +11,7 @@ use anyhow::{Context as _, Result, anyhow};
 use mdbook_driver::book::Book as Chapters;
 use std::fs;
 use std::path::Path;
-use switchyard::exercise::{Assignment, EXERCISES};
+use switchyard_api::exercise::{Assignment, EXERCISES};
 use switchyard_navigation::SiteSection;
 use switchyard_view::actions::shortcut_label;
 use switchyard_view::actions::{ACTIONS, ActionGroup};
@@ -65,7 +65,7 @@ pub fn copy_tools(out: &Path) -> Result<()> {
     // The command line uses the same CSS for printed homework sheets.
     Ok(fs::write(
         out.join("teach/teach.css"),
-        read_static("teach/teach.css")? + switchyard::homework::STYLE_SHEET,
+        read_static("teach/teach.css")? + switchyard_api::homework::STYLE_SHEET,
     )?)
 }
 

@@ -10,8 +10,8 @@ use crate::page_template::Page;
 use crate::{LANGUAGES, book};
 use anyhow::{Context as _, Error, Result};
 use std::path::Path;
-use switchyard::race::{Race, combine_axes, parse_axis};
-use switchyard::{builtin, export};
+use switchyard_api::race::{Race, combine_axes, parse_axis};
+use switchyard_api::{builtin, export};
 use switchyard_view::text::{Lang, Text};
 
 /// Writes `index.html` in English and `zh/index.html` into the site's folder.

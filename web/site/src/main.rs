@@ -91,7 +91,7 @@ fn check_and_preview_lessons(keys: &[String], out: &Path) -> Result<()> {
 
 fn main() -> ExitCode {
     // Register the interpreter for scenarios whose policies are scripts.
-    switchyard::script::install();
+    switchyard_script::install();
     // Clap exits the process for `--help`, `--version` and invalid arguments.
     let Cli { command } = Cli::parse();
     let result = match command {

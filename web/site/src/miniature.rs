@@ -12,11 +12,11 @@ pub mod schedules;
 pub mod tools;
 
 use anyhow::{Context as _, Result};
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::scenario::RunConfig;
-use switchyard::session::Session;
-use switchyard::trace::EventKind;
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::session::Session;
+use switchyard_api::trace::EventKind;
 use switchyard_diagram::svg::{
     Area, Colour, Element, FONT_FAMILY, Style, SvgBuilder, TextStyle, escape_xml,
 };

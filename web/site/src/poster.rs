@@ -8,7 +8,7 @@ use anyhow::{Context as _, Error, Result};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
-use switchyard::builtin;
+use switchyard_api::builtin;
 use switchyard_diagram::svg::{Colour, Element, SvgBuilder};
 use switchyard_view::frame::Frame;
 use switchyard_view::library::OPENING_KEY;

@@ -4,9 +4,9 @@ use anyhow::{Context as _, Result, bail};
 use std::fs::{self, File};
 use std::io::Read;
 use std::path::Path;
-use switchyard::clock::Time;
-use switchyard::scenario::{RunConfig, Step, TEXT_LIMIT};
-use switchyard::{builtin, hint, import, link};
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::{RunConfig, Step, TEXT_LIMIT};
+use switchyard_api::{builtin, hint, import, link};
 
 /// A loaded scenario. A link also supplies manual inputs and a time.
 pub struct RunSource {

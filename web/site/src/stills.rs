@@ -5,9 +5,9 @@ use crate::book;
 use anyhow::{Context as _, Result};
 use std::fs;
 use std::path::Path;
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::subject::PictureKind;
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::subject::PictureKind;
 use switchyard_view::player::Player;
 use switchyard_view::still::{FigureKind, FigureOptions, draw};
 

@@ -7,7 +7,7 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
-use switchyard::clock::Duration;
+use switchyard_api::clock::Duration;
 use switchyard_navigation::SiteSection;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::BOOKS;

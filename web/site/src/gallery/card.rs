@@ -6,8 +6,8 @@ use super::thumbnail;
 use crate::learn::element::escape_xml;
 use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
-use switchyard::builtin::{self, ALL_TITLES};
-use switchyard::lab::{Builtin, Group, builtins};
+use switchyard_api::builtin::{self, ALL_TITLES};
+use switchyard_laboratory::{Builtin, Group, builtins};
 use switchyard_navigation::SiteSection;
 use switchyard_view::text::{
     Lang, SCENARIO_GROUPS, scenario_group, scenario_headline, scenario_summary, scenario_title,

@@ -5,11 +5,11 @@ use crate::poster;
 use anyhow::{Context as _, Error, Result};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use switchyard::builtin::{self, ALL_TITLES};
-use switchyard::race::settings_from_protocols;
-use switchyard::subject::PictureKind;
-use switchyard::world::World;
+use switchyard_api::builtin::{self, ALL_TITLES};
+use switchyard_api::race::settings_from_protocols;
 use switchyard_api::scenario::model::Model;
+use switchyard_api::subject::PictureKind;
+use switchyard_api::world::World;
 use switchyard_view::library::{OPENING_KEY, builtin_index, is_introduction};
 use switchyard_view::text::{Lang, Text, scenario_headline};
 

@@ -8,11 +8,11 @@ use anyhow::{Context as _, Result};
 use serde::Serialize;
 use serde_json::Value;
 use std::cmp::Reverse;
-use switchyard::builtin;
-use switchyard::lab::Group;
-use switchyard::scenario::Scenario;
-use switchyard::subject::PictureKind;
+use switchyard_api::builtin;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
+use switchyard_api::subject::PictureKind;
+use switchyard_laboratory::Group;
 use switchyard_navigation::SiteSection;
 use switchyard_view::text::{Lang, scenario_group};
 

@@ -4,7 +4,7 @@
 use crate::book::read_chapters;
 use crate::learn::{self, element::escape_xml};
 use anyhow::Result;
-use switchyard::exercise::{Assignment, BRIEFS, CODE_EXERCISES, LEVELS};
+use switchyard_api::exercise::{Assignment, BRIEFS, CODE_EXERCISES, LEVELS};
 use switchyard_view::text::Lang;
 
 /// Returns the form's HTML, hidden until its script runs. The HTML is a single line, so that

@@ -6,9 +6,9 @@
 use crate::learn::element::escape_xml;
 use crate::{book, poster};
 use anyhow::{Context as _, Result, ensure};
-use switchyard::clock::{Duration, Time};
-use switchyard::trace::MessageKind;
-use switchyard::view::MessageView;
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::trace::MessageKind;
+use switchyard_api::view::MessageView;
 use switchyard_view::embed_layout::HEADLINE_PICTURE_HEIGHT;
 use switchyard_view::follow::is_followed;
 use switchyard_view::frame::Frame;

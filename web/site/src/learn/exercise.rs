@@ -7,8 +7,8 @@ use super::lessons_folder;
 use anyhow::{Context as _, Error, Result, ensure};
 use serde::Deserialize;
 use std::fs;
-use switchyard::exercise::{Assignment, BRIEFS};
-use switchyard::scenario::{Step, from_text};
+use switchyard_api::exercise::{Assignment, BRIEFS};
+use switchyard_api::scenario::{Step, from_text};
 use switchyard_view::builder::brief::goal_label;
 use switchyard_view::text::Lang;
 

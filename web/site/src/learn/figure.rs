@@ -19,9 +19,9 @@ use super::labels::{UiText, setting_value_label};
 use super::marker::{format_value, parse_overrides};
 use super::run_cache::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, ensure};
-use switchyard::clock::Time;
-use switchyard::link;
-use switchyard::session::Session;
+use switchyard_api::clock::Time;
+use switchyard_api::link;
+use switchyard_api::session::Session;
 use switchyard_view::numbers::format_time;
 use switchyard_view::pictures::Parts;
 use switchyard_view::player::Player;
@@ -344,7 +344,7 @@ fn transcript(player: &mut Player, lang: Lang) -> String {
         .skip_while(|event| event.seq >= next_seq)
         .take(TRANSCRIPT_EVENTS)
         .collect();
-    let line = |event: &&switchyard::trace::Event| {
+    let line = |event: &&switchyard_api::trace::Event| {
         let sentence = escape_xml(&wording::sentence(&frame, lang, event));
         format!("<li><time>{}</time> {sentence}</li>", format_time(event.at))
     };

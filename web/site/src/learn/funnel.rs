@@ -2,8 +2,8 @@
 //! reasons for rejections, and the scores of the rest.
 
 use super::element::escape_xml;
-use switchyard::kube::Outcome;
-use switchyard::view::FunnelView;
+use switchyard_api::kube::Outcome;
+use switchyard_api::view::FunnelView;
 use switchyard_view::frame::Frame;
 use switchyard_view::text::{Lang, Text};
 use switchyard_view::wording;
@@ -50,7 +50,7 @@ fn stages(funnel: &FunnelView, lang: Lang) -> String {
 
 /// Lists each examined node with its first rejection reason or its total score.
 fn nodes(funnel: &FunnelView, frame: &Frame, lang: Lang) -> String {
-    let line = |node: &switchyard::view::FunnelNode| {
+    let line = |node: &switchyard_api::view::FunnelNode| {
         let name = escape_xml(&frame.node_name(node.node));
         let result = match &node.outcome {
             Outcome::Rejected(reasons) => {

@@ -3,10 +3,10 @@
 
 use super::marker::format_value;
 use super::run_cache::parse_time;
-use switchyard::balance::Balance;
-use switchyard::place::Place;
-use switchyard::policy::Family;
-use switchyard::queue::Queue;
+use switchyard_api::balance::Balance;
+use switchyard_api::place::Place;
+use switchyard_api::policy::Family;
+use switchyard_api::queue::Queue;
 use switchyard_view::text::{Lang, policy_name};
 
 /// A fixed label used in figures, questions and exercises.

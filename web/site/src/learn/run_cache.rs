@@ -5,12 +5,12 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
-use switchyard::builtin;
-use switchyard::clock::{Duration, Time};
-use switchyard::expect::{self, ExpectationResult};
-use switchyard::predicate::{ExpectationTarget, Predicate};
-use switchyard::scenario::{RunConfig, Scenario};
-use switchyard::world::World;
+use switchyard_api::builtin;
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::expect::{self, ExpectationResult};
+use switchyard_api::predicate::{ExpectationTarget, Predicate};
+use switchyard_api::scenario::{RunConfig, Scenario};
+use switchyard_api::world::World;
 
 /// A scenario, its overrides and the time up to which it is run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,7 +34,7 @@ impl RunCache {
     /// Creates a cache that looks for scenarios in `folder` and then among the built-in ones. Also
     /// enables scripted policies.
     pub fn new(folder: PathBuf) -> Self {
-        switchyard::script::install();
+        switchyard_script::install();
         Self { folder, worlds: RefCell::default() }
     }
 

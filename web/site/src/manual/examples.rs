@@ -7,9 +7,9 @@ use crate::learn::run_cache::RunCache;
 use anyhow::{Context as _, Result, anyhow};
 use serde_json::Value;
 use std::collections::BTreeMap;
-use switchyard::builtin;
-use switchyard::link::RunLink;
-use switchyard::scenario::{RunConfig, from_text, to_inline_yaml};
+use switchyard_api::builtin;
+use switchyard_api::link::RunLink;
+use switchyard_api::scenario::{RunConfig, from_text, to_inline_yaml};
 
 /// Length in bytes up to which a value fits on one line. Among such values, the one from the
 /// shortest scenario is preferred.

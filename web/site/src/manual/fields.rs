@@ -16,7 +16,7 @@ use anyhow::{Context as _, Result, ensure};
 use mdbook_driver::book::Chapter;
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard::scenario::to_inline_yaml;
+use switchyard_api::scenario::to_inline_yaml;
 use switchyard_view::text::Lang;
 
 /// Reads the Chinese field descriptions, by key.

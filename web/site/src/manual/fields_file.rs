@@ -10,7 +10,7 @@ use crate::{reference, static_folder};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
-use switchyard::scenario::to_inline_yaml;
+use switchyard_api::scenario::to_inline_yaml;
 use switchyard_view::text::Lang;
 
 fn generate_markdown() -> String {

@@ -13,7 +13,7 @@ pub const SHARED_PAGE: &str = "shared";
 /// The key of a scripted policy.
 pub const SCRIPT_TYPE: &str = "Script";
 
-static SCHEMA: LazyLock<Value> = LazyLock::new(switchyard::scenario::schema);
+static SCHEMA: LazyLock<Value> = LazyLock::new(switchyard_api::scenario::schema);
 
 /// All sections in breadth-first order, starting with the scenario itself.
 pub static TYPE_SECTIONS: LazyLock<Vec<TypeSection>> = LazyLock::new(sections);

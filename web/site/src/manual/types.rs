@@ -6,7 +6,7 @@ use super::schema::{
 };
 use crate::learn::element::escape_xml;
 use serde_json::Value;
-use switchyard::scenario::to_inline_yaml;
+use switchyard_api::scenario::to_inline_yaml;
 use switchyard_view::text::Lang;
 
 /// Describes the type of `schema` as HTML, for example "list of `NodeSpec`" or "integer".

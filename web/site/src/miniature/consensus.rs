@@ -4,11 +4,11 @@ use super::{
     CONTENT, bold, draw_block, draw_failed_arrow, draw_row_text, draw_tinted_block, first_time,
 };
 use anyhow::{Context as _, Result};
-use switchyard::clock::Time;
-use switchyard::consensus::{AnyNote, Ballot, Role, paxos};
-use switchyard::session::Session;
-use switchyard::trace::{EventKind, Site};
-use switchyard::view::ControlView;
+use switchyard_api::clock::Time;
+use switchyard_api::consensus::{AnyNote, Ballot, Role, paxos};
+use switchyard_api::session::Session;
+use switchyard_api::trace::{EventKind, Site};
+use switchyard_api::view::ControlView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 use switchyard_view::drawing::draw_straight_arrow;
 use switchyard_view::text::Lang;

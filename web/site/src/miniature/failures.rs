@@ -2,11 +2,11 @@
 
 use super::{CONTENT, bold, draw_block, draw_failed_arrow, first_time, time_slice};
 use anyhow::{Context as _, Result, bail};
-use switchyard::clock::{Duration, Time};
-use switchyard::guard::Circuit;
-use switchyard::ids::NodeId;
-use switchyard::session::Session;
-use switchyard::trace::{EventKind, MessageKind, ResilienceEvent, ResilienceMessage, Site};
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::guard::Circuit;
+use switchyard_api::ids::NodeId;
+use switchyard_api::session::Session;
+use switchyard_api::trace::{EventKind, MessageKind, ResilienceEvent, ResilienceMessage, Site};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 use switchyard_view::drawing::{draw_centred_label, draw_straight_arrow};
 use switchyard_view::text::Lang;

@@ -3,8 +3,8 @@
 use super::{CONTENT, bold, draw_block, draw_row_text, draw_tinted_block, first_time};
 use anyhow::{Context as _, Error, Result, ensure};
 use std::f64::consts::TAU;
-use switchyard::session::Session;
-use switchyard::trace::EventKind;
+use switchyard_api::session::Session;
+use switchyard_api::trace::EventKind;
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 use switchyard_view::drawing::{name_style, small_style};
 use switchyard_view::numbers::format_percent;

@@ -2,7 +2,7 @@
 
 use super::{CONTENT, bold, consensus, draw_row_text, run_builtin, time_slice};
 use anyhow::{Context as _, Result, anyhow};
-use switchyard::clock::Time;
+use switchyard_api::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 use switchyard_history::clocks::Execution;
 use switchyard_view::drawing::{draw_straight_arrow, small_style};

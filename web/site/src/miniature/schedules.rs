@@ -2,10 +2,10 @@
 
 use super::{CONTENT, bold, draw_block, draw_row_text, run_builtin, time_slice};
 use anyhow::{Context as _, Result};
-use switchyard::clock::Time;
-use switchyard::session::Session;
-use switchyard::trace::{JobEvent, ResilienceEvent};
-use switchyard::view::Span;
+use switchyard_api::clock::Time;
+use switchyard_api::session::Session;
+use switchyard_api::trace::{JobEvent, ResilienceEvent};
+use switchyard_api::view::Span;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 use switchyard_view::drawing::{name_style, small_style};
 use switchyard_view::numbers::format_trimmed;

@@ -4,8 +4,8 @@ use super::{CONTENT, bold, draw_row_text, run_builtin, run_to_end};
 use crate::learn::exercise::load_assignment;
 use anyhow::{Context as _, Result, anyhow};
 use std::f64::consts::TAU;
-use switchyard::consensus::Role;
-use switchyard::scenario::{Step, from_text};
+use switchyard_api::consensus::Role;
+use switchyard_api::scenario::{Step, from_text};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 use switchyard_view::builder::{TEMPLATES, TieredSystem};
 use switchyard_view::drawing::{

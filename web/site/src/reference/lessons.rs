@@ -11,10 +11,10 @@ use crate::learn::run_cache::{RunCache, RunSpec};
 use anyhow::Result;
 use mdbook_driver::book::Chapter;
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard::builtin::shown::PolicySlot as _;
-use switchyard::consensus::Consensus;
-use switchyard::subject::PictureKind;
+use switchyard_api::builtin::shown::PolicySlot as _;
+use switchyard_api::consensus::Consensus;
 use switchyard_api::scenario::model::Model;
+use switchyard_api::subject::PictureKind;
 use switchyard_view::text::Lang;
 
 /// The information about a lesson that the policy reference needs.

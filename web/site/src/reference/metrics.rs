@@ -2,7 +2,7 @@
 //! ranges under `expect`).
 
 use crate::book::Translation;
-use switchyard::scenario::Bounds;
+use switchyard_api::scenario::Bounds;
 use switchyard_view::numbers::{format_seconds, format_trimmed};
 use switchyard_view::text::Lang;
 
@@ -245,10 +245,10 @@ pub fn bounds_text(metric: &str, bounds: Bounds, lang: Lang) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::builtin;
-    use switchyard::expect::METRICS;
-    use switchyard::predicate::Predicate;
-    use switchyard::scenario::RUN_METRICS;
+    use switchyard_api::builtin;
+    use switchyard_api::expect::METRICS;
+    use switchyard_api::predicate::Predicate;
+    use switchyard_api::scenario::RUN_METRICS;
 
     #[test]
     fn every_claimed_metric_has_a_name_or_is_a_predicate() {

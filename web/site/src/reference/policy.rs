@@ -5,20 +5,20 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 use std::thread;
-use switchyard::admit::Admit;
-use switchyard::balance::Balance;
-use switchyard::builtin::SCENARIOS;
-use switchyard::builtin::shown::{PolicySlot, best_example, neighbours};
-use switchyard::consensus::Consensus;
-use switchyard::detect::Detection;
-use switchyard::guard::Guard;
-use switchyard::heal::Heal;
-use switchyard::place::Place;
-use switchyard::policy::{Param, Policy};
-use switchyard::predict::Predict;
-use switchyard::queue::Queue;
-use switchyard::retry::Retry;
-use switchyard::standby::Standby;
+use switchyard_api::admit::Admit;
+use switchyard_api::balance::Balance;
+use switchyard_api::builtin::SCENARIOS;
+use switchyard_api::builtin::shown::{PolicySlot, best_example, neighbours};
+use switchyard_api::consensus::Consensus;
+use switchyard_api::detect::Detection;
+use switchyard_api::guard::Guard;
+use switchyard_api::heal::Heal;
+use switchyard_api::place::Place;
+use switchyard_api::policy::{Param, Policy};
+use switchyard_api::predict::Predict;
+use switchyard_api::queue::Queue;
+use switchyard_api::retry::Retry;
+use switchyard_api::standby::Standby;
 use switchyard_view::text::{Lang, policy_name, policy_summary};
 
 /// A family of policies.
@@ -112,7 +112,7 @@ impl PolicyInfo {
 
 fn policies<F: PolicySlot>(lang: Lang) -> Vec<PolicyInfo> {
     let policy =
-        |(index, entry): (usize, &'static switchyard::policy::Entry<F::Object>)| PolicyInfo {
+        |(index, entry): (usize, &'static switchyard_api::policy::Entry<F::Object>)| PolicyInfo {
             family: F::NAME,
             path: F::PATH,
             key: entry.key,

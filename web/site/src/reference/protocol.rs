@@ -4,10 +4,10 @@
 use crate::learn::element::escape_xml;
 use crate::learn::figure::PLAYGROUND_URL;
 use anyhow::Result;
-use switchyard::clock::Time;
-use switchyard::consensus::{BrokenRule, COMPARISON_ROWS, profile};
-use switchyard::link;
-use switchyard::scenario::Scenario;
+use switchyard_api::clock::Time;
+use switchyard_api::consensus::{BrokenRule, COMPARISON_ROWS, profile};
+use switchyard_api::link;
+use switchyard_api::scenario::Scenario;
 use switchyard_view::text::{Lang, Text, translate_protocol_phrase};
 
 /// Returns the sections as Markdown, or an empty string if `key` is not a protocol.

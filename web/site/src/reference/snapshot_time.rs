@@ -2,10 +2,10 @@
 //! and with plenty of activity.
 
 use anyhow::Result;
-use switchyard::clock::{Duration, Time};
-use switchyard::scenario::RunConfig;
-use switchyard::view::{Health, View};
-use switchyard::world::World;
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::view::{Health, View};
+use switchyard_api::world::World;
 
 /// Number of intervals into which the run is divided for sampling.
 const SAMPLE_COUNT: u64 = 60;

@@ -3,8 +3,8 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use switchyard::lab::LabInput;
-use switchyard::{cluster, import};
+use switchyard_api::{cluster, import};
+use switchyard_laboratory::LabInput;
 use switchyard_navigation::SiteSection;
 use switchyard_site::static_folder;
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use switchyard::exercise::EXERCISES;
+use switchyard_api::exercise::EXERCISES;
 use switchyard_site::learn::chapter::{FIGURE_TAG, expand_chapter};
 use switchyard_site::learn::element::replace_elements;
 use switchyard_site::learn::lint::unmarked_number;

@@ -4,7 +4,7 @@
 //! Figures, questions and `{{...}}` markers (which insert computed numbers) are run when the book
 //! is built, which `pages.rs` does.
 
-use switchyard::exercise::{CODE_EXERCISES, EXERCISES};
+use switchyard_api::exercise::{CODE_EXERCISES, EXERCISES};
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::read_chapters;
 use switchyard_site::learn::element::replace_elements;

@@ -24,7 +24,7 @@ fn properties(schema: &Value, found: &mut BTreeSet<String>) {
 
 #[test]
 fn every_field_of_the_schema_has_its_entry_in_both_languages() {
-    let schema = switchyard::scenario::schema();
+    let schema = switchyard_api::scenario::schema();
     let types =
         schema["$defs"].as_object().unwrap().iter().map(|(key, inner)| (key.as_str(), inner));
     let types: Vec<_> = types.chain([("Scenario", &schema)]).collect();
@@ -77,7 +77,7 @@ fn the_scenarios_of_the_examples_run_and_meet_their_expectations() {
     let example_names = runs.local_scenario_names().unwrap();
     assert!(!example_names.is_empty());
     for name in example_names {
-        assert!(switchyard::builtin::scenario(&name).is_none(), "{name} is also built in");
+        assert!(switchyard_api::builtin::scenario(&name).is_none(), "{name} is also built in");
         for expectation in runs.evaluate_claims(&name).unwrap() {
             assert!(expectation.is_met(), "{name}: {expectation}");
         }

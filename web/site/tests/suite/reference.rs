@@ -4,23 +4,23 @@
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
-use switchyard::admit::Admit;
-use switchyard::balance::Balance;
-use switchyard::builtin;
-use switchyard::builtin::shown::evaluate_expectations;
-use switchyard::consensus::Consensus;
-use switchyard::detect::Detection;
-use switchyard::expect::ExpectationResult;
-use switchyard::guard::Guard;
-use switchyard::heal::Heal;
-use switchyard::place::Place;
-use switchyard::policy::Family;
-use switchyard::predict::Predict;
-use switchyard::queue::Queue;
-use switchyard::race;
-use switchyard::retry::Retry;
-use switchyard::scenario::Scenario;
-use switchyard::standby::Standby;
+use switchyard_api::admit::Admit;
+use switchyard_api::balance::Balance;
+use switchyard_api::builtin;
+use switchyard_api::builtin::shown::evaluate_expectations;
+use switchyard_api::consensus::Consensus;
+use switchyard_api::detect::Detection;
+use switchyard_api::expect::ExpectationResult;
+use switchyard_api::guard::Guard;
+use switchyard_api::heal::Heal;
+use switchyard_api::place::Place;
+use switchyard_api::policy::Family;
+use switchyard_api::predict::Predict;
+use switchyard_api::queue::Queue;
+use switchyard_api::race;
+use switchyard_api::retry::Retry;
+use switchyard_api::scenario::Scenario;
+use switchyard_api::standby::Standby;
 use switchyard_site::LANGUAGES;
 use switchyard_site::learn::chapter::expand_chapter;
 use switchyard_site::reference::policy::PolicyInfo;
@@ -149,7 +149,7 @@ fn assert_figure_is_complete(page_name: &str, page: &str) {
         .unwrap_or_else(|| panic!("{page_name}: no figure"));
     let (link, _) = element.split_once('"').expect("a value has an end");
     let link =
-        switchyard::link::decode(link).unwrap_or_else(|error| panic!("{page_name}: {error}"));
+        switchyard_api::link::decode(link).unwrap_or_else(|error| panic!("{page_name}: {error}"));
     assert!(
         link.open().is_ok_and(|(_, divergence)| divergence.is_none()),
         "{page_name}: the figure is another run"
@@ -261,7 +261,7 @@ fn commands_on_policy_pages_are_valid() {
         let (_, link) = page
             .split_once("<p class=\"race\"><a href=\"[[root]]play/#")
             .expect("a link to the race");
-        let link = switchyard::link::decode(link.split('"').next().unwrap_or_default())
+        let link = switchyard_api::link::decode(link.split('"').next().unwrap_or_default())
             .expect("a good link");
         assert_eq!(link.lanes.len(), settings.len(), "{}", policy.page_stem());
     }

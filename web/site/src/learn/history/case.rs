@@ -15,11 +15,11 @@ use crate::learn::lessons_folder;
 use anyhow::{Context as _, Error, Result, ensure};
 use std::collections::BTreeMap;
 use std::fs;
-use switchyard::lab::LabInput;
 use switchyard_diagram::{
     Drawing, JudgedRecording, Options, RecordedRun, Recording, Severity, Text, View,
 };
 use switchyard_history::{Consistency, Criterion, Outcome};
+use switchyard_laboratory::LabInput;
 use switchyard_view::text::Lang;
 
 /// A map from each claim about a case to whether it is true.

@@ -7,7 +7,7 @@
 use super::case::ClaimResults;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::Deserialize;
-use switchyard::scenario::from_text;
+use switchyard_api::scenario::from_text;
 use switchyard_diagram::{ExecutionDiagram, Recording, Text, text};
 use switchyard_history::clocks::{Event, Execution, Message, Relation};
 

@@ -16,7 +16,7 @@ use anyhow::{Result, anyhow, ensure};
 use protocol::{COORDINATOR, CommitRun, DiskRecord};
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use switchyard::scenario::from_text;
+use switchyard_api::scenario::from_text;
 use switchyard_diagram::{Recording, Text, text};
 use switchyard_explore::two_phase_commit::{Decision, State, Step, TwoPhaseCommit};
 use switchyard_explore::{Describe, Model};

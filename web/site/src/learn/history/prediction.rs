@@ -8,7 +8,7 @@ use crate::learn::labels::UiText;
 use crate::learn::question::{choice_radio_buttons, guess_key, skip_button};
 use anyhow::{Result, anyhow, bail};
 use serde::Deserialize;
-use switchyard::scenario::from_text;
+use switchyard_api::scenario::from_text;
 use switchyard_view::text::Lang;
 
 /// The info string of the fenced block.

@@ -2,7 +2,7 @@
 //! settings of a scenario, and the build evaluates every combination.
 //!
 //! A puzzle is defined in `learn/puzzles/KEY.yaml`. The page contains the picture and verdict of
-//! every combination, and its script shows the chosen one. [`switchyard::exercise::puzzle`]
+//! every combination, and its script shows the chosen one. [`switchyard_api::exercise::puzzle`]
 //! provides the completion codes, which prove that a reader has solved it.
 
 use super::case::{CaseSpec, CheckedCase};
@@ -14,9 +14,9 @@ use crate::learn::{BOOK, lessons_folder, marker};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::Deserialize;
 use std::fs;
-use switchyard::exercise::{Goal, LocalisedText, puzzle};
-use switchyard::scenario::from_text;
-use switchyard::session::Session;
+use switchyard_api::exercise::{Goal, LocalisedText, puzzle};
+use switchyard_api::scenario::from_text;
+use switchyard_api::session::Session;
 use switchyard_view::player::Player;
 use switchyard_view::still::{FigureKind, FigureOptions, draw};
 use switchyard_view::text::Lang;

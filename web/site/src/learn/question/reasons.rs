@@ -3,11 +3,11 @@
 use crate::learn::element::escape_xml;
 use anyhow::{Context as _, Result};
 use std::collections::BTreeMap;
-use switchyard::causality::chain;
-use switchyard::clock::Time;
-use switchyard::ids::Seq;
-use switchyard::predicate::EventCategory;
-use switchyard::trace::{Event, EventKind, ResilienceEvent};
+use switchyard_api::causality::chain;
+use switchyard_api::clock::Time;
+use switchyard_api::ids::Seq;
+use switchyard_api::predicate::EventCategory;
+use switchyard_api::trace::{Event, EventKind, ResilienceEvent};
 use switchyard_view::frame::Frame;
 use switchyard_view::numbers::format_time;
 use switchyard_view::pictures::Picture;
