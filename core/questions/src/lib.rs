@@ -9,9 +9,3 @@ pub mod sheet;
 pub mod logs;
 pub mod paxos;
 pub mod periodic;
-
-#[cfg(all(test, target_arch = "wasm32"))]
-#[macro_use]
-extern crate switchyard_support;
-#[cfg(all(test, target_arch = "wasm32"))]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod bursts;
 mod model;
 mod notes;
 mod reading;
