@@ -15,6 +15,7 @@ mod database;
 mod embedding;
 mod files;
 mod game;
+pub mod hand_over;
 mod jobs;
 mod own_raft;
 mod autosave;
@@ -32,6 +33,7 @@ use crate::background::{BackgroundWorker, Experiments, SearchPool, WorkerMessage
 use crate::design_check::DesignCheck;
 use crate::modes::cluster::allows_shortcut;
 use crate::shell::announcer::Announcer;
+use crate::shell::host_messages::HostRequest;
 use crate::shell::keyboard;
 use crate::shell::playback_bar::paint_playhead;
 use crate::stage::painter::PicturePainter;
@@ -46,11 +48,12 @@ use autosave::Autosave;
 use embedding::Embedding;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
+use hand_over::HandOver;
 use std::rc::Rc;
+use switchyard_api::program;
 use switchyard_api::scenario::RunConfig;
 use switchyard_text::{select_language, with_language};
 use switchyard_view::actions::Action;
-use switchyard_view::embed::host_messages::HostCommand;
 use switchyard_view::frame::Frame;
 use switchyard_view::library::OpenResult;
 use switchyard_view::player::Player;
@@ -91,8 +94,10 @@ pub enum Msg {
     FromExperiments(Rc<RunConfig>, WorkerMessage),
     /// The next slice of the check of a design brief is due.
     CheckDue,
-    /// A command from the host page that embeds this one, preceded by its request ID.
-    HostCommand(f64, HostCommand),
+    /// A request from the host page that embeds this one.
+    FromHost(HostRequest),
+    /// The playground, for which the small program has asked, could not be downloaded.
+    PlaygroundFailed,
 }
 
 /// The root component of the page.
@@ -149,6 +154,9 @@ pub struct App {
     autosave: Autosave,
     /// Listener that detects leaving fullscreen during a presentation.
     fullscreen_listener: Option<EventListener>,
+    hand_over: HandOver,
+    /// Whether the page has been rendered at least once.
+    has_rendered: bool,
 }
 
 impl Component for App {
@@ -163,8 +171,15 @@ impl Component for App {
             Ui { lang: Lang::from_tag(&lang), theme, layout: Layout::load(), ..Ui::default() };
         select_language(ui.lang);
 
-        let (mut player, embedding) = embedding::initial_player(&mut ui)
-            .unwrap_or_else(|| (opening::initial_playground_player(&mut ui), Embedding::default()));
+        let handed_over = hand_over::take_from_small_program();
+        let (mut player, embedding) = match embedding::initial_player(&mut ui) {
+            Some(embedded) => embedded,
+            // The address may already name what the user has asked for.
+            None if handed_over.is_some() => {
+                (opening::builtin_player(&mut ui, None), Embedding::default())
+            }
+            None => (opening::initial_playground_player(&mut ui), Embedding::default()),
+        };
         // The address of an embedded page may name another language.
         select_language(ui.lang);
 
@@ -218,9 +233,14 @@ impl Component for App {
             next_focus: None,
             autosave: Autosave::default(),
             fullscreen_listener: None,
+            hand_over: HandOver::default(),
+            has_rendered: false,
         };
+        match handed_over {
+            Some(state) => app.take_over(cx, state),
+            None => _ = app.open_story_from_url(cx),
+        }
         app.apply_theme();
-        app.open_story_from_url(cx);
         app
     }
 
@@ -264,17 +284,11 @@ impl Component for App {
                 self.run_autosave(cx);
                 return false;
             }
-            Msg::FileOpened(name, opened, mapping) => {
-                self.on_file_opened(cx, &name, *opened, mapping);
-                self.schedule_url_update(cx);
-            }
-            Msg::AutosaveDue => {
-                self.run_autosave(cx);
-                return false;
-            }
             Msg::Command(command) => {
                 // This is no action of the user yet, so nothing is saved or rendered.
-                if let Command::Build(request @ BuildRequest::Prepare(_)) = *command {
+                if !program::is_small()
+                    && let Command::Build(request @ BuildRequest::Prepare(_)) = *command
+                {
                     self.on_builder_request(cx, request);
                     return false;
                 }
@@ -307,8 +321,17 @@ impl Component for App {
             Msg::HashChanged if self.ui.embed.is_some() => return false,
             Msg::HashChanged => self.open_current_url(cx),
             // Programs read the answers to the host page, so their errors are always in English.
-            Msg::HostCommand(id, command) => {
-                with_language(Lang::En, || self.execute_host_command(cx, id, command))
+            Msg::FromHost(request) => with_language(Lang::En, || self.on_host_request(cx, request)),
+            Msg::PlaygroundFailed => self.cancel_hand_over(),
+            // The small program starts nothing that sends the other messages.
+            _ if program::is_small() => return false,
+            Msg::FileOpened(name, opened, mapping) => {
+                self.on_file_opened(cx, &name, *opened, mapping);
+                self.schedule_url_update(cx);
+            }
+            Msg::AutosaveDue => {
+                self.run_autosave(cx);
+                return false;
             }
             Msg::FromSearchWorker(message) => self.on_search_message(message),
             Msg::FromExperiments(config, WorkerMessage::Confirmed(confirmations)) => {
@@ -325,6 +348,7 @@ impl Component for App {
         }
 
         self.settle_picture();
+        self.hand_over_gateway_card();
         self.render_start_ms = browser::now_ms();
         let branch = self.frame.branch;
         self.player.set_playback_options(
@@ -355,10 +379,13 @@ impl Component for App {
     fn rendered(&mut self, cx: &Context<Self>, is_first_render: bool) {
         self.is_paint_due = false;
         if is_first_render {
+            self.has_rendered = true;
             self.offer_autosave_recovery();
-            self.post_events_to_host(true);
+            self.post_events_to_host();
             self.watch_embedded_brief(cx);
-            self.sync_builder_with_run();
+            if !program::is_small() {
+                self.sync_builder_with_run();
+            }
             self.request_animation_frame();
         }
         if let Some(document) = browser::document() {
@@ -391,11 +418,13 @@ impl App {
                 self.ui.lang,
             );
         }
-        self.sync_builder_with_run();
-        self.sync_brief_with_run();
-        self.sync_experiments_with_run();
-        self.grade_active_exercise();
-        self.post_events_to_host(false);
+        if !program::is_small() {
+            self.sync_builder_with_run();
+            self.sync_brief_with_run();
+            self.sync_experiments_with_run();
+            self.grade_active_exercise();
+        }
+        self.post_events_to_host();
     }
 
     /// Sets the language and theme attributes on the root element, for style sheets and screen
@@ -442,7 +471,9 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     let link = cx.link().clone();
     let on_hash_change = EventListener::new(&window, "hashchange", move |_| {
         link.send_future(async {
-            page_url::preload_interpreter().await;
+            if !program::is_small() {
+                page_url::preload_interpreter().await;
+            }
             Msg::HashChanged
         });
     });
@@ -453,6 +484,9 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     });
 
     let mut listeners = vec![on_keydown, on_visibility_change, on_hash_change, on_reload];
+    if program::is_small() {
+        listeners.push(hand_over::failure_listener(cx, &window));
+    }
     if embedded {
         listeners.extend(embedding::host_command_listener(cx));
         listeners.extend(embedding::playground_link_listeners(cx, &document));

@@ -43,19 +43,25 @@ pub mod shell;
 pub mod modes;
 pub mod app;
 
-/// Mounts the playground in the document.
+/// Mounts the playground in the document, in the place of the small program if that runs.
 pub async fn start() {
-    // `boot.js` sets this attribute if the browser is too old.
-    if browser::root_element().is_some_and(|root| root.has_attribute("data-old")) {
-        return;
+    if prepare() {
+        // The interpreter runs a scenario's policy scripts.
+        page_url::preload_interpreter().await;
+        app::hand_over::mount_playground();
     }
+}
+
+/// Mounts the small program in the document, or asks for the playground if the address needs that.
+pub fn start_small() {
+    if prepare() {
+        app::hand_over::mount_small_program();
+    }
+}
+
+/// Installs the report of panics. Returns `false` if the browser is too old to go on.
+fn prepare() -> bool {
     yew::set_custom_panic_hook(Box::new(panic_report::show));
-    // The interpreter runs a scenario's policy scripts.
-    page_url::preload_interpreter().await;
-    let mount_point =
-        browser::document().and_then(|document| document.get_element_by_id("playground"));
-    match mount_point {
-        Some(mount_point) => yew::Renderer::<app::App>::with_root(mount_point).render(),
-        None => yew::Renderer::<app::App>::new().render(),
-    };
+    // `boot.js` sets this attribute.
+    !browser::root_element().is_some_and(|root| root.has_attribute("data-old"))
 }

@@ -9,7 +9,7 @@ mod accessibility;
 mod card;
 mod card_position;
 pub mod focus;
-mod gateway_controls;
+pub mod gateway_controls;
 mod hint;
 mod hit_test;
 mod keys;
@@ -23,6 +23,7 @@ mod zoom_gesture;
 use crate::boards::{batch, elastic, resilience};
 use crate::state::Scene;
 use caption::Caption;
+use switchyard_api::program;
 use switchyard_view::text::Text;
 use yew::{Html, html};
 
@@ -33,7 +34,7 @@ pub fn stage(scene: &Scene) -> Html {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
             if scene.ui.shows_system(&scene.frame) { { system::picture(scene) } } else { { picture::picture(scene) } }
             { hint::row(scene) }
-            if !scene.ui.shows_picture(&scene.frame) {
+            if !program::is_small() && !scene.ui.shows_picture(&scene.frame) {
                 { metrics.resilience.as_ref().map(|view| resilience::dashboard(scene, view)) }
                 if metrics.elastic.is_some() { { elastic::dashboard(scene) } }
                 if metrics.batch.is_some() { { batch::dashboard(scene) } }

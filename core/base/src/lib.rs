@@ -13,6 +13,8 @@ macro_rules! static_text {
     };
 }
 
+#[doc(hidden)]
+pub mod program;
 pub mod clock;
 pub mod numbers;
 pub mod ids;

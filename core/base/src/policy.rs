@@ -25,6 +25,7 @@ pub use stack::{STACK_MAX, Stack};
 
 use crate::custom_keys::{self, CustomEntry};
 use crate::hint::spelling_hint;
+use crate::program;
 use script::{Script, ScriptSupport};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
@@ -39,6 +40,9 @@ pub trait Family: 'static {
     const NAME: &'static str;
     /// Every policy of the family, in menu order.
     const TABLE: &'static [Entry<Self::Object>];
+    /// The first entries of [`Self::TABLE`], which are the only ones in the site's small program.
+    #[doc(hidden)]
+    const SMALL_TABLE: &'static [Entry<Self::Object>] = &[];
     /// The family's support for scripted policies, if any.
     #[doc(hidden)]
     const SCRIPTED: Option<&'static ScriptSupport<Self::Object>> = None;
@@ -53,18 +57,30 @@ pub trait Family: 'static {
     #[doc(hidden)]
     const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[];
 
+    /// Returns the part of [`Self::TABLE`] that this program has.
+    #[doc(hidden)]
+    fn table() -> &'static [Entry<Self::Object>] {
+        if program::is_small() { Self::SMALL_TABLE } else { Self::TABLE }
+    }
+
+    /// Returns [`Self::SCRIPTED`], unless this program has no scripts.
+    #[doc(hidden)]
+    fn script_support() -> Option<&'static ScriptSupport<Self::Object>> {
+        if program::is_small() { None } else { Self::SCRIPTED }
+    }
+
     /// Returns the entry with this [`Policy::index`], which may be the entry for scripts. A custom
     /// policy has none here; use [`Policy::entry`].
     fn entry_at(index: usize) -> Option<&'static Entry<Self::Object>> {
-        match Self::TABLE.get(index) {
-            None if index == script::INDEX => Some(&Self::SCRIPTED?.entry),
+        match Self::table().get(index) {
+            None if index == script::INDEX => Some(&Self::script_support()?.entry),
             entry => entry,
         }
     }
 
     /// Returns the entry with this key, which may be the entry for scripts.
     fn entry_of(key: &str) -> Option<&'static Entry<Self::Object>> {
-        Self::TABLE.iter().chain(Self::entry_at(script::INDEX)).find(|entry| entry.key == key)
+        Self::table().iter().chain(Self::entry_at(script::INDEX)).find(|entry| entry.key == key)
     }
 }
 
@@ -143,8 +159,8 @@ impl<F: Family> Policy<F> {
     /// Creates the policy `key` with default parameters. Returns `None` if the table has no such
     /// key.
     pub fn new(key: &str) -> Option<Self> {
-        let index = F::TABLE.iter().position(|entry| entry.key == key)?;
-        Some(Self::with_defaults(index, &F::TABLE[index]))
+        let index = F::table().iter().position(|entry| entry.key == key)?;
+        Some(Self::with_defaults(index, &F::table()[index]))
     }
 
     /// Creates the policy of `entry` with default parameters. `index` is its [`Policy::index`].
@@ -159,7 +175,7 @@ impl<F: Family> Policy<F> {
     pub fn scripted(script: Script) -> Option<Self> {
         let index = script::INDEX;
         let values = Values(Vec::new());
-        Some(Self { index, values, script: Some(script), entry: &F::SCRIPTED?.entry })
+        Some(Self { index, values, script: Some(script), entry: &F::script_support()?.entry })
     }
 
     /// Returns the script, if this is a scripted policy.
@@ -275,7 +291,7 @@ impl<F: Family> Policy<F> {
 
     /// Builds the object that implements the policy.
     pub fn build(&self) -> Box<F::Object> {
-        match F::SCRIPTED.zip(self.script()) {
+        match F::script_support().zip(self.script()) {
             Some((scripted, script)) => (scripted.build)(script),
             None => (self.entry().build)(&self.values),
         }

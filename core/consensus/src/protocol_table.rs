@@ -41,6 +41,7 @@ pub type ControlPolicy = Policy<Consensus>;
 impl Family for Consensus {
     type Object = ControlPlaneConfig;
     const NAME: &'static str = "consensus";
+    const SMALL_TABLE: &'static [Entry<ControlPlaneConfig>] = ENTRIES;
     const TABLE: &'static [Entry<ControlPlaneConfig>] = ENTRIES;
 }
 

@@ -299,6 +299,13 @@ impl Family for Balance {
     const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[("rr", "round_robin")];
     const SCRIPTED: Option<&'static ScriptSupport<dyn Balancer>> =
         Some(&crate::script::balance::SCRIPTED);
+    const SMALL_TABLE: &'static [Entry<dyn Balancer>] = &[
+        round_robin::ENTRY,
+        random::ENTRY,
+        weighted_random::ENTRY,
+        smooth_weighted_round_robin::ENTRY,
+        least_connections::ENTRY,
+    ];
     const TABLE: &'static [Entry<dyn Balancer>] = &[
         round_robin::ENTRY,
         random::ENTRY,

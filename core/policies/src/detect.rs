@@ -275,6 +275,7 @@ impl Extensible for Detection {}
 impl Family for Detection {
     type Object = Detector;
     const NAME: &'static str = "detect";
+    const SMALL_TABLE: &'static [Entry<Detector>] = &[fixed_timeout::ENTRY];
     const TABLE: &'static [Entry<Detector>] =
         &[fixed_timeout::ENTRY, phi_accrual::ENTRY, chen::ENTRY, swim::ENTRY, gossip::ENTRY];
 }

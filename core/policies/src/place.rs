@@ -189,6 +189,7 @@ impl Family for Place {
     const NAME: &'static str = "place";
     const SCRIPTED: Option<&'static ScriptSupport<dyn Placer>> =
         Some(&crate::script::place::SCRIPTED);
+    const SMALL_TABLE: &'static [Entry<dyn Placer>] = &[balancer::ENTRY];
     const TABLE: &'static [Entry<dyn Placer>] = &[
         balancer::ENTRY,
         first_fit::ENTRY,

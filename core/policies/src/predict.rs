@@ -90,6 +90,7 @@ impl Extensible for Predict {}
 impl Family for Predict {
     type Object = dyn Predictor;
     const NAME: &'static str = "predict";
+    const SMALL_TABLE: &'static [Entry<dyn Predictor>] = &[exact::ENTRY];
     const TABLE: &'static [Entry<dyn Predictor>] = &[
         exact::ENTRY,
         estimate::ENTRY,

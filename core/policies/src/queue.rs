@@ -512,6 +512,7 @@ impl Family for Queue {
     ];
     const SCRIPTED: Option<&'static ScriptSupport<dyn QueueDiscipline>> =
         Some(&crate::script::queue::SCRIPTED);
+    const SMALL_TABLE: &'static [Entry<dyn QueueDiscipline>] = &[fcfs::ENTRY];
     const TABLE: &'static [Entry<dyn QueueDiscipline>] = &[
         fcfs::ENTRY,
         sjf::ENTRY,

@@ -25,6 +25,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use switchyard_base::clock::{LONGEST_MICROS, Time};
 use switchyard_base::hint::{self, spelling_hint};
+use switchyard_base::program;
 use switchyard_consensus::ControlPlaneConfig;
 use switchyard_policies::place::PlacePolicy;
 use switchyard_text::{Message, Phrase, localise, message, phrase};
@@ -114,6 +115,11 @@ impl Scenario {
     /// # Errors
     /// Returns an error for the first invalid setting, with its path.
     pub fn check(&self) -> Result<(), Problem> {
+        // The small program opens only built-in scenarios, which tests have checked.
+        if program::is_small() {
+            return Ok(());
+        }
+
         if self.version != VERSION {
             return Err(Problem::new(
                 "version",

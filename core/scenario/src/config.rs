@@ -26,6 +26,7 @@ use serde::ser::SerializeMap as _;
 use serde::{Deserialize, Serialize, Serializer};
 use std::sync::LazyLock;
 use switchyard_base::clock::Duration;
+use switchyard_base::program;
 use switchyard_base::yaml::parse_trusted;
 
 /// The complete contents of a scenario file.
@@ -164,6 +165,10 @@ impl RunConfig {
     /// # Errors
     /// Returns an error for the first invalid setting, with its path.
     pub fn check(&self) -> Result<(), Problem> {
+        if program::is_small() {
+            return Ok(());
+        }
+
         self.additions.check_owners(&self.scenario)?;
         self.scenario.check()?;
         crate::check::additions::check(&self.additions, &self.scenario)

@@ -8,6 +8,7 @@ pub mod shown;
 pub(crate) mod tests;
 
 use former_titles::FORMER_TITLES;
+use switchyard_base::program;
 use switchyard_scenario::{RunConfig, Scenario};
 
 /// The key and YAML source of each built-in scenario that [`Scenario::parse`] and [`scenario`] can
@@ -232,6 +233,46 @@ table! {
     "calls-without-leader",
 }
 
+/// Lists scenarios by their keys.
+macro_rules! sources {
+    ($($key:literal,)+) => {
+        &[$(($key, switchyard_base::static_text!("scenarios/", $key, ".yaml"))),+]
+    };
+}
+
+/// The scenarios about consensus that the site's small program can run.
+const SMALL_SCENARIOS: &[(&str, &str)] = sources![
+    "playground",
+    "raft-sandbox",
+    "first-election",
+    "split-vote",
+    "leader-crash",
+    "partition",
+    "stale-leader",
+    "log-repair",
+    "figure-8",
+    "snapshot",
+    "pre-vote",
+    "disruptive-rejoiner",
+    "transfer",
+    "growing",
+    "reads-index",
+    "reads-lease",
+    "reads-stale",
+    "lying-disk",
+    "corrupt-disk",
+    "paxos-duel",
+    "paxos-lock",
+    "chained",
+    "chained-stable",
+];
+
+/// Returns the part of [`ALL_SCENARIOS`] that this program has.
+#[doc(hidden)]
+pub fn scenarios() -> &'static [(&'static str, &'static str)] {
+    if program::is_small() { SMALL_SCENARIOS } else { ALL_SCENARIOS }
+}
+
 /// Returns the value of `title:` in a scenario's YAML source, without quotes.
 const fn title(text: &str) -> &[u8] {
     let mut rest = text.as_bytes();
@@ -260,7 +301,7 @@ const fn to_array<const N: usize>(bytes: &[u8]) -> [u8; N] {
 
 /// Returns the built-in scenario named `key`.
 pub fn config(key: &str) -> Option<RunConfig> {
-    let (_, text) = ALL_SCENARIOS.iter().find(|(entry_key, _)| *entry_key == key)?;
+    let (_, text) = scenarios().iter().find(|(entry_key, _)| *entry_key == key)?;
     Some(RunConfig::parse(text).expect("a test reads every built-in scenario"))
 }
 
@@ -313,7 +354,7 @@ pub(crate) fn find(title: &str, is_match: &dyn Fn(&RunConfig) -> bool) -> Option
     let contains_title = |text: &str| !title.is_empty() && text.contains(title);
     let parses_to_match =
         |text: &str| RunConfig::parse(text).is_ok_and(|builtin| is_match(&builtin));
-    ALL_SCENARIOS
+    scenarios()
         .iter()
         .find(|(_, text)| contains_title(text) && parses_to_match(text))
         .map(|(key, _)| *key)

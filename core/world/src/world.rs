@@ -211,7 +211,7 @@ impl World {
     /// its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
-        Self::from_checked_model(&Model::from_scenario(scenario), Parts::ALL)
+        Self::from_checked_model(&Model::from_scenario(scenario), Parts::of_program())
     }
 
     /// Creates a world from a [`RunConfig`], which covers every key of a scenario file.
@@ -220,7 +220,7 @@ impl World {
     /// Returns an error if the configuration is invalid, as [`World::new`] does.
     pub fn from_config(config: &RunConfig) -> Result<Self, Problem> {
         config.check()?;
-        Self::from_checked_model(&Model::new(config), Parts::ALL)
+        Self::from_checked_model(&Model::new(config), Parts::of_program())
     }
 
     /// Creates a world that has only the given optional `parts`. The caller must have checked the
@@ -257,7 +257,7 @@ impl World {
             ..config.scenario.clone()
         };
         let model = Model::from_parts(&reseeded, &config.additions);
-        Self::build(&model, Parts::ALL, config.scenario.seed).map_err(problem_without_path)
+        Self::build(&model, Parts::of_program(), config.scenario.seed).map_err(problem_without_path)
     }
 
     /// Disables fencing, so that reports of outdated attempts are accepted from now on. Used to

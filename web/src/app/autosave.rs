@@ -16,6 +16,7 @@ use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
 use switchyard_api::link::{LINK_LIMIT, RunLink};
+use switchyard_api::program;
 use switchyard_view::library;
 use switchyard_view::text::Text;
 use wasm_bindgen_futures::spawn_local;
@@ -85,6 +86,10 @@ fn is_user_action(command: &Command) -> bool {
 impl App {
     /// Updates the autosave state and the recovery offer for `command`.
     pub(super) fn track_command(&mut self, command: &Command) {
+        if program::is_small() {
+            return;
+        }
+
         if self.ui.embed.is_some() {
             return;
         }
@@ -119,6 +124,10 @@ impl App {
 
     /// Autosaves any unsaved changes, and schedules the next autosave during playback.
     pub(super) fn run_autosave(&mut self, cx: &Context<Self>) {
+        if program::is_small() {
+            return;
+        }
+
         self.autosave.timer = None;
         if self.autosave.is_dirty && !self.autosave.storage_failed.get() {
             self.autosave_now(cx);
@@ -165,6 +174,10 @@ impl App {
 
     /// Deletes this tab's autosave, because the run is saved elsewhere or is no longer wanted.
     pub(super) fn discard_autosave(&mut self) {
+        if program::is_small() {
+            return;
+        }
+
         let Autosave { id, has_acted, storage_failed, .. } = std::mem::take(&mut self.autosave);
         self.autosave = Autosave { has_acted, storage_failed, ..Autosave::default() };
         if let Some(id) = id {
@@ -175,6 +188,10 @@ impl App {
     /// Moves any unsaved changes to the list of unsaved runs, and begins a new autosave. Call this
     /// before replacing the player, which also drops its undo history.
     pub(super) fn set_unsaved_run_aside(&mut self) {
+        if program::is_small() {
+            return;
+        }
+
         if self.autosave.is_dirty {
             self.store_as_closed_tab();
         }
@@ -208,6 +225,10 @@ impl App {
     /// Offers to restore the autosave of a closed tab, if `HAS_AUTOSAVE_KEY` indicates that there may
     /// be one.
     pub(super) fn offer_autosave_recovery(&self) {
+        if program::is_small() {
+            return;
+        }
+
         if self.ui.embed.is_none() && browser::load_stored(HAS_AUTOSAVE_KEY).is_some() {
             self.find_closed_tab_autosaves();
         }

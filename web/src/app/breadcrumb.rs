@@ -45,6 +45,7 @@ pub fn describe_command(command: &Command) -> String {
         Command::OpenSheet(name, sheet) => {
             return format!("open {name}, {} bytes of cells", sheet.text.len());
         }
+        Command::OpenFiles(files) => return format!("read {} files", files.len()),
         Command::OpenFile(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
         // The knob is the adjustable parameter of the scenario's picture.
         Command::SetKnob(index) => return format!("knob {index}"),

@@ -3,6 +3,7 @@
 use super::breadcrumb::describe_command;
 use super::builtin::identify_builtin;
 use super::{App, Msg};
+use crate::shell::files;
 use crate::stage::focus::focus_part_soon;
 use crate::state::builder::BuildRequest;
 use crate::state::exercise::ActiveExercise;
@@ -17,6 +18,7 @@ use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::cost;
+use switchyard_api::program;
 use switchyard_api::scenario::{Input, RunConfig};
 use switchyard_text::select_language;
 use switchyard_view::effective;
@@ -41,11 +43,14 @@ impl App {
         if self.on_level_command(cx, &command) {
             return;
         }
+        if program::is_small() && !self.fits_small_program(&command) {
+            return self.hand_over_command(command);
+        }
         if self.is_taken_by_story(&command) {
             return self.schedule_url_update(cx);
         }
         self.track_command(&command);
-        if self.ui.mode.suspends_run() {
+        if !program::is_small() && self.ui.mode.suspends_run() {
             self.return_to_run_if_needed(&command);
         }
         match command {
@@ -55,8 +60,6 @@ impl App {
             Command::Seek(to) => self.player.seek_gradually(to),
             Command::SeekEnd => self.player.seek_end(),
             Command::Replay => self.player.replay(),
-            Command::ExplainEvent(seq) => self.explain_event(seq),
-            Command::VisitCause(seq) => self.seek_to_event(seq),
             Command::SetSpeed(speed) => self.player.set_speed(speed),
             Command::AutoSpeed => self.player.set_auto_speed(),
             Command::ApplyInput(input) => self.apply_input(cx, input),
@@ -66,6 +69,47 @@ impl App {
             Command::SwitchBranch(branch) => self.switch_branch(branch),
             Command::Undo => self.undo_or_redo(cx, false),
             Command::Redo => self.undo_or_redo(cx, true),
+
+            Command::BrowseFiles => browser::click("open-file"),
+            Command::Reset if self.ui.embed.is_some() && self.open_story_from_url(cx) => {}
+            Command::Reset => self.reset_embed_or_exercise(),
+            Command::Share if self.ui.mode.cluster().is_some() => {
+                self.ui_mut().dialog = Dialog::Cluster
+            }
+            Command::Share if self.ui.mode.own_raft().is_some() => self.share_own_raft(),
+            Command::Share => self.share(),
+            Command::LinkCopied(true) => {
+                self.show_toast(cx, self.ui.lang.translate(Text::Copied).to_owned())
+            }
+            Command::LinkCopied(false) => {
+                self.show_toast(cx, self.ui.lang.translate(Text::CopyFailed).to_owned())
+            }
+
+            Command::Game(request) => self.on_game_request(cx, request),
+            Command::Story(request) => self.on_story_request(cx, request),
+            Command::Select(subject) => {
+                self.pass_focus_to("subject");
+                self.close_card();
+                select(self.ui_mut(), subject);
+            }
+            Command::Picture(request) => self.on_picture_request(request),
+            Command::ToggleDialog(dialog) => {
+                self.ui_mut().dialog = if self.ui.dialog == dialog { Dialog::None } else { dialog }
+            }
+            Command::CloseDialog => self.ui_mut().dialog = Dialog::None,
+            Command::SwitchLanguage => self.switch_language(),
+            Command::SetTheme(theme) => self.choose_theme(theme),
+            Command::DismissBanner => self.ui_mut().banner = None,
+            Command::ShowToast(message) => self.show_toast(cx, message.to_owned()),
+            Command::HideNote => self.ui_mut().toast = None,
+            Command::DragFile(is_dragging) => self.ui_mut().is_dragging_file = is_dragging,
+            Command::CloseTopmost => self.close_topmost(cx),
+
+            // `fits_small_program` keeps the other commands away from the small program.
+            _ if program::is_small() => {}
+
+            Command::ExplainEvent(seq) => self.explain_event(seq),
+            Command::VisitCause(seq) => self.seek_to_event(seq),
             Command::Fork => self.fork(),
             Command::RenameBranch(branch, name) => self.rename_branch(branch, &name),
             Command::DeleteBranch(branch) => self.delete_branch(branch),
@@ -79,7 +123,7 @@ impl App {
             Command::OpenDefaultWithWorkers(workers) => self.begin_scaled(workers),
             Command::StartScenario(config, at) => self.begin_at(*config, at),
             Command::OpenText(text) => self.apply_scenario_text(&text),
-            Command::BrowseFiles => browser::click("open-file"),
+            Command::OpenFiles(files) => files::open(files, self.emit.clone()),
             Command::OpenFile(name, bytes) => self.open_file(cx, name, bytes),
             Command::OpenSheet(name, sheet) => {
                 self.open_scenario_file(cx, name, sheet.text.into_bytes(), sheet.note)
@@ -87,33 +131,17 @@ impl App {
             Command::Columns(request) => self.on_columns_request(cx, request),
             Command::ReadFailed(name, detail) => self.show_file_error(&name, &detail),
             Command::TryPolicy(input) => self.try_policy(cx, input),
-            Command::Reset if self.ui.embed.is_some() && self.open_story_from_url(cx) => {}
-            Command::Reset => self.reset_embed_or_exercise(),
             Command::SetStudent(id) => self.set_student(&id),
             Command::Saved(request) => self.on_save_command(cx, request),
             Command::Database(request) => self.on_database_request(cx, request),
-
-            Command::Share if self.ui.mode.cluster().is_some() => {
-                self.ui_mut().dialog = Dialog::Cluster
-            }
-            Command::Share if self.ui.mode.own_raft().is_some() => self.share_own_raft(),
-            Command::Share => self.share(),
-            Command::LinkCopied(true) => {
-                self.show_toast(cx, self.ui.lang.translate(Text::Copied).to_owned())
-            }
-            Command::LinkCopied(false) => {
-                self.show_toast(cx, self.ui.lang.translate(Text::CopyFailed).to_owned())
-            }
 
             Command::Cluster(dump) => self.set_cluster_view(cx, dump),
             Command::OwnRaft(address) => self.open_own_raft(cx, address),
             Command::Build(request) => self.on_builder_request(cx, request),
             Command::Brief(request) => self.on_brief_request(cx, request),
-            Command::Game(request) => self.on_game_request(cx, request),
             Command::Jobs(request) => self.on_jobs_request(request),
             Command::Script(request) => self.on_script_request(request),
             Command::Present(request) => self.on_presentation_request(cx, request),
-            Command::Story(request) => self.on_story_request(cx, request),
             // A race compares sets of policies, called lanes, side by side.
             Command::Race(open) => self.set_race_open(open),
             Command::RaceExactPredictor => self.race_exact_predictor(),
@@ -126,14 +154,8 @@ impl App {
             // A sweep repeats the run over a range of parameter values.
             Command::Sweep(request) => self.on_sweep_request(cx, request),
 
-            Command::Select(subject) => {
-                self.pass_focus_to("subject");
-                self.close_card();
-                select(self.ui_mut(), subject);
-            }
             Command::ShowPicture(shown) => self.ui_mut().prefers_picture = Some(shown),
             Command::SetKnob(index) => self.select_knob_value(index),
-            Command::Picture(request) => self.on_picture_request(request),
             Command::ShowPanel(tab) => self.ui_mut().show_panel(tab),
             Command::PinPanel(pinned_tab) => {
                 self.set_layout(Layout { pinned_tab, ..self.ui.layout })
@@ -142,18 +164,7 @@ impl App {
             Command::SetLayout(layout) => self.set_layout(layout),
             Command::ShowDetails(is_shown) => self.show_details(is_shown),
             Command::ShowPane(pane) => self.ui_mut().pane = pane,
-            Command::ToggleDialog(dialog) => {
-                self.ui_mut().dialog = if self.ui.dialog == dialog { Dialog::None } else { dialog }
-            }
-            Command::CloseDialog => self.ui_mut().dialog = Dialog::None,
-            Command::SwitchLanguage => self.switch_language(),
-            Command::SetTheme(theme) => self.choose_theme(theme),
-            Command::DismissBanner => self.ui_mut().banner = None,
-            Command::ShowToast(message) => self.show_toast(cx, message.to_owned()),
-            Command::HideNote => self.ui_mut().toast = None,
-            Command::DragFile(is_dragging) => self.ui_mut().is_dragging_file = is_dragging,
             Command::FocusFilter => focus_event_filter(self.ui_mut()),
-            Command::CloseTopmost => self.close_topmost(cx),
         }
         self.schedule_url_update(cx);
         self.schedule_autosave(cx);
@@ -283,6 +294,8 @@ impl App {
             self.on_picture_request(PictureRequest::Dismiss);
         } else if self.ui.banner.is_some() {
             self.ui_mut().banner = None;
+        } else if program::is_small() {
+            select(self.ui_mut(), SelectedItem::System);
         } else if self.ui.presentation.is_some() {
             self.on_presentation_request(cx, PresentRequest::End)
         } else if self.frame.compared.is_some() {

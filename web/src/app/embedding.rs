@@ -2,7 +2,9 @@
 //! events to it.
 
 use super::builtin::identify_builtin;
+use super::hand_over::Request;
 use super::{App, Msg};
+use crate::shell::host_messages::HostRequest;
 use crate::shell::topbar::title;
 use crate::shell::{headline, host_messages};
 use crate::state::exercise::ActiveExercise;
@@ -14,6 +16,7 @@ use std::mem::discriminant;
 use std::rc::Rc;
 use switchyard_api::exercise::{Assignment, Design};
 use switchyard_api::link::RunLink;
+use switchyard_api::program;
 use switchyard_api::scenario::{Input, Step};
 use switchyard_text::with_language;
 use switchyard_view::embed::EmbedOptions;
@@ -21,6 +24,7 @@ use switchyard_view::embed::host_messages::{EventFeed, HostCommand};
 use switchyard_view::player::Player;
 use switchyard_view::share::ViewRequest;
 use switchyard_view::text::{Lang, Text};
+use switchyard_view::theme::Theme;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, Event, MessageEvent};
 use yew::{Context, Html, html};
@@ -37,11 +41,11 @@ pub struct Embedding {
     options: Option<EmbedOptions>,
     /// The link of the last command `vary`. The button "Reset" returns to it.
     variant: Option<String>,
-    events: EventFeed,
+    pub(super) events: EventFeed,
     /// The height last requested from the host page, in CSS pixels.
     height: u32,
-    /// Whether the event `ready` is held back until a story has been loaded.
-    owes_ready: bool,
+    /// Whether the event `ready` has been posted. It is held back until a story has been loaded.
+    pub(super) has_posted_ready: bool,
     _brief_watcher: Option<browser::ResizeWatcher>,
 }
 
@@ -68,7 +72,8 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
             (defaults.open().expect("every built-in scenario is valid"), defaults)
         }
     };
-    if let Some(source) = page_url::solution_parameter()
+    if !program::is_small()
+        && let Some(source) = page_url::solution_parameter()
         && let Some(Ok(mut exercise)) = options.exercise.as_deref().map(ActiveExercise::parse)
     {
         exercise.adopt_solution(&source);
@@ -99,7 +104,8 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &mut Player, options: &Emb
         ..requested_ui
     };
 
-    if let Some(exercise) = &ui.exercise
+    if !program::is_small()
+        && let Some(exercise) = &ui.exercise
         && exercise.design().is_some_and(|design| *design != Design::default())
         && let Ok(resumed) = Player::new(exercise.config())
     {
@@ -148,10 +154,8 @@ pub fn host_command_listener(cx: &Context<App>) -> Option<EventListener> {
     let window = browser::window()?;
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
-        match with_language(Lang::En, || host_messages::parse_request(event)) {
-            Some((id, Ok(command))) => link.send_message(Msg::HostCommand(id, command)),
-            Some((id, Err(error))) => host_messages::post_result(id, Err(error)),
-            None => {}
+        if let Some(request) = host_messages::read_request(event) {
+            link.send_message(Msg::FromHost(request));
         }
     }))
 }
@@ -174,15 +178,21 @@ pub fn playground_link_listeners(cx: &Context<App>, document: &Document) -> [Eve
 }
 
 impl App {
+    /// Answers a request from the host page, or keeps it for the playground.
+    pub(super) fn on_host_request(&mut self, cx: &Context<Self>, request: HostRequest) {
+        match request.command() {
+            command if self.must_hand_over(&command) => {
+                self.ask_for_playground(Some(Request::Host(request)));
+            }
+            Ok(command) => self.execute_host_command(cx, request.id, command),
+            Err(error) => host_messages::post_result(request.id, Err(error)),
+        }
+    }
+
     /// Executes a command from the host page and replies to request `id`.
-    pub(super) fn execute_host_command(
-        &mut self,
-        cx: &Context<Self>,
-        id: f64,
-        command: HostCommand,
-    ) {
+    fn execute_host_command(&mut self, cx: &Context<Self>, id: f64, command: HostCommand) {
         // The previous command may not have been rendered yet, and this one may replace its events.
-        self.post_events_to_host(false);
+        self.post_events_to_host();
 
         let mut result = Ok(());
         match command {
@@ -207,14 +217,9 @@ impl App {
                 self.player.finish_seek();
             }
             HostCommand::State => {}
+            HostCommand::LoadVariant(_) if program::is_small() => {}
             HostCommand::LoadVariant(link) => result = self.replace_run(link),
-            HostCommand::Theme(theme) => {
-                if let Some(options) = &mut self.embedding.options {
-                    options.theme = Some(theme);
-                }
-                self.ui_mut().theme = theme;
-                self.apply_theme();
-            }
+            HostCommand::Theme(theme) => self.follow_host_theme(theme),
             HostCommand::ApplyInput(input) if self.ui.mode.game().is_some() => {
                 result = self.try_turn(Some(*input))
             }
@@ -230,6 +235,15 @@ impl App {
             self.player.is_playing(),
         );
         host_messages::post_result(id, result.map(|()| state));
+    }
+
+    /// Shows the figure in `theme`, also after a reset.
+    pub(super) fn follow_host_theme(&mut self, theme: Theme) {
+        if let Some(options) = &mut self.embedding.options {
+            options.theme = Some(theme);
+        }
+        self.ui_mut().theme = theme;
+        self.apply_theme();
     }
 
     /// Replaces the current run with the run in `link`, and continues from the same simulated time.
@@ -343,20 +357,18 @@ impl App {
     }
 
     /// Posts the new events and the preferred height to the host page, if this page is embedded.
-    pub(super) fn post_events_to_host(&mut self, is_first_post: bool) {
-        if self.ui.embed.is_some() {
-            self.post_all(is_first_post);
+    pub(super) fn post_events_to_host(&mut self) {
+        if self.ui.embed.is_some() && self.has_rendered {
+            self.post_all();
         }
     }
 
-    fn post_all(&mut self, is_first_post: bool) {
+    fn post_all(&mut self) {
         let (Some(_), Some(options)) = (self.ui.embed, &self.embedding.options) else { return };
         // The run behind a story that is loading is not the one that the host asked for.
         if self.ui.awaited_story.is_some() {
-            self.embedding.owes_ready |= is_first_post;
             return;
         }
-        let is_first_post = is_first_post || std::mem::take(&mut self.embedding.owes_ready);
 
         let height = match self.ui.mode {
             Mode::Script(_) => editor_height(browser::window_width()),
@@ -375,7 +387,8 @@ impl App {
         }
 
         let session = self.player.session().borrow();
-        if is_first_post {
+        if !self.embedding.has_posted_ready {
+            self.embedding.has_posted_ready = true;
             host_messages::post(&[
                 ("event", "ready".into()),
                 (

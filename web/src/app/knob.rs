@@ -4,6 +4,7 @@
 use super::App;
 use crate::state::Ui;
 use crate::state::knob::{KnobState, is_same_run};
+use switchyard_api::program;
 use switchyard_api::scenario::RunConfig;
 use switchyard_view::library::OpenError;
 use switchyard_view::pictures::Contrast;
@@ -13,6 +14,10 @@ use switchyard_view::text::Text;
 
 /// Tells `player` which runs to simulate ahead: none, its own, or also a baseline.
 pub(super) fn set_up_lookahead(player: &mut Player, ui: &Ui) {
+    if program::is_small() {
+        return;
+    }
+
     player.set_records_system(ui.mode.is_designing());
     player
         .set_lookahead_enabled(ui.precomputes_run() || ui.is_system_figure(player.picture_kind()));

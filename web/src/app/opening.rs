@@ -1,6 +1,7 @@
 //! Opens what an address names: a link to a run, a built-in scenario, an exercise or a mode.
 
 use super::builtin::identify_builtin;
+use super::hand_over::{self, Request};
 use super::{App, script};
 use crate::state::cluster::ClusterDump;
 use crate::state::exercise::ActiveExercise;
@@ -11,6 +12,7 @@ use crate::state::{Banner, Command, Dialog, Mode, Ui};
 use crate::{browser, page_url, panic_report};
 use std::rc::Rc;
 use switchyard_api::link;
+use switchyard_api::program;
 use switchyard_navigation::BUILD_FRAGMENT;
 use switchyard_view::own_raft::RaftAddress;
 use switchyard_view::player::Player;
@@ -20,6 +22,11 @@ use yew::Context;
 
 /// Returns a player for the page's initial run: the run in the URL, or the opening scenario.
 pub fn initial_playground_player(ui: &mut Ui) -> Player {
+    if program::is_small() {
+        let level = level_in_address().and_then(|key| open_exercise(ui, key));
+        return level.unwrap_or_else(|| builtin_player(ui, None));
+    }
+
     follow_build_link(ui, "");
     let fragment = page_url::fragment();
     if let Some(jobs) = JobTable::from_fragment(&fragment)
@@ -63,6 +70,11 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         }
     }
 
+    builtin_player(ui, builtin_index)
+}
+
+/// Returns a player for the built-in scenario at `builtin_index`, or else for the opening one.
+pub fn builtin_player(ui: &mut Ui, builtin_index: Option<usize>) -> Player {
     let player = library::builtin_config(builtin_index.unwrap_or_else(library::opening_index))
         .and_then(|scenario| Player::new(scenario).ok());
     let mut player = player.expect("every built-in scenario is valid");
@@ -128,6 +140,9 @@ fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
 impl App {
     /// Opens the contents of the current URL. An invalid link leaves the run unchanged.
     pub(super) fn open_current_url(&mut self, cx: &Context<Self>) {
+        if program::is_small() {
+            return self.open_story_or_level_from_url(cx);
+        }
         if follow_build_link(Rc::make_mut(&mut self.ui), &self.last_fragment) {
             return;
         }
@@ -192,6 +207,22 @@ impl App {
             || self.open_run_link(&fragment))
         {
             self.schedule_url_update(cx);
+        }
+    }
+
+    /// Opens the current URL in the small program, or else asks for the playground.
+    fn open_story_or_level_from_url(&mut self, cx: &Context<Self>) {
+        self.address_timer = None;
+        if !hand_over::fits_small_program() || self.hand_over.is_waiting() {
+            return self.ask_for_playground(Some(Request::Address));
+        }
+
+        self.last_fragment = page_url::fragment();
+        if let Some(key) = level_in_address() {
+            self.leave_story();
+            self.open_level(key);
+        } else {
+            self.open_story_from_url(cx);
         }
     }
 

@@ -9,6 +9,7 @@ use crate::state::story::{Recorder, StoryEdit, StoryRequest};
 use crate::state::{Banner, Command, Dialog, Direction, Mode, Pane};
 use std::rc::Rc;
 use switchyard_api::clock::Time;
+use switchyard_api::program;
 use switchyard_text::with_language;
 use switchyard_view::actions::Verb;
 use switchyard_view::player::Player;
@@ -53,6 +54,8 @@ impl App {
             }
             StoryRequest::Move(direction) => self.move_in_story(direction),
             StoryRequest::Leave => self.leave_story(),
+            // `fits_small_program` keeps the recorder's requests away.
+            _ if program::is_small() => {}
             StoryRequest::Record => self.open_recorder(),
             StoryRequest::CloseRecorder => self.ui_mut().shows_recorder = false,
             StoryRequest::Edit(edit) => self.edit_recording(edit),
@@ -104,6 +107,7 @@ impl App {
             Ok((reading, player)) => {
                 self.adopt_story_run(player);
                 self.ui_mut().story = Some(reading);
+                self.hand_over.remember_story(&text);
                 if self.ui.embed.is_none() {
                     self.next_focus = Some("stage");
                 }
@@ -227,6 +231,7 @@ impl App {
             | Command::HideNote
             | Command::DragFile(_)
             | Command::BrowseFiles
+            | Command::OpenFiles(_)
             | Command::OpenFile(..)
             | Command::ReadFailed(..)
             | Command::Saved(_) => return false,

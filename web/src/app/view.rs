@@ -47,6 +47,7 @@ use crate::widgets::notes;
 use crate::widgets::script::halt_notice;
 use crate::widgets::stylesheet::Stylesheet;
 use std::rc::Rc;
+use switchyard_api::program;
 use switchyard_view::text::Text;
 use yew::{Callback, DragEvent, Html, classes, html};
 
@@ -65,11 +66,11 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
 
     if ui.story_address().is_some() {
         let bar = match ui.presentation {
-            Some(presentation) => {
+            Some(presentation) if !program::is_small() => {
                 html! { <><header>{ embedding::heading(scene) }</header>{ presentation_frame(scene, presentation) }</> }
             }
-            None if embed.is_some() => html! { <header>{ embedding::heading(scene) }</header> },
-            None => top_bar(scene),
+            _ if embed.is_some() => html! { <header>{ embedding::heading(scene) }</header> },
+            _ => top_bar(scene),
         };
         // The offer of an earlier run would distract from the story.
         let offer = if matches!(ui.offer, Some(Offer::File(_))) {
@@ -84,7 +85,9 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
         };
     }
 
-    if let Some(presentation) = ui.presentation {
+    if let Some(presentation) = ui.presentation
+        && !program::is_small()
+    {
         return html! {
             <div class="page" data-closer="true" data-playing={frame.playing.to_string()}>
                 <Stylesheet text={ui.selection().style()} />
@@ -111,6 +114,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
         None => mode_view(scene, active_exercise, shows_details),
     };
     let faults = match &ui.mode {
+        _ if program::is_small() => Default::default(),
         Mode::Builder(state) if overlay.is_none() => {
             [fault_bars(scene, &state.system.faults), fault_menu(scene, state)]
         }
@@ -134,7 +138,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
             if ui.mode.shows_run() && !is_level && embed.is_none_or(|embed| embed.controls) { { playback_bar(scene, faults) } }
             if embed.is_some() { { embedding::footer(scene) } }
             <p class="unseen" role="status" data-testid="aloud">{ announcement }</p>
-            if ui.shows_recorder { { ui.recorder.as_ref().map(|state| recorder(scene, state)) } }
+            if ui.shows_recorder && !program::is_small() { { ui.recorder.as_ref().map(|state| recorder(scene, state)) } }
             <Tooltip ..scene.clone() />
             { dialog(scene) }
             { banner(scene) }
@@ -157,6 +161,10 @@ fn mode_view(
     let Scene { ui, frame, .. } = scene;
     let embed = ui.embed;
     match &ui.mode {
+        Mode::Game(state) => game(scene, state),
+        _ if program::is_small() => html! {
+            <>if embed.is_some_and(|embed| embed.headline) { { headline(scene) } }{ stage(scene) }</>
+        },
         Mode::Cluster { dump, .. } => html! { <>{ cluster(scene, dump) }</> },
         Mode::OwnRaft { state, .. } => own_raft(scene, state),
         Mode::Jobs(table) => html! { <>{ jobs(scene, table) }</> },
@@ -168,7 +176,6 @@ fn mode_view(
         },
         Mode::Builder(state) => html! { <>{ builder(scene, state) }</> },
         Mode::Brief(state) => html! { <>{ brief(scene, state) }</> },
-        Mode::Game(state) => game(scene, state),
         Mode::Run if ui.shows_protocols(frame) => html! {
             <>
                 { protocols(scene) }
@@ -193,9 +200,10 @@ fn dialog(scene: &Scene) -> Html {
     match scene.ui.dialog {
         // The cluster view renders this dialog itself.
         Dialog::None | Dialog::Cluster => html! {},
+        Dialog::Menu => menu_dialog(scene),
+        _ if program::is_small() => html! {},
         Dialog::Help => help_dialog(scene),
         Dialog::Templates => templates_dialog(scene),
-        Dialog::Menu => menu_dialog(scene),
         Dialog::Scenarios => html! { <ScenarioChooser ..scene.clone() /> },
         Dialog::Editor => {
             html! { <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor"><ScenarioEditor ..scene.clone() /></Modal> }

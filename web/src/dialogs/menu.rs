@@ -6,6 +6,7 @@ use crate::widgets::dialog::Modal;
 use crate::widgets::headline::related_links;
 use crate::widgets::icons::icon;
 use crate::widgets::speed::speed_slider;
+use switchyard_api::program;
 use switchyard_browser::header_html;
 use switchyard_navigation::header;
 use switchyard_view::actions::{self, shortcut_label};
@@ -45,7 +46,7 @@ const PLAYBACK_GROUP: &[(&str, &str)] = &[
 
 /// Renders the menu. That of an embedded figure has only the playback controls.
 pub fn menu_dialog(scene: &Scene) -> Html {
-    let contents = if scene.ui.embed.is_some() {
+    let contents = if program::is_small() || scene.ui.embed.is_some() {
         html! { <>{ speed_slider(scene, "menu-speed") }{ group(scene, PLAYBACK_GROUP) }</> }
     } else {
         playground_menu(scene)

@@ -11,6 +11,7 @@ use crate::state::present::PresentRequest;
 use crate::state::story::StoryRequest;
 use crate::state::{Command, Direction, Scene};
 use crate::widgets::stylesheet::Stylesheet;
+use switchyard_api::program;
 use switchyard_view::library::opening_index;
 use switchyard_view::story::{OPENING_STORY, PROTOCOL_STORIES, Progress, Reading};
 use switchyard_view::text::Text;
@@ -30,7 +31,7 @@ pub fn story_page(scene: &Scene, announcement: &str) -> Html {
 
 fn contents(scene: &Scene, reading: &Reading, announcement: &str) -> Html {
     let lang = scene.ui.lang;
-    let drawing = if !scene.frame.protocol_frames.is_empty() {
+    let drawing = if !program::is_small() && !scene.frame.protocol_frames.is_empty() {
         replica_rings(scene)
     } else if scene.ui.shows_system(&scene.frame) {
         system::picture(scene)

@@ -16,6 +16,7 @@ use std::rc::Rc;
 use switchyard_api::cluster::{is_dump, is_manifest_name};
 use switchyard_api::import::UnsupportedFormat;
 use switchyard_api::order::Sort as _;
+use switchyard_api::program;
 use switchyard_browser::workbook;
 use switchyard_database::DatabaseContents;
 use switchyard_database::sqlite::{is_database, is_wal};
@@ -44,6 +45,9 @@ pub fn take_picked_files(event: &Event) -> Vec<File> {
 pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
     let Some(data) = event.data_transfer() else { return };
     let files = file_vec(data.files());
+    if program::is_small() {
+        return open(files, emit);
+    }
     let Some(entries) = folder::entries_if_folder_dropped(&data) else { return open(files, emit) };
     let name = files.first().map(File::name).unwrap_or_default();
     spawn_local(async move {
@@ -53,6 +57,11 @@ pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
 
 /// Opens files as a database or a cluster, or the first of them as a run.
 pub fn open(files: Vec<File>, emit: Callback<Command>) {
+    // The small program passes the files on to the playground, which comes here again.
+    if program::is_small() {
+        return emit.emit(Command::OpenFiles(files));
+    }
+
     spawn_local(async move {
         let mut first_head = None;
         for (index, file) in files.iter().enumerate().take(FILES_MAX) {

@@ -12,6 +12,7 @@ use crate::widgets::headline::{
     action_buttons, headline_bar, race_suggestion, scenario_headline_text,
 };
 use switchyard_api::ids::Seq;
+use switchyard_api::program;
 use switchyard_api::scenario::Input;
 use switchyard_api::trace::Violation;
 use switchyard_api::view::{Health, WorkerView};
@@ -37,7 +38,8 @@ pub fn headline(scene: &Scene) -> Html {
         return system::headline_bar(scene);
     }
     // `control` lists the control nodes, and `broken` is the first safety violation.
-    if scene.frame.view.metrics.resilience.is_some()
+    if !program::is_small()
+        && scene.frame.view.metrics.resilience.is_some()
         && scene.frame.view.control.is_empty()
         && scene.frame.view.broken.is_none()
     {

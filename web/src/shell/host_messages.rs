@@ -3,13 +3,32 @@
 
 use crate::browser;
 use js_sys::{Object, Reflect};
+use serde::{Deserialize, Serialize};
 use switchyard_view::embed::host_messages::{HostCommand, parse_command};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 
-/// Returns the request ID and parsed command, or `None` if `event` is not a command from the host
-/// page.
-pub fn parse_request(event: &MessageEvent) -> Option<(f64, Result<HostCommand, String>)> {
+/// A command as the host page has sent it.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct HostRequest {
+    /// The number that the reply must carry.
+    pub id: f64,
+    verb: String,
+    argument: String,
+}
+
+impl HostRequest {
+    /// Parses the command.
+    ///
+    /// # Errors
+    /// Returns an error if the verb is unknown, or the argument is invalid or too long.
+    pub fn command(&self) -> Result<HostCommand, String> {
+        parse_command(&self.verb, &self.argument)
+    }
+}
+
+/// Returns the request in `event`, or `None` if that is not a command from the host page.
+pub fn read_request(event: &MessageEvent) -> Option<HostRequest> {
     let parent = browser::window()?.parent().ok()??;
     let source = event.source()?;
     if !Object::is(&source, &parent)
@@ -24,7 +43,7 @@ pub fn parse_request(event: &MessageEvent) -> Option<(f64, Result<HostCommand, S
         return None;
     }
     let text = |name: &str| field(name).and_then(|value| value.as_string()).unwrap_or_default();
-    Some((field("id")?.as_f64()?, parse_command(&text("do"), &text("with"))))
+    Some(HostRequest { id: field("id")?.as_f64()?, verb: text("do"), argument: text("with") })
 }
 
 /// Posts a message with the given fields to the host page.

@@ -6,6 +6,7 @@ use crate::state::{Command, Scene, filter_callback};
 use switchyard_api::balance::Balance;
 use switchyard_api::place::Place;
 use switchyard_api::policy::Policy;
+use switchyard_api::program;
 use switchyard_api::queue::Queue;
 use switchyard_api::scenario::{Input, Submit};
 use switchyard_api::trace::{EventKind, PolicyFamily};
@@ -20,7 +21,7 @@ const BURST_PER_WORKER: u32 = 5;
 const BURST_MAX: u32 = 200;
 
 /// Returns whether the card lets the user change a policy.
-pub(super) fn offers_policies(scene: &Scene) -> bool {
+pub fn offers_policies(scene: &Scene) -> bool {
     scene.frame.side.lane().is_none()
         && families(&scene.frame).into_iter().any(|family| offers(scene, family))
 }
@@ -54,7 +55,8 @@ fn offers(scene: &Scene, family: PolicyFamily) -> bool {
 }
 
 fn selector(scene: &Scene, family: PolicyFamily) -> Option<Html> {
-    if !offers(scene, family) {
+    // The small program has few policies, so it opens the playground for this card.
+    if program::is_small() || !offers(scene, family) {
         return None;
     }
     let view = &scene.frame.view;

@@ -10,6 +10,7 @@ use crate::state::Ui;
 use crate::state::action::part_command;
 use crate::state::knob::KnobComparison;
 use crate::widgets::reconcile::{RenderedElement, reconcile_children};
+use switchyard_api::program;
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, svg_number};
 use switchyard_view::frame::{Frame, StageSide};
@@ -124,7 +125,10 @@ impl Drawing {
                 canvas.interaction.selected = None;
             }
         }
-        let comparison = if ui.picture_kind(frame) == PictureKind::Cluster || rival.is_some() {
+        let comparison = if program::is_small()
+            || ui.picture_kind(frame) == PictureKind::Cluster
+            || rival.is_some()
+        {
             None
         } else {
             knob.comparison.as_deref()
@@ -133,7 +137,7 @@ impl Drawing {
         // Colours are written as CSS variables, so that they follow the theme.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
         let height = canvas.area.height.max(match comparison {
-            _ if rival.is_some() => {
+            _ if !program::is_small() && rival.is_some() => {
                 let excess = draw_raced(&mut svg, picture, &canvas) - canvas.area.height;
                 self.make_space_below(excess.max(0.0).ceil());
                 canvas.area.height

@@ -117,6 +117,8 @@ pub enum Command {
     OpenDefaultWithWorkers(u16),
     /// Parses and starts a scenario.
     OpenText(String),
+    /// Reads the files that the user has picked or dropped, and opens them.
+    OpenFiles(Vec<web_sys::File>),
     /// Opens a file, given its name and bytes.
     OpenFile(String, Vec<u8>),
     /// Runs the table on a worksheet, given the workbook's name and the sheet.

@@ -11,6 +11,7 @@ use super::ui::{Banner, Ui};
 use switchyard_api::ids::Seq;
 use switchyard_api::link::RunLink;
 use switchyard_api::order::CollectOrdered as _;
+use switchyard_api::program;
 use switchyard_api::session::{ReplayDivergence, Session};
 use switchyard_api::subject::PictureKind;
 use switchyard_view::frame::Frame;
@@ -155,7 +156,10 @@ pub fn open_fragment(fragment: &str) -> Result<LoadedLink, String> {
 /// everything else.
 pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
     let session = player.session().borrow();
-    let param = |key: &str| request.params.get(key).map(String::as_str);
+    // The small program opens only links that have none of these parameters.
+    let param = |key: &str| {
+        if program::is_small() { None } else { request.params.get(key).map(String::as_str) }
+    };
     let tab = param("tab").and_then(Tab::from_key);
     let jobs = param("jobs")
         .and_then(|rules| JobTable::from_config(session.config(), rules, param("practice")));

@@ -19,6 +19,7 @@ use std::ops::Range;
 use std::rc::Rc;
 use switchyard_api::ids::Seq;
 use switchyard_api::predicate::EventCategory;
+use switchyard_api::program;
 use switchyard_api::scenario::RunConfig;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
@@ -203,7 +204,7 @@ impl Ui {
     /// Returns the overlay that covers the mode. An overlay is hidden while the run is, so a race
     /// that is opened behind the job table appears when the table is closed.
     pub fn overlay<'a>(&'a self, frame: &'a Frame) -> Option<Overlay<'a>> {
-        if !self.mode.shows_run() {
+        if program::is_small() || !self.mode.shows_run() {
             return None;
         }
         let race = self.race.as_ref().map(Overlay::Race);
@@ -290,7 +291,8 @@ impl Ui {
     /// Returns whether the stage can show a topic-specific picture. Figures with `views=stage`
     /// always expect the whole cluster.
     pub fn has_picture(&self, frame: &Frame) -> bool {
-        frame.picture_kind != PictureKind::Cluster
+        !program::is_small()
+            && frame.picture_kind != PictureKind::Cluster
             && (self.mode.editor().is_some()
                 || self.embed.is_none_or(|embed| embed.starts_with_picture))
     }
@@ -319,7 +321,7 @@ impl Ui {
 
     /// Returns whether the stage shows `frame` as a system of tiers.
     pub fn shows_system(&self, frame: &Frame) -> bool {
-        self.picture_kind(frame) == PictureKind::System
+        !program::is_small() && self.picture_kind(frame) == PictureKind::System
     }
 
     /// Returns whether the page is an embedded figure of a system, which charts the whole run and
@@ -425,7 +427,8 @@ impl Ui {
         if !self.mode.shows_run() || keeps_builder {
             return;
         }
-        if let Some(exercise) = &self.exercise
+        if !program::is_small()
+            && let Some(exercise) = &self.exercise
             && let Some(design) = exercise.design()
         {
             let old = self.mode.brief().map(Rc::as_ref);
@@ -435,6 +438,8 @@ impl Ui {
             self.exercise.as_ref().and_then(|it| GameState::new(&it.assignment))
         {
             self.mode = Mode::Game(Rc::new(state));
+        } else if program::is_small() {
+            self.mode = Mode::Run;
         } else {
             let editor = EditorState::for_run(&Model::new(config), self.exercise.as_deref());
             self.mode = editor.map_or(Mode::Run, Mode::Script);

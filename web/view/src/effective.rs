@@ -8,6 +8,7 @@
 mod tests;
 
 use std::cell::LazyCell;
+use switchyard_api::program;
 use switchyard_api::scenario::model::{Model, PolicyKey};
 use switchyard_api::scenario::{
     Input, Policies, RunConfig, Scenario, ScenarioError, override_pairs,
@@ -71,6 +72,10 @@ pub fn config_for_input(
     session: &Session,
     input: &Input,
 ) -> Option<Result<RunConfig, ScenarioError>> {
+    if program::is_small() {
+        return None;
+    }
+
     let model = session.model();
     let current = model.main_policies();
     let mut changed = current.clone();

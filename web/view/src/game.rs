@@ -93,6 +93,11 @@ impl Game {
         !self.turns.is_empty()
     }
 
+    /// Returns the move of each turn, or `None` where the player let time go on.
+    pub fn choices(&self) -> Vec<Option<Input>> {
+        self.turns.iter().map(|turn| turn.input.clone()).collect()
+    }
+
     /// Returns the moves with the times at which they take effect.
     pub fn moves(&self) -> Vec<Step> {
         let mut moves = Vec::new();

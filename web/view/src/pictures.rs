@@ -59,6 +59,7 @@ use crate::text::Lang;
 use crate::wording::caption::StageCaption;
 use comparison::RunPair;
 use metric_reader::{Metric, MetricReader};
+use switchyard_api::program;
 use switchyard_api::scenario::RunConfig;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
@@ -115,6 +116,7 @@ impl Picture {
     /// Returns the picture for a topic. The cluster picture can draw any scenario.
     pub fn of_kind(kind: PictureKind) -> Self {
         match kind {
+            _ if program::is_small() => cluster::PICTURE,
             PictureKind::Queue => queue::PICTURE,
             PictureKind::Balance => balance::PICTURE,
             PictureKind::Ring => ring::PICTURE,

@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use switchyard_api::link::RunLink;
 use switchyard_api::order::sort_by_key;
 use switchyard_api::predicate::Predicate;
+use switchyard_api::program;
 use switchyard_api::session::ReplayDivergence;
 use switchyard_text::{Message, with_bilingual_error};
 
@@ -61,6 +62,13 @@ pub struct ViewRequest {
     pub embed: Option<EmbedLayout>,
 }
 
+impl ViewRequest {
+    /// Returns whether the request has nothing but a speed and stop conditions.
+    pub fn is_about_playback_only(&self) -> bool {
+        self.params.keys().all(|key| key == SPEED_PARAM || key.starts_with(STOP))
+    }
+}
+
 /// Opens the run that a URL fragment describes, with its policy race, stop conditions and speed.
 ///
 /// # Errors
@@ -69,7 +77,7 @@ pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
     let mut run_link = with_bilingual_error(|| RunLink::decode(fragment))?;
     let link = &mut run_link.link;
     let params = std::mem::take(&mut link.view);
-    let lanes = std::mem::take(&mut link.lanes);
+    let lanes = if program::is_small() { Vec::new() } else { std::mem::take(&mut link.lanes) };
     // The scenario settings that each lane overrides, other than the section `policies`.
     let mut overrides = std::mem::take(&mut link.lane_sets).into_iter();
     let mut player = Player::open(run_link).map_err(Message::verbatim)?;

@@ -12,7 +12,7 @@ mod recording;
 mod tests;
 
 pub use file::{STEPS_MAX, Story, StoryStep, TEXT_CHARS_MAX};
-pub use reading::{Limits, Progress, Reading};
+pub use reading::{Bookmark, Limits, Progress, Reading};
 pub use recording::{Recording, Trigger};
 
 use crate::frame::Frame;

@@ -476,7 +476,7 @@ pub fn policy_name_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static s
             Balance::entry_at(index).map_or("", |entry| policy_name::<Balance>(lang, entry))
         }
         PolicyFamily::Predict => {
-            Predict::TABLE.get(index).map_or("", |entry| policy_name::<Predict>(lang, entry))
+            Predict::table().get(index).map_or("", |entry| policy_name::<Predict>(lang, entry))
         }
     }
 }

@@ -36,7 +36,7 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
     }
 
     fn visit_str<E: de::Error>(self, key: &str) -> Result<Policy<F>, E> {
-        if key == script::KEY && F::SCRIPTED.is_some() {
+        if key == script::KEY && F::script_support().is_some() {
             return Err(E::custom(phrase!(
                 "a script needs its source: {script: {source: ...}}",
                 "脚本需要源代码：{script: {source: ...}}"
@@ -58,7 +58,7 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
             Policy::new(full_key)
         };
         Policy::new(key).or_else(normalized).or_else(abbreviated).ok_or_else(|| {
-            let valid_keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
+            let valid_keys: Vec<_> = F::table().iter().map(|entry| entry.key).collect();
             let did_you_mean = suggestion::<F>(key, &valid_keys);
             let key = truncate_for_message(key);
             if valid_keys.is_empty() {
@@ -112,12 +112,12 @@ fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> String {
     // Prefer the policy that lists the parameter earliest, since it matters most there.
     let position =
         |entry: &Entry<F::Object>| entry.params.iter().position(|param| param.key == lower);
-    let with_param = F::TABLE
+    let with_param = F::table()
         .iter()
         .filter_map(|entry| Some((position(entry)?, entry)))
         .min_by_key(|(position, _)| *position);
     let labelled = || {
-        F::TABLE.iter().find(|entry| !entry.params.is_empty() && LABELS.contains(&lower.as_str()))
+        F::table().iter().find(|entry| !entry.params.is_empty() && LABELS.contains(&lower.as_str()))
     };
     let Some((position, entry)) = with_param.or_else(|| Some((0, labelled()?))) else {
         return String::new();
@@ -166,7 +166,7 @@ impl<'de, F: Family> DeserializeSeed<'de> for Params<F> {
     /// Deserializes the parameters, or a script. A script is compiled here, so its errors have a
     /// source position wherever a policy can appear.
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Policy<F>, D::Error> {
-        let scripted = match F::SCRIPTED {
+        let scripted = match F::script_support() {
             Some(scripted) if self.0.script.is_some() => scripted,
             _ => return deserializer.deserialize_any(self),
         };

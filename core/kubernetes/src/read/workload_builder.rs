@@ -85,9 +85,9 @@ impl WorkloadBuilder {
         let name = format!("{}/{}/{}", key.namespace, key.kind.to_lowercase(), key.name);
         let is_stateful = controller_for_kind(&key.kind) == Controller::Stateful;
         for ordinal in (owner.first_ordinal..).filter(|ordinal| !self.ordinals.contains(ordinal)) {
-            let spec = if let Some(model) = &self.outdated
-                && ordinal < owner.first_updated()
-            {
+            let outdated =
+                if ordinal < owner.first_updated() { self.outdated.as_ref() } else { None };
+            let spec = if let Some(model) = outdated {
                 Some(owner.outdated_spec(model, ordinal))
             } else {
                 owner.next_spec(

@@ -17,6 +17,7 @@ use crate::session::{AdvanceOutcome, Session, Watch};
 use crate::{builtin, link::packing};
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
+use switchyard_base::program;
 use switchyard_scenario::{AddedScenarioKeys, RunConfig, Scenario, Step, override_pairs};
 use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Predicate;
@@ -56,19 +57,22 @@ pub struct Assignment {
 impl Assignment {
     /// Returns the built-in exercise named `key`.
     pub fn builtin(key: &str) -> Option<Self> {
-        let (key, text) = CODE_EXERCISES
-            .iter()
-            .chain(EXERCISES)
-            .chain(BRIEFS)
-            .chain(LEVELS)
-            .find(|(entry_key, _)| *entry_key == key)?;
+        let tables: &[&[(&str, &str)]] = if program::is_small() {
+            &[LEVELS]
+        } else {
+            &[CODE_EXERCISES, EXERCISES, BRIEFS, LEVELS]
+        };
+        let (key, text) =
+            tables.iter().copied().flatten().find(|(entry_key, _)| *entry_key == key)?;
         let file = ExerciseFile::parse(text).ok()?;
         let Rules { exercise, additions, brief, .. } =
-            file.to_rules(key, builtin::ALL_SCENARIOS).ok()?;
+            file.to_rules(key, builtin::scenarios()).ok()?;
         let level = Level::new(&file, &exercise.scenario).ok()?;
         let mut assignment = Self { brief, level, ..Self::from_parts(exercise, additions, file) };
         // `write` is the role (kind of policy) of the script that the student must write.
-        if let Some(role) = assignment.file.write {
+        if let Some(role) = assignment.file.write
+            && !program::is_small()
+        {
             assignment.coding =
                 Some(CodeExerciseRules::new(role, &assignment.file, &assignment.config()).ok()?);
         }
@@ -125,7 +129,7 @@ impl Assignment {
                 "练习至多 {TEXT_MAX} 字节"
             ));
         }
-        if Self::is_key(trimmed) {
+        if program::is_small() || Self::is_key(trimmed) {
             let key = hint::truncate_for_message(trimmed);
             return Self::builtin(trimmed)
                 .ok_or_else(|| localise!("there is no exercise {key:?}", "没有练习“{key}”"));
@@ -175,7 +179,7 @@ impl Assignment {
     pub fn new(mut file: ExerciseFile) -> Result<Self, String> {
         custom::normalize_and_check(&mut file)?;
         let Rules { exercise, additions, brief, .. } =
-            file.to_rules(CUSTOM_KEY, builtin::ALL_SCENARIOS)?;
+            file.to_rules(CUSTOM_KEY, builtin::scenarios())?;
         let config = RunConfig::new(exercise.scenario.clone(), additions);
         let coding =
             file.write.map(|role| CodeExerciseRules::new(role, &file, &config)).transpose()?;

@@ -218,7 +218,7 @@ impl Attempt {
     pub fn rule_key(&self) -> &'static str {
         // A family is the table of all policies of one kind.
         fn key<F: Family>(index: u8) -> &'static str {
-            F::TABLE.get(usize::from(index)).map_or(F::NAME, |entry| entry.key)
+            F::table().get(usize::from(index)).map_or(F::NAME, |entry| entry.key)
         }
         match self.why.rule {
             Rule::Queue(index) => key::<Queue>(index),

@@ -14,6 +14,7 @@ use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_base::ids::Seq;
+use switchyard_base::program;
 use switchyard_scenario::{
     AddedScenarioKeys, Policies, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,
 };
@@ -165,6 +166,15 @@ impl LinkPayload {
         }
     }
 
+    /// Returns whether the link says more about its run than the key of a built-in scenario. The
+    /// small program cannot check such a link.
+    fn needs_checks(&self, tree: &BranchTree) -> bool {
+        self.scenario.is_some()
+            || !self.additions.is_empty()
+            || !self.lanes.is_empty()
+            || tree.branches.iter().any(|branch| !branch.inputs.is_empty())
+    }
+
     /// Takes the branches and checks that they form a valid tree.
     fn tree(&mut self) -> Result<BranchTree, LinkError> {
         let mut branches = Vec::new();
@@ -251,6 +261,9 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
     };
     let mut packed = from_text::<LinkPayload>(&json).map_err(invalid_content)?.migrated(format)?;
     let tree = packed.tree()?;
+    if program::is_small() && packed.needs_checks(&tree) {
+        return fail(localise!("the link needs the playground", "此链接需要完整的演练场"));
+    }
 
     let scenario = match (packed.scenario, packed.builtin) {
         (Some(scenario), _) => scenario,

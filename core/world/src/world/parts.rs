@@ -28,6 +28,7 @@ use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::program;
 use switchyard_policies::queue::Item;
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{self as scenario, Input, Shared};
@@ -51,6 +52,11 @@ impl Parts {
     /// Every part.
     pub const ALL: Self =
         Self::NONE.with_resilience().with_containers().with_elasticity().with_batch();
+
+    /// Returns the parts that this program has: all of them, or none in the site's small program.
+    pub fn of_program() -> Self {
+        if program::is_small() { Self::NONE } else { Self::ALL }
+    }
 
     /// Adds requests and supervision, and also containers, because healing may drain a node.
     #[must_use]
@@ -114,7 +120,10 @@ impl Parts {
     }
 
     /// Checks that `input` needs no missing part.
-    pub(super) fn check_input(&self, input: &Input) -> Result<(), String> {
+    ///
+    /// # Errors
+    /// Returns an error that names the missing part.
+    pub fn check_input(&self, input: &Input) -> Result<(), String> {
         if input.resilience_key().is_some() {
             self.require_resilience()?;
         } else if is_service_input(input) {

@@ -96,6 +96,18 @@ pub struct EventFeed {
 }
 
 impl EventFeed {
+    /// Creates a feed for `player` that has sent every event before `first_unsent`.
+    pub fn resume(player: &Player, first_unsent: Seq) -> Self {
+        let session = player.session().borrow();
+        let position = session.world().next_seq();
+        Self { source: (player.run_id(), session.revision()), position, first_unsent }
+    }
+
+    /// Returns the number of the first event that has not been sent.
+    pub fn first_unsent(&self) -> Seq {
+        self.first_unsent
+    }
+
     /// Returns the events up to the playhead that have not been sent, as NDJSON. Only the newest
     /// `EVENTS_MAX` events are included.
     pub fn take_lines(&mut self, player: &Player) -> String {

@@ -7,6 +7,7 @@ use crate::frame::Frame;
 use crate::layout::map_zoom::{MapZoom, ZoomStep};
 use crate::text::{Lang, Text};
 use crate::wording::message::describe_route;
+use serde::{Deserialize, Serialize};
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::ReplicaSet;
 use switchyard_api::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
@@ -142,7 +143,8 @@ pub(super) fn baseline_style() -> Style {
 }
 
 /// The effect of clicking a part of a picture.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(into = "String", try_from = "String")]
 pub enum ClickAction {
     /// Opens the card or the inspector of a worker, where it can be crashed or slowed.
     Worker(NodeId),
@@ -174,6 +176,21 @@ pub enum ClickAction {
     Tier(usize),
     /// Selects the edge with this index in a system's topology.
     Edge(usize),
+}
+
+impl From<ClickAction> for String {
+    fn from(action: ClickAction) -> Self {
+        action.token()
+    }
+}
+
+impl TryFrom<String> for ClickAction {
+    type Error = String;
+
+    /// Parses a token, and returns it as the error if it names no part.
+    fn try_from(token: String) -> Result<Self, String> {
+        Self::parse(&token).ok_or(token)
+    }
 }
 
 impl ClickAction {

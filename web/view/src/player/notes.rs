@@ -2,6 +2,7 @@
 //! Computing them reads every task, so they are reused until the policies may have changed.
 
 use std::rc::Rc;
+use switchyard_api::program;
 use switchyard_api::scenario::Note;
 use switchyard_api::session::Session;
 
@@ -15,6 +16,10 @@ pub(super) struct NotesCache {
 
 impl NotesCache {
     pub fn get(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
+        if program::is_small() {
+            return Rc::default();
+        }
+
         let scenario = session.model();
         let inputs = session.inputs();
         let now = session.now();

@@ -6,6 +6,7 @@ use crate::frame::Frame;
 use crate::pictures::ClickAction;
 use crate::quorum::{is_participating, reaches_majority, uses_lease_election};
 use crate::text::Lang;
+use serde::{Deserialize, Serialize};
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::Role;
 use switchyard_api::ids::{Seq, TaskId};
@@ -26,7 +27,7 @@ const SEARCHED_TASKS_MAX: usize = 1_000;
 pub(super) const PLACEHOLDERS: [&str; 3] = ["leader", "candidate", "task"];
 
 /// The point in a run at which a step's sentence is shown.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Stop {
     pub at: Time,
     /// The first event that has not happened yet.

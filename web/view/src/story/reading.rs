@@ -8,6 +8,7 @@ use super::plan::{PLACEHOLDERS, Search, Stop, later};
 use crate::pictures::{ClickAction, Parts};
 use crate::player::Player;
 use crate::text::{Lang, Text};
+use serde::{Deserialize, Serialize};
 use std::mem::discriminant;
 use std::rc::Rc;
 use switchyard_api::clock::{Duration, Time};
@@ -28,7 +29,7 @@ pub struct Limits<'a> {
 }
 
 /// The state of a reading.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Progress {
     /// The run waits at a step, and its sentence is shown.
     Telling,
@@ -67,6 +68,18 @@ pub struct Reading {
     refusal: Option<String>,
 }
 
+/// A reader's place in a story, without the story and its run. The fields are those of [`Reading`].
+#[derive(Serialize, Deserialize)]
+pub struct Bookmark {
+    progress: Progress,
+    stops: Vec<Stop>,
+    target: Stop,
+    interferences: Vec<usize>,
+    pending: Option<Vec<Step>>,
+    is_answered: bool,
+    refusal: Option<String>,
+}
+
 impl Reading {
     /// Opens `source` at its first step, with a player that is paused there.
     ///
@@ -93,6 +106,34 @@ impl Reading {
             Some(obstacle) => Err(obstacle),
             None => Ok((reading, player)),
         }
+    }
+
+    /// Returns the reader's place.
+    pub fn bookmark(&self) -> Bookmark {
+        let Self { progress, stops, target, interferences, pending, is_answered, refusal, .. } =
+            self.clone();
+        Bookmark { progress, stops, target, interferences, pending, is_answered, refusal }
+    }
+
+    /// Continues at `bookmark`, which another reading of this story made while its run was as that
+    /// of `player` is now.
+    pub fn resume(&mut self, bookmark: Bookmark, player: &Player) {
+        let Bookmark { progress, stops, target, interferences, pending, is_answered, refusal } =
+            bookmark;
+        let (input_count, revision) = history_of(player);
+        *self = Self {
+            address: Rc::clone(&self.address),
+            story: Rc::clone(&self.story),
+            progress,
+            stops,
+            target,
+            interferences,
+            pending,
+            is_answered,
+            input_count,
+            revision,
+            refusal,
+        };
     }
 
     /// Returns the state of the reading.
