@@ -1,5 +1,5 @@
 //! Recovery and traffic on links of 10 Mbit/s, which a full store needs several election timeouts
-//! to cross. With `--nocapture`, the tests print the figures of the manual.
+//! to cross. With `--nocapture`, the tests print the figures of the contributors' book.
 
 use super::PROTOCOLS;
 use super::network::{MILLISECOND, Network, SECOND};
