@@ -1,5 +1,5 @@
 //! The examples of the README, the manual and the contributors' book. A chapter's code blocks run
-//! in order, in an empty folder.
+//! in order, in a folder that has only `node.py`, the library that the tutorial of nodes links to.
 //!
 //! | block | what happens |
 //! | --- | --- |
@@ -57,6 +57,8 @@ fn example_failures(chapter: &Path) -> Vec<String> {
         Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual").join(chapter.file_stem().unwrap());
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
+    let node_library = repository().join("static/manual/nodes/python/node.py");
+    fs::copy(node_library, folder.join("node.py")).unwrap();
 
     let mut failures = Vec::new();
     let mut output = String::new();
