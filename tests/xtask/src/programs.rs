@@ -33,6 +33,8 @@ pub enum Profile {
 pub enum Program {
     /// The playground, the page that runs scenarios.
     Page,
+    /// The part of the playground that shows the cluster picture, the opening story and the game.
+    Small,
     /// The laboratory, the page that checks histories and runs experiments.
     Lab,
     /// The web workers of the playground and the laboratory.
@@ -51,8 +53,9 @@ pub enum Program {
 
 impl Program {
     /// All wasm programs.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Page,
+        Self::Small,
         Self::Lab,
         Self::Engine,
         Self::Interpreter,
@@ -66,6 +69,7 @@ impl Program {
     pub fn package(self) -> &'static str {
         match self {
             Self::Page => "switchyard-web",
+            Self::Small => "switchyard-small",
             Self::Lab => "switchyard-lab",
             Self::Engine => "switchyard-engine",
             Self::Interpreter => "switchyard-script-wasm",
@@ -90,7 +94,7 @@ impl Program {
     }
 
     fn is_binary(self) -> bool {
-        matches!(self, Self::Page | Self::Lab | Self::Engine)
+        matches!(self, Self::Page | Self::Small | Self::Lab | Self::Engine)
     }
 
     fn cargo_profile(self, profile: Profile) -> &'static str {

@@ -60,7 +60,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     }
 
     println!(
-        "Next come its worker and its interpreter, the lessons, the laboratory and the ES module."
+        "Next come its worker and its interpreter, the small program, the lessons, the laboratory and the ES module."
     );
     match site::build(root, Profile::Dev) {
         Ok(()) => {

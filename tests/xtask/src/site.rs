@@ -74,8 +74,8 @@ impl Site {
         Ok(Self { root: root.to_owned(), folder: folder.to_owned(), profile })
     }
 
-    /// Writes the page of the playground (the interactive simulator), without its web worker and
-    /// its interpreter of scripted policies.
+    /// Writes the page of the playground (the interactive simulator), without its web worker, its
+    /// interpreter of scripted policies and the small program.
     ///
     /// # Errors
     /// Returns an error if the program does not compile.

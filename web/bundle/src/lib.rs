@@ -6,6 +6,7 @@ pub mod packed; // LZMA2-compressed copies of the programs.
 pub mod page;
 pub mod entry_pages;
 pub mod playground; // The simulator's main page.
+pub mod landing; // The early download of the small program.
 pub mod quickjs; // The engine of students' Raft nodes.
 pub mod lab; // The page for experiments and operation histories.
 pub mod module; // The simulator as an ES module.

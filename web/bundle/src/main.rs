@@ -9,8 +9,8 @@ use std::{
 use anyhow::{Context, Result, ensure};
 use clap::{Parser, ValueEnum};
 use switchyard_bundle::{
-    bind::generate_bindings, lab, module, offline, playground, preview_tags, quickjs, single_file,
-    sizes::Sizes,
+    bind::generate_bindings, lab, landing, module, offline, playground, preview_tags, quickjs,
+    single_file, sizes::Sizes,
 };
 use xtask::{
     files::list_files,
@@ -28,7 +28,7 @@ struct Arguments {
 
 #[derive(Clone, Copy, ValueEnum)]
 enum Part {
-    /// The playground, without its worker
+    /// The playground, without its worker and the small program
     Page,
     /// All programs with their pages
     Programs,
@@ -50,7 +50,7 @@ fn main() -> Result<()> {
         .context("the bundler lies in web/bundle")?;
 
     match part {
-        Part::Page => playground::write_page(root, &site, profile, Program::Engine.package()),
+        Part::Page => playground::write_page(root, &site, profile, Program::Engine.package(), None),
         Part::Programs => write_programs(root, &site, profile),
         Part::Site => {
             write_programs(root, &site, profile)?;
@@ -58,6 +58,7 @@ fn main() -> Result<()> {
             quickjs::append_licence(&site)?;
             fs::copy(root.join("static/font/LICENSE-OFL"), site.join("LICENSE-OFL"))?;
             preview_tags::write(&site)?;
+            landing::name_programs(&site)?;
             // The template for exporting a figure as one self-contained HTML file.
             single_file::write(root, &site, profile)?;
             offline::write(root, &site)?;
@@ -65,6 +66,7 @@ fn main() -> Result<()> {
         }
         Part::Books => {
             preview_tags::write(&site)?;
+            landing::name_programs(&site)?;
             offline::write(root, &site)
         }
         Part::Module => module::write(root, &site, profile),
@@ -84,7 +86,8 @@ fn main() -> Result<()> {
 
 fn write_programs(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     let engine = playground::write_engine(root, site, profile)?;
-    playground::write_page(root, site, profile, &engine.name)?;
+    let small = playground::write_program(root, site, profile, Program::Small)?;
+    playground::write_page(root, site, profile, &engine.name, Some(&small))?;
     lab::write(root, site, &generate_bindings(root, profile, Program::Lab)?, &engine)?;
     generate_bindings(root, profile, Program::Codecs)?.write(&site.join("codecs"), "codecs")?;
     generate_bindings(root, profile, Program::Questions)?

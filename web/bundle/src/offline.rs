@@ -198,12 +198,16 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
     };
 
     // A door is an entry page, the engine is the program of the web workers, and `lab` is the
-    // site's second application, the laboratory.
+    // site's second application, the laboratory. `program` has what the doors need besides their
+    // wasm. It includes the playground's glue, because they start the playground whenever its wasm
+    // is in any cache.
     let group = |name: &str| match name {
         _ if ENTRY_PAGES.contains(&name) => "doors",
         _ if name.ends_with(INTERPRETER_SUFFIX) => "script",
         _ if name.starts_with(quickjs::FILE_PREFIX) => "quickjs",
         _ if name.starts_with(Program::Engine.package()) => "engine",
+        _ if name.starts_with(Program::Small.package()) => "small",
+        _ if name.starts_with(Program::Page.package()) && name.ends_with(".wasm") => "playground",
         SINGLE_FILE_TEMPLATE => "single",
         _ if IDLE_CACHED.iter().any(|folder| name.starts_with(folder)) => "rare",
         lab::ENTRY_PAGE => "labDoor",
@@ -220,6 +224,8 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
     let mut groups: BTreeMap<_, String> = [
         "shared",
         "program",
+        "playground",
+        "small",
         "doors",
         "engine",
         "single",
@@ -315,6 +321,8 @@ mod tests {
             file("play/index.html", "../boot.js ../icon.png"),
             file("questions/questions_bg.wasm", ""),
             file("quickjs-0a1b_bg.wasm", ""),
+            file("switchyard-small.wasm", ""),
+            file("switchyard-web.js", ""),
             file("switchyard-web.wasm", ""),
             file("switchyard-engine.wasm", ""),
             file("switchyard-engine_script.wasm", ""),
@@ -325,9 +333,9 @@ mod tests {
             text.split(['"', ' ', '\n']).filter(|part| part.contains(['.', ':'])).collect();
         let expected =
             "doors: embed/index.html play/index.html en: learn/en/a.html engine: switchyard-engine.wasm lab: lab/page.wasm
-            labDoor: lab/index.html module: module/switchyard.js program: boot.js switchyard-web.wasm
+            labDoor: lab/index.html module: module/switchyard.js playground: switchyard-web.wasm program: boot.js switchyard-web.js
             questions: questions/questions_bg.wasm quickjs: quickjs-0a1b_bg.wasm rare: clip/clip.js script: switchyard-engine_script.wasm shared: index.html icon.png single: embed/offline.tpl
-            zh: zh/index.html";
+            small: switchyard-small.wasm zh: zh/index.html";
         assert_eq!(names, expected.split_whitespace().collect::<Vec<_>>());
         // The SHA-256 digest of an empty file.
         assert!(

@@ -1,6 +1,6 @@
-//! Writes LZMA2-compressed copies of the site's two large wasm programs (the playground app and the
-//! engine), and their decoder. Only the published site has them; the page's JavaScript loader falls
-//! back to the uncompressed program if a host does not serve them.
+//! Writes LZMA2-compressed copies of the site's large wasm programs (the playground, the small
+//! program and the engine), and their decoder. Only the published site has them; the page's
+//! JavaScript loader falls back to the uncompressed program if a host does not serve them.
 
 use std::{fs, path::Path};
 

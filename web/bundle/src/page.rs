@@ -26,20 +26,28 @@ const LOADER: &str = "loader";
 const UNPACKER_PLACEHOLDER: &str = "const UNPACKER = \"\";";
 /// The URL of the web worker's script in the source page.
 const WORKER_URL: &str = "\"./switchyard-engine_loader.js\"";
+/// The modules of the page's start script, each after those that it imports.
+const START_MODULES: [&str; 7] =
+    ["unpack.js", "download.js", "choice.js", "notice.js", "poster.js", "waiting.js", "start.js"];
 
-/// Writes the page's assets into `site` and returns its HTML. `worker` is the prefix of the web
-/// worker's file names, and `unpacker` is the name of the wasm decompressor.
+/// The wasm programs that the page names.
+pub struct Programs<'a> {
+    /// The playground.
+    pub playground: &'a WrittenProgram,
+    /// The small program, if it has been built.
+    pub small: Option<&'a WrittenProgram>,
+    /// The prefix of the web worker's file names.
+    pub engine: &'a str,
+    /// The file name of the wasm decompressor, if the programs have packed copies.
+    pub unpacker: Option<&'a str>,
+}
+
+/// Writes the page's assets into `site` and returns its HTML.
 ///
 /// # Errors
 /// Returns an error if a file is missing or the page has an unsupported Trunk directive.
-pub fn write(
-    root: &Path,
-    site: &Path,
-    program: &WrittenProgram,
-    worker: &str,
-    unpacker: Option<&str>,
-) -> Result<String> {
-    let WrittenProgram { name: program, bytes } = program;
+pub fn write(root: &Path, site: &Path, programs: &Programs<'_>) -> Result<String> {
+    let Programs { playground, small, engine, unpacker } = *programs;
     let sources = root.join(SOURCES);
     let read = |file: &str| {
         fs::read_to_string(sources.join(file)).with_context(|| format!("cannot read {file}"))
@@ -51,14 +59,9 @@ pub fn write(
         Ok(name)
     };
 
-    let start = write_hashed(
-        "start.js",
-        bundle_loader(
-            root,
-            &["unpack.js", "download.js", "poster.js", "waiting.js", "start.js"],
-            unpacker,
-        )?,
-    )?;
+    let start = write_hashed("start.js", bundle_loader(root, &START_MODULES, unpacker)?)?;
+    let attributes = program_attributes("data", playground)
+        + &small.map(|small| program_attributes("data-small", small)).unwrap_or_default();
 
     let mut styles = String::new();
     let page = replace_marked(&read("index.html")?, |tag| {
@@ -79,8 +82,7 @@ pub fn write(
             }
             (Some("rust"), _) if attribute(tag, "data-type") == Some("worker") => String::new(),
             (Some("rust"), _) => format!(
-                "<script type=\"module\" src=\"./{start}\" data-script=\"./{program}.js\" data-wasm=\"./{program}_bg.wasm\" \
-                 data-bytes=\"{bytes}\" data-gallery></script>"
+                "<script type=\"module\" src=\"./{start}\"{attributes} data-gallery></script>"
             ),
             (None, Some(script)) => {
                 format!(
@@ -109,7 +111,7 @@ pub fn write(
     );
     let page = minify_script(&strip_comments(&page, "<!--", "-->"))
         .replace(NONCE, "")
-        .replace(WORKER_URL, &format!("\"./{worker}_loader.js\""));
+        .replace(WORKER_URL, &format!("\"./{engine}_loader.js\""));
     Ok(page
         .replacen("<script", &preloads, 1)
         .replace("</head>", &format!("<link rel=\"stylesheet\" href=\"./{styles}\"/></head>")))
@@ -137,6 +139,14 @@ pub fn bundle_loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> R
         UNPACKER_PLACEHOLDER,
         &format!("const UNPACKER = \"{}\";", unpacker.unwrap_or_default()),
     ))
+}
+
+/// Returns the attributes that describe `program` to the start script, each after a space.
+fn program_attributes(prefix: &str, program: &WrittenProgram) -> String {
+    let WrittenProgram { name, bytes } = program;
+    format!(
+        " {prefix}-script=\"./{name}.js\" {prefix}-wasm=\"./{name}_bg.wasm\" {prefix}-bytes=\"{bytes}\""
+    )
 }
 
 fn base_name(path: &str) -> &str {
@@ -194,16 +204,21 @@ mod tests {
         fs::create_dir_all(&site)?;
         let root =
             Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
-        let page = write(
-            root,
-            &site,
-            &WrittenProgram { name: "program-0a".to_owned(), bytes: 7 },
-            "worker-0b",
-            None,
-        )?;
-        for expected in
-            ["data-bytes=\"7\"", "\"./worker-0b_loader.js\"", "data-wasm=\"./program-0a_bg.wasm\""]
-        {
+        let playground = WrittenProgram { name: "program-0a".to_owned(), bytes: 7 };
+        let small = WrittenProgram { name: "small-0c".to_owned(), bytes: 3 };
+        let programs = Programs {
+            playground: &playground,
+            small: Some(&small),
+            engine: "worker-0b",
+            unpacker: None,
+        };
+        let page = write(root, &site, &programs)?;
+        for expected in [
+            "data-bytes=\"7\"",
+            "\"./worker-0b_loader.js\"",
+            "data-wasm=\"./program-0a_bg.wasm\"",
+            "data-small-wasm=\"./small-0c_bg.wasm\"",
+        ] {
             assert!(page.contains(expected), "{expected}");
         }
         assert!(!page.contains(TRUNK_ATTRIBUTE));

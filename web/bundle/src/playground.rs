@@ -1,6 +1,6 @@
-//! Writes the files of two wasm programs: the playground (the simulator's page) and the engine,
-//! which its web workers run. Their names contain a content hash, so a page never loads a program
-//! of another version.
+//! Writes the files of three wasm programs: the playground (the simulator's page), the small
+//! program that stands in for it where that is enough, and the engine, which its web workers run.
+//! Their names contain a content hash, so a page never loads a program of another version.
 
 use std::{fs, path::Path};
 
@@ -54,25 +54,46 @@ pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<Writte
     Ok(WrittenProgram { name, bytes: engine.wasm.len() })
 }
 
+/// Writes `program`, which is the playground or the small program, into `site`.
+///
+/// # Errors
+/// Returns an error if the program has not been compiled.
+pub fn write_program(
+    root: &Path,
+    site: &Path,
+    profile: Profile,
+    program: Program,
+) -> Result<WrittenProgram> {
+    let mut bound = generate_bindings(root, profile, program)?;
+    bound.script = minify_script(&bound.script);
+    let name = format!("{}-{}", program.package(), bound.hash(""));
+    bound.write(site, &name)?;
+    if profile == Profile::Release {
+        packed::write(site, &name, &bound.wasm)?;
+    }
+    Ok(WrittenProgram { name, bytes: bound.wasm.len() })
+}
+
 /// Writes the pages that run the playground's program into `site`, with all their assets except the
-/// engine.
+/// engine and the `small` program. Without that program, they always start the playground.
 ///
 /// # Errors
 /// Returns an error if the playground has not been compiled.
-pub fn write_page(root: &Path, site: &Path, profile: Profile, engine: &str) -> Result<()> {
-    let mut program = generate_bindings(root, profile, Program::Page)?;
-    program.script = minify_script(&program.script);
-    let name = format!("{}-{}", Program::Page.package(), program.hash(""));
-    program.write(site, &name)?;
+pub fn write_page(
+    root: &Path,
+    site: &Path,
+    profile: Profile,
+    engine: &str,
+    small: Option<&WrittenProgram>,
+) -> Result<()> {
+    let playground = write_program(root, site, profile, Program::Page)?;
     let unpacker = packed::write_unpacker(root, site, profile)?;
-    if unpacker.is_some() {
-        packed::write(site, &name, &program.wasm)?;
-    }
     for folder in FETCHED_FOLDERS {
         copy_folder(&root.join("static").join(folder), &site.join(folder))?;
     }
-    let written = WrittenProgram { name, bytes: program.wasm.len() };
-    entry_pages::write(site, &page::write(root, site, &written, engine, unpacker.as_deref())?)
+    let programs =
+        page::Programs { playground: &playground, small, engine, unpacker: unpacker.as_deref() };
+    entry_pages::write(site, &page::write(root, site, &programs)?)
 }
 
 fn copy_folder(from: &Path, to: &Path) -> Result<()> {

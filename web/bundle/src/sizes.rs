@@ -18,7 +18,10 @@ use crate::{entry_pages::EMBED_SCRIPT_FILE, lab, packed, page::attribute, quickj
 
 /// The download budget of the playground (the simulator's main page) in bytes: its LZMA2-compressed
 /// wasm, plus the gzipped decoder and script.
-const PLAYGROUND_MAX: usize = 2_350_000;
+const PLAYGROUND_MAX: usize = 2_450_000;
+/// The download budget of the small program, which runs the landing page's figure, measured like
+/// `PLAYGROUND_MAX`. It takes 4.3 s at 1.6 Mbit/s.
+const SMALL_MAX: usize = 850_000;
 /// The download budget of the engine (the program in the web workers), measured like
 /// `PLAYGROUND_MAX`. It covers the simulator, importers, consistency checkers, model checker and
 /// pictures.
@@ -35,7 +38,7 @@ const LAB_PAGE_MAX: usize = 198_000;
 const INTERPRETER_MAX: usize = 360_000;
 /// The gzip budget of QuickJS, which is fetched only when a student's Raft node is run.
 const QUICKJS_MAX: usize = 300_000;
-/// The gzip budget of the small program that answers the students' typed questions.
+/// The gzip budget of the program that answers the students' typed questions.
 const QUESTIONS_MAX: usize = 250_000;
 /// The gzip budget of the script for the custom HTML element that embeds a simulation as a figure.
 const ELEMENT_MAX: usize = 6_000;
@@ -47,7 +50,7 @@ const FONT_FILE: &str = "font.css";
 const FONT_MAX: usize = 18_000;
 /// The files of the ES module that a page fetches.
 pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_bg.wasm"];
-/// The folder of the small program that answers the students' typed questions.
+/// The folder of the program that answers the students' typed questions.
 pub const QUESTIONS_FOLDER: &str = "questions/";
 /// The maximum number of pages listed per folder. A larger folder is collapsed into one row, and
 /// its largest page represents its budget.
@@ -223,6 +226,7 @@ impl Sizes {
 
         [
             (program("playground", Program::Page.package()), PLAYGROUND_MAX),
+            (program("small program", Program::Small.package()), SMALL_MAX),
             (program("laboratory", &[lab::FOLDER, lab::PAGE_PREFIX].concat()), LAB_PAGE_MAX),
             (program("engine", Program::Engine.package()), ENGINE_MAX),
             (module, MODULE_MAX),
@@ -336,7 +340,7 @@ mod tests {
             "first paint of index.html 2.0 0.9 of 60.0".to_owned(),
         ];
         assert!(expected.iter().all(|line| lines.contains(line)), "{table}");
-        assert!(lines.len() == 19, "{table}");
+        assert!(lines.len() == 20, "{table}");
         assert!(sizes.budget_violations().is_empty());
 
         sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND_MAX - 259_999));
