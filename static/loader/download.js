@@ -25,8 +25,7 @@ export class Refused extends Error {}
  */
 export async function compiled(address, { onMiss, onBytes } = {}) {
   const cache = await opened(address);
-  const kept = async () => cache && (await caches.match(address, { ignoreVary: true }).catch(() => undefined));
-  const early = await kept();
+  const early = cache && (await cached(address));
   if (early) return WebAssembly.compileStreaming(typed(early.body));
   onMiss?.();
   if (!cache) return download(address, onBytes).then((response) => WebAssembly.compileStreaming(response));
@@ -39,7 +38,7 @@ export async function compiled(address, { onMiss, onBytes } = {}) {
   };
   return new Promise((resolve, reject) => {
     const alone = async () => {
-      const late = await kept();
+      const late = await cached(address);
       if (late) return resolve(WebAssembly.compileStreaming(typed(late.body)));
       const response = await download(address, tell);
       const copy = response.clone();
@@ -51,6 +50,15 @@ export async function compiled(address, { onMiss, onBytes } = {}) {
     };
     navigator.locks.request(address, alone).catch(reject).finally(() => others.close());
   });
+}
+
+/** Returns a program from the programs' cache or from the offline copy, if it is there. @param {string} address */
+export async function cached(address) {
+  try {
+    return await caches.match(address, { ignoreVary: true });
+  } catch {
+    return undefined;
+  }
 }
 
 /** The cache; none on plain HTTP, and in a sandbox. @param {string} address */
@@ -80,9 +88,26 @@ async function download(address, onBytes) {
 
 /** @param {string | URL} address */
 async function body(address) {
-  const response = await fetch(address);
+  const response = (await takeBegunDownload(`${address}`)) ?? (await fetch(address));
   if (!response.ok || !response.body) throw new Refused(`${response.status}: ${address}`);
   return response.body;
+}
+
+/**
+ * Takes over a download that the page around this frame has begun: see landing/hero.js.
+ * @param {string} address
+ * @returns {Promise<Response | undefined> | undefined}
+ */
+function takeBegunDownload(address) {
+  try {
+    const downloads = Reflect.get(parent, "switchyardDownloads");
+    const response = downloads?.get(address);
+    downloads?.delete(address);
+    return response;
+  } catch {
+    // A worker has no parent, and that of a frame may have another origin.
+    return undefined;
+  }
 }
 
 /**

@@ -23,6 +23,9 @@ let replay = new Promise((resolve) => (beginReplay = resolve));
 const part = (/** @type {string} */ selector) => /** @type {HTMLElement | null} */ (document.querySelector(selector));
 const nextFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
 
+/** Returns whether no program has drawn its page yet. */
+export const isWaiting = () => Boolean(part(".waiting"));
+
 /** Begins to keep keys and clicks. */
 export function beginWaiting() {
   part(".waiting .loading strong")?.replaceChildren(words.loading);
@@ -69,7 +72,7 @@ export async function showSubject(gallery) {
 
 /** Presses again what was kept, once the program has drawn its page. */
 export async function endWaiting() {
-  while (part(".waiting")) await nextFrame();
+  while (isWaiting()) await nextFrame();
   removeEventListener("keydown", onKey);
   fadePoster();
   beginReplay();
@@ -90,7 +93,7 @@ function actionButtons(buttons) {
 /** @param {KeyboardEvent} event */
 function onKey({ key, code, shiftKey, ctrlKey, metaKey, altKey, repeat, target }) {
   const isShortcut = (key.length === 1 || key.startsWith("Arrow")) && !(ctrlKey || metaKey || altKey || repeat);
-  if (!isShortcut || (key === " " && target instanceof HTMLButtonElement) || !part(".waiting")) return;
+  if (!isShortcut || (key === " " && target instanceof HTMLButtonElement) || !isWaiting()) return;
   keep(async () => {
     // A key may stand for the main button, and "Crash the leader" is disabled until there is one.
     await waitUntil(() => !part("[data-testid=lead-do][aria-disabled=true]"));

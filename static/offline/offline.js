@@ -7,6 +7,13 @@ const IDLE = 30_000;
 
 const language = () => (document.documentElement.lang.startsWith("zh") ? "zh" : "en");
 
+// Whether all that runs, in this page or in its figures, is the small program: see loader/start.js.
+function runsSmallProgram() {
+  const figures = [...document.querySelectorAll("switchyard-figure[running]")];
+  const pages = figures.length ? figures.map((figure) => figure.shadowRoot.querySelector("iframe").contentDocument) : [document];
+  return pages.every((page) => page?.documentElement.dataset.program === "small");
+}
+
 // What the page is for comes first: its own files, and the program where it has one.
 async function rest() {
   if (document.readyState !== "complete") await new Promise((resolve) => addEventListener("load", resolve, { once: true }));
@@ -42,11 +49,12 @@ async function start() {
   });
   const { active } = await workers.ready;
   const hasProgram = () => document.querySelector("#playground, switchyard-figure[running]");
-  // A program that has run is kept.
-  if (hasProgram()) active.postMessage({ keep: "program" });
-  else document.addEventListener("ready", () => active.postMessage({ keep: "program" }), { capture: true, once: true });
+  // A program that has run is kept. After the small one, the playground waits until the line is idle.
+  const keepProgram = () => active.postMessage({ keep: runsSmallProgram() ? "small" : "program" });
+  if (hasProgram()) keepProgram();
+  document.addEventListener("ready", keepProgram, { capture: true });
 
-  const keepAll = () => active.postMessage({ keep: [...(hasProgram() ? ["engine"] : []), language(), "rare"] });
+  const keepAll = () => active.postMessage({ keep: [...(hasProgram() ? ["program", "engine"] : []), language(), "rare"] });
   let idle;
   const visited = (addresses) => {
     active.postMessage({ visited: addresses });

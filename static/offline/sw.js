@@ -10,7 +10,8 @@ const NAME = `switchyard ${scope} `;
 const own = NAME + VERSION;
 const known = new Map(Object.values(FILES).flat());
 const asked = {
-  program: ["program", "doors"], lab: ["engine", "lab", "labDoor"], engine: ["engine", "single"],
+  program: ["program", "playground", "doors"], small: ["program", "small", "doors"],
+  lab: ["engine", "lab", "labDoor"], engine: ["engine", "single"],
   en: ["en"], zh: ["zh"], rare: ["rare"], module: ["module"], questions: ["questions"], script: ["script"],
 };
 // The cache that has an entry for each installation in a row that met a changed file, of whichever version.
@@ -71,6 +72,7 @@ const knownOf = (addresses) => addresses.map(pathOf).filter((path) => known.has(
 async function install() {
   await keep(pathsOf(["shared"]));
   // What could be used without a network still can. The names of programs change, so those go by a part of the name.
+  // The playground can do all that the small program can, so it takes that program's place.
   for (const name of await others()) {
     const kept = (await (await caches.open(name)).keys()).map(({ url }) => url);
     const has = (part) => kept.some((url) => url.includes(part));

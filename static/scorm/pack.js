@@ -31,7 +31,7 @@ export async function pack(wish, progress) {
   const { page, title, needs, usesLab, usesScript } = launchPage(await (await get(launch)).text(), wish, new URL(launch, site));
   const named = needs.map((address) => address.pathname.slice(site.pathname.length));
   const interpreter = usesScript ? inGroups("script") : [];
-  const paths = [...new Set([launch, ...named, ...interpreter, ...ALWAYS, ...inGroups("program", "engine"), ...(usesLab ? inGroups("lab", "labDoor") : [])])];
+  const paths = [...new Set([launch, ...named, ...interpreter, ...ALWAYS, ...inGroups("program", "playground", "engine"), ...(usesLab ? inGroups("lab", "labDoor") : [])])];
   const key = wish.own ? `own-${checksum(wish.own.exercise)}` : wish.lesson + (wish.whole ? "" : "-exercise");
   const name = `switchyard-${key}-${wish.folder}`;
 
@@ -75,6 +75,8 @@ async function adapted(path, file) {
   if (path === "figure.js") return withIndexPages(await file.text());
   // The zip packs the programs, so a package has no packed copies for its loaders to ask for.
   if (/^start-|_loader\.js$/.test(path)) return (await file.text()).replace(/^const UNPACKER = .*/m, 'const UNPACKER = "";');
+  // Every package has an exercise, which needs the playground, so the small program would only add to its size.
+  if (path === "embed/index.html") return withoutSite(await file.text()).replace(/ data-small-\w+="[^"]*"/g, "");
   return path.endsWith(".html") ? withoutSite(await file.text()) : new Uint8Array(await file.arrayBuffer());
 }
 
