@@ -12,20 +12,6 @@
     Object(findFigure()).start?.().catch(() => {});
   }
 
-  // The figure's frame would ask for its program only three round trips later. It takes over this response, so nothing is
-  // fetched twice, whatever the host allows to be cached: see loader/download.js.
-  function beginDownload() {
-    // See web/bundle/src/landing.rs.
-    const programs = document.querySelector("meta[name=switchyard-programs]");
-    if (!(programs instanceof HTMLMetaElement)) return;
-    const address = new URL(programs.dataset.download ?? "", location.href).href;
-    const download = async () => {
-      const cached = await Promise.all(programs.content.split(" ").map((path) => window.caches?.match(path, { ignoreVary: true })));
-      return cached.some(Boolean) ? undefined : fetch(address, { priority: "low" });
-    };
-    Object.assign(window, { switchyardDownloads: new Map([[address, download().catch(() => undefined)]]) });
-  }
-
   // These listeners are on the document, because the still can be clicked before the rest of the page has arrived.
   document.addEventListener("click", ({ target }) => {
     if (!(target instanceof Element) || !target.closest(".stand-in")) return;
@@ -46,8 +32,6 @@
     for (const selector of clicked) Object(frame?.contentWindow).switchyardClick(selector);
     if (clicked.length) frame?.focus({ preventScroll: true });
   }, { capture: true, once: true });
-  if (prefersCalm || Object(navigator).connection?.saveData) return;
-  // This script runs after the style sheets have come, so the download does not hold up the first paint.
-  beginDownload();
-  addEventListener("DOMContentLoaded", start);
+  // Under the same condition, loader/landing.js has begun to download the program.
+  if (!prefersCalm && !Object(navigator).connection?.saveData) addEventListener("DOMContentLoaded", start);
 })();

@@ -94,7 +94,7 @@ async function body(address) {
 }
 
 /**
- * Takes over a download that the page around this frame has begun: see landing/hero.js.
+ * Takes over a download that the page around this frame has begun: see landing.js.
  * @param {string} address
  * @returns {Promise<Response | undefined> | undefined}
  */

@@ -58,7 +58,7 @@ fn main() -> Result<()> {
             quickjs::append_licence(&site)?;
             fs::copy(root.join("static/font/LICENSE-OFL"), site.join("LICENSE-OFL"))?;
             preview_tags::write(&site)?;
-            landing::name_programs(&site)?;
+            landing::add_early_download(&site)?;
             // The template for exporting a figure as one self-contained HTML file.
             single_file::write(root, &site, profile)?;
             offline::write(root, &site)?;
@@ -66,7 +66,7 @@ fn main() -> Result<()> {
         }
         Part::Books => {
             preview_tags::write(&site)?;
-            landing::name_programs(&site)?;
+            landing::add_early_download(&site)?;
             offline::write(root, &site)
         }
         Part::Module => module::write(root, &site, profile),
