@@ -1,5 +1,6 @@
 //! A TCP proxy that simulates a slow network link. The browser's own throttling would not apply to
-//! its service worker.
+//! its service worker. Like that throttling, the proxy leaves out packet headers, slow start and the
+//! handshakes of TCP and TLS.
 
 use anyhow::Result;
 use std::io::{self, Read as _, Write as _};

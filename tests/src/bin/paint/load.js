@@ -1,6 +1,6 @@
 // Notes the moments of a visit for load.rs. On a lesson it starts the first figure as soon as that is possible.
 if (window === top && location.protocol !== "about:") {
-  /** @type {{ still: number, running: number, task: number, playTask?: number, click?: number }} */
+  /** @type {{ still: number, running: number, task: number, playTask?: number, click?: number, answer?: number, programBytes?: number }} */
   const visit = { still: 0, running: 0, task: 0 };
   const painted = (/** @type {() => unknown} */ isThere) =>
     new Promise((done) => {
@@ -18,15 +18,23 @@ if (window === top && location.protocol !== "about:") {
   void painted(() => hasStill() || document.querySelector(".poster")?.shadowRoot?.firstChild).then((ms) => (visit.still = ms));
   const started = painted(has("[data-testid=time], switchyard-figure[running]")).then((ms) => void (visit.running = ms));
 
+  /** Returns the bytes of wasm, glue and unpacker that a page has received. @param {Window} page */
+  const programBytes = (page) => {
+    const files = /** @type {PerformanceResourceTiming[]} */ (page.performance.getEntriesByType("resource"));
+    return files.filter(({ name }) => /\/(switchyard|unpack)-[^/]*$/.test(name)).reduce((sum, file) => sum + file.encodedBodySize, 0);
+  };
   const useSandbox = async () => {
-    const inProgram = (/** @type {string} */ selector) =>
-      (document.querySelector("switchyard-figure")?.shadowRoot?.querySelector("iframe")?.contentDocument ?? document).querySelector(selector);
+    const frame = () => document.querySelector("switchyard-figure")?.shadowRoot?.querySelector("iframe");
+    const inProgram = (/** @type {string} */ selector) => (frame()?.contentDocument ?? document).querySelector(selector);
     const crashButton = has(".lead-actions button + button");
     await painted(crashButton);
     Object(crashButton()).click();
     await started;
     visit.playTask = 0;
-    visit.click = (await painted(() => inProgram("[data-health=crashed]"))) - visit.running;
+    const answer = await painted(() => inProgram("[data-health=crashed]"));
+    visit.click = answer - visit.running;
+    const figure = frame()?.contentWindow;
+    if (figure) Object.assign(visit, { answer, programBytes: programBytes(window) + programBytes(figure) });
     setInterval(() => Object(inProgram("[data-testid=send-task]")).click(), 3_000);
   };
   const pressKeys = () => {
