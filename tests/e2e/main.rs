@@ -24,6 +24,7 @@ mod stories;
 mod jobs;
 mod opening;
 mod loading;
+mod small_program;
 mod crash;
 mod leader;
 mod control_plane;

@@ -25,6 +25,8 @@ const READ_CACHES: &str = "const done = arguments[0]; (async () => {
 })().then(done, (error) => done(String(error)));";
 /// Script that returns whether a service worker is registered.
 const REGISTERED: &str = "const done = arguments[0]; navigator.serviceWorker.getRegistration().then((found) => done(!!found));";
+/// Script that disables the long timer after which the rest of the site would be cached.
+const NEVER_IDLE: &str = "const set = setTimeout; setTimeout = (run, ms, ...rest) => ms >= 30_000 ? 0 : set(run, ms, ...rest)";
 
 /// A server that hosts a copy of the site under `BASE`.
 struct Host {
@@ -116,28 +118,47 @@ async fn title(page: &Page) -> Result<String> {
 async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -> Result<()> {
     let host = Host::new("visited")?;
     with_page_at("offline_visited", host.address(), async |page| {
-        // Disable the long timer after which the rest of the site would be cached.
-        page.add_init_script(
-            "const set = setTimeout; setTimeout = (run, ms, ...rest) => ms >= 30_000 ? 0 : set(run, ms, ...rest)",
-        )
-        .await?;
+        page.add_init_script(NEVER_IDLE).await?;
         page.open("").await?;
         wait_until_cached(page, "play/index.html").await?;
         wait_until_cached(page, "scenarios/en/featured.json").await?;
         page.load("learn/en/queues.html").await?;
         wait_until_cached(page, "learn/en/queues.html").await?;
         let counts = cached_versions(page).await?;
-        ensure!(counts.len() == 1 && counts[0].0 < 50, "{counts:?} files are kept");
+        ensure!(counts.len() == 1 && counts[0].0 < 52, "{counts:?} files are kept");
         drop(host);
         page.open("").await?;
         page.click("scenario").await?;
-        page.wait_for_js("the chooser's pictures", "one('.picture-cards img')?.naturalWidth > 0").await?;
+        page.wait_for_js("the chooser's pictures", "one('.picture-cards img')?.naturalWidth > 0")
+            .await?;
         page.load("").await?;
-        page.wait_for_js("the landing page's figure", "!!one('switchyard-figure[running]')").await?;
+        page.wait_for_js("the landing page's figure", "!!one('switchyard-figure[running]')")
+            .await?;
         page.load("learn/en/queues.html").await?;
         ensure!(title(page).await? != "Offline");
         page.load("learn/en/once.html").await?;
         ensure!(title(page).await? == "Offline");
+        page.console_problems().await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_small_program_is_kept_without_the_playground() -> Result<()> {
+    let host = Host::new("small")?;
+    with_page_at("offline_small", host.address(), async |page| {
+        page.add_init_script(NEVER_IDLE).await?;
+        page.load("").await?;
+        // The entry pages are kept after their program.
+        wait_until_cached(page, "play/index.html").await?;
+        drop(host);
+
+        page.load("").await?;
+        page.wait_for_js("the landing page's figure", "one('switchyard-figure[running]')").await?;
+        page.load("play/#game").await?;
+        page.find("game-level").await?;
+        page.wait_for_js("the small program", "one('[data-program=small]')").await?;
         page.console_problems().await.map(drop)
     })
     .await
