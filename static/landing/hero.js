@@ -32,5 +32,6 @@
     for (const selector of clicked) Object(frame?.contentWindow).switchyardClick(selector);
     if (clicked.length) frame?.focus({ preventScroll: true });
   }, { capture: true, once: true });
-  if (!prefersCalm && !Object(navigator).connection?.saveData) addEventListener("load", start);
+  // Under the same condition, loader/landing.js has begun to download the program.
+  if (!prefersCalm && !Object(navigator).connection?.saveData) addEventListener("DOMContentLoaded", start);
 })();
