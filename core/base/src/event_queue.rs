@@ -264,7 +264,7 @@ impl<T: Copy> EventQueue<T> {
 
     /// Removes and returns the entry that [`EventQueue::peek`] just found. Panics if `peek`
     /// returned `None`.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn pop_peeked(&mut self) -> (Time, T) {
         self.len -= 1;
         if let Some(first) = self.peeked_lane.and_then(|lane| self.lanes[lane as usize].pop_front())
@@ -317,6 +317,16 @@ impl<T: Copy> EventQueue<T> {
     /// times.
     #[inline]
     fn settle_top(&mut self) {
+        if let Some(top) = self.heap.top()
+            && self.owners.get(slot_of(top.order)).is_some_and(|owner| owner.order != top.order)
+        {
+            self.replace_outdated_top();
+        }
+    }
+
+    /// Does the work of [`Self::settle_top`]. It is out of line, because most calls have none.
+    #[inline(never)]
+    fn replace_outdated_top(&mut self) {
         while let Some(&top) = self.heap.top()
             && let Some(owner) =
                 self.owners.get_mut(slot_of(top.order)).filter(|owner| owner.order != top.order)

@@ -59,7 +59,27 @@ pub fn to_fraction(bits: u64) -> f64 {
 
 #[inline]
 fn keyed_seed(seed: u64, [first, second]: [u64; 2]) -> u64 {
-    first_output(first_output(seed) ^ first) ^ second
+    SeedFamily::new(seed, first).0 ^ second
+}
+
+/// The results of [`Rng::derive_seed`] for one seed and one first word of the key. Keeping the
+/// family saves two thirds of the work for each of them.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct SeedFamily(u64);
+
+impl SeedFamily {
+    /// Creates the family of the keys that begin with `first`.
+    #[inline]
+    pub fn new(seed: u64, first: u64) -> Self {
+        Self(first_output(first_output(seed) ^ first))
+    }
+
+    /// Returns the seed for the key that ends with `second`.
+    #[inline]
+    pub fn seed(self, second: u64) -> u64 {
+        first_output(self.0 ^ second)
+    }
 }
 
 impl Rng {
@@ -152,6 +172,7 @@ mod tests {
             let key = [seed % 3, seed % 5];
             let mut rng = Rng::from_key(seed, key);
             assert_eq!(rng.0, Xoshiro256PlusPlus::seed_from_u64(keyed_seed(seed, key)));
+            assert_eq!(SeedFamily::new(seed, key[0]).seed(key[1]), Rng::derive_seed(seed, key));
             assert_eq!(Rng::first_two(seed, key), [rng.next_u64(), rng.next_u64()]);
         }
     }

@@ -44,11 +44,11 @@ impl<T: Copy> Heap<T> {
     }
 
     /// Removes and returns the earliest entry. Panics if the heap is empty.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn remove_top(&mut self) -> Entry<T> {
         let last = self.0.pop().expect("the heap has a top");
         let Some(&top) = self.0.first() else { return last };
-        self.replace_top(last);
+        self.sift_down(0, last);
         top
     }
 
@@ -78,7 +78,7 @@ impl<T: Copy> Heap<T> {
         self.0[index] = entry;
     }
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn sift_down(&mut self, mut index: usize, entry: Entry<T>) {
         let heap = &mut self.0[..];
         loop {
@@ -99,7 +99,7 @@ impl<T: Copy> Heap<T> {
             heap[index] = *child_entry;
             index = child;
         }
-        self.0[index] = entry;
+        heap[index] = entry;
     }
 }
 

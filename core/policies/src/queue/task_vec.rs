@@ -36,6 +36,16 @@ impl<T: TaskEntry> TaskVec<T> {
     /// Removes and returns the entry at `position`, and moves the last entry there.
     #[inline]
     pub fn swap_remove(&mut self, position: usize) -> T {
+        // Entries may be large, and a vector without an index moves fewer of them.
+        if self.index.is_active() {
+            self.swap_remove_indexed(position)
+        } else {
+            self.entries.swap_remove(position)
+        }
+    }
+
+    #[inline(never)]
+    fn swap_remove_indexed(&mut self, position: usize) -> T {
         let removed = self.entries[position];
         if let Some(last) = self.pop()
             && position < self.entries.len()

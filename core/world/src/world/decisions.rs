@@ -24,10 +24,9 @@ pub(super) struct Decisions {
 }
 
 impl Decisions {
-    /// Ends the decision in progress, which event `seq` has reported.
+    /// Ends the placement decision in progress, if any, which event `seq` has reported.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn finish(&mut self, seq: Seq) {
-        self.candidates.clear();
+    pub fn finish_placement(&mut self, seq: Seq) {
         if self.placement.is_some() {
             self.keep_placement(seq);
         }

@@ -19,37 +19,34 @@ use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_policies::heal::Signal;
 use switchyard_trace::trace::{AnySink, RequeueReason};
 
-/// The state of the `requests`, `supervision` and `elastic` modules, behind one pointer.
+/// The state of the `requests`, `supervision` and `elastic` modules. Each has its own box, so that
+/// the many look-ups of a request take one check each.
 #[derive(Clone, Default)]
-pub(super) struct Extensions(Option<Box<ActiveExtensions>>);
-
-/// The extensions that a run uses. Invariant: at least one is present.
-#[derive(Clone, Default)]
-struct ActiveExtensions {
+pub(super) struct Extensions {
     /// Clients that wait for answers, and the calls between tiers.
-    requests: Option<Requests>,
-    /// The detection, healing and prevention of failures. Invariant: present if `requests` is.
-    supervision: Option<Supervision>,
+    requests: Option<Box<Requests>>,
+    /// The detection, healing and prevention of failures. Invariant: present if and only if
+    /// `requests` is.
+    supervision: Option<Box<Supervision>>,
     /// Autoscalers, sharded data, and containers that serve a task class.
-    elastic: Option<Elastic>,
+    elastic: Option<Box<Elastic>>,
 }
 
 impl Extensions {
     /// Adds requests and supervision with no feature configured, unless the run has them already.
     pub fn enable_resilience(&mut self) {
-        let active = self.0.get_or_insert_default();
-        active.requests.get_or_insert_default();
-        active.supervision.get_or_insert_default();
+        self.requests.get_or_insert_default();
+        self.supervision.get_or_insert_default();
     }
 
     pub fn enable_elastic(&mut self, elastic: Elastic) {
-        self.0.get_or_insert_default().elastic = Some(elastic);
+        self.elastic = Some(Box::new(elastic));
     }
 
     /// Returns whether the run has any extension.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_active(&self) -> bool {
-        self.0.is_some()
+        self.requests.is_some() || self.elastic.is_some()
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -65,12 +62,12 @@ impl Extensions {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn requests(&self) -> Option<&Requests> {
-        self.0.as_ref()?.requests.as_ref()
+        self.requests.as_deref()
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn requests_mut(&mut self) -> Option<&mut Requests> {
-        self.0.as_mut()?.requests.as_mut()
+        self.requests.as_deref_mut()
     }
 
     pub fn expect_requests_mut(&mut self) -> &mut Requests {
@@ -79,12 +76,12 @@ impl Extensions {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn supervision(&self) -> Option<&Supervision> {
-        self.0.as_ref()?.supervision.as_ref()
+        self.supervision.as_deref()
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn supervision_mut(&mut self) -> Option<&mut Supervision> {
-        self.0.as_mut()?.supervision.as_mut()
+        self.supervision.as_deref_mut()
     }
 
     pub fn expect_supervision_mut(&mut self) -> &mut Supervision {
@@ -99,12 +96,12 @@ impl Extensions {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn elastic(&self) -> Option<&Elastic> {
-        self.0.as_ref()?.elastic.as_ref()
+        self.elastic.as_deref()
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn elastic_mut(&mut self) -> Option<&mut Elastic> {
-        self.0.as_mut()?.elastic.as_mut()
+        self.elastic.as_deref_mut()
     }
 
     pub fn expect_elastic(&self) -> &Elastic {

@@ -149,7 +149,10 @@ impl Timeline {
         let mut hash = *fingerprint;
         hash.hash_header(self.next_seq, self.now, site, cause);
         hash_content(&mut hash);
-        hash.hash_candidates(&self.decisions.candidates);
+        if !self.decisions.candidates.is_empty() {
+            hash.hash_candidates(&self.decisions.candidates);
+            self.decisions.candidates.clear();
+        }
         *fingerprint = hash;
         self.count_event()
     }
@@ -180,16 +183,17 @@ impl Timeline {
             Event { seq: self.next_seq, at: self.now, site, cause, kind },
             &self.decisions.candidates,
         );
+        self.decisions.candidates.clear();
         self.count_event()
     }
 
-    /// Advances the sequence number and resets the decision state after an event was emitted.
+    /// Advances the sequence number after an event was emitted, and files its placement decision.
     /// Returns that event's number.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn count_event(&mut self) -> Seq {
         let seq = self.next_seq;
         self.next_seq.0 += 1;
-        self.decisions.finish(seq);
+        self.decisions.finish_placement(seq);
         seq
     }
 }

@@ -8,7 +8,7 @@
 //! both in agreement: it uses these functions natively, and `add_event` in wasm.
 
 use super::Fingerprint;
-use crate::trace::{DecisionCandidate, EventKind, MessageKind, ResilienceEvent, Site};
+use crate::trace::{CandidateId, DecisionCandidate, EventKind, MessageKind, ResilienceEvent, Site};
 use std::hash::Hash;
 use std::mem::discriminant;
 use switchyard_base::clock::Time;
@@ -142,7 +142,16 @@ impl Fingerprint {
 
     #[inline(never)]
     fn with_each(mut self, candidates: &[DecisionCandidate]) -> Self {
-        DecisionCandidate::hash_slice(candidates, &mut self);
+        let hash = &mut self;
+        for DecisionCandidate { who, score, verdict } in candidates {
+            // Two comparisons cost less than the jump table of the derived function.
+            match *who {
+                CandidateId::Task(task) => fold!(hash: discriminant(who), task),
+                CandidateId::Node(node) => fold!(hash: discriminant(who), node),
+                other => *hash = hash.with(other),
+            }
+            fold!(hash: score, verdict);
+        }
         self
     }
 }

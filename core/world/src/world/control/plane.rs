@@ -93,11 +93,14 @@ impl ControlPlane {
     /// Returns the first control node whose dispatcher has a decision to make.
     #[inline]
     pub fn undecided_control(&self) -> Option<ReplicaId> {
-        if self.nodes[0].dispatcher.needs_decision {
-            return Some(ReplicaId(0));
-        }
-        let index = self.nodes[1..].iter().position(|control| control.dispatcher.needs_decision);
-        index.map(|index| ReplicaId(index as u8 + 1))
+        // Every step asks, so the usual sizes of a control plane get by without a loop.
+        let is_undecided = |node: &ControlNode| node.dispatcher.needs_decision;
+        let index = match &self.nodes[..] {
+            [only] => is_undecided(only).then_some(0),
+            nodes @ [_, _, _] => nodes.iter().position(is_undecided),
+            nodes => nodes.iter().position(is_undecided),
+        };
+        index.map(|index| ReplicaId(index as u8))
     }
 
     /// Returns the latest term that a node has seen, or 0 while it is down.

@@ -24,7 +24,7 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{KeySampler, Sampler};
 use switchyard_base::ids::{ClassId, RequestId, Seq};
-use switchyard_base::rng::Rng;
+use switchyard_base::rng::{Rng, SeedFamily};
 use switchyard_policies::guard::{Call, Gate, Permit};
 use switchyard_policies::retry::{RetryPolicy, Schedule};
 use switchyard_policies::script::retry::ScriptedRetry;
@@ -111,6 +111,8 @@ pub(super) struct ClientState {
     pub held_requests: BTreeSet<RequestId>,
     /// Number of requests that the client started itself, excluding calls from upstream tiers.
     requests_started: u64,
+    /// The source of those requests' random keys, once one has been drawn.
+    request_keys: Option<SeedFamily>,
     /// The state that is displayed for the client.
     pub view: ClientView,
 }
@@ -222,13 +224,12 @@ impl Requests {
 
     /// Returns the random key of the next request that `client` starts itself.
     fn next_key(&mut self, client: ClientId) -> u64 {
-        Rng::derive_seed(
-            self.client_group_mut(client).spec.seed,
-            [
-                u64::from(client.source) << 32 | u64::from(client.number),
-                self.client_mut(client).requests_started,
-            ],
-        )
+        let ClientGroup { spec, clients, .. } = self.client_group_mut(client);
+        let state = &mut clients[client.number as usize];
+        let keys = state.request_keys.get_or_insert_with(|| {
+            SeedFamily::new(spec.seed, u64::from(client.source) << 32 | u64::from(client.number))
+        });
+        keys.seed(state.requests_started)
     }
 
     /// Returns the client that takes the next request of `source`, in round-robin order. Calls
