@@ -15,5 +15,6 @@ mod other_seeds;
 // The released Rust API still exists.
 mod released;
 mod scripts;
+mod small_program;
 mod soak;
 mod transcripts;

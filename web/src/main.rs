@@ -1,7 +1,6 @@
 //! Starts the playground, the simulator's web page.
 
 fn main() {
-    switchyard_api::program::set_small(false);
     // The interpreter of policy scripts is a separate file, next to the web worker's.
     switchyard_script_loader::install(switchyard_script_loader::source_beside_worker);
     wasm_bindgen_futures::spawn_local(switchyard_web::start());

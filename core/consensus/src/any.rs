@@ -72,6 +72,18 @@ impl schemars::JsonSchema for MessageName {
     }
 }
 
+/// Evaluates an expression about one protocol. The small program drops it for all but Raft.
+macro_rules! linked {
+    (Raft, $work:expr) => {
+        $work
+    };
+    ($Other:ident, $work:expr) => {{
+        switchyard_base::program::never_in_small("other protocol than Raft");
+        $work
+    }};
+}
+pub(super) use linked;
+
 /// Generates the `Any*` enums, with one variant per protocol. In each `Name(module)`, `Name` is the
 /// replica type in `module`, which must also define `Params`, `Timer`, `Why` (its decision
 /// reasons), `Message`, `ENTRY` and `PROFILE`.
@@ -142,7 +154,7 @@ macro_rules! protocols {
             fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
                 std::mem::discriminant(self).hash(state);
                 match self {
-                    $(Self::$Name(reason) => host::out_of_line(|| reason.hash(state))),+
+                    $(Self::$Name(reason) => any::linked!($Name, host::out_of_line(|| reason.hash(state)))),+
                 }
             }
         }
@@ -150,7 +162,7 @@ macro_rules! protocols {
         impl<C: Value, S: Value> Clone for AnyMessage<C, S> {
             fn clone(&self) -> Self {
                 match self {
-                    $(Self::$Name(message) => host::out_of_line(|| Self::$Name(message.clone()))),+
+                    $(Self::$Name(message) => any::linked!($Name, host::out_of_line(|| Self::$Name(message.clone())))),+
                 }
             }
         }
@@ -159,7 +171,7 @@ macro_rules! protocols {
             fn clone(&self) -> Self {
                 match self {
                     Self::Blank => Self::Blank,
-                    $(Self::$Name(storage) => host::out_of_line(|| Self::$Name(storage.clone()))),+
+                    $(Self::$Name(storage) => any::linked!($Name, host::out_of_line(|| Self::$Name(storage.clone())))),+
                 }
             }
         }
@@ -238,7 +250,7 @@ macro_rules! protocols {
             pub fn host_message(host: impl Host<Self>, from: ReplicaId, message: AnyMessage<C, S>) {
                 match message {
                     $(AnyMessage::$Name(message) => {
-                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_message(from, message, out));
+                        any::linked!($Name, host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_message(from, message, out)));
                     }),+
                 }
             }
@@ -246,7 +258,7 @@ macro_rules! protocols {
             pub fn host_timer(host: impl Host<Self>, timer: AnyTimer) {
                 match timer {
                     $(AnyTimer::$Name(timer) => {
-                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_timer(timer, out));
+                        any::linked!($Name, host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_timer(timer, out)));
                     }),+
                 }
             }
@@ -256,7 +268,7 @@ macro_rules! protocols {
             pub fn host_request(host: impl Host<Self>, params: &AnyParams, request: Request<C, S>) {
                 match params {
                     $(AnyParams::$Name(_) => {
-                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_request(request, out));
+                        any::linked!($Name, host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_request(request, out)));
                     }),+
                 }
             }
@@ -274,7 +286,7 @@ macro_rules! protocols {
             /// Returns the fields of this message from `sender` for display, without its entries.
             pub fn fields(&self, sender: ReplicaId) -> Vec<(&'static str, Datum)> {
                 match self {
-                    $(Self::$Name(message) => message.fields(sender)),+
+                    $(Self::$Name(message) => any::linked!($Name, message.fields(sender))),+
                 }
             }
 
@@ -306,7 +318,7 @@ macro_rules! protocols {
         impl ProtocolParams for AnyParams {
             fn check(&self) -> Result<(), (&'static str, String)> {
                 match self {
-                    $(Self::$Name(params) => params.check()),+
+                    $(Self::$Name(params) => any::linked!($Name, params.check())),+
                 }
             }
             /// Returns the minimum and maximum time that a replica waits for a silent leader.
@@ -346,12 +358,12 @@ macro_rules! protocols {
             }
             fn key(&self) -> &'static str {
                 match self {
-                    $(Self::$Name(reason) => reason.key()),+
+                    $(Self::$Name(reason) => any::linked!($Name, reason.key())),+
                 }
             }
             fn fields(&self) -> Vec<(&'static str, Datum)> {
                 match self {
-                    $(Self::$Name(reason) => reason.fields()),+
+                    $(Self::$Name(reason) => any::linked!($Name, reason.fields())),+
                 }
             }
             /// Returns whether this reason adds information beyond the messages around it.
@@ -378,6 +390,7 @@ macro_rules! protocols {
                 let StartupConfig { id, params, membership, storage } = boot;
                 match params {
                     $(AnyParams::$Name(params) => host::out_of_line(|| {
+                        any::linked!($Name, ());
                         let storage = match storage {
                             AnyStorage::$Name(storage) => storage,
                             _ => Default::default(),
@@ -391,14 +404,14 @@ macro_rules! protocols {
             /// Enables the deliberate protocol bug named `mistake`.
             fn break_rule(&mut self, mistake: &str) {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.break_rule(mistake)),+
+                    $(Self::$Name(hosted) => any::linked!($Name, hosted.replica.break_rule(mistake))),+
                 }
             }
 
             fn on_message(&mut self, from: ReplicaId, message: AnyMessage<C, S>, out: &mut Outbox<Self>) {
                 match (self, message) {
                     $((Self::$Name(hosted), AnyMessage::$Name(message)) => {
-                        hosted.call(out, |replica, out| replica.on_message(from, message, out));
+                        any::linked!($Name, hosted.call(out, |replica, out| replica.on_message(from, message, out)));
                     }),+
                     _ => {}
                 }
@@ -407,7 +420,7 @@ macro_rules! protocols {
             fn on_timer(&mut self, timer: AnyTimer, out: &mut Outbox<Self>) {
                 match (self, timer) {
                     $((Self::$Name(hosted), AnyTimer::$Name(timer)) => {
-                        hosted.call(out, |replica, out| replica.on_timer(timer, out));
+                        any::linked!($Name, hosted.call(out, |replica, out| replica.on_timer(timer, out)));
                     }),+
                     _ => {}
                 }
@@ -415,40 +428,40 @@ macro_rules! protocols {
 
             fn on_request(&mut self, request: Request<C, S>, out: &mut Outbox<Self>) {
                 match self {
-                    $(Self::$Name(hosted) => hosted.call(out, |replica, out| replica.on_request(request, out))),+
+                    $(Self::$Name(hosted) => any::linked!($Name, hosted.call(out, |replica, out| replica.on_request(request, out)))),+
                 }
             }
 
             #[cfg_attr(inline_hot_paths, inline(always))]
             fn status(&self) -> Status {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.status()),+
+                    $(Self::$Name(hosted) => any::linked!($Name, hosted.replica.status())),+
                 }
             }
 
             fn term_at(&self, index: Index) -> Option<Term> {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.term_at(index)),+
+                    $(Self::$Name(hosted) => any::linked!($Name, hosted.replica.term_at(index))),+
                 }
             }
 
             fn entry(&self, index: Index) -> Option<&Entry<C>> {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.entry(index)),+
+                    $(Self::$Name(hosted) => any::linked!($Name, hosted.replica.entry(index))),+
                 }
             }
 
             /// Returns whether the protocol guarantees Log Matching.
             fn has_one_past(&self) -> bool {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.has_log_matching()),+
+                    $(Self::$Name(hosted) => any::linked!($Name, hosted.replica.has_log_matching())),+
                 }
             }
 
             /// Returns a protocol-specific invariant that this replica violates, if any.
             fn broken(&self) -> Option<Invariant> {
                 match self {
-                    $(Self::$Name(hosted) => host::out_of_line(|| hosted.replica.broken())),+
+                    $(Self::$Name(hosted) => any::linked!($Name, host::out_of_line(|| hosted.replica.broken()))),+
                 }
             }
 
@@ -460,13 +473,13 @@ macro_rules! protocols {
 
             fn is_recovering(&self) -> bool {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.is_recovering()),+
+                    $(Self::$Name(hosted) => any::linked!($Name, hosted.replica.is_recovering())),+
                 }
             }
 
             fn last_proposed(&self) -> Index {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.last_proposed()),+
+                    $(Self::$Name(hosted) => any::linked!($Name, hosted.replica.last_proposed())),+
                 }
             }
 
@@ -482,13 +495,13 @@ macro_rules! protocols {
 
             fn details(&self) -> Option<Details> {
                 match self {
-                    $(Self::$Name(hosted) => host::out_of_line(|| hosted.replica.details())),+
+                    $(Self::$Name(hosted) => any::linked!($Name, host::out_of_line(|| hosted.replica.details()))),+
                 }
             }
 
             fn view(&self) -> ReplicaView {
                 match self {
-                    $(Self::$Name(hosted) => host::out_of_line(|| hosted.replica.view())),+
+                    $(Self::$Name(hosted) => any::linked!($Name, host::out_of_line(|| hosted.replica.view()))),+
                 }
             }
 
@@ -496,6 +509,7 @@ macro_rules! protocols {
             fn write(storage: &mut AnyStorage<C, S>, write: AnyWrite<C, S>) {
                 match write {
                     $(AnyWrite::$Name(write) => {
+                        any::linked!($Name, ());
                         if !matches!(storage, AnyStorage::$Name(_)) {
                             host::out_of_line(|| *storage = AnyStorage::$Name(Default::default()));
                         }

@@ -9,6 +9,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::policy::{
     Entry, Family, Param, ParamKind, Policy, Protocols, ScoreUnit, Value,
 };
+use switchyard_base::program::IS_TRIMMED;
 
 /// The maximum number of control nodes that a scenario starts with.
 pub const CONTROL_NODES_MAX: i64 = 9;
@@ -41,7 +42,7 @@ pub type ControlPolicy = Policy<Consensus>;
 impl Family for Consensus {
     type Object = ControlPlaneConfig;
     const NAME: &'static str = "consensus";
-    const SMALL_TABLE: &'static [Entry<ControlPlaneConfig>] = ENTRIES;
+    const SMALL_TABLE: &'static [Entry<ControlPlaneConfig>] = &[NONE, crate::raft::ENTRY];
     const TABLE: &'static [Entry<ControlPlaneConfig>] = ENTRIES;
 }
 
@@ -51,8 +52,9 @@ pub const MISTAKE_PARAM_KEY: &str = "mistake";
 /// Returns the human-readable description of the protocol named `key`.
 #[inline(never)]
 pub fn profile(key: &str) -> Option<&'static Profile> {
+    let profiles = if IS_TRIMMED { const { &[crate::raft::PROFILE] } } else { PROFILES };
     // The first entry is the unreplicated control plane, which has no profile.
-    PROFILES.get(ENTRIES.iter().skip(1).position(|entry| entry.key == key)?)
+    profiles.get(Consensus::table().iter().skip(1).position(|entry| entry.key == key)?)
 }
 
 /// Returns the protocol's word for a term, such as `ballot` or `view`.

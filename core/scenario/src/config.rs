@@ -70,6 +70,7 @@ pub struct AddedScenarioKeys {
     /// Limit on the tasks in memory, for a run without `control`, `batch`, shared queues or clients
     /// that wait for answers. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub multiprogramming: Option<Multiprogramming>,
     /// Whether a stopping container counts against the `surge` of a rolling update until it has
     /// ended, as under Docker's `stop-first`. Default false, as in Kubernetes.
@@ -79,10 +80,12 @@ pub struct AddedScenarioKeys {
     /// additions are omitted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(skip))]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub workload: Vec<SourceAdditions>,
     /// The scale-up percentages above 255.
     #[serde(default, skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "schema", schemars(skip))]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub(crate) autoscale: scale_up::AutoscaleAdditions,
 }
 

@@ -88,12 +88,16 @@ pub enum Input {
     /// Submits tasks.
     Submit(Submit),
     /// Changes the queue discipline, `policies.queue`.
+    #[cfg_attr(small_program, serde(skip))]
     SetQueue(QueuePolicy),
     /// Changes the load balancer, `policies.balance`.
+    #[cfg_attr(small_program, serde(skip))]
     SetBalance(BalancePolicy),
     /// Changes the placement policy, `policies.place`.
+    #[cfg_attr(small_program, serde(skip))]
     SetPlace(PlacePolicy),
     /// Changes the predictor, `policies.predict`, for tasks that arrive from now on.
+    #[cfg_attr(small_program, serde(skip))]
     SetPredict(PredictPolicy),
     /// Partitions the network into 2 or more groups of names, until `heal`; nodes in no group still
     /// reach all groups. `others` stands for the control nodes that are not named.
@@ -164,6 +168,7 @@ pub enum Input {
     /// Sends a client's read to the named control node.
     Read(String),
     /// Starts a rolling update of a service to a new image.
+    #[cfg_attr(small_program, serde(skip))]
     Update(Rollout),
     /// Scales a service to a number of replicas.
     Scale {
@@ -199,22 +204,30 @@ pub enum Input {
     /// retried.
     Write(char),
     /// Changes the client settings, `policies.client`.
+    #[cfg_attr(small_program, serde(skip))]
     SetClient(Client),
     /// Changes the retry policy, `policies.retry`.
+    #[cfg_attr(small_program, serde(skip))]
     SetRetry(RetryPolicy),
     // Guards are retry budgets, circuit breakers and concurrency limits. A `Stack` lists policies
     // that apply together.
     /// Replaces the guards of every client, `policies.guard`, and resets their state.
+    #[cfg_attr(small_program, serde(skip))]
     SetGuard(Stack<Guard>),
     /// Changes the admission control, `policies.admit`.
+    #[cfg_attr(small_program, serde(skip))]
     SetAdmit(Stack<Admit>),
     /// Changes the error injection, `errors`.
+    #[cfg_attr(small_program, serde(skip))]
     SetErrors(Errors),
     /// Changes the failure detector, `policies.detect`.
+    #[cfg_attr(small_program, serde(skip))]
     SetDetect(DetectPolicy),
     /// Changes the self-healing rules, `policies.heal`.
+    #[cfg_attr(small_program, serde(skip))]
     SetHeal(Stack<Heal>),
     /// Changes the standby mode of spares, `policies.standby`.
+    #[cfg_attr(small_program, serde(skip))]
     SetStandby(StandbyPolicy),
     /// Pauses a worker for a given time, then resumes it. With `node: message/12`, delays the
     /// message that event 12 sent by that time.

@@ -112,6 +112,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::graph::Graph;
+use switchyard_base::program;
 use switchyard_consensus::ControlPolicy;
 use switchyard_policies::retry::RetryPolicy;
 
@@ -239,6 +240,7 @@ pub struct Scenario {
     pub control: Option<ControlPolicy>,
     /// Comparison with other consensus protocols under the same faults. Default: no comparison.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub compare: Option<Compare>,
     /// Initial logs of control nodes: for each node name, the terms of its no-op entries in order.
     /// Every node starts in the highest of these terms. Default: empty logs.
@@ -255,6 +257,7 @@ pub struct Scenario {
     pub workload: Vec<Source>,
     /// Services: groups of identical containers to keep running on the nodes. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub services: Vec<ServiceSpec>,
     /// Scheduling and resilience policies.
     #[serde(default)]
@@ -268,28 +271,35 @@ pub struct Scenario {
     pub script: Vec<Step>,
     /// Random fault injection. Default: no random faults.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub faults: Option<Faults>,
     /// Error injection: the attempts that workers answer with an error. Default: no errors.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub errors: Option<Errors>,
     /// Redundancy model: the workers as units of one service, with random failures, spares and
     /// repair crews. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub redundancy: Option<Redundancy>,
     /// Alert rules over metrics. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub alarms: Vec<AlarmRule>,
     /// Autoscaling of services and nodes. Default: no autoscaling.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Autoscale>"))]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub autoscale: Option<Shared<Autoscale>>,
     /// Sharded data, which is rebalanced when nodes join or leave. Default: no data.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Data>"))]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub data: Option<Shared<Data>>,
     /// Batch jobs with stages, gangs and queues; needs `policies.binding: late`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Batch>"))]
+    #[serde(deserialize_with = "program::read_unless_small")]
     pub batch: Option<Shared<Batch>>,
     /// Lanes of the scenario's race, at most 6, each written as for `switchyard race --lane`:
     /// `as-is`, `queue=lifo`. Default: none.
@@ -661,6 +671,7 @@ impl Scenario {
         if tasks().all(|task| task.after.is_empty()) {
             return Ok(None);
         }
+        program::never_in_small("dependencies between tasks");
         let vertices: Vec<_> =
             tasks().map(|task| (task.name.as_deref(), &task.after[..])).collect();
         Graph::new(&vertices).map(Some).map_err(|error| {

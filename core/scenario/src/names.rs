@@ -2,6 +2,7 @@
 
 use super::{Input, Scenario};
 use std::collections::BTreeSet;
+use switchyard_base::program;
 use switchyard_trace::predicate::{MetricValidator, ValidNames};
 
 impl Scenario {
@@ -48,6 +49,11 @@ impl Scenario {
             .filter_map(|task| task.name.clone());
         let validator: MetricValidator = Box::new(|name| self.check_metric_name(name));
         // `figures` are metrics.
-        ValidNames { workers, control, tasks: tasks.collect(), figures: Some(validator) }
+        ValidNames {
+            workers,
+            control,
+            tasks: tasks.collect(),
+            figures: program::unless_trimmed(Some(validator)),
+        }
     }
 }

@@ -9,6 +9,7 @@ use serde::de::{self, DeserializeSeed, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 use std::fmt;
 use switchyard_base::policy::{Family as _, Policy, Stack};
+use switchyard_base::program;
 use switchyard_base::{builtin_policy, custom_keys};
 use switchyard_policies::admit::Admit;
 use switchyard_policies::balance::BalancePolicy;
@@ -52,10 +53,10 @@ macro_rules! policies {
             /// are not detected.
             #[serde(skip_serializing_if = "Option::is_none")]
             detect: Option<DetectSpec>,
-            $($(#[doc = $later_doc])+ #[serde(skip_serializing_if = $later_skip)] $later: $later_kind,)+
+            $($(#[doc = $later_doc])+ #[serde(skip_serializing_if = $later_skip, deserialize_with = "program::read_unless_small")] $later: $later_kind,)+
             /// Script that recommends the replicas of each service in `autoscale.services`.
             /// Default: the rule of its metric.
-            #[serde(skip_serializing_if = "Option::is_none")]
+            #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "program::read_unless_small")]
             autoscaler: Option<Policy<AutoscalerFamily>>,
         }
 

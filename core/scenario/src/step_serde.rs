@@ -25,7 +25,7 @@ use switchyard_text::phrase;
 
 /// Generates the reader and the writer of steps from a table of keys and variants of [`Input`].
 macro_rules! inputs {
-    ($($key:ident: $Variant:ident $payload:tt,)+) => {
+    ($($key:ident: $Variant:ident $payload:tt $(unless $small:ident)?,)+) => {
         $(payload!(declare $Variant $payload);)+
 
         /// The deserialised form of a step, with one field for each variant of [`Input`], so that
@@ -34,7 +34,7 @@ macro_rules! inputs {
         #[serde(deny_unknown_fields)]
         struct Fields {
             at: Time,
-            $($key: Option<payload!(type $Variant $payload)>,)+
+            $($(#[cfg_attr($small, serde(skip))])? $key: Option<payload!(type $Variant $payload)>,)+
             flush: Option<String>,
         }
 
@@ -48,6 +48,7 @@ macro_rules! inputs {
         fn write_input<M: SerializeMap>(input: &Input, map: &mut M) -> Result<(), M::Error> {
             match input {
                 $(payload!(pattern value $Variant $payload) => {
+                    $(if cfg!($small) { unreachable!("the small program has no such input") })?
                     map.serialize_entry(stringify!($key), payload!(write value $Variant $payload))
                 })+
             }
@@ -82,6 +83,7 @@ macro_rules! payload {
 
 // Each row is `YAML key: variant of Input and its payload`. `All` is the keyword `all`, for steps
 // without another argument. The error for an unknown key lists the keys in this order.
+// The small program hands the marked inputs over to the playground, and neither reads nor writes them.
 inputs! {
     crash: Crash(String),
     restart: Restart(String),
@@ -91,10 +93,10 @@ inputs! {
     add_node: AddNode(NodeSpec),
     remove_node: RemoveNode(String),
     submit: Submit(Submit),
-    set_queue: SetQueue(QueuePolicy),
-    set_balance: SetBalance(BalancePolicy),
-    set_place: SetPlace(PlacePolicy),
-    set_predict: SetPredict(PredictPolicy),
+    set_queue: SetQueue(QueuePolicy) unless small_program,
+    set_balance: SetBalance(BalancePolicy) unless small_program,
+    set_place: SetPlace(PlacePolicy) unless small_program,
+    set_predict: SetPredict(PredictPolicy) unless small_program,
     partition: Partition(Vec<Vec<String>>),
     cut: Cut(DirectedLink),
     heal: Heal(All),
@@ -116,7 +118,7 @@ inputs! {
     promote: Promote(String),
     remove_member: RemoveMember(String),
     read: Read(String),
-    update: Update(Rollout),
+    update: Update(Rollout) unless small_program,
     scale: Scale { service: String, replicas: u16 },
     drain: Drain(String),
     uncordon: Uncordon(String),
@@ -129,16 +131,16 @@ inputs! {
     hold: Hold(u64),
     deliver: Deliver(u64),
     write: Write(char),
-    set_client: SetClient(Client),
-    set_retry: SetRetry(RetryPolicy),
+    set_client: SetClient(Client) unless small_program,
+    set_retry: SetRetry(RetryPolicy) unless small_program,
     // Client-side overload guards, such as circuit breakers.
-    set_guard: SetGuard(Stack<Guard>),
-    set_admit: SetAdmit(Stack<Admit>),
+    set_guard: SetGuard(Stack<Guard>) unless small_program,
+    set_admit: SetAdmit(Stack<Admit>) unless small_program,
     // The attempts that workers answer with an injected error.
-    set_errors: SetErrors(Errors),
-    set_detect: SetDetect(DetectPolicy),
-    set_heal: SetHeal(Stack<Heal>),
-    set_standby: SetStandby(StandbyPolicy),
+    set_errors: SetErrors(Errors) unless small_program,
+    set_detect: SetDetect(DetectPolicy) unless small_program,
+    set_heal: SetHeal(Stack<Heal>) unless small_program,
+    set_standby: SetStandby(StandbyPolicy) unless small_program,
     // For a given time, a worker pauses (`stall`) or shows signs of its coming crash (`warn`).
     stall: Stall(TimedCondition),
     warn: Warn(TimedCondition),

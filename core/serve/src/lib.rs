@@ -40,6 +40,8 @@ pub struct RequestTarget<'a> {
     /// The decoded, relative path. Invariant: no component leads to a parent directory on any
     /// platform.
     pub path: &'a str,
+    /// Whether the client accepts a response in gzip.
+    pub accepts_gzip: bool,
 }
 
 impl Server {
@@ -117,7 +119,12 @@ fn reply_to(request: &Request, handler: &impl Fn(&RequestTarget) -> Reply) -> Re
         return Reply::refusal(405, "only GET and HEAD").with_header("Allow: GET, HEAD");
     }
     let url = request.url();
-    path_of(url).map_or_else(Reply::not_found, |path| handler(&RequestTarget { url, path: &path }))
+    let Some(path) = path_of(url) else { return Reply::not_found() };
+    let accepts_gzip = request.headers().iter().any(|header| {
+        header.field.equiv("Accept-Encoding")
+            && header.value.as_str().split(',').any(|encoding| encoding.trim() == "gzip")
+    });
+    handler(&RequestTarget { url, path: &path, accepts_gzip })
 }
 
 fn is_this_machine(host: &str) -> bool {

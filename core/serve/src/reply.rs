@@ -1,7 +1,9 @@
 //! HTTP responses: a status, headers, and a text or a file. Files are streamed, so their size costs
-//! no memory.
+//! no memory, unless they are compressed on the way.
 
+use flate2::{Compression, read::GzEncoder};
 use std::fs::File;
+use std::io::Read;
 use std::path::Path;
 use tiny_http::{Header, Request, Response, ResponseBox};
 
@@ -20,6 +22,15 @@ impl Reply {
         // Opening a pipe would wait for its writer.
         let file = path.is_file().then(|| File::open(path).ok())??;
         Some(Self(Response::from_file(file).boxed()).with_media_type_of(""))
+    }
+
+    /// Compresses a file with gzip. Returns `None` if `path` is not a readable file.
+    pub(crate) fn gzipped(path: &Path) -> Option<Self> {
+        let mut packed = Vec::new();
+        GzEncoder::new(File::open(path).ok()?, Compression::default())
+            .read_to_end(&mut packed)
+            .ok()?;
+        Some(Self(Response::from_data(packed).boxed()).with_header("Content-Encoding: gzip"))
     }
 
     /// Creates a 404 response.

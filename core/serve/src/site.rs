@@ -13,6 +13,11 @@ pub const SITE_HEADERS: [&str; 4] = [
     "Permissions-Policy: camera=(), microphone=(), geolocation=()",
 ];
 
+/// The endings of the text files that a page waits for. They are compressed on the way.
+const COMPRESSED_ENDINGS: [&str; 4] = ["html", "css", "js", "json"];
+/// The size of the largest file that is compressed on the way, in bytes.
+const COMPRESSED_BYTES_MAX: u64 = 1_000_000;
+
 /// A service worker that caches nothing, and deletes what the site's real service worker has cached
 /// for this port.
 const CACHE_CLEARING_WORKER: &str = "addEventListener('install', () => skipWaiting());
@@ -23,8 +28,8 @@ addEventListener('activate', (event) => event.waitUntil(Promise.all([
 ";
 
 /// Serves the requested file below `folder`, or a directory's `index.html`. If a `.gz` version of
-/// the file exists, that is sent instead. Symbolic links that lead out of `folder` are not
-/// followed.
+/// the file exists, that is sent instead, and otherwise text is compressed for a client that accepts
+/// it. Symbolic links that lead out of `folder` are not followed.
 pub fn site_file(folder: &Path, target: &RequestTarget) -> Reply {
     let mut file = folder.join(target.path);
     let is_folder = file.is_dir();
@@ -45,7 +50,10 @@ pub fn site_file(folder: &Path, target: &RequestTarget) -> Reply {
         Some(_) if is_folder && !path.ends_with('/') => {
             Reply::redirect(&format!("/{}/{query}", path.trim_start_matches('/')))
         }
-        Some(uncompressed) => gzipped().unwrap_or(uncompressed).with_media_type_of(&file),
+        Some(uncompressed) => {
+            let compressed = gzipped().or_else(|| compress_text(&file, target));
+            compressed.unwrap_or(uncompressed).with_media_type_of(&file)
+        }
     };
     SITE_HEADERS.into_iter().fold(reply, Reply::with_header)
 }
@@ -58,6 +66,15 @@ pub fn uncached_site_file(folder: &Path, target: &RequestTarget) -> Reply {
     } else {
         site_file(folder, target)
     }
+}
+
+/// Returns `file` in gzip, if it is a text of moderate size and the client accepts that.
+fn compress_text(file: &Path, target: &RequestTarget) -> Option<Reply> {
+    let is_text = COMPRESSED_ENDINGS.contains(&file.extension()?.to_str()?);
+    if !target.accepts_gzip || !is_text || file.metadata().ok()?.len() > COMPRESSED_BYTES_MAX {
+        return None;
+    }
+    Reply::gzipped(file)
 }
 
 fn file_reply_within(folder: &Path, file: &Path) -> Option<Reply> {

@@ -240,7 +240,7 @@ macro_rules! sources {
     };
 }
 
-/// The scenarios about consensus that the site's small program can run.
+/// The scenarios about Raft that the site's small program can run.
 const SMALL_SCENARIOS: &[(&str, &str)] = sources![
     "playground",
     "raft-sandbox",
@@ -261,8 +261,6 @@ const SMALL_SCENARIOS: &[(&str, &str)] = sources![
     "reads-stale",
     "lying-disk",
     "corrupt-disk",
-    "paxos-duel",
-    "paxos-lock",
     "chained",
     "chained-stable",
 ];

@@ -6,6 +6,7 @@
 //! fault. Only corrupted log entries are not repaired.
 
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::program;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::ControlPlaneConfig;
 use switchyard_scenario::{
@@ -56,6 +57,7 @@ fn draw_faults(
     controls: &[String],
     workers: &[String],
 ) -> Vec<Step> {
+    program::never_in_small("random faults");
     let FaultScriptBuilder { faults, normal_sync, .. } = builder;
     let rates = &faults.random;
     let pick_one =

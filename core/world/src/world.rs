@@ -112,6 +112,7 @@ use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::program::{IS_TRIMMED, unless_trimmed};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
@@ -182,7 +183,7 @@ impl Clone for World {
             sources: self.sources.clone(),
             tasks: self.tasks.clone(),
             dependencies: self.dependencies.clone(),
-            job_pool: self.job_pool.clone(),
+            job_pool: unless_trimmed(self.job_pool.as_ref()).cloned(),
             keys: self.keys.clone(),
             active_policies: self.active_policies.clone(),
             routes: self.routes.clone(),
@@ -190,11 +191,11 @@ impl Clone for World {
             network: self.network.clone(),
             workers: self.workers.clone(),
             containers: self.containers.clone(),
-            extensions: self.extensions.clone(),
+            extensions: if IS_TRIMMED { Extensions::default() } else { self.extensions.clone() },
             batch_jobs: self.batch_jobs.clone(),
-            scripts: self.scripts.clone(),
+            scripts: unless_trimmed(self.scripts.as_ref()).cloned(),
             stats: self.stats.clone(),
-            recorder: self.recorder.clone(),
+            recorder: unless_trimmed(self.recorder.as_ref()).cloned(),
         }
     }
 }

@@ -101,6 +101,7 @@ impl Program {
         match profile {
             Profile::Dev => DEV_PROFILE,
             Profile::Release if self == Self::Module => SPEED_PROFILE,
+            Profile::Release if self == Self::Small => SMALL_PROFILE,
             Profile::Release => SIZE_PROFILE,
         }
     }
@@ -113,6 +114,7 @@ pub const INTERPRETER_SUFFIX: &str = "_script.wasm";
 /// The cargo profile of development builds, defined in `Cargo.toml`.
 const DEV_PROFILE: &str = "wasm-dev";
 const SIZE_PROFILE: &str = "wasm-release";
+const SMALL_PROFILE: &str = "wasm-small";
 const SPEED_PROFILE: &str = "wasm-fast";
 
 /// The separator of flags in `CARGO_ENCODED_RUSTFLAGS`, which allows paths with spaces.
@@ -123,9 +125,12 @@ const SEPARATOR: &str = "\u{1f}";
 /// # Errors
 /// Returns an error if a program does not compile.
 pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()> {
-    for (name, description) in
-        [(DEV_PROFILE, "quickly"), (SIZE_PROFILE, "for size"), (SPEED_PROFILE, "for speed")]
-    {
+    for (name, description, cfg) in [
+        (DEV_PROFILE, "quickly", None),
+        (SIZE_PROFILE, "for size", None),
+        (SMALL_PROFILE, "for the small program", Some("--cfg=small_program")),
+        (SPEED_PROFILE, "for speed", Some("--cfg=fast_wasm")),
+    ] {
         let programs: Vec<_> =
             programs.iter().filter(|program| program.cargo_profile(profile) == name).collect();
         if programs.is_empty() {
@@ -143,10 +148,7 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
             command.args(["--target", WASM_TARGET, "--profile", name]);
             command.args(programs.iter().flat_map(|program| ["--package", program.package()]));
             // Because `--target` is given, cargo applies the flags only to the wasm code.
-            command.env(
-                "CARGO_ENCODED_RUSTFLAGS",
-                release_rustflags(root, (name == SPEED_PROFILE).then_some("--cfg=fast_wasm"))?,
-            );
+            command.env("CARGO_ENCODED_RUSTFLAGS", release_rustflags(root, cfg)?);
         }
 
         step(&format!("compiling to wasm, {description}: some minutes the first time"), || {

@@ -5,7 +5,9 @@
 //!
 //! A `Text` is a row number, and a section stores one string for each language, which is split into
 //! rows at its first use. A pointer to each text would make the download larger, because addresses
-//! compress badly.
+//! compress badly. The small program needs few texts, so there a `Text` does point to its words.
+
+#![cfg_attr(small_program, allow(dead_code, unused_imports))]
 
 /// Defines a section, and a constant of [`Text`] for each line `Key: "English", "Chinese";`.
 macro_rules! texts {
@@ -30,7 +32,11 @@ macro_rules! texts {
         // The constants are used like the variants of an enum, and are named like them.
         #[allow(missing_docs, non_upper_case_globals)]
         impl Text {
-            $(pub const $key: Self = Self::from_row(FIRST_ROW + Offset::$key as usize);)*
+            $(pub const $key: Self = Self {
+                number: Self::number_of(FIRST_ROW + Offset::$key as usize),
+                #[cfg(small_program)]
+                words: &concat!($english, '\0', $chinese),
+            };)*
         }
     };
 }
@@ -159,29 +165,44 @@ const SECTIONS: &[Section] = &[
 pub struct Text {
     /// The row in the tables, counted from 1 so that an `Option<Text>` takes no extra space.
     number: NonZeroU16,
+    /// The English text, a NUL character and the Chinese text.
+    #[cfg(small_program)]
+    words: &'static &'static str,
 }
 
 impl Text {
     /// Returns the English text.
     pub fn english(self) -> &'static str {
-        static TABLE: LazyLock<Vec<&str>> = LazyLock::new(|| rows(Lang::En));
-        TABLE[self.row()]
+        self.look_up(Lang::En)
     }
 
     /// Returns the Chinese text.
     pub fn chinese(self) -> &'static str {
-        static TABLE: LazyLock<Vec<&str>> = LazyLock::new(|| rows(Lang::Zh));
-        TABLE[self.row()]
+        self.look_up(Lang::Zh)
     }
 
     /// Returns all texts, in the order of their sections.
     #[cfg(test)]
     pub(crate) fn all() -> impl Iterator<Item = Self> {
-        (0..SECTIONS.iter().map(|section| section.row_count).sum()).map(Self::from_row)
+        let count = SECTIONS.iter().map(|section| section.row_count).sum();
+        (0..count).map(|row| Self { number: Self::number_of(row) })
     }
 
-    const fn from_row(row: usize) -> Self {
-        Self { number: NonZeroU16::new(row as u16 + 1).expect("numbers begin at 1") }
+    const fn number_of(row: usize) -> NonZeroU16 {
+        NonZeroU16::new(row as u16 + 1).expect("numbers begin at 1")
+    }
+
+    #[cfg(not(small_program))]
+    fn look_up(self, lang: Lang) -> &'static str {
+        static ENGLISH: LazyLock<Vec<&str>> = LazyLock::new(|| rows(Lang::En));
+        static CHINESE: LazyLock<Vec<&str>> = LazyLock::new(|| rows(Lang::Zh));
+        lang.pick(&ENGLISH, &CHINESE)[self.row()]
+    }
+
+    #[cfg(small_program)]
+    fn look_up(self, lang: Lang) -> &'static str {
+        let (english, chinese) = self.words.split_once('\0').unwrap_or_default();
+        lang.pick(english, chinese)
     }
 
     fn row(self) -> usize {

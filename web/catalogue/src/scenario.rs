@@ -31,6 +31,7 @@ mod tests;
 
 use crate::{Lang, Text, pseudo_locale};
 use switchyard_api::builtin::ALL_TITLES;
+use switchyard_api::program;
 
 /// The texts of one built-in scenario.
 struct Entry {
@@ -100,7 +101,10 @@ pub fn scenario_headline(lang: Lang, key: &str) -> Option<&'static str> {
 
 /// Returns the group and the entry of the scenario with this `key`.
 fn find_entry(key: &str) -> Option<(Text, &'static Entry)> {
-    GROUPS
+    const SMALL_GROUPS: &[(Text, &[Entry])] = &[(Text::GroupStart, start::ENTRIES)];
+    // The small program shows only the sandbox's headline.
+    let groups = if program::IS_TRIMMED { SMALL_GROUPS } else { GROUPS };
+    groups
         .iter()
         .find_map(|(group, entries)| Some((*group, entries.iter().find(|entry| entry.key == key)?)))
 }

@@ -8,7 +8,6 @@ mod playground;
 mod lab;
 
 fn main() {
-    switchyard_api::program::set_small(false);
     // The interpreter for user scripts is a separate file, which is served next to the worker's.
     switchyard_script_loader::install(switchyard_script_loader::source_beside_worker);
     if worker_scope::name() == switchyard_view::worker::PLAYGROUND_WORKER_NAME {

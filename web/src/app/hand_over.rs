@@ -195,7 +195,7 @@ impl App {
         // Without its story or level, the page would be the whole playground.
         let is_figure = self.ui.embed.is_some();
         match command {
-            Command::ApplyInput(input) => !input.sets_policy(),
+            Command::ApplyInput(input) => !needs_playground(input),
             Command::ToggleDialog(dialog) => is_figure && *dialog == Dialog::Menu,
             Command::Story(StoryRequest::Open(key)) => *key == OPENING_STORY,
             Command::Story(StoryRequest::Leave)
@@ -247,9 +247,7 @@ impl App {
             || match command {
                 // The command may name a policy that only the playground knows.
                 Err(_) | Ok(HostCommand::LoadVariant(_)) => true,
-                Ok(HostCommand::ApplyInput(input)) => {
-                    input.sets_policy() || Parts::NONE.check_input(input).is_err()
-                }
+                Ok(HostCommand::ApplyInput(input)) => needs_playground(input),
                 Ok(_) => false,
             }
     }
@@ -420,6 +418,10 @@ impl App {
         self.player.follow_scenario(self.ui.embed.is_some_and(|embed| embed.follows));
         self.player.set_playing(is_playing);
     }
+}
+
+fn needs_playground(input: &Input) -> bool {
+    input.sets_policy() || Parts::NONE.check_input(input).is_err()
 }
 
 fn message_for(request: Request) -> Option<Msg> {

@@ -8,6 +8,7 @@ use crate::state::race::{LaneRequest, Race, SweepRequest};
 use crate::state::{Banner, SelectedItem};
 use std::rc::Rc;
 use switchyard_api::policy::{Family, Policy};
+use switchyard_api::program;
 use switchyard_api::queue::Queue;
 use switchyard_api::race::Curves;
 use switchyard_api::scenario::model::Model;
@@ -104,6 +105,10 @@ fn next_lane_choice(choices: &[LaneChoice]) -> LaneChoice {
 impl App {
     /// Opens the race with lanes that suit the scenario, or closes it.
     pub(super) fn set_race_open(&mut self, open: bool) {
+        if program::is_small() {
+            return;
+        }
+
         self.sweep_worker = None;
         self.player.end_race();
         self.ui_mut().race = None;
@@ -143,6 +148,10 @@ impl App {
     /// Restarts an open race with the newly loaded scenario, or closes it if the scenario has no
     /// workload or no workers.
     pub(super) fn carry_over_race(&mut self) {
+        if program::is_small() {
+            return;
+        }
+
         if self.ui.race.is_some() {
             let view = self.player.view();
             // A workload shows as task classes, or as resilience metrics such as those of clients.
@@ -154,6 +163,10 @@ impl App {
     /// Restarts the chosen lanes, including all manual inputs. Shows a banner and returns `false`
     /// if they cannot start.
     pub(super) fn restart_race(&mut self) -> bool {
+        if program::is_small() {
+            return true;
+        }
+
         let Some(race) = &self.ui.race else { return true };
         let Err(error) = self.player.begin_race(&race.lane_choices) else { return true };
         let title = self.ui.lang.translate_with(Text::RefusedAction, &[&error.to_string()]);

@@ -3,6 +3,7 @@
 use crate::state::offer::{Offer, SaveCommand, Takeover};
 use crate::state::{Command, Mode, Scene};
 use crate::widgets::icons::icon;
+use switchyard_api::program;
 use switchyard_api::scenario::Intervention;
 use switchyard_view::text::Text;
 use switchyard_view::wording::headline::describe_pending_faults;
@@ -12,6 +13,7 @@ use yew::{Html, html};
 /// offer.
 pub fn offer_bar(scene: &Scene) -> Html {
     match &scene.ui.offer {
+        Some(Offer::Continue(_)) if program::is_small() => Html::default(),
         Some(offer) => save_offer(scene, offer),
         None => takeover_offer(scene).unwrap_or_default(),
     }

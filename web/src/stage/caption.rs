@@ -11,6 +11,7 @@ use crate::widgets::headline::scenario_headline_text;
 use crate::widgets::icons::icon;
 use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::script::editor_button;
+use switchyard_api::program;
 use switchyard_api::subject::PictureKind;
 use switchyard_view::frame::SystemRun;
 use switchyard_view::pictures::{Picture, run_summary};
@@ -193,7 +194,7 @@ impl Component for Caption {
                     <button class="plain boxed" data-testid="closer" aria-pressed={shows_details.to_string()} onclick={scene.command_callback(Command::ShowDetails(!shows_details))}>
                         { scene.translate(label) }{ icon(if shows_details { "down" } else { "up" }) }
                     </button>
-                    if scene.frame.at_end() { { next_suggestion_button(scene) } }
+                    if !program::is_small() && scene.frame.at_end() { { next_suggestion_button(scene) } }
                 }
             </div>
         }

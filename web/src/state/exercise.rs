@@ -9,6 +9,7 @@ use switchyard_api::clock::Time;
 use switchyard_api::exercise::{
     Assignment, Design, Exercise, Grade, RuleViolation, design_in_code,
 };
+use switchyard_api::program;
 use switchyard_api::scenario::{RunConfig, Scenario, Step, from_text};
 use switchyard_view::text::Lang;
 
@@ -182,6 +183,10 @@ impl ActiveExercise {
         let from_url = || attempt_in_config(&Self::parse(&page_url::exercise_parameter()?).ok()?);
         let builtin =
             || Assignment::from_config(config).map(Self::for_student).filter(has_same_scenario);
+        if program::is_small() {
+            // Only a level that has just been opened can be meant.
+            return current.filter(|exercise| has_same_scenario(exercise)).cloned();
+        }
         current.and_then(attempt_in_config).or_else(from_url).or_else(builtin)
     }
 

@@ -4,6 +4,7 @@ use super::icons::icon;
 use super::knob::{has_manual_policy_change, parameter_knob};
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Scene};
+use switchyard_api::program;
 use switchyard_view::protocol_choice::protocol_name;
 use switchyard_view::text::{Lang, Text, scenario_headline, scenario_summary};
 use switchyard_view::wording::sandbox;
@@ -37,7 +38,8 @@ pub fn headline_row(scene: &Scene, text: Html, buttons: Html) -> Html {
 
 /// Renders the run's result if that is due, and otherwise `message`.
 fn sentence(scene: &Scene, message: String) -> Html {
-    let Some([message, detail]) = result_sentences(scene) else {
+    let result = if program::is_small() { None } else { result_sentences(scene) };
+    let Some([message, detail]) = result else {
         return html! { <p data-testid="lead">{ message }</p> };
     };
     html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }

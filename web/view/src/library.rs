@@ -10,6 +10,7 @@ use switchyard_api::builtin::{self, ALL_TITLES};
 use switchyard_api::exercise::Assignment;
 use switchyard_api::import::Format;
 use switchyard_api::import::table::ColumnMap;
+use switchyard_api::program;
 use switchyard_api::scenario::{RunConfig, Scenario, ScenarioError};
 use switchyard_api::{cost, import, link, script};
 
@@ -102,6 +103,11 @@ pub fn worker_count_of(scenario: &Scenario) -> Option<u16> {
 /// Returns the number of workers if `scenario` is the default scenario, possibly scaled to another
 /// size.
 pub fn worker_count_if_default_scenario(scenario: &Scenario) -> Option<u16> {
+    // The small program has no menu that offers other sizes.
+    if program::is_small() {
+        return None;
+    }
+
     let workers = worker_count_of(scenario)?;
     let default = builtin::default_scenario();
     (default.title == scenario.title

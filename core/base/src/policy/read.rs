@@ -7,6 +7,7 @@ use super::{CUSTOM_INDEX, Entry, Family, LIST_MAX, Param, ParamKind, Policy, Val
 use crate::clock::Duration;
 use crate::custom_keys;
 use crate::hint::{spelling_hint, truncate_for_message};
+use crate::program;
 use serde::de::{
     self, Deserialize, DeserializeSeed, Deserializer, IntoDeserializer, MapAccess, SeqAccess,
     Visitor,
@@ -48,6 +49,11 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
         let custom = custom_keys::resolve_key(F::NAME, key).map_err(E::custom)?;
         if let Some(entry) = custom.and_then(|entry| entry.downcast_ref()) {
             return Ok(Policy::with_defaults(CUSTOM_INDEX, entry));
+        }
+
+        // The small program reads only built-in scenarios, which spell each key as the table does.
+        if program::IS_TRIMMED {
+            return Policy::new(key).ok_or_else(|| E::unknown_variant(key, &[]));
         }
 
         let normalized = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));

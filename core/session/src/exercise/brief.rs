@@ -8,6 +8,7 @@ use super::entry;
 use super::file::{ExerciseFile, Test};
 use super::judge::TestVerdict;
 use super::seed_run::{SeedResult, SeedRun};
+use switchyard_base::program;
 use switchyard_scenario::{Bounds, Problem, RunConfig, Scenario};
 use switchyard_text::localise;
 
@@ -49,6 +50,7 @@ pub struct DesignBrief {
 impl DesignBrief {
     /// Reads the rules of a file with `changes`, and makes its goals the expectations of `start`.
     pub(super) fn new(file: &ExerciseFile, start: &mut RunConfig) -> Result<Self, String> {
+        program::never_in_small("design briefs");
         let has_script_fields =
             file.write.is_some() || !file.start.is_empty() || !file.variants.is_empty();
         let is_plain = |test: &Test| !test.guard && test.reference.is_none();
@@ -124,6 +126,7 @@ impl DesignBrief {
     /// Returns an error if the brief does not allow a change, the system is invalid, or it lacks a
     /// replica that a fault hits.
     pub fn config(&self, design: &Design, seed: u64) -> Result<RunConfig, Problem> {
+        program::never_in_small("design briefs");
         let mut config = design.apply(&self.start, &self.changes)?;
         config.scenario.seed = seed;
         Ok(config)

@@ -11,6 +11,7 @@ use serde_json::Value;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
+use switchyard_base::program;
 use switchyard_scenario::{AddedScenarioKeys, Step, from_text};
 use switchyard_text::{localise, phrase};
 use switchyard_world::world::World;
@@ -174,6 +175,7 @@ pub fn without_student(code: &str) -> Option<String> {
 /// Selects one of `seeds` by hashing the student ID. Case is ignored, since course management
 /// systems change it.
 pub(super) fn student_seed(student: &str, seeds: &[u64]) -> Option<u64> {
+    program::never_in_small("students");
     Some(
         seeds
             [xxh64(student.to_lowercase().as_bytes(), 0).checked_rem(seeds.len() as u64)? as usize],

@@ -6,6 +6,7 @@ use super::branch::Snapshot;
 use super::search::BranchPointSearch;
 use super::tree::BranchId;
 use switchyard_base::clock::Time;
+use switchyard_base::program;
 use switchyard_scenario::Step;
 use switchyard_trace::trace::{Event, Trace};
 use switchyard_world::view::{Span, View};
@@ -100,7 +101,7 @@ impl Session {
     /// Moves the compared branch to the current time, and continues the search for the divergence.
     pub(super) fn sync_compared_branch(&mut self) {
         let now = self.now();
-        let Some(comparison) = &mut self.comparison else { return };
+        let Some(comparison) = program::unless_trimmed(self.comparison.as_mut()) else { return };
         let Some(index) = self.branches.iter().position(|branch| branch.id == comparison.branch)
         else {
             return;

@@ -11,6 +11,7 @@ use super::{ContainerCommand, ContainerReport, Ledger, Outcome};
 use crate::view::ContainerStatus;
 use std::collections::BTreeMap;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
+use switchyard_base::program;
 use switchyard_scenario::Portion;
 use switchyard_trace::trace::StopReason;
 
@@ -435,6 +436,7 @@ impl Ledger {
 
     /// Applies a change to the containers.
     pub(crate) fn apply_container_command(&mut self, change: &ContainerCommand) -> Outcome {
+        program::never_in_small("containers");
         if let ContainerCommand::Place { container, node } = *change
             && !self.can_place(container, node)
         {

@@ -49,6 +49,7 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{Seq, TaskId};
+use switchyard_base::program::unless_trimmed;
 use switchyard_scenario::{self as scenario, Shared};
 use switchyard_trace::trace::{AnySink, JobEvent, ResilienceEvent, Site};
 
@@ -87,12 +88,12 @@ impl From<Batch> for OptionalBatch {
 impl OptionalBatch {
     #[inline]
     pub fn is_some(&self) -> bool {
-        self.0.is_some()
+        self.get().is_some()
     }
 
     #[inline]
     pub fn get(&self) -> Option<&Batch> {
-        self.0.as_deref()
+        unless_trimmed(self.0.as_deref())
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]

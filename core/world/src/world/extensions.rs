@@ -16,6 +16,7 @@ use crate::world::requests::Requests;
 use crate::world::supervision::Supervision;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
+use switchyard_base::program::unless_trimmed;
 use switchyard_policies::heal::Signal;
 use switchyard_trace::trace::{AnySink, RequeueReason};
 
@@ -46,7 +47,7 @@ impl Extensions {
     /// Returns whether the run has any extension.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_active(&self) -> bool {
-        self.requests.is_some() || self.elastic.is_some()
+        self.has_resilience() || self.is_elastic()
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -62,12 +63,12 @@ impl Extensions {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn requests(&self) -> Option<&Requests> {
-        self.requests.as_deref()
+        unless_trimmed(self.requests.as_deref())
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn requests_mut(&mut self) -> Option<&mut Requests> {
-        self.requests.as_deref_mut()
+        unless_trimmed(self.requests.as_deref_mut())
     }
 
     pub fn expect_requests_mut(&mut self) -> &mut Requests {
@@ -76,12 +77,12 @@ impl Extensions {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn supervision(&self) -> Option<&Supervision> {
-        self.supervision.as_deref()
+        unless_trimmed(self.supervision.as_deref())
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn supervision_mut(&mut self) -> Option<&mut Supervision> {
-        self.supervision.as_deref_mut()
+        unless_trimmed(self.supervision.as_deref_mut())
     }
 
     pub fn expect_supervision_mut(&mut self) -> &mut Supervision {
@@ -96,12 +97,12 @@ impl Extensions {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn elastic(&self) -> Option<&Elastic> {
-        self.elastic.as_deref()
+        unless_trimmed(self.elastic.as_deref())
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn elastic_mut(&mut self) -> Option<&mut Elastic> {
-        self.elastic.as_deref_mut()
+        unless_trimmed(self.elastic.as_deref_mut())
     }
 
     pub fn expect_elastic(&self) -> &Elastic {

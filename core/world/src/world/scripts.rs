@@ -11,6 +11,7 @@ use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::interpreter::{PRINTED_LINES_MAX, ScriptValue};
 use switchyard_base::policy::{Family, Policy};
+use switchyard_base::program;
 use switchyard_policies::queue::{Item, QueueDiscipline};
 use switchyard_policies::script::{PrintedLine, Role, ScriptFailure, meter, records};
 use switchyard_scenario::Problem;
@@ -101,6 +102,7 @@ impl World {
         max_steps: u64,
         sink: &mut AnySink<'_>,
     ) -> u64 {
+        program::never_in_small("scripted policies");
         let Some(mut scripts) = self.scripts.take() else { return 0 };
         let start = self.timeline.steps;
 

@@ -27,7 +27,10 @@ impl Player {
         let baseline = self.baseline_frame();
         let [system, compared_system] =
             if program::is_small() { [None, None] } else { self.system_frames() };
-        if self.protocols.is_some() || self.session.borrow().model().compare().is_some() {
+        let compares =
+            self.protocols.is_some() || self.session.borrow().model().compare().is_some();
+        // The small program compares only the runs of a level's ending, which never change.
+        if compares && !program::is_small() {
             self.sync_protocols();
         }
 

@@ -13,6 +13,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::ids::Seq;
+use switchyard_api::program;
 use switchyard_api::race::{self, DivergenceDetector, RaceError, Setting};
 use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Note, RunConfig};
@@ -61,9 +62,10 @@ impl LaneSessions {
     ) -> Result<Self, RaceError> {
         let lane = |lane: race::LaneConfig| {
             let name = lane.setting.name;
-            let notes = lane.config.notes().into();
-            let is_system =
-                PictureKind::from_model(&Model::new(&lane.config)) == PictureKind::System;
+            let notes =
+                if program::is_small() { Rc::default() } else { lane.config.notes().into() };
+            let is_system = !program::is_small()
+                && PictureKind::from_model(&Model::new(&lane.config)) == PictureKind::System;
             let recording =
                 if is_system { Recording::new(lane.config.clone(), None) } else { None };
             let session = Session::from_config_with_event_limit(lane.config, EVENTS_MAX)

@@ -35,6 +35,7 @@ pub(in crate::world) use rollout::rolling_surge;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
+use switchyard_base::program;
 use switchyard_trace::trace::{
     AnySink, CandidateVerdict, DecisionReason, EventKind, RECORDED_CANDIDATES_MAX, Rule, Site,
 };
@@ -257,6 +258,7 @@ impl Dispatcher {
 
     /// Updates the resource reservation of `container` to match its record in `ledger`.
     pub fn sync_reservation(&mut self, container: ContainerId, ledger: &Ledger, setup: &Setup) {
+        program::never_in_small("containers");
         let recorded_node =
             ledger.containers().get(container).and_then(|record| record.occupied_node());
         let reservation = self.orchestrator.reservations.get(&container).copied();

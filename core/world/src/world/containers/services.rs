@@ -20,6 +20,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::Sampler;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use switchyard_base::order::CollectOrdered as _;
+use switchyard_base::program;
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{
     Condition, EvictionDelay, Fails, Failure, Image, RestartPolicy, SCENARIO_STEPS_MAX,
@@ -57,6 +58,10 @@ impl ServiceSetup {
 
     /// Builds the setup of every service of a validated scenario.
     pub fn from_model(model: &Model) -> Result<Vec<Self>, String> {
+        if program::IS_TRIMMED {
+            return Ok(Vec::new());
+        }
+
         let scenario = model.written_scenario();
         let waves = scenario.start_waves().map_err(|(_, message)| message)?;
         let index_of =

@@ -19,6 +19,8 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::order::AscendingMap;
+use switchyard_base::program;
+use switchyard_base::program::unless_trimmed;
 use switchyard_scenario::{Input, Step};
 use traffic::{OpenWindow, Traffic};
 
@@ -120,7 +122,7 @@ impl World {
 
     /// Closes the windows that end by `now`, before any state changes at that time.
     pub(in crate::world) fn close_windows(&mut self, now: Time) {
-        let Some(mut recorder) = self.recorder.take() else { return };
+        let Some(mut recorder) = unless_trimmed(self.recorder.take()) else { return };
         // The last window stays open for the events at the very end of the run.
         while recorder.window_end() < self.setup.until {
             let end = recorder.window_end();
@@ -146,7 +148,7 @@ impl World {
         &mut self,
         hook: impl FnOnce(&mut SystemRecorder, &Traffic<'_>),
     ) {
-        if let Some(recorder) = &mut self.recorder {
+        if let Some(recorder) = unless_trimmed(self.recorder.as_mut()) {
             recorder.run_hook(hook, &self.extensions, &self.tasks, self.timeline.now);
         }
     }
@@ -183,6 +185,7 @@ impl SystemRecorder {
         extensions: &Extensions,
         cx: &ReadContext<'_>,
     ) -> Window {
+        program::never_in_small("system diagrams");
         self.open.window.end = end;
         self.read_replicas(routes, containers, extensions, cx);
         let traffic = Traffic::new(extensions, cx.tasks, cx.now);

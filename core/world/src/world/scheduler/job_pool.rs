@@ -8,6 +8,7 @@ use crate::world::{Timer, World};
 use switchyard_base::builtin_policy;
 use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ReplicaId, Seq, TaskId};
+use switchyard_base::program;
 use switchyard_policies::queue::{EnqueueReason, QueueDiscipline, QueuePolicy};
 use switchyard_scenario::Multiprogramming;
 use switchyard_trace::trace::AnySink;
@@ -28,6 +29,7 @@ pub(in crate::world) struct JobPool {
 impl JobPool {
     /// Creates an empty pool for a run whose queue discipline is `queue`.
     pub fn new(settings: Multiprogramming, queue: &QueuePolicy) -> Self {
+        program::never_in_small("job pools");
         let orders = [
             builtin_policy!(QueuePolicy, "fcfs"),
             builtin_policy!(QueuePolicy, "sjf"),

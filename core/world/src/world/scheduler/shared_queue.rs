@@ -23,6 +23,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::program;
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::{EnqueueReason, Item, PlacedTask, QueueDiscipline, QueuePolicy};
 use switchyard_trace::trace::{AnySink, EventKind, RejectReason, Site};
@@ -231,6 +232,7 @@ impl World {
     /// Serves a queue that is due, once nothing else happens at this instant.
     #[inline(never)]
     pub(in crate::world) fn serve_queues(&mut self, sink: &mut AnySink<'_>) {
+        program::never_in_small("shared queues");
         let is_last_event = self.timeline.event_queue.peek() != Some(self.timeline.now);
         let number = self.routes.queues.due.pop_if(|_| is_last_event);
         if !self.routes.queues.due.is_empty() {

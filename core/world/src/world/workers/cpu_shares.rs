@@ -15,6 +15,7 @@ use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use switchyard_base::ids::NodeId;
 use switchyard_base::order::sort_by_key;
+use switchyard_base::program;
 
 /// The CPU of one replica, or the sum over a worker's replicas, as of the last division.
 #[derive(Clone, Copy, Default)]
@@ -59,6 +60,7 @@ impl Workers {
         active_policies: &ActivePolicies,
         timeline: &mut Timeline,
     ) -> u32 {
+        program::never_in_small("tiers");
         let worker = &self[node];
         let host_demand = worker.host_server.running_demand();
         let host_use = match worker.host_server.processor_share {
@@ -97,6 +99,7 @@ impl Workers {
         setup: &Setup,
         timeline: &mut Timeline,
     ) -> u32 {
+        program::never_in_small("containers");
         let worker = &mut self[node];
         worker.update_claims(setup);
         let available = u64::from(idle + worker.agent.hosted.summary(setup).service_cpu) * 1_000;

@@ -15,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::TaskId;
+use switchyard_base::program;
 use switchyard_trace::trace::{AnySink, Rule};
 
 /// Number of fractional bits in a fixed-point number of microseconds.
@@ -204,6 +205,7 @@ impl Server {
     }
 
     fn add_sharer(&mut self, index: usize) {
+        program::never_in_small("processor sharing");
         let running = &self.running[index];
         if let Some(share) = &mut self.processor_share
             && running.is_sharing()

@@ -1,0 +1,163 @@
+//! Tests that the small program runs and draws its scenarios as the playground does, and that the
+//! loader knows which those are. The end-to-end tests compare the two programs in a browser.
+
+use switchyard_api::balance::Balance;
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::consensus::Consensus;
+use switchyard_api::detect::Detection;
+use switchyard_api::link::RunLink;
+use switchyard_api::place::Place;
+use switchyard_api::policy::Family;
+use switchyard_api::predict::Predict;
+use switchyard_api::queue::Queue;
+use switchyard_api::rng::Rng;
+use switchyard_api::scenario::{Input, Step};
+use switchyard_api::subject::PictureKind;
+use switchyard_api::{builtin, program};
+use switchyard_diagram::svg::{Colour, SvgBuilder};
+use switchyard_support::scope::quick_or_full;
+use switchyard_view::embed::EmbedOptions;
+use switchyard_view::pictures::{Canvas, Picture};
+use switchyard_view::player::Player;
+use switchyard_view::text::Lang;
+
+const LOADER: &str = include_str!("../../static/loader/choice.js");
+
+fn in_small_program<T>(work: impl FnOnce() -> T) -> T {
+    program::set_small(true);
+    let result = work();
+    program::set_small(false);
+    result
+}
+
+fn fits(pairs: &[(&str, &str)]) -> bool {
+    let value = |key: &str| pairs.iter().find(|pair| pair.0 == key).map(|pair| pair.1.to_owned());
+    in_small_program(|| EmbedOptions::read(value).is_ok_and(|it| it.fits_small_program()))
+}
+
+/// Returns the strings of the loader's array `name`, in alphabetical order.
+fn loader_list(name: &str) -> Vec<&'static str> {
+    let (_, rest) = LOADER.split_once(&format!("const {name} = [")).expect("the list exists");
+    let (list, _) = rest.split_once(']').expect("the list ends");
+    let mut keys: Vec<_> = list.split('"').skip(1).step_by(2).collect();
+    keys.sort_unstable();
+    keys
+}
+
+#[test]
+fn the_loader_lists_the_scenarios_that_the_small_program_shows() {
+    let mut with_picture = Vec::new();
+    let mut stage_only = Vec::new();
+    for (key, _) in builtin::ALL_TITLES {
+        if fits(&[("scenario", key), ("views", "subject")]) {
+            with_picture.push(*key);
+        } else if fits(&[("scenario", key)]) {
+            stage_only.push(*key);
+        }
+    }
+    with_picture.sort_unstable();
+    stage_only.sort_unstable();
+
+    assert_eq!(
+        [loader_list("CLUSTER_PICTURE_SCENARIOS"), loader_list("STAGE_ONLY_SCENARIOS")],
+        [with_picture, stage_only]
+    );
+}
+
+#[test]
+fn the_small_program_opens_nothing_that_needs_a_check() {
+    let sandbox = builtin::config("raft-sandbox").expect("the scenario is built in");
+    let plain = RunLink::from_config(sandbox.clone());
+    let mut with_input = plain.clone();
+    let crash = Step { at: Time(1), input: Input::Crash("n1".to_owned()) };
+    with_input.link.tree.branches[0].inputs.push(crash);
+    let mut changed = plain.clone();
+    changed.link.scenario.seed += 1;
+
+    assert!(fits(&[("scenario", &plain.encode())]));
+    assert!(fits(&[("scenario", "raft-sandbox"), ("views", "headline,stage")]));
+    for scenario in [with_input.encode(), changed.encode(), sandbox.to_yaml()] {
+        assert!(!fits(&[("scenario", &scenario)]), "{scenario}");
+    }
+    for option in
+        [("views", "stage,log"), ("exercise", "election"), ("story", "zab"), ("raft", "1")]
+    {
+        assert!(!fits(&[("scenario", "raft-sandbox"), option]), "{option:?}");
+    }
+}
+
+#[test]
+fn a_policy_has_the_same_index_in_both_programs() {
+    fn check<F: Family>() {
+        for (small, whole) in F::SMALL_TABLE.iter().zip(F::TABLE) {
+            assert_eq!(small.key, whole.key, "{}", F::NAME);
+        }
+    }
+    check::<Queue>();
+    check::<Balance>();
+    check::<Place>();
+    check::<Predict>();
+    check::<Detection>();
+    check::<Consensus>();
+}
+
+/// Plays the scenario `key` under random actions, and returns all that is shown after each.
+fn journey(key: &str, seed: u64) -> Vec<String> {
+    let config = builtin::config(key).expect("the scenario is built in");
+    let mut player = Player::new(config).expect("the scenario is valid");
+    let mut rng = Rng::stream(seed, key);
+    let mut shown = Vec::new();
+    for _ in 0..12 {
+        let view = player.view();
+        let mut names: Vec<_> = view.control.iter().map(|node| node.name.clone()).collect();
+        names.extend(view.workers.iter().map(|worker| worker.name.to_string()));
+        let node = &names[rng.below(names.len() as u64) as usize];
+        let verbs = ["crash", "restart", "pause", "resume", "isolate", "timeout", "snapshot"];
+        let action = match verbs.get(rng.below(10) as usize) {
+            Some(verb) => format!("{verb}: {node}"),
+            None => "heal: all".to_owned(),
+        };
+        let input = Input::parse_action(&action).expect("the action is well formed");
+        let result = player.apply_input(input);
+        let task = player.session().borrow().task_input();
+        let task_result = task.map(|task| player.apply_input(task));
+
+        // One seek in four goes back.
+        let distance = Duration::from_millis(rng.below(1_500));
+        let now = player.target_time();
+        let is_rewind = rng.below(4) == 0;
+        player.seek(if is_rewind {
+            Time(now.0.saturating_sub(distance.0))
+        } else {
+            now + distance
+        });
+
+        let frame = player.frame();
+        let picture = Picture::of_kind(PictureKind::Cluster);
+        let lang = if rng.below(2) == 0 { Lang::En } else { Lang::Zh };
+        let mut svg = SvgBuilder::with_palette(Colour::variable);
+        (picture.draw)(&mut svg, &Canvas::new(&frame, lang, [1_000.0, 480.0]));
+        let caption = (picture.caption)(&frame, lang);
+        shown.push(format!(
+            "{action} {result:?} {task_result:?} {} {} {} {:?} {:?}",
+            frame.session().fingerprint(),
+            caption.text,
+            caption.detail,
+            (picture.describe)(&frame, lang),
+            svg.take_elements(),
+        ));
+    }
+    shown
+}
+
+#[test]
+fn both_programs_give_equal_fingerprints_and_pictures_under_random_actions() {
+    for (key, _) in in_small_program(builtin::scenarios) {
+        for seed in 0..quick_or_full(1, 20) {
+            let small = in_small_program(|| journey(key, seed));
+            let first_difference = small.iter().zip(journey(key, seed)).position(|(a, b)| *a != b);
+            assert_eq!(first_difference, None, "{key}, seed {seed}");
+        }
+    }
+    assert_ne!(journey("raft-sandbox", 0), journey("raft-sandbox", 1));
+}
