@@ -33,6 +33,7 @@ pub struct Sampler(Shape);
 
 /// A distribution prepared for sampling. Durations are in microseconds.
 #[derive(Clone, Debug)]
+#[repr(u8)] // an explicit tag is faster to read than a niche-encoded one
 enum Shape {
     Fixed(Duration),
     Exponential {

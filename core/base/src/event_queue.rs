@@ -109,6 +109,9 @@ pub struct EventQueue<T> {
     heap: Heap<T>,
     /// One queue per [`Lane`]. Invariant: each is sorted in ascending order.
     lanes: [SliceQueue<Entry<T>>; 2],
+    /// Invariant: no entry outside [`Lane::Transit`] is due before this time. A message that is due
+    /// earlier is therefore the earliest entry, without a look at the others.
+    others_from: u64,
     /// The lane of the entry last found by [`EventQueue::peek`]; `None` for the heap.
     peeked_lane: Option<Lane>,
     /// Number of pending entries, excluding cancelled ones.
@@ -129,6 +132,7 @@ impl<T: Copy> Default for EventQueue<T> {
         Self {
             heap,
             lanes,
+            others_from: 0,
             peeked_lane: None,
             len: 0,
             pushes: 0,
@@ -144,7 +148,7 @@ impl<T: Copy> EventQueue<T> {
     #[inline]
     pub fn push(&mut self, at: Time, rank: EventRank, item: T) {
         let order = self.next_order(rank) | NO_SLOT;
-        self.heap.insert(Entry { at: at.0, order, item });
+        self.add_to_heap(Entry { at: at.0, order, item });
     }
 
     /// Adds an item like [`EventQueue::push`], but faster if the entries of `lane` are added nearly
@@ -155,18 +159,13 @@ impl<T: Copy> EventQueue<T> {
         let entry = Entry { at: at.0, order: self.next_order(lane.rank()) | NO_SLOT, item };
         // The new entry has the same rank as the others and is newer, so only times need comparing.
         let is_later = |other: &Entry<T>| other.at > at.0;
-        let lane = &mut self.lanes[lane as usize];
-        if lane.len() > LANE_SCAN_MAX && lane.get(lane.len() - LANE_SCAN_MAX).is_some_and(is_later)
-        {
-            return self.heap.insert(entry);
+        if !matches!(lane, Lane::Transit) {
+            self.others_from = self.others_from.min(at.0);
         }
-        lane.push(entry);
-        let Some((mut hole, others)) = lane.split_last_mut() else { return };
-        for later in others.iter_mut().rev().take_while(|other| is_later(other)) {
-            *hole = *later;
-            hole = later;
+
+        if !self.lanes[lane as usize].try_insert_near_back(entry, is_later) {
+            self.scan_into_lane(lane, at, entry.order, item);
         }
-        *hole = entry;
     }
 
     /// Removes every entry that holds `item` and has no [`TimerId`]. This scans all entries.
@@ -195,7 +194,7 @@ impl<T: Copy> EventQueue<T> {
         let order = self.next_order(rank) | u64::from(slot);
         self.owners[slot as usize] =
             SlotOwner { at: at.0, order, queued_at: at.0, queued_order: order };
-        self.heap.insert(Entry { at: at.0, order, item });
+        self.add_to_heap(Entry { at: at.0, order, item });
         TimerId(order)
     }
 
@@ -208,18 +207,23 @@ impl<T: Copy> EventQueue<T> {
         let Some(queued) =
             self.owner(id).filter(|owner| owner.queued_at <= at.0).map(|owner| owner.queued_order)
         else {
-            self.cancel(id);
-            return self.set_timer(at, rank, item);
+            return self.replace_timer(id, at, rank, item);
         };
         self.len -= 1;
         let order = self.next_order(rank) | id.0 & SLOT_MASK;
-        let owner = &mut self.owners[slot_of(order)];
+        let owner = &mut self.owners[slot_of(id.0)];
         owner.at = at.0;
         owner.order = order;
         if self.heap.top().is_some_and(|top| top.order == queued) {
-            self.settle_top();
+            self.replace_outdated_top();
         }
         TimerId(order)
+    }
+
+    #[inline(never)]
+    fn replace_timer(&mut self, id: TimerId, at: Time, rank: EventRank, item: T) -> TimerId {
+        self.cancel(id);
+        self.set_timer(at, rank, item)
     }
 
     /// Cancels a timer, and returns whether it was still pending.
@@ -234,25 +238,33 @@ impl<T: Copy> EventQueue<T> {
         if self.cancelled_count > 8 && self.cancelled_count * 2 > self.heap.len() {
             self.remove_cancelled();
         } else if self.heap.top().is_some_and(|top| top.order == queued) {
-            self.settle_top();
+            self.replace_outdated_top();
         }
         true
     }
 
     /// Returns the due time of the earliest entry.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn peek(&mut self) -> Option<Time> {
-        let mut earliest = self.heap.top();
-        self.peeked_lane = None;
-        for lane in [Lane::Transit, Lane::Retransmission] {
-            if let Some(first) = self.lanes[lane as usize].first()
-                && earliest.is_none_or(|earliest| first.is_before(earliest))
-            {
-                earliest = Some(first);
-                self.peeked_lane = Some(lane);
+        let Some(message) = self.lanes[Lane::Transit as usize].first() else {
+            let (earliest, lane) = self.earliest_other();
+            let at = earliest.map(|entry| Time(entry.at));
+            self.peeked_lane = lane;
+            return at;
+        };
+
+        let at = message.at;
+        if at >= self.others_from {
+            let (other, lane) = self.earliest_other();
+            let is_first = other.is_some_and(|other| other.is_before(message));
+            self.others_from = other.map_or(u64::MAX, |other| other.at);
+            if is_first {
+                self.peeked_lane = lane;
+                return Some(Time(self.others_from));
             }
         }
-        earliest.map(|entry| Time(entry.at))
+        self.peeked_lane = Some(Lane::Transit);
+        Some(Time(at))
     }
 
     /// Removes and returns the earliest entry.
@@ -267,8 +279,13 @@ impl<T: Copy> EventQueue<T> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn pop_peeked(&mut self) -> (Time, T) {
         self.len -= 1;
-        if let Some(first) = self.peeked_lane.and_then(|lane| self.lanes[lane as usize].pop_front())
-        {
+        // Each arm knows the address of its lane.
+        let first = match self.peeked_lane {
+            Some(Lane::Transit) => self.lanes[Lane::Transit as usize].pop_front().copied(),
+            Some(lane) => self.lanes[lane as usize].pop_front().copied(),
+            None => None,
+        };
+        if let Some(first) = first {
             return (Time(first.at), first.item);
         }
         let top = self.heap.remove_top();
@@ -289,15 +306,54 @@ impl<T: Copy> EventQueue<T> {
         self.len() == 0
     }
 
+    /// Returns the earliest entry outside [`Lane::Transit`] and its lane, which is `None` for the
+    /// heap.
+    #[inline]
+    fn earliest_other(&self) -> (Option<&Entry<T>>, Option<Lane>) {
+        let top = self.heap.top();
+        match self.lanes[Lane::Retransmission as usize].first() {
+            Some(first) if top.is_none_or(|top| first.is_before(top)) => {
+                (Some(first), Some(Lane::Retransmission))
+            }
+            _ => (top, None),
+        }
+    }
+
+    #[inline]
+    fn add_to_heap(&mut self, entry: Entry<T>) {
+        self.others_from = self.others_from.min(entry.at);
+        self.heap.insert(entry);
+    }
+
+    /// Inserts an entry into `lane`, or into the heap if it belongs too far from the back.
+    #[inline(never)]
+    fn scan_into_lane(&mut self, lane: Lane, at: Time, order: u64, item: T) {
+        let entry = Entry { at: at.0, order, item };
+        let is_later = |other: &Entry<T>| other.at > at.0;
+        let lane = &mut self.lanes[lane as usize];
+        if lane.len() > LANE_SCAN_MAX && lane.get(lane.len() - LANE_SCAN_MAX).is_some_and(is_later)
+        {
+            return self.add_to_heap(entry);
+        }
+
+        lane.push(entry);
+        let Some((mut hole, others)) = lane.split_last_mut() else { return };
+        for later in others.iter_mut().rev().take_while(|other| is_later(other)) {
+            *hole = *later;
+            hole = later;
+        }
+        *hole = entry;
+    }
+
     /// Counts a new entry, and returns its `order` without the slot bits.
     #[inline]
     fn next_order(&mut self, rank: EventRank) -> u64 {
         self.pushes += 1 << PUSH_SHIFT;
-        self.len += 1;
         assert!(
             self.pushes >> RANK_SHIFT == 0,
             "a run of more than a hundred thousand million timers"
         );
+        self.len += 1;
         (rank as u64) << RANK_SHIFT | self.pushes
     }
 

@@ -213,6 +213,9 @@ macro_rules! protocols {
             fn any_note(note: Self::Note) -> AnyNote {
                 AnyNote::$Name(note)
             }
+            fn storage_in(any: &mut AnyStorage<C, S>) -> Option<&mut Self::Storage> {
+                if let AnyStorage::$Name(storage) = any { Some(storage) } else { None }
+            }
         })+
 
         impl<C: Value, S: Value> host::IntoAny for AnyReplica<C, S> {
@@ -238,7 +241,7 @@ macro_rules! protocols {
             pub fn host_message(host: impl Host<Self>, from: ReplicaId, message: AnyMessage<C, S>) {
                 match message {
                     $(AnyMessage::$Name(message) => {
-                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_message(from, message, out));
+                        host.step(move |replica: &mut $module::$Name<C, S>, out| replica.on_message(from, message, out));
                     }),+
                 }
             }

@@ -176,6 +176,12 @@ impl<P: Protocol> Outbox<P> {
         &self.effects
     }
 
+    /// Returns the effects collected so far, so that a host can take their contents in place.
+    #[doc(hidden)]
+    pub fn effects_mut(&mut self) -> &mut [Effect<P>] {
+        &mut self.effects
+    }
+
     /// Asks for `write` to be made durable.
     #[inline]
     pub fn persist(&mut self, write: P::Write) {

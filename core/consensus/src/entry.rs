@@ -57,6 +57,21 @@ impl<C> Entry<C> {
     }
 }
 
+impl<C: Clone> Entry<C> {
+    /// Clones an entry that is known to be a command. The derived `clone` takes twice as long,
+    /// because it merges the variants on the stack.
+    #[inline]
+    pub(super) fn clone_command(&self) -> Self {
+        let Payload::Command { stamp, command } = &self.payload else {
+            unreachable!("the caller knows that the entry is a command")
+        };
+        Self {
+            term: self.term,
+            payload: Payload::Command { stamp: *stamp, command: command.clone() },
+        }
+    }
+}
+
 /// Consecutive entries that logs and messages share. Several entries are reference-counted, so
 /// cloning or slicing copies none. A single entry is stored inline and cloned, which for small
 /// commands costs less than sharing it; make large commands cheap to clone.
@@ -72,9 +87,18 @@ enum Repr<C> {
         shared: Arc<[Entry<C>]>,
         from: u32,
         to: u32,
-        /// The common term of the entries, if all are known to be commands of one term.
-        commands_term: Option<Term>,
+        content: Content,
     },
+}
+
+/// What is known about shared entries without a scan.
+#[derive(Clone, Copy)]
+enum Content {
+    Unknown,
+    /// All entries are commands of this term.
+    Commands(Term),
+    /// All entries are commands of this term, and were proposed as one [`Batch`].
+    Batch(Term),
 }
 
 /// Commands that are proposed together. They are already stored as log entries, whose term the
@@ -99,7 +123,7 @@ impl<C: Clone> Batch<C> {
         for entry in Arc::make_mut(&mut self.0).iter_mut() {
             entry.term = term;
         }
-        Entries::shared(self.0, Some(term))
+        Entries::shared(self.0, Content::Batch(term))
     }
 }
 
@@ -114,10 +138,10 @@ impl<C> Entries<C> {
         Self(Repr::One(entry))
     }
 
-    fn shared(shared: Arc<[Entry<C>]>, commands_term: Option<Term>) -> Self {
+    fn shared(shared: Arc<[Entry<C>]>, content: Content) -> Self {
         match u32::try_from(shared.len()).expect("logs are shorter than four billion entries") {
             0 => Self::empty(),
-            to => Self(Repr::Many { shared, from: 0, to, commands_term }),
+            to => Self(Repr::Many { shared, from: 0, to, content }),
         }
     }
 
@@ -125,10 +149,22 @@ impl<C> Entries<C> {
     /// of one term.
     #[inline]
     pub fn commands_term(&self) -> Option<Term> {
-        match &self.0 {
-            Repr::Many { commands_term, .. } => *commands_term,
-            Repr::Empty | Repr::One(_) => None,
+        match self.0 {
+            Repr::Many { content: Content::Commands(term) | Content::Batch(term), .. } => {
+                Some(term)
+            }
+            _ => None,
         }
+    }
+
+    /// Collects `entries`, all of which must be commands of `term`.
+    pub(super) fn from_commands(term: Term, entries: impl Iterator<Item = Entry<C>>) -> Self {
+        Self::shared(entries.collect(), Content::Commands(term))
+    }
+
+    #[inline]
+    pub(super) fn is_batch(&self) -> bool {
+        matches!(self.0, Repr::Many { content: Content::Batch(_), .. })
     }
 
     #[inline]
@@ -218,7 +254,7 @@ impl<C> Deref for Entries<C> {
 impl<C> FromIterator<Entry<C>> for Entries<C> {
     /// Collects the entries, with a single allocation if the iterator's length is known.
     fn from_iter<I: IntoIterator<Item = Entry<C>>>(entries: I) -> Self {
-        Self::shared(entries.into_iter().collect(), None)
+        Self::shared(entries.into_iter().collect(), Content::Unknown)
     }
 }
 

@@ -17,6 +17,12 @@ pub trait IntoAny: Protocol {
     /// Converts a note, which is the reason for one of the replica's decisions.
     fn any_note(note: Self::Note) -> <Self::Any as Protocol>::Note;
 
+    /// Returns this protocol's storage inside `any`, if it can be written to without a conversion.
+    #[doc(hidden)]
+    fn storage_in(_any: &mut <Self::Any as Protocol>::Storage) -> Option<&mut Self::Storage> {
+        None
+    }
+
     /// Converts all effects of `source` and moves them into `out`.
     fn forward_effects(source: &mut Outbox<Self>, out: &mut Outbox<Self::Any>) {
         for effect in source.drain() {

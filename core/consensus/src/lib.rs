@@ -344,6 +344,13 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Returns the entry at `index`, or `None` if it is compacted or not in the log.
     fn entry(&self, index: Index) -> Option<&Entry<Self::Command>>;
 
+    /// Returns the entry at `index` and any number of those that follow it, or nothing if
+    /// [`Self::entry`] has none. A checker then needs fewer look-ups.
+    #[doc(hidden)]
+    fn entries_from(&self, index: Index) -> &[Entry<Self::Command>] {
+        self.entry(index).map_or(&[], std::slice::from_ref)
+    }
+
     /// Returns whether the protocol guarantees Log Matching. Implementations override this method,
     /// and callers use its clearer name, [`Self::has_log_matching`].
     fn has_one_past(&self) -> bool {

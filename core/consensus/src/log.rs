@@ -57,14 +57,18 @@ impl<C> Run<C> {
 
 impl<C: Clone> Run<C> {
     /// Returns at most `count` entries, starting at offset `from`. Entries of an owned run are
-    /// copied.
+    /// copied, which is faster if they are known to be commands of `commands_term`.
     #[inline]
-    fn slice(&self, from: usize, count: usize) -> Entries<C> {
-        match self {
-            Self::Shared(entries) => entries.slice(from, count),
-            Self::Owned(entries) => {
-                Entries::from_slice(&entries[from..entries.len().min(from.saturating_add(count))])
+    fn slice(&self, from: usize, count: usize, commands_term: Option<Term>) -> Entries<C> {
+        let entries = match self {
+            Self::Shared(entries) => return entries.slice(from, count),
+            Self::Owned(entries) => &entries[from..entries.len().min(from.saturating_add(count))],
+        };
+        match commands_term {
+            Some(term) if entries.len() > 1 => {
+                Entries::from_commands(term, entries.iter().map(Entry::clone_command))
             }
+            _ => Entries::from_slice(entries),
         }
     }
 }
@@ -83,6 +87,10 @@ pub struct Log<C> {
     /// The terms, each with the index of its first entry.
     terms: Vec<(Index, Term)>,
     memberships: Vec<(Index, Membership)>,
+    /// A copy of the last of `terms`, or else the base, since nearly all look-ups ask for it.
+    last_term: (Index, Term),
+    /// Invariant: all entries from this index on are commands. Earlier ones may be, too.
+    commands_from: Index,
 }
 
 impl<C> Default for Log<C> {
@@ -102,6 +110,8 @@ impl<C> Log<C> {
             runs: Vec::new(),
             terms: Vec::new(),
             memberships: Vec::new(),
+            last_term: (base_index, base_term),
+            commands_from: base_index,
         }
     }
 
@@ -117,12 +127,26 @@ impl<C> Log<C> {
 
     /// Returns the term of the last entry, or the base term if the log is empty.
     pub fn last_term(&self) -> Term {
-        self.terms.last().map_or(self.base_term, |(_, term)| *term)
+        let (_, term) = self.last_term;
+        term
     }
 
     /// Returns the term of the entry at `index`, or `None` before the base and after the end.
+    #[inline]
     pub fn term_at(&self, index: Index) -> Option<Term> {
-        if index < self.base_index || index > self.last_index {
+        let (first, term) = self.last_term;
+        if index > self.last_index {
+            None
+        } else if index >= first {
+            Some(term)
+        } else {
+            self.earlier_term_at(index)
+        }
+    }
+
+    #[inline(never)]
+    fn earlier_term_at(&self, index: Index) -> Option<Term> {
+        if index < self.base_index {
             return None;
         }
         let term_run = self.terms.iter().rev().find(|(first, _)| *first <= index);
@@ -141,13 +165,27 @@ impl<C> Log<C> {
             Some((first, Run::Owned(entries))) if *first <= index => {
                 entries.get((index.0 - first.0) as usize)
             }
-            _ => self.find(index),
+            _ => self.find_run_from(index).first(),
         }
     }
 
-    fn find(&self, index: Index) -> Option<&Entry<C>> {
-        let (first, run) = &self.runs[self.run_index(index)?];
-        run.entries().get(index.since(*first) as usize)
+    /// Returns the entry at `index` and those after it in the same run, or nothing if the log lacks
+    /// that entry.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(crate) fn run_from(&self, index: Index) -> &[Entry<C>] {
+        match self.runs.last() {
+            Some((first, Run::Owned(entries))) if (*first..=self.last_index).contains(&index) => {
+                &entries[(index.0 - first.0) as usize..]
+            }
+            _ => self.find_run_from(index),
+        }
+    }
+
+    #[inline(never)]
+    fn find_run_from(&self, index: Index) -> &[Entry<C>] {
+        let Some(run_index) = self.run_index(index) else { return &[] };
+        let (first, run) = &self.runs[run_index];
+        &run.entries()[(index.0 - first.0) as usize..]
     }
 
     /// Iterates over all entries in order.
@@ -203,6 +241,7 @@ impl<C> Log<C> {
         self.memberships
             .truncate(self.memberships.partition_point(|(entry_index, _)| *entry_index <= index));
         self.last_index = index;
+        self.copy_last_term();
         self.memberships.len() < old_membership_count
     }
 
@@ -229,6 +268,19 @@ impl<C> Log<C> {
             .drain(..self.memberships.partition_point(|(entry_index, _)| *entry_index <= index));
         self.base_index = index;
         self.base_term = term;
+        self.copy_last_term();
+    }
+
+    fn copy_last_term(&mut self) {
+        self.last_term = self.terms.last().copied().unwrap_or((self.base_index, self.base_term));
+    }
+
+    /// Returns the term of the entries from `index` on, if they are known to be commands of one
+    /// term.
+    #[inline]
+    fn commands_term_from(&self, index: Index) -> Option<Term> {
+        let (first, term) = self.last_term;
+        (index >= first && index >= self.commands_from).then_some(term)
     }
 
     /// Returns the position in `runs` of the run that holds `index`.
@@ -261,7 +313,7 @@ impl<C: Clone> Log<C> {
         // from the message into the log without an intermediate copy.
         if previous == self.last_index
             && let Some(Entry { term, payload: Payload::Command { .. } }) = entries.as_single()
-            && self.terms.last().is_some_and(|(_, last)| last == term)
+            && *term == self.last_term()
             && let Some((_, Run::Owned(run))) = self.runs.last_mut()
             && run.len() < OWNED_RUN_MAX
         {
@@ -279,46 +331,50 @@ impl<C: Clone> Log<C> {
         let mut membership_changed = previous < self.last_index && self.truncate(previous);
         let first = self.last_index.next();
         let slice = &entries[..];
-        let commands_term = entries.commands_term();
         // Scanning the entries costs less than calling `track_entry` for each.
         let are_commands_of_term = |term: &Term| {
             slice.iter().all(|entry| entry.term == *term && entry.command().is_some())
         };
-        membership_changed |= match commands_term
-            .or_else(|| self.terms.last().map(|(_, term)| *term).filter(are_commands_of_term))
-        {
+        let commands_term = entries
+            .commands_term()
+            .or_else(|| self.terms.last().map(|(_, term)| *term).filter(are_commands_of_term));
+        membership_changed |= match commands_term {
             Some(term) => self.track_commands(term, slice.len()),
             None => slice.iter().fold(false, |membership_changed, entry| {
                 self.track_entry(entry) | membership_changed
             }),
         };
-        if slice.len() < commands_term.map_or(OWNED_RUN_MAX, |_| SHARED_RUN_MIN) {
-            self.copy_entries(first, slice)
-        } else {
-            self.runs.push((first, Run::Shared(entries)))
+
+        if slice.len() >= if entries.is_batch() { SHARED_RUN_MIN } else { OWNED_RUN_MAX } {
+            self.runs.push((first, Run::Shared(entries)));
+        } else if !slice.is_empty()
+            && let Some(run) = self.owned_run_for(first, slice.len())
+        {
+            if commands_term.is_some() {
+                run.extend(slice.iter().map(Entry::clone_command));
+            } else {
+                run.extend_from_slice(slice);
+            }
         }
         membership_changed
     }
 
-    /// Copies `entries`, the first of which has the index `first`, into an owned run.
+    /// Returns an owned run at the end of the log that can take `count` more entries, the first of
+    /// which has the index `first`.
     #[inline]
-    fn copy_entries(&mut self, first: Index, entries: &[Entry<C>]) {
-        match self.runs.last_mut() {
-            _ if entries.is_empty() => {}
-            Some((_, Run::Owned(run))) if run.len() + entries.len() <= OWNED_RUN_MAX => {
-                run.extend_from_slice(entries)
-            }
+    fn owned_run_for(&mut self, first: Index, count: usize) -> Option<&mut Vec<Entry<C>>> {
+        match self.runs.last() {
+            Some((_, Run::Owned(run))) if run.len() + count <= OWNED_RUN_MAX => {}
             last => {
                 let capacity = if matches!(last, Some((_, Run::Shared(_)))) {
                     SHORT_RUN_CAPACITY
                 } else {
                     OWNED_RUN_MAX
                 };
-                let mut run = Vec::with_capacity(capacity);
-                run.extend_from_slice(entries);
-                self.runs.push((first, Run::Owned(run)));
+                self.runs.push((first, Run::Owned(Vec::with_capacity(capacity))));
             }
         }
+        if let Some((_, Run::Owned(run))) = self.runs.last_mut() { Some(run) } else { None }
     }
 
     /// Updates `terms`, `memberships` and `last_index` for an appended entry. Returns whether the
@@ -326,6 +382,9 @@ impl<C: Clone> Log<C> {
     #[inline]
     fn track_entry(&mut self, entry: &Entry<C>) -> bool {
         self.track_commands(entry.term, 1);
+        if entry.command().is_none() {
+            self.commands_from = self.last_index.next();
+        }
         if let Payload::Membership(membership) = &entry.payload {
             self.memberships.push((self.last_index, *membership));
             return true;
@@ -338,7 +397,8 @@ impl<C: Clone> Log<C> {
     #[inline]
     fn track_commands(&mut self, term: Term, count: usize) -> bool {
         if self.terms.last().is_none_or(|(_, last)| *last != term) {
-            self.terms.push((self.last_index.next(), term));
+            self.last_term = (self.last_index.next(), term);
+            self.terms.push(self.last_term);
         }
         self.last_index = self.last_index.plus(count);
         false
@@ -351,7 +411,7 @@ impl<C: Clone> Log<C> {
         let (first, run) = &self.runs[run_index];
         let from = index.since(*first) as usize;
         if run.entries().len() - from >= count || run_index + 1 == self.runs.len() {
-            return run.slice(from, count);
+            return run.slice(from, count, self.commands_term_from(index));
         }
         let count = count.min(self.last_index.next().since(index) as usize);
         let mut entries =
@@ -365,7 +425,8 @@ impl<C: Clone> Log<C> {
     pub fn shared_entries(&self, index: Index, last: Index) -> Entries<C> {
         let Some(run_index) = self.run_index(index) else { return Entries::empty() };
         let (first, run) = &self.runs[run_index];
-        run.slice(index.since(*first) as usize, last.next().since(index) as usize)
+        let count = last.next().since(index) as usize;
+        run.slice(index.since(*first) as usize, count, self.commands_term_from(index))
     }
 }
 
@@ -384,5 +445,61 @@ impl<C: Hash> Hash for Log<C> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.base_index, self.base_term, self.last_index).hash(state);
         self.iter().for_each(|entry| entry.hash(state));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Stamp;
+    use switchyard_base::rng::Rng;
+
+    /// Checks random appends, truncations and compactions against a list of all entries.
+    #[test]
+    fn log_agrees_with_a_list() {
+        let mut rng = Rng::stream(1, "log");
+        let mut log = Log::default();
+        let mut list = vec![Entry { term: Term(0), payload: Payload::Noop }];
+        let mut term = Term(1);
+        for command in 0..3_000 {
+            let base = log.base_index();
+            let last = log.last_index();
+            let index = Index(last.0 - rng.below(last.since(base).min(20) + 1));
+            if rng.below(20) == 0 {
+                log.compact(index);
+            } else {
+                let previous = if rng.below(10) == 0 { index } else { last };
+                list.truncate(previous.0 as usize + 1);
+                for _ in 0..rng.below(6) {
+                    term = Term(term.0 + u64::from(rng.below(30) == 0));
+                    let payload = match rng.below(30) {
+                        0 => Payload::Noop,
+                        _ => Payload::Command { stamp: Stamp::default(), command },
+                    };
+                    list.push(Entry { term, payload });
+                }
+                log.append(previous, Entries::from_slice(&list[previous.0 as usize + 1..]));
+            }
+
+            let base = log.base_index();
+            assert_eq!(Some(log.last_term()), list.last().map(|entry| entry.term));
+            for index in (base.0.saturating_sub(1)..=list.len() as u64).map(Index) {
+                let rest = &list[index.0 as usize..];
+                let expected_term =
+                    if index < base { None } else { rest.first().map(|it| it.term) };
+                assert_eq!(log.term_at(index), expected_term);
+
+                let rest = if index > base { rest } else { &[] };
+                assert!(rest.starts_with(log.run_from(index)));
+                assert_eq!(log.run_from(index).is_empty(), rest.is_empty());
+
+                let entries = log.entries(index, 5);
+                assert_eq!(entries[..], rest[..rest.len().min(5)]);
+                if let Some(term) = entries.commands_term() {
+                    assert!(entries.iter().all(|entry| entry.term == term));
+                    assert!(entries.iter().all(|entry| entry.command().is_some()));
+                }
+            }
+        }
     }
 }

@@ -183,7 +183,16 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
     }
 
     fn on_message(&mut self, from: ReplicaId, message: Self::Message, out: &mut Outbox<Self>) {
-        if message.term() != self.storage.current_term && !self.check_term(from, &message, out) {
+        // The two frequent kinds spare the jump table of `term`.
+        let current_term = self.storage.current_term;
+        let is_current = if let Message::AppendEntriesReply { term, .. } = message {
+            term == current_term
+        } else if let Message::AppendEntries { term, .. } = message {
+            term == current_term
+        } else {
+            message.has_term(current_term)
+        };
+        if !is_current && !self.check_term(from, &message, out) {
             return self.on_stale_message(from, message, out);
         }
 
@@ -291,6 +300,11 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn entry(&self, index: Index) -> Option<&Entry<C>> {
         self.storage.log.get(index)
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn entries_from(&self, index: Index) -> &[Entry<C>] {
+        self.storage.log.run_from(index)
     }
 
     fn view(&self) -> ReplicaView {

@@ -52,6 +52,15 @@ struct Session<R> {
 }
 
 impl<R> Session<R> {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn record(&mut self, stamp: Stamp, reply: R, now: u64) {
+        self.last_used = now;
+        // The client cannot have the reply to this command yet, so its serial caps `unanswered`.
+        self.unanswered = self.unanswered.max(stamp.unanswered.min(stamp.serial));
+        self.replies.remove_while(|serial| serial < self.unanswered);
+        self.replies.insert(stamp.serial, reply);
+    }
+
     fn is_full(&self, unanswered: u32) -> bool {
         // Count the answered replies rather than the rest, since they are few: the next `record`
         // discards them.
@@ -157,12 +166,27 @@ impl<R> Sessions<R> {
 
     #[inline(never)]
     fn record_tracked(&mut self, stamp: Stamp, reply: R) {
-        let Some(session) = self.open.get_mut(stamp.session) else { return };
-        session.last_used = self.uses;
-        // The client cannot have the reply to this command yet, so its serial caps `unanswered`.
-        session.unanswered = session.unanswered.max(stamp.unanswered.min(stamp.serial));
-        session.replies.remove_while(|serial| serial < session.unanswered);
-        session.replies.insert(stamp.serial, reply);
+        if let Some(session) = self.open.get_mut(stamp.session) {
+            session.record(stamp, reply, self.uses);
+        }
+    }
+
+    /// Records the reply to a command that is newer than all others of its session, and so is
+    /// [`Admission::Fresh`], with one look-up of the session. Returns `false` and changes nothing
+    /// if only [`Self::admit`] can decide.
+    #[doc(hidden)]
+    #[inline]
+    pub fn record_if_newest(&mut self, stamp: Stamp, reply: R) -> bool {
+        let Some(session) = self.open.get_mut_likely_first(stamp.session) else { return false };
+        let is_newest = stamp.serial > session.replies.last_key().unwrap_or(0)
+            && stamp.serial >= session.unanswered;
+        if !is_newest || session.replies.len() >= SESSION_REPLIES_MAX {
+            return false;
+        }
+
+        self.uses += 1;
+        session.record(stamp, reply, self.uses);
+        true
     }
 }
 
@@ -210,6 +234,25 @@ mod tests {
         assert_eq!(sessions.reply_count(), 1);
         assert_eq!(sessions.admit(stamp(7, 99, 99)), Admission::Stale);
         assert_eq!(sessions.admit(stamp(7, 100, 100)), Admission::Duplicate(&"done"));
+    }
+
+    #[test]
+    fn recording_the_newest_command_agrees_with_admitting_and_recording_it() {
+        let mut rng = switchyard_base::rng::Rng::stream(1, "sessions");
+        let mut sessions = table_with_sessions(4, &[1, 2]);
+        for step in 0..2_000 {
+            let serial = step / 4 + rng.below(4) as u32;
+            let stamp = stamp(rng.below(3) as u32, serial, rng.below(u64::from(serial) + 1) as u32);
+            let mut shortcut = sessions.clone();
+            let before = sessions.clone();
+            if sessions.admit(stamp) == Admission::Fresh {
+                sessions.record(stamp, "done");
+            }
+
+            let expected =
+                if shortcut.record_if_newest(stamp, "done") { &sessions } else { &before };
+            assert_eq!(&shortcut, expected, "{stamp:?}");
+        }
     }
 
     #[test]

@@ -105,6 +105,42 @@ impl Ledger {
         index: Index,
         command: &Command,
     ) -> Outcome {
+        // The three commands that every task has neither read nor change the sessions, so their
+        // replies can be recorded first.
+        match *command {
+            Command::Submit { task, work } if self.sessions.record_if_newest(stamp, index) => {
+                self.submit(task, work)
+            }
+            Command::Assign { task, node } if stamp.serial == 0 => {
+                self.sessions.record(stamp, index);
+                self.assign(task, node)
+            }
+            Command::Finish { task, node, attempt } if stamp.serial == 0 => {
+                self.sessions.record(stamp, index);
+                self.finish(task, node, attempt)
+            }
+            _ => self.admit_and_apply(stamp, index, command),
+        }
+    }
+
+    /// Applies the command of a log entry like [`Self::apply_client_command`], but ignores a
+    /// worker's report that was recorded before.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(crate) fn apply_logged(
+        &mut self,
+        stamp: Stamp,
+        index: Index,
+        command: &Command,
+    ) -> Outcome {
+        let is_worker_report = matches!(command, Command::Finish { .. } | Command::Return { .. });
+        if is_worker_report && self.is_recorded(command) {
+            return Outcome::Ignored;
+        }
+        self.apply_client_command(stamp, index, command)
+    }
+
+    #[inline(never)]
+    fn admit_and_apply(&mut self, stamp: Stamp, index: Index, command: &Command) -> Outcome {
         match self.sessions.admit(stamp) {
             Admission::Fresh => {}
             Admission::Duplicate(_) => return Outcome::Repeated,
@@ -151,13 +187,7 @@ impl Ledger {
                 Outcome::Applied { attempt: record.attempt }
             }
             Command::Assign { task, node } => self.assign(task, node),
-            Command::Finish { task, node, attempt } => {
-                self.update_if_current(task, Some(node), attempt, |record| {
-                    record.status = Some(TaskStatus::Completed);
-                    // The record's `remaining` is the work left to do, as last reported.
-                    record.remaining = Duration::ZERO;
-                })
-            }
+            Command::Finish { task, node, attempt } => self.finish(task, node, attempt),
             Command::Return { task, node, attempt, remaining } => {
                 self.update_if_current(task, Some(node), attempt, |record| {
                     record.status = Some(TaskStatus::Waiting);
@@ -254,6 +284,7 @@ impl Ledger {
 
     /// Returns whether `command` is a worker's report that was recorded before under the same
     /// attempt number.
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn is_duplicate_report(&self, command: &Command) -> bool {
         let has_state = |task, node, attempt, status| {
             let is_match = |record: &TaskRecord| {
@@ -415,7 +446,16 @@ impl Ledger {
         outcome
     }
 
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    fn finish(&mut self, task: TaskId, node: NodeId, attempt: u32) -> Outcome {
+        self.update_if_current(task, Some(node), attempt, |record| {
+            record.status = Some(TaskStatus::Completed);
+            // The record's `remaining` is the work left to do, as last reported.
+            record.remaining = Duration::ZERO;
+        })
+    }
+
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn assign(&mut self, task: TaskId, node: NodeId) -> Outcome {
         if !(self.node(node).accepts_work() || self.serves_requests(node)) {
             return Outcome::Ignored;

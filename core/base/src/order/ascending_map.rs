@@ -49,6 +49,11 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         self.slots.first().map(|(key, _)| *key)
     }
 
+    /// Returns the greatest key.
+    pub fn last_key(&self) -> Option<K> {
+        self.slots.last().map(|(key, _)| *key)
+    }
+
     /// Returns the value of `key`.
     pub fn get(&self, key: K) -> Option<&V> {
         let (_, value) = &self.slots[self.index(key).ok()?];
@@ -59,6 +64,17 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
         let index = self.index(key).ok()?;
         let (_, value) = &mut self.slots[index];
+        value.as_mut()
+    }
+
+    /// Returns a mutable reference to the value of `key` like [`Self::get_mut`], but faster if it
+    /// is the smallest key.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn get_mut_likely_first(&mut self, key: K) -> Option<&mut V> {
+        if self.first_key() != Some(key) {
+            return self.get_mut(key);
+        }
+        let (_, value) = self.slots.get_mut(0)?;
         value.as_mut()
     }
 
@@ -89,10 +105,16 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     /// Inserts `value` under `key`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn insert(&mut self, key: K, value: V) {
+        self.insert_with(key, || value);
+    }
+
+    /// Inserts the result of `value` under `key`. A large value is then built in place.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn insert_with(&mut self, key: K, value: impl FnOnce() -> V) {
         self.len += 1;
         match self.slots.last() {
-            Some((last, _)) if *last >= key => self.insert_earlier(key, value),
-            _ => self.slots.push((key, Some(value))),
+            Some((last, _)) if *last >= key => self.insert_earlier(key, value()),
+            _ => self.slots.push_with(|| (key, Some(value()))),
         }
     }
 
@@ -134,8 +156,14 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     /// Removes entries from the front while their keys satisfy `predicate`.
+    #[inline]
     pub fn remove_while(&mut self, predicate: impl Fn(K) -> bool) {
-        while self.pop_first_if(&predicate).is_some() {}
+        while let Some((key, value)) = self.slots.get_mut(0)
+            && (value.is_none() || predicate(*key))
+        {
+            self.len -= usize::from(value.take().is_some());
+            self.slots.pop_front();
+        }
     }
 
     #[inline]
@@ -231,7 +259,9 @@ mod tests {
             assert!(
                 map.iter_from(other).eq(reference.range(other..).map(|(key, value)| (*key, value)))
             );
+            assert_eq!(map.get_mut_likely_first(other), reference.get_mut(&other));
             assert_eq!(map.len(), reference.len());
+            assert_eq!(map.last_key(), reference.keys().next_back().copied());
             assert_eq!(map.first_key(), reference.keys().next().copied());
         }
     }

@@ -11,6 +11,9 @@ use std::ops::{Deref, DerefMut};
 /// Minimum number of popped items that makes compaction worthwhile.
 const SLACK: usize = 32;
 
+/// The number of items at the back that [`SliceQueue::try_insert_near_back`] looks at.
+const NEAR_BACK: usize = 8;
+
 /// A contiguous FIFO queue. Popped items are dropped late, so they should own nothing large.
 pub struct SliceQueue<T> {
     items: Vec<T>,
@@ -61,12 +64,44 @@ impl<T> SliceQueue<T> {
     /// Appends `item` at the back.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push(&mut self, item: T) {
+        self.push_with(|| item);
+    }
+
+    /// Appends the result of `item`, which is built in place.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn push_with(&mut self, item: impl FnOnce() -> T) {
         // After the loop the compiler knows that there is spare capacity, and drops the check in
         // `push`.
         while self.items.len() == self.items.capacity() {
             self.compact_or_grow();
         }
+        self.items.push(item());
+    }
+
+    /// Inserts `item` before the items at the back that satisfy `is_later`, if they are few and the
+    /// queue is neither short nor full. Returns whether it did.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn try_insert_near_back(&mut self, item: T, is_later: impl Fn(&T) -> bool) -> bool
+    where
+        T: Copy,
+    {
+        let Some([first, ..]) = self.items.last_chunk::<NEAR_BACK>() else { return false };
+        if is_later(first) || self.len() < NEAR_BACK || self.items.len() == self.items.capacity() {
+            return false;
+        }
         self.items.push(item);
+
+        // A window of constant length needs neither bounds checks nor a counter.
+        let Some(window) = self.items.last_chunk_mut::<NEAR_BACK>() else { return true };
+        for hole in (1..NEAR_BACK).rev() {
+            if !is_later(&window[hole - 1]) {
+                window[hole] = item;
+                return true;
+            }
+            window[hole] = window[hole - 1];
+        }
+        window[0] = item;
+        true
     }
 
     /// Inserts `item` at `index`, counted from the front.
@@ -190,7 +225,14 @@ mod tests {
                     queue.insert(index, item);
                     reference.insert(index, item);
                 }
-                20..200 => {
+                20..40 => {
+                    let is_odd = |item: &i32| item % 2 == 1;
+                    let later = reference.iter().rev().take_while(|item| is_odd(item)).count();
+                    if queue.try_insert_near_back(item, is_odd) {
+                        reference.insert(reference.len() - later, item);
+                    }
+                }
+                40..200 => {
                     queue.push(item);
                     reference.push_back(item);
                 }

@@ -171,6 +171,11 @@ impl<C, S> Message<C, S> {
         }
     }
 
+    #[inline(never)]
+    pub(super) fn has_term(&self, term: Term) -> bool {
+        self.term() == term
+    }
+
     pub(crate) fn fields(&self, sender: ReplicaId) -> Vec<(&'static str, Datum)> {
         match *self {
             Self::RequestVote { term, last_log_index, last_log_term, .. } => fields![

@@ -124,7 +124,8 @@ impl<C: Value, S: Value> Raft<C, S> {
                 term,
                 payload: Payload::Command { stamp, command },
             };
-            self.append_as_leader(proposals.into_iter().map(entry).collect(), out);
+            let entries = Entries::from_commands(term, proposals.into_iter().map(entry));
+            self.append_as_leader(entries, out);
         }
     }
 
@@ -163,7 +164,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.persist_entries(previous.index, entries.clone(), out);
         if !self.try_broadcast_entries(previous, &entries, out) {
             for peer_index in 0..self.leadership.peers.len() {
-                self.send_entries(peer_index, out);
+                // Checking here spares the call for a peer whose probe is unanswered.
+                if self.leadership.peers[peer_index].progress != (Progress::Probe { sent: true }) {
+                    self.send_entries(peer_index, out);
+                }
             }
         }
         // No follower has the entries yet, so they can commit now only if there are no other

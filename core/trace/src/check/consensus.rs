@@ -13,7 +13,7 @@ use rustc_hash::FxHasher;
 use std::hash::{Hash, Hasher};
 use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::SliceQueue;
-use switchyard_consensus::{Index, Payload, Protocol, Role, Status, Term};
+use switchyard_consensus::{Index, Payload, Protocol, Role, Stamp, Status, Term};
 
 /// The number of recent committed entries that are remembered, far more than replicas ever differ
 /// by between two snapshots. Twice as many entries are remembered for Log Matching.
@@ -48,6 +48,16 @@ pub trait CheckedReplica {
     /// Returns the term and a hash of the payload of the entry at `index`, if the log has it.
     fn entry_digest(&self, index: Index) -> Option<(Term, u64)>;
 
+    /// Returns [`Self::entry_digest`] for `first` and any number of the following indexes up to
+    /// `last`, or nothing if the log lacks `first`. `first` must not be above `last`.
+    #[doc(hidden)]
+    fn entry_digests(&self, first: Index, _last: Index) -> impl Iterator<Item = (Term, u64)>
+    where
+        Self: Sized,
+    {
+        self.entry_digest(first).into_iter()
+    }
+
     /// Returns whether the protocol promises Log Matching.
     fn promises_log_matching(&self) -> bool {
         true
@@ -79,6 +89,13 @@ impl<P: Protocol> CheckedReplica for P {
     fn entry_digest(&self, index: Index) -> Option<(Term, u64)> {
         let entry = self.entry(index)?;
         Some((entry.term, digest(&entry.payload)))
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn entry_digests(&self, first: Index, last: Index) -> impl Iterator<Item = (Term, u64)> {
+        let entries = self.entries_from(first);
+        let count = (entries.len() as u64).min(last.0 - first.0 + 1);
+        entries[..count as usize].iter().map(|entry| (entry.term, digest(&entry.payload)))
     }
 
     #[inline]
@@ -179,14 +196,17 @@ impl LogChecker {
             }
         }
 
-        if replica.promises_log_matching() {
-            let from = if keeps_old_entries { last } else { status.base };
+        let from = if keeps_old_entries { last } else { status.base };
+        if from < status.last && replica.promises_log_matching() {
             self.check_log_matching(replica, from, status.last)
                 .map_err(|index| violation(Invariant::LogMatching, index))?;
         }
 
         if let Some(invariant) = replica.violated_invariant() {
             return Err(violation(invariant, Index::ZERO));
+        }
+        if status.commit <= old_status.commit {
+            return Ok(());
         }
         self.check_commits(replica, old_status.commit, &status)
             .map_err(|index| violation(Invariant::StateMachineSafety, index))
@@ -259,21 +279,25 @@ impl LogChecker {
         let mut index = from.max(Index(last.0.saturating_sub(ENTRIES_MAX as u64)));
         let mut previous = replica.entry_term(index);
         while index < last {
-            index = index.next();
-            let Some((term, payload)) = replica.entry_digest(index) else {
-                previous = replica.entry_term(index);
-                continue;
-            };
-
-            // Two logs must also agree on the previous entry, whose term may be unknown after the
-            // log was cut.
-            let entry_digest =
-                EntryDigest { term, hash: hash_of(&(payload, previous.replace(term))) };
-            match self.entries.last() {
-                Some(&(last, _)) if last >= index => {
-                    self.compare(index, entry_digest, last.since(index) as usize)?
+            let first = index.next();
+            for (term, payload) in replica.entry_digests(first, last) {
+                index = index.next();
+                // Two logs must also agree on the previous entry, whose term may be unknown after
+                // the log was cut.
+                let entry_digest =
+                    EntryDigest { term, hash: hash_of(&(payload, previous.replace(term))) };
+                match self.entries.last() {
+                    Some(&(last, _)) if last >= index => {
+                        self.compare(index, entry_digest, last.since(index) as usize)?
+                    }
+                    _ => self.entries.push((index, entry_digest)),
                 }
-                _ => self.entries.push((index, entry_digest)),
+            }
+
+            let is_missing = index < first;
+            if is_missing {
+                index = first;
+                previous = replica.entry_term(index);
             }
         }
 
@@ -329,24 +353,31 @@ impl LogChecker {
     ) -> Result<(), Index> {
         let mut index = self.committed_first.max(status.base.next()).max(before.next());
         while index <= status.commit {
-            let Some((term, hash)) = replica.entry_digest(index) else { break };
-            let entry_digest = EntryDigest { term, hash };
-            let position = index.since(self.committed_first) as usize;
-            match self.committed.get(position) {
-                Some(other) if *other != entry_digest => return Err(index),
-                Some(_) => {}
-                None => {
-                    // A snapshot took this replica beyond every log seen so far, so restart the
-                    // record here.
-                    if position > self.committed.len() {
-                        self.committed.truncate(0);
-                        self.committed_first = index;
+            let first = index;
+            for (term, hash) in replica.entry_digests(first, status.commit) {
+                let entry_digest = EntryDigest { term, hash };
+                let position = (index.0 - self.committed_first.0) as usize;
+                match self.committed.get(position) {
+                    Some(other) if *other != entry_digest => return Err(index),
+                    Some(_) => {}
+                    None => {
+                        // A snapshot took this replica beyond every log seen so far, so restart
+                        // the record here.
+                        if position > self.committed.len() {
+                            self.committed.truncate(0);
+                            self.committed_first = index;
+                        }
+                        self.committed.push(entry_digest);
+                        self.committed_in = status.term;
                     }
-                    self.committed.push(entry_digest);
-                    self.committed_in = status.term;
                 }
+                index = index.next();
             }
-            index = index.next();
+
+            let is_missing = index == first;
+            if is_missing {
+                break;
+            }
         }
 
         while self.committed.len() > ENTRIES_MAX {
@@ -361,7 +392,15 @@ impl LogChecker {
 /// and keeps its state in a register.
 #[inline(never)]
 fn digest(payload: &Payload<impl Hash>) -> u64 {
-    hash_of(payload)
+    // A word of the stamp shares its step of the hash with the variant, and the others share one.
+    let pair = |high: u32, low: u32| u64::from(high) << 32 | u64::from(low);
+    match payload {
+        Payload::Noop => hash_of(&pair(1, 0)),
+        Payload::Command { stamp: Stamp { session, serial, unanswered }, command } => {
+            hash_of(&(pair(2, *unanswered), pair(*serial, session.0), command))
+        }
+        Payload::Membership(membership) => hash_of(&(pair(3, 0), membership)),
+    }
 }
 
 #[inline]
@@ -375,9 +414,7 @@ fn hash_of(value: &impl Hash) -> u64 {
 mod tests {
     use super::*;
     use switchyard_consensus::raft::{Params, PresetRole, PresetState, Raft, Storage};
-    use switchyard_consensus::{
-        Entry, Membership, Outbox, Payload, ReplicaSet, Stamp, StartupConfig,
-    };
+    use switchyard_consensus::{Entry, Membership, Outbox, Payload, ReplicaSet, StartupConfig};
 
     type Replica = Raft<u32, ()>;
 
@@ -390,7 +427,9 @@ mod tests {
             term: Term(term),
             payload: Payload::Command { stamp: Stamp::default(), command },
         };
-        storage.log.append(Index::ZERO, log.iter().map(entry).collect());
+        for chunk in log.chunks(50) {
+            storage.log.append(storage.log.last_index(), chunk.iter().map(entry).collect());
+        }
         let voters = (0..3).map(ReplicaId).fold(ReplicaSet::EMPTY, ReplicaSet::with);
         let boot = StartupConfig {
             id: ReplicaId(id),
@@ -463,6 +502,28 @@ mod tests {
             (1, replica(1, 3, false, &[(2, 1), (3, 3)], 0)),
         ];
         assert_eq!(last_violation(&before), Some(Invariant::LogMatching));
+    }
+
+    #[test]
+    fn a_different_command_is_found_anywhere_in_a_log_of_several_runs() {
+        let log: Vec<_> = (0..300).map(|command| (1, command)).collect();
+        for position in 0..log.len() {
+            let mut other = log.clone();
+            other[position] = (1, u32::MAX);
+            let states = [(0, replica(0, 1, false, &log, 0)), (1, replica(1, 1, false, &other, 0))];
+            assert_eq!(last_violation(&states), Some(Invariant::LogMatching), "{position}");
+        }
+    }
+
+    #[test]
+    fn a_command_that_changes_between_its_append_and_its_commit_is_found() {
+        let log = [(1, 1), (1, 2), (1, 3)];
+        let states = [
+            (0, replica(0, 1, true, &log, 3)),
+            (1, replica(1, 1, false, &log, 0)),
+            (1, replica(1, 1, false, &[(1, 1), (1, 9), (1, 3)], 3)),
+        ];
+        assert_eq!(last_violation(&states), Some(Invariant::StateMachineSafety));
     }
 
     #[test]

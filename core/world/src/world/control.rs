@@ -12,6 +12,7 @@
 //! | `inbox` | a control node's unprocessed messages and protocol timers |
 //! | `host` | the state of a replicated control plane, and the start of its replicas |
 //! | `effects` | execution of the effects that the protocol requests |
+//! | `timers` | the protocol's timers and their random delays |
 //! | `propose` | proposals, and the side effects of applied commands |
 //! | `apply` | committed entries become commands of the ledger |
 //! | `task_end` | the metrics and the event of a completed or rejected task |
@@ -30,6 +31,7 @@ pub(super) mod repair;
 pub(super) mod inbox;
 pub(super) mod host;
 mod effects;
+mod timers;
 pub(super) mod propose;
 pub(super) mod apply;
 mod task_end;

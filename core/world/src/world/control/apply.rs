@@ -19,7 +19,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq, TaskId};
 use switchyard_consensus::{
-    Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term,
+    Entries, Entry, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term,
 };
 use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 
@@ -57,8 +57,15 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        for (offset, entry) in entries.iter().enumerate() {
-            let index = first.plus(offset);
+        let entries = &entries[..];
+        let replayed = if self.setup.has_calls {
+            0
+        } else {
+            self.control_plane.replay_entries(control, first, entries)
+        };
+
+        for (offset, entry) in entries[replayed..].iter().enumerate() {
+            let index = first.plus(replayed + offset);
             let node = &mut self.control_plane.nodes[control.index()];
             if let Some(replica) = &mut node.replica {
                 replica.applied = index;
@@ -70,13 +77,7 @@ impl World {
                     self.control_plane.skip_entry(index)
                 }
                 Payload::Command { ref command, stamp } => {
-                    let is_worker_report =
-                        matches!(command, Command::Finish { .. } | Command::Return { .. });
-                    let outcome = if is_worker_report && node.ledger.is_recorded(command) {
-                        Outcome::Ignored
-                    } else {
-                        node.ledger.apply_client_command(stamp, index, command)
-                    };
+                    let outcome = node.ledger.apply_logged(stamp, index, command);
 
                     let is_serving = node.serving;
                     if let Command::Submit { task, .. } = *command
@@ -110,7 +111,7 @@ impl World {
 
     /// Acts on a command that a node has applied, if the node is the first to apply it or is the
     /// serving leader.
-    #[inline(never)]
+    #[inline]
     fn on_applied(
         &mut self,
         control: ReplicaId,
@@ -192,6 +193,7 @@ impl World {
 }
 
 impl ReplicaHost<'_> {
+    #[inline]
     pub fn on_response(
         &mut self,
         control: ReplicaId,
@@ -225,6 +227,7 @@ impl ReplicaHost<'_> {
     }
 
     /// Reports that a read was answered or refused, and counts it if it was stale.
+    #[inline(never)]
     fn on_read(
         &mut self,
         control: ReplicaId,
@@ -260,6 +263,38 @@ impl ReplicaHost<'_> {
 }
 
 impl ControlPlane {
+    /// Applies the leading `entries` that concern only the ledger of `control`, because another node
+    /// has applied them first and this one does not serve. Returns their number.
+    #[inline]
+    fn replay_entries(
+        &mut self,
+        control: ReplicaId,
+        first: Index,
+        entries: &[Entry<Command>],
+    ) -> usize {
+        let node = &mut self.nodes[control.index()];
+        let (Some(plane), Some(replica), false) =
+            (&self.replicated, &mut node.replica, node.serving)
+        else {
+            return 0;
+        };
+        if first.plus(entries.len()) > plane.last_applied.next() {
+            return 0;
+        }
+
+        let mut index = first;
+        for entry in entries {
+            let Payload::Command { ref command, stamp } = entry.payload else { break };
+            if node.ledger.observe_term(entry.term) {
+                break;
+            }
+            node.ledger.apply_logged(stamp, index, command);
+            replica.applied = index;
+            index = index.next();
+        }
+        index.since(first) as usize
+    }
+
     /// Returns whether no node has applied the entry at `index` before.
     #[inline]
     fn is_first_apply(&self, index: Index) -> bool {
@@ -287,19 +322,17 @@ impl ControlPlane {
     /// Marks the entry as applied and returns the reason for its proposal, or returns `None` if a
     /// node has applied it before.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn record_first_apply(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
+    fn record_first_apply(&mut self, index: Index, term: Term) -> Option<Box<ProposalReason>> {
         let plane = self.replicated.as_mut().filter(|plane| index > plane.last_applied)?;
         plane.last_applied = index;
         // Other proposals for this index have lost. Those of later terms are removed with the next
         // entry.
-        plane.proposal_reasons.remove_while(|position| position < (index, term));
-        Some(
-            plane
-                .proposal_reasons
-                .pop_first_if(|position| position == (index, term))
-                .map(|(_, reason)| reason)
-                .unwrap_or_default(),
-        )
+        let reasons = &mut plane.proposal_reasons;
+        if reasons.first_key() != Some((index, term)) {
+            reasons.remove_while(|position| position < (index, term));
+        }
+        let first = reasons.pop_first_if(|position| position == (index, term));
+        Some(first.map(|(_, reason)| reason).unwrap_or_default())
     }
 
     /// Queues `command` as a draft, which is proposed after all other events of this instant.
@@ -311,11 +344,11 @@ impl ControlPlane {
         context: ProposalContext,
         decisions: &mut Decisions,
     ) {
-        let reason = ProposalReason {
+        let reason = Box::new(ProposalReason {
             context,
             candidates: decisions.take_candidates(),
             decision: decisions.placement.take(),
-        };
+        });
         let node = &mut self.nodes[control.index()];
         if !node.serving {
             return;
@@ -324,7 +357,7 @@ impl ControlPlane {
         let Some(replica) = &mut node.replica else { return };
         let id = RequestId(replica.next_draft);
         replica.next_draft += 1;
-        replica.drafts.insert(id, Draft { command, reason });
+        replica.drafts.insert_with(id, || Draft { command, reason });
         node.dispatcher.needs_decision = true;
     }
 

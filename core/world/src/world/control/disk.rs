@@ -59,8 +59,15 @@ impl Disk {
         }
     }
 
+    /// Returns the storage if a write has to change nothing else, because the disk neither lies nor
+    /// has corrupted entries.
+    #[inline]
+    pub fn sound_storage(&mut self) -> Option<&mut Storage> {
+        (self.unsynced.is_none() && self.corrupted_entries.is_empty()).then_some(&mut self.storage)
+    }
+
     /// Applies `write`, which the node then treats as durable.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(never)]
     pub fn write(&mut self, write: Write) {
         if let Some(unsynced) = &mut self.unsynced {
             unsynced.buffer_write(&write);

@@ -12,8 +12,8 @@
 //! only those of its own protocol.
 
 use crate::ledger::{Command, Ledger};
-use crate::world::control::host::{Message, Process, ReplicaHost};
-use crate::world::control::node::{ArmedTimer, ControlNode, HeldEffects};
+use crate::world::control::host::{Message, Process};
+use crate::world::control::node::{ControlNode, HeldEffects};
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::datagram::PacketContent;
 use crate::world::network::link::Network;
@@ -22,13 +22,11 @@ use crate::world::statistics::Counts;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use std::sync::Arc;
-use switchyard_base::clock::Duration;
-use switchyard_base::event_queue::{EventRank, TimerId};
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_base::rng::Rng;
 use switchyard_consensus::{
-    AnyTimer, Effect, Host, Hosted, IntoAny, Member, Outbox, Protocol, ProtocolParams as _,
-    ProtocolTimer as _, Reason as _, Refusal, Request, Response, TimerPurpose,
+    Effect, Host, Hosted, Index, IntoAny, Member, Outbox, Protocol, ProtocolParams as _,
+    Reason as _, Refusal, Request, Response,
 };
 use switchyard_trace::trace::{AnySink, Site};
 
@@ -82,7 +80,7 @@ impl ControlNode {
 impl World {
     /// Lets the replica of `control` handle a message from its peer `from`.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn step_on_message(
+    pub(in crate::world) fn step_on_message(
         &mut self,
         from: ReplicaId,
         control: ReplicaId,
@@ -140,7 +138,9 @@ impl World {
             probe.on_role(control, replica.status(), self.timeline.now);
         }
 
-        let has_recovered = plane.recovering.contains(control) && !replica.is_recovering();
+        let has_recovered = !plane.recovering.is_empty()
+            && plane.recovering.contains(control)
+            && !replica.is_recovering();
         if let Err(violation) = plane.checker.check_replica(control, replica) {
             self.stats.report_violation(violation, cause, &mut self.timeline, sink);
         }
@@ -164,33 +164,39 @@ impl World {
         mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        let common_timeouts = self.common_timeouts();
+        let mut node = &mut self.control_plane.nodes[control.index()];
+        let Some(replica) = node.replica.as_deref_mut() else { return out.clear() };
+
         let mut has_writes = false;
         let mut has_responses = false;
         let mut has_deferrable = false;
         for effect in out.effects() {
             match *effect {
                 // Skip a note that adds nothing to the messages around it.
-                Effect::Note(note) if !note.is_news() => {}
-                Effect::Note(note) => {
+                Effect::Note(ref note) if !note.is_news() => {}
+                Effect::Note(ref note) => {
                     let event = self.timeline.emit_note(
                         sink,
                         Site::Control(control),
                         cause,
-                        &P::any_note(note),
+                        &P::any_note(*note),
                     );
                     let causes_later_effects = note.leads_on();
                     if causes_later_effects {
                         cause = Some(event);
                     }
                 }
-                Effect::SetTimer { timer, min, max } => {
-                    self.replica_host().set_timer::<P>(control, timer, min, max)
-                }
-                Effect::CancelTimer(timer) => self.control_plane.cancel_timer(
+                Effect::SetTimer { timer, min, max } => replica.set_timer(
                     control,
                     P::any_timer(timer),
+                    [min, max],
+                    common_timeouts,
                     &mut self.timeline,
                 ),
+                Effect::CancelTimer(timer) => {
+                    replica.cancel_timer(P::any_timer(timer), &mut self.timeline)
+                }
                 Effect::Persist(_) => {
                     has_writes = true;
                     has_deferrable = true;
@@ -203,13 +209,15 @@ impl World {
             }
         }
 
-        if self.control_plane.nodes[control.index()].must_step_down(control) {
-            self.replica_host().step_down(control, cause, sink);
+        if node.must_step_down(control) {
+            self.step_down(control, cause, sink);
+            node = &mut self.control_plane.nodes[control.index()];
         }
-        let replica = match &self.control_plane.nodes[control.index()].replica {
-            Some(replica) if has_deferrable => replica,
-            _ => return out.clear(),
-        };
+        if !has_deferrable {
+            // Notes and timers own nothing, so there is nothing to drop.
+            return std::mem::forget(out.drain());
+        }
+        let Some(replica) = &node.replica else { return out.clear() };
 
         if has_writes
             && let Some(probe) =
@@ -221,23 +229,70 @@ impl World {
         let is_queued =
             !replica.held_effects.is_empty() && !out.effects().iter().all(is_transfer_refusal);
         if is_queued || has_writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
-            let mut held =
-                HeldEffects { due: self.timeline.now, effects: Outbox::without_notes(), cause };
-            P::forward_effects(out, &mut held.effects);
-            self.transport().send_early_messages(control, &mut held, sink);
-            return self.control_plane.hold_for_disk(
-                control,
-                held,
-                &self.network,
-                &mut self.stats.counts,
-                &mut self.timeline,
-            );
+            return self.hold_effects(control, out, cause, sink);
         }
 
         if has_responses {
-            self.replica_host().handle_responses(control, out, cause, sink);
+            self.handle_responses(control, out, cause, sink);
         }
         self.execute_effects(control, out, cause, sink);
+    }
+
+    /// Stops a node that serves. It is out of line, so that other steps borrow no `ReplicaHost`.
+    #[cold]
+    #[inline(never)]
+    fn step_down(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        self.replica_host().step_down(control, cause, sink);
+    }
+
+    /// Moves the effects in `out` behind the writes that they must wait for.
+    #[inline(never)]
+    fn hold_effects<P: LedgerProtocol>(
+        &mut self,
+        control: ReplicaId,
+        out: &mut Outbox<P>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let mut held =
+            HeldEffects { due: self.timeline.now, effects: Outbox::without_notes(), cause };
+        P::forward_effects(out, &mut held.effects);
+        self.transport().send_early_messages(control, &mut held, sink);
+        self.control_plane.hold_for_disk(
+            control,
+            held,
+            &self.network,
+            &mut self.stats.counts,
+            &mut self.timeline,
+        );
+    }
+
+    /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a
+    /// proposal's log position is known before its entry is applied.
+    #[inline]
+    fn handle_responses<P: Protocol>(
+        &mut self,
+        control: ReplicaId,
+        out: &Outbox<P>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        for effect in out.effects() {
+            if let Effect::Respond(response) = effect {
+                self.on_response(control, response, cause, sink);
+            }
+        }
+    }
+
+    #[inline(never)]
+    fn on_response(
+        &mut self,
+        control: ReplicaId,
+        response: &Response,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.replica_host().on_response(control, response, cause, sink);
     }
 
     /// Performs the held effects whose writes have become durable.
@@ -258,7 +313,7 @@ impl World {
             else {
                 break;
             };
-            self.replica_host().handle_responses(control, &held.effects, held.cause, sink);
+            self.handle_responses(control, &held.effects, held.cause, sink);
             self.execute_effects(control, &mut held.effects, held.cause, sink);
         }
         if !was_ready && is_ready(self) {
@@ -277,24 +332,25 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let mut snapshot = None;
-        let mut effects = out.drain();
-        for effect in &mut effects {
-            match effect {
-                Effect::Persist(write) => {
-                    if let Some(replica) = &mut self.control_plane.nodes[control.index()].replica {
-                        replica.disk.write(P::any_write(write));
-                    }
-                }
-                Effect::Send { to, message } => {
-                    let content = PacketContent::Protocol(P::any_message(message));
-                    self.send_protocol_packet([control, to], content.kind(), content, cause, sink);
-                }
-                Effect::Apply { first, entries } => {
-                    self.apply_entries(control, first, &entries, cause, sink)
+        // Effects are large, so only those that own something are moved out.
+        for effect in out.effects_mut() {
+            match *effect {
+                Effect::Persist(_) => self.persist(control, effect),
+                Effect::Send { to, .. } => self.send_protocol_packet(
+                    [control, to],
+                    #[inline(always)]
+                    || take_message(effect),
+                    cause,
+                    sink,
+                ),
+                Effect::Apply { first, ref mut entries } => {
+                    self.apply_entries(control, first, &std::mem::take(entries), cause, sink)
                 }
                 Effect::Lead { term } => self.start_serving(control, term, cause, sink),
-                Effect::Restore { index, state } => {
-                    self.control_plane.nodes[control.index()].restore(index, &state)
+                Effect::Restore { .. } => {
+                    if let Effect::Restore { index, state } = take_effect(effect) {
+                        self.control_plane.nodes[control.index()].restore(index, &state);
+                    }
                 }
                 Effect::TakeSnapshot { index } => {
                     snapshot = self.control_plane.nodes[control.index()]
@@ -308,12 +364,25 @@ impl World {
             }
         }
 
-        // Skip the exhausted iterator's destructor: it has nothing to drop or move, yet costs as
-        // much as an effect.
-        std::mem::forget(effects);
+        // What is left owns nothing, so the outbox is emptied without a pass to drop it.
+        std::mem::forget(out.drain());
 
         if let Some(request) = snapshot {
             self.step_on_request(control, request, cause, sink);
+        }
+    }
+
+    /// Performs an [`Effect::Persist`], and takes its write.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn persist<P: LedgerProtocol>(&mut self, control: ReplicaId, effect: &mut Effect<P>) {
+        let replica = &mut self.control_plane.nodes[control.index()].replica;
+        let (Effect::Persist(write), Some(replica)) = (take_effect(effect), replica) else {
+            return;
+        };
+        // Wrapping the write in the enum of all protocols would copy it three times.
+        match replica.disk.sound_storage().and_then(P::storage_in) {
+            Some(storage) => P::write(storage, write),
+            None => replica.disk.write(P::any_write(write)),
         }
     }
 }
@@ -348,87 +417,6 @@ impl Transport<'_> {
     }
 }
 
-impl ReplicaHost<'_> {
-    /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a
-    /// proposal's log position is known before its entry is applied.
-    fn handle_responses<P: Protocol>(
-        &mut self,
-        control: ReplicaId,
-        out: &Outbox<P>,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        for effect in out.effects() {
-            if let Effect::Respond(response) = effect {
-                self.on_response(control, response, cause, sink);
-            }
-        }
-    }
-
-    /// Sets `timer` to a random delay between `min` and `max`, replacing a pending timer of the
-    /// same kind.
-    #[inline(never)]
-    pub(super) fn set_timer<P: LedgerProtocol>(
-        &mut self,
-        control: ReplicaId,
-        timer: P::Timer,
-        min: Duration,
-        max: Duration,
-    ) {
-        let timer = P::any_timer(timer);
-        let Some(replica) = self.control_plane.nodes[control.index()].replica.as_deref_mut() else {
-            return;
-        };
-
-        let span = max.0.saturating_sub(min.0) + 1;
-        // A common seed is set when protocols are compared. `alarm` returns the timer's purpose.
-        let jitter = match self.network.common_seed {
-            Some(seed) if timer.alarm() == TimerPurpose::Election => {
-                // Compared protocols must share the same random timeout, but they restart their
-                // timers at different rates. So the value changes only when the timer has expired
-                // or a leader was elected. Without the latter, the losers of an election would keep
-                // their longer timeouts.
-                let is_nominated = self
-                    .control_plane
-                    .replicated
-                    .as_ref()
-                    .is_some_and(|plane| plane.is_first_leader_nominated);
-                let elections = self.stats.counts.leaderships.saturating_sub(is_nominated.into());
-                Rng::from_key(
-                    seed,
-                    [u64::MAX - u64::from(control.0), elections << 32 | replica.election_timeouts],
-                )
-                .below(span)
-            }
-            _ => replica.rng.below(span),
-        };
-        let delay = scale_by_clock(Duration(min.0 + jitter), replica.clock_rate);
-        let due = self.timeline.now + delay;
-
-        let timers = &mut replica.timers;
-        let slot = timers
-            .iter()
-            .position(|armed| armed.as_ref().is_none_or(|armed| armed.timer == timer))
-            .unwrap_or_else(|| {
-                timers.push(None);
-                timers.len() - 1
-            });
-        let item = Timer::Replica { control, index: slot as u16 };
-        if let Some(armed) = &mut timers[slot] {
-            armed.set_at = self.timeline.now;
-            armed.due = due;
-            armed.overdue = false;
-            armed.id = self.timeline.event_queue.reset_timer(armed.id, due, EventRank::Timer, item);
-            return;
-        }
-
-        self.timeline.event_queue.cancel(take_timer(&mut timers[slot..], timer));
-        let id = self.timeline.event_queue.set_timer(due, EventRank::Timer, item);
-        timers[slot] =
-            Some(ArmedTimer { timer, id, set_at: self.timeline.now, due, overdue: false });
-    }
-}
-
 impl ControlPlane {
     /// Queues effects until the disk has synced. Writes are sequential, and every later effect
     /// waits for them.
@@ -459,12 +447,6 @@ impl ControlPlane {
         }
         timeline.event_queue.push(due, EventRank::Timer, Timer::Synced(control));
     }
-
-    fn cancel_timer(&mut self, control: ReplicaId, timer: AnyTimer, timeline: &mut Timeline) {
-        if let Some(replica) = &mut self.nodes[control.index()].replica {
-            timeline.event_queue.cancel(take_timer(&mut replica.timers, timer));
-        }
-    }
 }
 
 /// Returns whether an effect belongs to the refusal of drafts during a transfer of leadership.
@@ -478,18 +460,17 @@ fn is_transfer_refusal<P: Protocol>(effect: &Effect<P>) -> bool {
     )
 }
 
-/// Removes `timer` from `timers`, and returns its ID in the event queue.
-fn take_timer(timers: &mut [Option<ArmedTimer>], timer: AnyTimer) -> TimerId {
-    timers
-        .iter_mut()
-        .find_map(|armed| armed.take_if(|armed| armed.timer == timer))
-        .map_or(TimerId::NONE, |armed| armed.id)
+/// Moves the message out of `effect`, which must be an [`Effect::Send`].
+#[cfg_attr(inline_hot_paths, inline(always))]
+fn take_message<P: LedgerProtocol>(effect: &mut Effect<P>) -> PacketContent {
+    let Effect::Send { message, .. } = take_effect(effect) else {
+        unreachable!("the caller has matched the effect")
+    };
+    PacketContent::Protocol(P::any_message(message))
 }
 
-/// Converts a duration on a clock with the given `rate`, in thousandths, to simulated time.
-fn scale_by_clock(time: Duration, rate: u32) -> Duration {
-    if rate == 1_000 {
-        return time;
-    }
-    Duration((u128::from(time.0) * 1_000 / u128::from(rate.max(1))) as u64)
+/// Moves `effect` out of its outbox, and leaves one that owns nothing in its place.
+#[inline]
+fn take_effect<P: Protocol>(effect: &mut Effect<P>) -> Effect<P> {
+    std::mem::replace(effect, Effect::TakeSnapshot { index: Index::ZERO })
 }

@@ -69,7 +69,7 @@ pub(in crate::world) struct ReplicatedPlane {
     /// The index of the last entry that any node has applied.
     pub last_applied: Index,
     /// The reasons for proposed entries, by index and term, kept until some node applies the entry.
-    pub proposal_reasons: AscendingMap<(Index, Term), ProposalReason>,
+    pub proposal_reasons: AscendingMap<(Index, Term), Box<ProposalReason>>,
     /// The distance by which submissions have overtaken each other, in a run with calls.
     pub reorder_window: ReorderWindow,
     /// The checker of safety invariants, which runs after every step of every replica.
@@ -92,7 +92,7 @@ pub(in crate::world) struct ReplicatedPlane {
     pub outboxes: Vec<crate::world::workers::reports::ReportOutbox>,
 }
 
-/// The parts that handle a replica's timers, its responses and its loss of the leadership.
+/// The parts that handle a replica's responses and its loss of the leadership.
 pub(in crate::world) struct ReplicaHost<'a> {
     pub control_plane: &'a mut ControlPlane,
     pub stats: &'a mut Statistics,
@@ -178,7 +178,9 @@ impl World {
         self.control_plane.replicated = Some(Box::new(plane));
 
         // Compared protocols get the same random draws for their messages.
-        self.network.common_seed = model.compare().as_ref().map(|_| seed);
+        if model.compare().is_some() {
+            self.network.use_common_seed(seed);
+        }
         self.control_plane.schedule_probe(&mut self.timeline);
 
         self.control_plane.dispatcher_mut(ReplicaId(0)).cancel_liveness_timers(&mut self.timeline);
@@ -199,7 +201,11 @@ impl World {
             for effect in out.drain() {
                 match effect {
                     Effect::SetTimer { timer, min, max } => {
-                        self.replica_host().set_timer::<Process>(control, timer, min, max)
+                        let common_timeouts = self.common_timeouts();
+                        let timeline = &mut self.timeline;
+                        self.control_plane.update_replica(control, |replica| {
+                            replica.set_timer(control, timer, [min, max], common_timeouts, timeline)
+                        });
                     }
                     Effect::Persist(write) => self
                         .control_plane

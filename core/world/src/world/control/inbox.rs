@@ -106,24 +106,6 @@ impl World {
         }
     }
 
-    /// Receives a protocol message from a peer, like [`World::receive`], without wrapping one that
-    /// is handled at once.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn receive_packet(
-        &mut self,
-        control: ReplicaId,
-        from: ReplicaId,
-        message: Message,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        if self.control_plane.handles_input_at_once(control) {
-            self.step_on_message(from, control, message, cause, sink)
-        } else {
-            self.receive(control, DeferredInput::Packet { from, message, cause }, sink)
-        }
-    }
-
     fn handle_deferred_input(
         &mut self,
         control: ReplicaId,
@@ -256,8 +238,9 @@ impl Sites<'_> {
 }
 
 impl ControlPlane {
+    /// Returns whether node `control` is up and would handle an input without queueing it.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn handles_input_at_once(&self, control: ReplicaId) -> bool {
+    pub fn handles_input_at_once(&self, control: ReplicaId) -> bool {
         self.nodes[control.index()]
             .replica
             .as_ref()

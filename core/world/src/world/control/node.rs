@@ -113,7 +113,8 @@ pub(in crate::world) struct ArmedTimer {
 #[derive(Clone)]
 pub(in crate::world) struct Draft {
     pub command: Command,
-    pub reason: ProposalReason,
+    /// The reason is boxed, because it moves twice before the command is applied.
+    pub reason: Box<ProposalReason>,
 }
 
 /// The context and explanation of a proposed command, for the trace.

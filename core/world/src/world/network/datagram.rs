@@ -13,7 +13,7 @@ use crate::world::control::host::Message;
 use crate::world::control::inbox::DeferredInput;
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::repair::RepairPacket;
-use crate::world::network::link::{LINK_MESSAGES_MAX, Network};
+use crate::world::network::link::{LINK_MESSAGES_MAX, Network, PlainLink};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::slots::{Slots, VacantSlot};
 use crate::world::network::transport::Transport;
@@ -103,19 +103,57 @@ struct Route {
     duplicate_due: Option<Time>,
 }
 
+/// The place of a packet whose arrival is scheduled.
+struct Departure<'a> {
+    vacancy: VacantSlot<'a, Packet>,
+    link_index: u32,
+    due: Time,
+}
+
 impl World {
-    /// Sends a packet on the hot path, without building a [`Transport`] in memory. The caller knows
-    /// the protocol, so it computes `kind` more cheaply.
-    #[inline(never)]
+    /// Sends the result of `content`, which is built in its slot if the link is plain.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send_protocol_packet(
         &mut self,
-        ends: [ReplicaId; 2],
-        kind: MessageKind,
+        [from, to]: [ReplicaId; 2],
+        content: impl FnOnce() -> PacketContent,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(Departure { vacancy, link_index, due }) = self.control_plane.depart_on_plain_link(
+            from,
+            to,
+            &mut self.network,
+            &mut self.timeline,
+        ) else {
+            return self.send_packet_over_any_link(from, to, content(), cause, sink);
+        };
+
+        let packet = vacancy.fill_mut(Packet {
+            content: content(),
+            from,
+            to,
+            link_index,
+            kind: MessageKind::Append,
+            sent_seq: None,
+            sent: self.timeline.now,
+            due,
+            drop_reason: None,
+        });
+        packet.kind = packet.content.kind();
+        packet.sent_seq = self.timeline.emit_packet_sent([from, to], due, packet.kind, cause, sink);
+    }
+
+    #[inline(never)]
+    fn send_packet_over_any_link(
+        &mut self,
+        from: ReplicaId,
+        to: ReplicaId,
         content: PacketContent,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.transport().route_and_schedule(ends, kind, content, cause, sink);
+        self.transport().send_packet(from, to, content, cause, sink);
     }
 
     /// Delivers or drops the packet in `slot` at its arrival time.
@@ -144,10 +182,13 @@ impl World {
         let link = self.network.link(link_index);
         link.in_flight_count -= 1;
 
+        let is_handled_at_once = self.control_plane.handles_input_at_once(to);
         let reason = if drop_reason.is_some() {
             drop_reason
         } else if link.is_cut {
             Some(DropReason::Cut)
+        } else if is_handled_at_once {
+            None
         } else if !self.control_plane.accepts_packet(to, &content) {
             Some(DropReason::ReceiverDown)
         } else if self.sites().is_inbox_full(site) {
@@ -172,7 +213,13 @@ impl World {
             EventKind::MessageDelivered { message, what: message_kind },
         );
         match content {
-            PacketContent::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
+            // Messages are large, so one that is handled at once is not wrapped.
+            PacketContent::Protocol(message) if is_handled_at_once => {
+                self.step_on_message(from, to, message, cause, sink)
+            }
+            PacketContent::Protocol(message) => {
+                self.receive(to, DeferredInput::Packet { from, message, cause }, sink)
+            }
             PacketContent::Repair(repair) if self.sites().is_reachable(site) => {
                 self.receive(to, DeferredInput::Repair { from, repair, cause }, sink)
             }
@@ -191,26 +238,13 @@ impl Transport<'_> {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.route_and_schedule([from, to], content.kind(), content, cause, sink);
-    }
-
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    fn route_and_schedule(
-        &mut self,
-        [from, to]: [ReplicaId; 2],
-        message_kind: MessageKind,
-        content: PacketContent,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
+        let message_kind = content.kind();
         let Some(Route { link_index, due, drop_reason, duplicate_due }) = self.route(from, to)
         else {
             return;
         };
 
-        let kind =
-            EventKind::MessageSent { to: Site::Control(to), due, what: message_kind, task: None };
-        let sent_seq = self.timeline.emit_frequent(sink, Site::Control(from), cause, kind);
+        let sent_seq = self.timeline.emit_packet_sent([from, to], due, message_kind, cause, sink);
 
         let in_flight = self.network.link(link_index).in_flight_count;
         let is_ordered =
@@ -313,7 +347,51 @@ impl Network {
     }
 }
 
+impl Timeline {
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline(never))]
+    fn emit_packet_sent(
+        &mut self,
+        [from, to]: [ReplicaId; 2],
+        due: Time,
+        kind: MessageKind,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let event = EventKind::MessageSent { to: Site::Control(to), due, what: kind, task: None };
+        self.emit_frequent(sink, Site::Control(from), cause, event)
+    }
+}
+
 impl ControlPlane {
+    /// Does what remains of [`Transport::send_packet`] without losses, regions and limits, or
+    /// returns `None` if the link is not plain. A link exists only if its receiver does, and a run
+    /// with a probe has no plain links.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline(never))]
+    fn depart_on_plain_link(
+        &mut self,
+        from: ReplicaId,
+        to: ReplicaId,
+        network: &mut Network,
+        timeline: &mut Timeline,
+    ) -> Option<Departure<'_>> {
+        let packets = &mut self.replicated.as_mut()?.packets;
+        let key = LinkKey::new(Site::Control(from), Site::Control(to));
+        let PlainLink { index, link, latency, .. } = network.plain_link(key)?;
+
+        let mut due = timeline.now + latency.sample(&mut packets.rng);
+        if packets.is_ordered {
+            due = due.max(link.due);
+            link.due = due;
+        }
+        link.in_flight_count += 1;
+
+        let vacancy = packets.slots.vacant_slot();
+        timeline.event_queue.push_to_lane(Lane::Transit, due, Timer::Packet(vacancy.slot));
+        Some(Departure { vacancy, link_index: index, due })
+    }
+
     #[cold]
     fn repeat_packet(
         &mut self,

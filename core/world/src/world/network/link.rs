@@ -15,7 +15,7 @@ use switchyard_base::dist::Sampler;
 use switchyard_base::ids::Seq;
 use switchyard_base::rng::Rng;
 use switchyard_scenario as scenario;
-use switchyard_trace::trace::{DropReason, Site};
+use switchyard_trace::trace::{DropReason, MessageKind, Site};
 
 /// Default message latency between all sites when the control plane is replicated.
 pub const DEFAULT_REPLICATED_LATENCY: Duration = switchyard_scenario::Network::REPLICATED_LATENCY;
@@ -40,6 +40,8 @@ pub(in crate::world) struct Envelope {
 pub(in crate::world) struct InFlight {
     /// The message, whose `cause` is the event that sent it.
     pub envelope: Envelope,
+    /// The kind of the envelope's body.
+    pub kind: MessageKind,
     /// Index of the link, from [`Network::link_index`].
     pub link_index: u32,
     pub sent: Time,
@@ -81,6 +83,15 @@ pub(in crate::world) struct Link {
     pub reassembly_queue: VecDeque<u32>,
 }
 
+/// A link from [`Network::plain_link`], with the parts of the network that a message on it needs.
+pub(super) struct PlainLink<'a> {
+    pub index: u32,
+    pub link: &'a mut Link,
+    pub latency: &'a Sampler,
+    pub rng: &'a mut Rng,
+    pub in_flight: &'a mut Slots<InFlight>,
+}
+
 /// Loss, duplication and delay on one link, in addition to those of the whole network.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct LinkImpairment {
@@ -101,7 +112,10 @@ pub(in crate::world) struct Network {
     pub rng: Rng,
     /// Seed of the common random numbers used to compare protocols. If set, a message's random
     /// draws depend only on its link and the millisecond in which it is sent.
-    pub common_seed: Option<u64>,
+    common_seed: Option<u64>,
+    /// A copy of `latency` if that alone decides a message's fate on a healthy link, because there
+    /// are no random losses, distances between regions or common random numbers.
+    plain_latency: Option<Sampler>,
     /// A separate random stream for impaired links, so that impairments change no other draw.
     pub impairment_rng: Rng,
     in_flight: Slots<InFlight>,
@@ -130,8 +144,11 @@ impl Network {
         let default_latency = if replicated { DEFAULT_REPLICATED_LATENCY } else { Duration::ZERO };
         let latency =
             network.latency.clone().unwrap_or(scenario::Distribution::Fixed(default_latency));
+        let sampler = if has_effect { Some(Sampler::new(&latency)?) } else { None };
+        let is_plain = network.loss <= 0.0 && network.regions.is_empty();
         Ok(Self {
-            latency: if has_effect { Some(Sampler::new(&latency)?) } else { None },
+            plain_latency: if is_plain { sampler.clone() } else { None },
+            latency: sampler,
             mean_latency: latency.mean(),
             loss: network.loss,
             rng: Rng::stream(seed, "network"),
@@ -146,6 +163,32 @@ impl Network {
             site_faults: Vec::new(),
             last_link_change: Time::NEVER,
         })
+    }
+
+    /// Makes all later draws common random numbers from `seed`.
+    pub fn use_common_seed(&mut self, seed: u64) {
+        self.common_seed = Some(seed);
+        self.plain_latency = None;
+    }
+
+    /// Returns the seed of the common random numbers, if protocols are compared.
+    #[inline]
+    pub fn common_seed(&self) -> Option<u64> {
+        self.common_seed
+    }
+
+    /// Returns the link for `key` if only the latency affects its next message: the network is
+    /// plain, and the link exists and is neither cut, impaired nor full.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn plain_link(&mut self, key: LinkKey) -> Option<PlainLink<'_>> {
+        let latency = self.plain_latency.as_ref()?;
+        // The sentinel of a missing link is beyond the end of `links`.
+        let index = self.indices.get_or_vacant(key);
+        let link = self.links.get_mut(index as usize)?;
+        if link.is_cut || link.impairment.is_some() || link.in_flight_count >= LINK_MESSAGES_MAX {
+            return None;
+        }
+        Some(PlainLink { index, link, latency, rng: &mut self.rng, in_flight: &mut self.in_flight })
     }
 
     /// Returns the messages in flight, in no particular order.
@@ -188,11 +231,17 @@ impl Network {
     }
 
     /// Removes the message in `slot` from the network.
-    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn remove_message(&mut self, slot: u32) {
-        if let Some(flight) = self.in_flight.remove(slot) {
-            self.link(flight.link_index).in_flight_count -= 1;
+        if let Some((_, link)) = self.message_and_link(slot) {
+            link.in_flight_count -= 1;
+            self.free_slot(slot);
         }
+    }
+
+    /// Frees the `slot` of a message that its link no longer counts.
+    #[inline]
+    pub(super) fn free_slot(&mut self, slot: u32) {
+        self.in_flight.free(slot);
     }
 
     /// Returns whether messages take time.
@@ -268,7 +317,10 @@ impl Network {
             self.impairment_rng = Rng::stream(rng.next_u64(), "impaired");
             self.rng = rng;
         }
-        self.latency.as_ref().map_or(Duration::ZERO, |latency| latency.sample(&mut self.rng))
+        match &self.latency {
+            Some(latency) => latency.sample(&mut self.rng),
+            None => Duration::ZERO,
+        }
     }
 
     /// Draws a message's latency from `rng`. Returns `None` if messages take no time.

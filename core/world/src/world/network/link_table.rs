@@ -77,11 +77,14 @@ pub(super) struct LinkTable {
 impl LinkTable {
     #[inline]
     pub fn get(&self, key: LinkKey) -> Option<u32> {
-        self.rows
-            .get(key.row as usize)?
-            .get(key.column as usize)
-            .copied()
-            .filter(|index| *index != VACANT)
+        Some(self.get_or_vacant(key)).filter(|index| *index != VACANT)
+    }
+
+    /// Returns the index of the link for `key`, or [`VACANT`] if there is none.
+    #[inline]
+    pub fn get_or_vacant(&self, key: LinkKey) -> u32 {
+        let row = self.rows.get(key.row as usize);
+        row.and_then(|row| row.get(key.column as usize)).copied().unwrap_or(VACANT)
     }
 
     pub fn insert(&mut self, key: LinkKey, link_index: u32) {

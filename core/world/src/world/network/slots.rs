@@ -26,12 +26,22 @@ pub(in crate::world) struct VacantSlot<'a, T> {
     entry: &'a mut Slot<T>,
 }
 
-impl<T> VacantSlot<'_, T> {
+impl<'a, T> VacantSlot<'a, T> {
     /// Stores `value` and returns the slot number.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fill(self, value: T) -> u32 {
-        *self.entry = Slot::Taken(value);
-        self.slot
+        let slot = self.slot;
+        self.fill_mut(value);
+        slot
+    }
+
+    /// Stores `value` and returns a reference to it.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn fill_mut(self, value: T) -> &'a mut T {
+        // A free slot has nothing to drop.
+        std::mem::forget(std::mem::replace(self.entry, Slot::Taken(value)));
+        let Slot::Taken(value) = self.entry else { unreachable!("the slot has just been filled") };
+        value
     }
 }
 
@@ -43,7 +53,8 @@ impl<T> Slots<T> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn vacant_slot(&mut self) -> VacantSlot<'_, T> {
         let slot = self.free;
-        if slot as usize == self.slots.len() {
+        // After the loop the compiler knows that the slot exists, and drops the bounds check.
+        while slot as usize >= self.slots.len() {
             self.grow();
         }
         let entry = &mut self.slots[slot as usize];
@@ -60,6 +71,13 @@ impl<T> Slots<T> {
     #[inline]
     pub fn get(&mut self, slot: u32) -> Option<&mut T> {
         if let Slot::Taken(value) = &mut self.slots[slot as usize] { Some(value) } else { None }
+    }
+
+    /// Frees a slot, which must be taken.
+    #[inline]
+    pub fn free(&mut self, slot: u32) {
+        let next = std::mem::replace(&mut self.free, slot);
+        self.slots[slot as usize] = Slot::Free { next };
     }
 
     /// Frees a slot, and returns its value.

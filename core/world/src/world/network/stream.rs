@@ -11,7 +11,9 @@
 //! counts as lost, and later messages overtake both dropped and held ones.
 
 use crate::world::clients::gateway::REQUEST_WINDOW;
-use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link, Network};
+use crate::world::network::link::{
+    Envelope, InFlight, LINK_MESSAGES_MAX, Link, Network, PlainLink,
+};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::message::MessageBody;
 use crate::world::network::reassembly::Reassembly;
@@ -23,7 +25,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, Lane};
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_scenario::{Input, Intervention};
-use switchyard_trace::trace::{AnySink, DropReason, EventKind, Site};
+use switchyard_trace::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
 
 /// The time that a sender waits before it retransmits a lost message.
 pub const RETRANSMIT_DELAY: Duration = Duration::from_millis(200);
@@ -58,78 +60,138 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let envelope = Envelope { from, to, body, cause };
         if self.network.is_instant(from, to) {
-            self.deliver(&envelope, sink)
+            self.deliver(&Envelope { from, to, body, cause }, sink)
         } else {
-            self.transport().send_over_link(&envelope, LinkKey::new(from, to), sink)
+            self.send_over_link(from, to, body, cause, sink)
         }
+    }
+
+    /// Puts a message on its link. Where this is inlined, the body is built in its slot, and most
+    /// of the event is hashed from constants.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline(never))]
+    fn send_over_link(
+        &mut self,
+        from: Site,
+        to: Site,
+        body: MessageBody,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let key = LinkKey::new(from, to);
+        let Some(flight) = self.network.depart_on_plain_link(key, from, to, &mut self.timeline)
+        else {
+            return self.send_over_any_link(&Envelope { from, to, body, cause }, key, sink);
+        };
+
+        flight.envelope.body = body;
+        flight.kind = body.kind();
+        if body.is_heartbeat() {
+            flight.is_housekeeping = true;
+            self.timeline.periodic_timers += 1;
+        }
+
+        let event =
+            EventKind::MessageSent { to, due: flight.due, what: flight.kind, task: body.task() };
+        flight.envelope.cause = self.timeline.emit_frequent(sink, from, cause, event);
+    }
+
+    #[inline(never)]
+    fn send_over_any_link(&mut self, envelope: &Envelope, key: LinkKey, sink: &mut AnySink<'_>) {
+        let link_index = self.network.link_index(key);
+        self.transport().transmit(envelope, key, link_index, sink);
     }
 
     /// Delivers or drops the message in `slot` at its arrival time.
     #[inline(never)]
     pub(in crate::world) fn on_message_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some((flight, link)) = self.network.message_and_link(slot) else { return };
-        let Envelope { to, ref body, cause, .. } = flight.envelope;
-        let mut envelope = Envelope { cause: None, ..flight.envelope };
-        let kind = body.kind();
-        let message = cause.unwrap_or_default();
-        let is_reliable = !body.is_heartbeat();
-        let has_gap = !link.reassembly_queue.is_empty();
-        self.timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
-
-        let reason = if flight.drop_reason.is_some() {
-            flight.drop_reason
-        } else if flight.drops_before_delivery > 0 {
-            Some(DropReason::Lost)
-        } else if link.is_cut {
-            Some(DropReason::Cut)
-        } else if link.is_dead {
-            Some(DropReason::Lost)
-        } else if !self.sites().is_reachable(to) {
-            Some(DropReason::ReceiverDown)
-        } else if self.sites().is_inbox_full(to) {
-            Some(DropReason::Full)
-        } else {
-            None
+        let sites = Sites {
+            control_plane: &self.control_plane,
+            workers: &self.workers,
+            setup: &self.setup,
         };
-
-        if let Some(reason) = reason {
-            if is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
-                self.network.schedule_resend(slot, &mut self.timeline)
-            } else {
-                self.network.leave_reassembly(slot, &mut self.timeline);
-                self.network.remove_message(slot)
+        let Some((mut flight, mut link)) = self.network.message_and_link(slot) else { return };
+        let to = flight.envelope.to;
+        // A cut link is dead, too.
+        let is_unobstructed = flight.drop_reason.is_none()
+            && flight.drops_before_delivery == 0
+            && !link.is_dead
+            && link.reassembly_queue.is_empty()
+            && sites.is_reachable(to)
+            && !sites.is_inbox_full(to);
+        if !is_unobstructed {
+            if !self.survives_obstacles(slot, sink) {
+                return;
             }
-            envelope.cause = self.timeline.emit(
-                sink,
-                to,
-                cause,
-                EventKind::MessageDropped { message, what: kind, reason },
-            );
-            if reason == DropReason::ReceiverDown
-                && let Some(part) = self.parts.resilience
-            {
-                (part.on_undeliverable)(self, &envelope, sink);
-            }
-            return;
+            let Some(found) = self.network.message_and_link(slot) else { return };
+            (flight, link) = found;
         }
 
-        if has_gap && !self.network.reassemble(slot, &mut self.timeline) {
-            return;
-        }
-        self.network.remove_message(slot);
-        envelope.cause = self.timeline.emit_frequent(
-            sink,
-            to,
-            cause,
-            EventKind::MessageDelivered { message, what: kind },
-        );
+        link.in_flight_count -= 1;
+        self.timeline.periodic_timers -= usize::from(flight.is_housekeeping);
+        let sent_seq = flight.envelope.cause;
+        let message = sent_seq.unwrap_or_default();
+        let event = EventKind::MessageDelivered { message, what: flight.kind };
+        let cause = self.timeline.emit_frequent(sink, to, sent_seq, event);
+        let envelope = Envelope { cause, ..flight.envelope };
+        self.network.free_slot(slot);
+
         if self.control_plane.is_replicated() {
             self.deliver_replicated(&envelope, sink)
         } else {
             self.deliver(&envelope, sink)
         }
+    }
+
+    /// Drops or buffers the message in `slot`, unless it may be delivered after all. Returns
+    /// whether it may.
+    #[inline(never)]
+    fn survives_obstacles(&mut self, slot: u32, sink: &mut AnySink<'_>) -> bool {
+        let Some((flight, link)) = self.network.message_and_link(slot) else { return false };
+        let Envelope { to, ref body, cause, .. } = flight.envelope;
+        let mut envelope = Envelope { cause: None, ..flight.envelope };
+        let kind = flight.kind;
+        let is_reliable = !body.is_heartbeat();
+        let has_gap = !link.reassembly_queue.is_empty();
+        self.timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
+
+        let reason = if let Some(reason) = flight.drop_reason {
+            reason
+        } else if flight.drops_before_delivery > 0 {
+            DropReason::Lost
+        } else if link.is_cut {
+            DropReason::Cut
+        } else if link.is_dead {
+            DropReason::Lost
+        } else if !self.sites().is_reachable(to) {
+            DropReason::ReceiverDown
+        } else if self.sites().is_inbox_full(to) {
+            DropReason::Full
+        } else {
+            return !has_gap || self.network.reassemble(slot, &mut self.timeline);
+        };
+
+        if is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
+            self.network.schedule_resend(slot, &mut self.timeline);
+        } else {
+            self.network.leave_reassembly(slot, &mut self.timeline);
+            self.network.remove_message(slot);
+        }
+
+        let message = cause.unwrap_or_default();
+        envelope.cause = self.timeline.emit(
+            sink,
+            to,
+            cause,
+            EventKind::MessageDropped { message, what: kind, reason },
+        );
+        if reason == DropReason::ReceiverDown
+            && let Some(part) = self.parts.resilience
+        {
+            (part.on_undeliverable)(self, &envelope, sink);
+        }
+        false
     }
 
     /// Leaves out retransmissions over links that deliver nothing and that no later step of the
@@ -247,11 +309,6 @@ impl World {
 }
 
 impl Transport<'_> {
-    fn send_over_link(&mut self, envelope: &Envelope, link_key: LinkKey, sink: &mut AnySink<'_>) {
-        let link_index = self.network.link_index(link_key);
-        self.transmit(envelope, link_key, link_index, sink);
-    }
-
     /// Puts a message on the link with `link_index`. `link_key` selects the random stream.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn transmit(
@@ -307,6 +364,7 @@ impl Transport<'_> {
         let cause = self.timeline.emit_sent(envelope, due, sink);
         let slot = self.network.vacant_slot(link_index).fill(InFlight {
             envelope: Envelope { cause, ..*envelope },
+            kind: body.kind(),
             link_index,
             sent: self.timeline.now,
             due,
@@ -341,6 +399,42 @@ impl Sites<'_> {
 }
 
 impl Network {
+    /// Does what remains of [`Transport::transmit`] without losses, regions and limits, or returns
+    /// `None` if the link is not plain. The caller must add the message's body, kind and cause.
+    #[inline(never)]
+    fn depart_on_plain_link(
+        &mut self,
+        key: LinkKey,
+        from: Site,
+        to: Site,
+        timeline: &mut Timeline,
+    ) -> Option<&mut InFlight> {
+        let PlainLink { index, link, latency, rng, in_flight } = self.plain_link(key)?;
+        let transit = latency.sample(rng);
+        let due = (timeline.now + transit).max(link.due);
+        link.due = due;
+        link.in_flight_count += 1;
+
+        let vacancy = in_flight.vacant_slot();
+        let slot = vacancy.slot;
+        let flight = vacancy.fill_mut(InFlight {
+            envelope: Envelope { from, to, body: MessageBody::Hello { boot: 0 }, cause: None },
+            kind: MessageKind::Heartbeat,
+            link_index: index,
+            sent: timeline.now,
+            due,
+            transit,
+            final_arrival: due,
+            drops_before_delivery: 0,
+            drop_reason: None,
+            awaits_resend: false,
+            reassembly: Reassembly::NotQueued,
+            is_housekeeping: false,
+        });
+        timeline.schedule_message(slot, due, false);
+        Some(flight)
+    }
+
     /// Draws the delay, losses and duplication of a message on a lossy network or an impaired link.
     #[inline(never)]
     fn draw_impairment(
