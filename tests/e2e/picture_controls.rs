@@ -5,7 +5,7 @@ mod gateway;
 mod levels;
 mod map_zoom;
 mod steadiness;
-mod visitor;
+pub mod visitor;
 
 use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, with_page};

@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use super::settle;
 use crate::harness::{Page, scratch_dir, with_page, workspace_root};
 use crate::landing::{FIGURE_DOCUMENT, wait_in_figure};
+use crate::picture_controls::visitor::{Device, Visitor};
 
 /// The README's small pictures: a name, and the end of the link of a card on the landing page.
 const CARDS: [(&str, &str); 6] = [
@@ -24,6 +25,27 @@ const CARDS: [(&str, &str); 6] = [
 ];
 /// The size limit of a picture. Every version of it stays in the repository's history.
 const FILE_BYTES_MAX: usize = 700_000;
+
+/// The width of the window for the README's pictures of Raft. The layout for a phone stays legible
+/// in a third of the README's width.
+const STRIP_WIDTH: u32 = 380;
+/// The height of the strip of that window that a picture shows.
+const STRIP_HEIGHT: u32 = 330;
+/// The scale that makes a strip as wide as the picture of a card.
+const STRIP_SCALE: f64 = 1.2;
+/// A virtual time that no turn of the game uses up.
+const AMPLE_MS: u32 = 3_600_000;
+/// The number of steps of the virtual clock within which an election in the game must be won.
+const ELECTION_STEPS_MAX: usize = 400;
+
+/// Script that brings the verdict and the marked line together. It moves the picture between them
+/// out of the window, hides the exercise's title, and scrolls to the line before the marked one.
+const JOIN_VERDICT_AND_MARK: &str = "
+    const [picture, notice, code, mark] =
+      ['.raft-picture', '.raft-notice', '.code', '.wrong'].map((css) => document.querySelector(css));
+    Object.assign(picture.style, { position: 'fixed', top: '100%', width: `${picture.offsetWidth}px` });
+    notice.hidden = true;
+    code.scrollTop += mark.previousElementSibling.getBoundingClientRect().top - code.getBoundingClientRect().top";
 
 /// The time for which the animation shows each frame.
 const FRAME_MS: u32 = 100;
@@ -91,6 +113,64 @@ async fn the_cards_of_the_landing_page_are_pictured() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
+async fn the_opening_story_is_pictured() -> Result<()> {
+    with_page("picture_of_the_story", async |page| {
+        // At this height, the ring and the sentence fill the strip.
+        page.set_viewport(STRIP_WIDTH, 504).await?;
+        page.simulate_first_visit().await?;
+        page.load("play/#story=raft&step=3").await?;
+        page.expect_text("story-say", &["asks the others"]).await?;
+        page.wait_for_js("the sentence to fade in", "!one('.story-say').getAnimations().length")
+            .await?;
+        save_strip(page, "raft-story", Crop::Above(".story-buttons")).await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_level_with_two_leaders_is_pictured() -> Result<()> {
+    with_page("picture_of_a_level", async |page| {
+        let visitor = Visitor::new(page, Device::Mouse).await?;
+        // At this height, the task and the ring fill the strip.
+        page.set_viewport(STRIP_WIDTH, 610).await?;
+        page.install_virtual_clock(CLOCK_STEP_MS).await?;
+        page.load("play/#game=2").await?;
+        page.grant_time(AMPLE_MS).await?;
+        visitor.expect("[data-testid=game][data-waiting=true]").await?;
+        visitor.cut_off_n1_and_n2().await?;
+        visitor.expect("[data-waiting=true] [data-testid=undo][aria-disabled=false]").await?;
+
+        // The level's ending heals the network, so time has to stop as soon as n4 leads.
+        page.evaluate::<()>("granted = 0", Vec::new()).await?;
+        page.click_all(&["control-n4", "card-time-out"]).await?;
+        play_until_leader(page, "n4").await?;
+        visitor.expect("[data-testid=control-n1][data-role=leader]").await?;
+        save_strip(page, "raft-game", Crop::Above(".game [data-testid=logs]")).await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_broken_rule_is_pictured_with_its_line() -> Result<()> {
+    with_page("picture_of_a_broken_rule", async |page| {
+        // The window is high enough to show the editor without scrolling.
+        page.set_viewport(STRIP_WIDTH, 1400).await?;
+        page.load("play/#raft-bug=4").await?;
+        page.wait_for_js("the exercise", "one('#script')?.value.includes('storeEntries')").await?;
+        page.click("raft-test").await?;
+        page.wait_for_js("the mark", "one('.raft-verdict[data-kind=failed]') && one('.wrong')")
+            .await?;
+        settle(page).await?;
+        page.evaluate::<()>(JOIN_VERDICT_AND_MARK, Vec::new()).await?;
+        save_strip(page, "raft-editor", Crop::From(".raft-verdict")).await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
 async fn a_crash_of_the_leader_is_animated() -> Result<()> {
     with_page("pictures_of_a_crash", async |page| {
         prepare(page, 1020).await?;
@@ -103,6 +183,15 @@ async fn a_crash_of_the_leader_is_animated() -> Result<()> {
         save("opening.gif", &gif)
     })
     .await
+}
+
+/// The position of a strip, relative to the top of the element with this selector.
+#[derive(Clone, Copy)]
+enum Crop {
+    /// The strip begins with the element.
+    From(&'static str),
+    /// The strip ends where the element begins.
+    Above(&'static str),
 }
 
 /// Sets up a first visit in which time passes only on request, however slow the machine is.
@@ -141,6 +230,18 @@ async fn record_crash(page: &Page) -> Result<Vec<String>> {
     bail!("no leader was elected within {FRAMES_MAX} frames")
 }
 
+/// Advances the virtual clock step by step until the control node `name` leads.
+async fn play_until_leader(page: &Page, name: &str) -> Result<()> {
+    let node = format!("[data-testid=control-{name}]");
+    for _ in 0..ELECTION_STEPS_MAX {
+        page.advance_time(CLOCK_STEP_MS).await?;
+        if page.attribute(&node, "data-role").await?.as_deref() == Some("leader") {
+            return Ok(());
+        }
+    }
+    bail!("{name} was not elected within {ELECTION_STEPS_MAX} steps")
+}
+
 /// Returns the area of the element `selector`, as the `clip` option of a screenshot.
 async fn area_of(page: &Page, selector: &str, scale: f64) -> Result<Value> {
     let script = "
@@ -158,6 +259,21 @@ async fn capture(page: &Page, options: Value) -> Result<String> {
 async fn save_window(page: &Page, name: &str) -> Result<()> {
     settle(page).await?;
     save_webp(page, name, json!({})).await
+}
+
+/// Saves a strip of the window's whole width.
+async fn save_strip(page: &Page, name: &str, crop: Crop) -> Result<()> {
+    settle(page).await?;
+    let (selector, offset) = match crop {
+        Crop::From(selector) => (selector, 0),
+        Crop::Above(selector) => (selector, STRIP_HEIGHT),
+    };
+    let script =
+        "return document.querySelector(arguments[0]).getBoundingClientRect().top + scrollY";
+    let top: f64 = page.evaluate(script, vec![json!(selector)]).await?;
+    let y = (top - f64::from(offset)).floor();
+    let clip = json!({ "x": 0, "y": y, "width": STRIP_WIDTH, "height": STRIP_HEIGHT, "scale": STRIP_SCALE });
+    save_webp(page, name, json!({ "clip": clip })).await
 }
 
 async fn save_webp(page: &Page, name: &str, mut options: Value) -> Result<()> {
