@@ -66,24 +66,21 @@ const ANIMATION_SCALE: f64 = 0.8;
 #[ignore = "with --all"]
 async fn the_applications_are_pictured() -> Result<()> {
     with_page("pictures_of_applications", async |page| {
-        prepare(page, 1200).await?;
-        page.open("").await?;
-        page.advance_time(1_000).await?;
-        save_window(page, "playground").await?;
-
-        page.open("#build").await?;
-        page.click("template-shop").await?;
-        page.advance_time(1_000).await?;
-        page.expect_text("build-verdict", &["Met"]).await?;
-        save_window(page, "builder").await?;
-
-        page.load("play/#cluster").await?;
-        page.find("cluster-remedies").await?;
-        save_window(page, "cluster").await?;
+        save_playground_views(page, "").await?;
 
         page.load("lab/#lock-without-fencing").await?;
         page.wait_for_js("the verdict", "one('#headline .bad')").await?;
         save_window(page, "laboratory").await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_applications_are_pictured_in_chinese() -> Result<()> {
+    with_page("pictures_in_chinese", async |page| {
+        page.add_init_script("localStorage['switchyard.lang'] = 'zh-CN'").await?;
+        save_playground_views(page, "-zh").await
     })
     .await
 }
@@ -199,6 +196,24 @@ async fn prepare(page: &Page, width: u32) -> Result<()> {
     page.set_viewport(width, 780).await?;
     page.simulate_first_visit().await?;
     page.install_virtual_clock(CLOCK_STEP_MS).await
+}
+
+/// Saves the pictures that the manual has in both languages. Their names end with `suffix`.
+async fn save_playground_views(page: &Page, suffix: &str) -> Result<()> {
+    prepare(page, 1200).await?;
+    page.open("").await?;
+    page.advance_time(1_000).await?;
+    save_window(page, &format!("playground{suffix}")).await?;
+
+    page.open("#build").await?;
+    page.click("template-shop").await?;
+    page.advance_time(1_000).await?;
+    page.wait_for_js("the goal to be met", "one('[data-testid=build-verdict] .met')").await?;
+    save_window(page, &format!("builder{suffix}")).await?;
+
+    page.load("play/#cluster").await?;
+    page.find("cluster-remedies").await?;
+    save_window(page, &format!("cluster{suffix}")).await
 }
 
 /// Crashes the leader on the landing page, and returns the frames as PNG files in Base64.
