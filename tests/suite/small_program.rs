@@ -111,9 +111,11 @@ fn journey(key: &str, seed: u64) -> Vec<String> {
         let view = player.view();
         let mut names: Vec<_> = view.control.iter().map(|node| node.name.clone()).collect();
         names.extend(view.workers.iter().map(|worker| worker.name.to_string()));
+        names.extend(["nobody", "leader", "follower", "gateway", "all"].map(str::to_owned));
         let node = &names[rng.below(names.len() as u64) as usize];
-        let verbs = ["crash", "restart", "pause", "resume", "isolate", "timeout", "snapshot"];
-        let action = match verbs.get(rng.below(10) as usize) {
+        // A host may send these verbs to the small program, so it must refuse what the playground does.
+        let verbs = ["crash", "restart", "pause", "resume", "isolate", "timeout"];
+        let action = match verbs.get(rng.below(8) as usize) {
             Some(verb) => format!("{verb}: {node}"),
             None => "heal: all".to_owned(),
         };

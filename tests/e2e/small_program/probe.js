@@ -37,7 +37,6 @@ globalThis.probe = {
     const { now } = (await this.figure.state()).view;
     const nowMs = Math.round(Number.parseFloat(now) * { s: 1_000, ms: 1, us: 0.001, m: 60_000 }[now.replace(/[\d.]/g, "")]);
     const node = `n${1 + below(5)}`;
-    const others = ["n1", "n2", "n3", "n4", "n5"].filter((name) => name !== node);
     const anyNode = pick([node, node, `w${1 + below(3)}`]);
     const [verb, argument] = pick([
       ["seek", `${nowMs + below(3_000)}ms`],
@@ -45,8 +44,9 @@ globalThis.probe = {
       ["seek", `${Math.max(nowMs - below(2_000), 0)}ms`],
       ["act", `${pick(["crash", "restart", "pause", "resume", "isolate"])}: ${anyNode}`],
       ["act", `${pick(["crash", "restart", "timeout"])}: ${node}`],
-      ["act", pick([JSON.stringify({ partition: [[node, others[0]], others.slice(1)] }), "heal: all"])],
-      ["act", "submit: {class: web, work: 1s}"],
+      ["act", "heal: all"],
+      ["click", "[data-testid=send-task]"],
+      ["click", pick(["[data-touch^=wire]", ".card-actions button"])],
       ["click", pick(["[data-touch^=replica]", "[data-touch^=worker]", "[data-member=messages]"])],
     ]);
     if (verb !== "click") return this.figure[verb](argument).then(() => `${verb} ${argument}`, (error) => `${verb} ${argument}: ${error}`);

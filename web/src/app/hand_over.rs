@@ -9,9 +9,10 @@ use super::{App, Msg};
 use crate::shell::host_messages::{self, HostRequest};
 use crate::stage::gateway_controls::offers_policies;
 use crate::state::action::ActionContext;
+use crate::state::offer::Takeover;
 use crate::state::present::PresentRequest;
 use crate::state::story::StoryRequest;
-use crate::state::{Command, Dialog, Mode, Scene, share};
+use crate::state::{Banner, Command, Dialog, Mode, Scene, share};
 use crate::{browser, page_url};
 use gloo_events::EventListener;
 use js_sys::{Array, Function, Reflect};
@@ -25,8 +26,9 @@ use switchyard_text::select_language;
 use switchyard_view::actions::{ACTIONS, find_action};
 use switchyard_view::embed::host_messages::{EventFeed, HostCommand};
 use switchyard_view::pictures::ClickAction;
+use switchyard_view::player::Playback;
 use switchyard_view::story::{Bookmark, OPENING_STORY};
-use switchyard_view::text::Lang;
+use switchyard_view::text::{Lang, Text};
 use switchyard_view::theme::Theme;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -47,8 +49,6 @@ const REQUESTS_MAX: usize = 1_000;
 /// What the small program keeps for the playground.
 #[derive(Default)]
 pub(super) struct HandOver {
-    /// Whether the playground is being downloaded.
-    is_waiting: bool,
     requests: Vec<Request>,
     /// The files that the user has picked or dropped last.
     files: Vec<File>,
@@ -61,8 +61,6 @@ pub(super) struct HandOver {
 /// A request that only the playground can carry out.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) enum Request {
-    /// Opens what the address names.
-    Address,
     /// Performs the action with this key.
     Action(String),
     Menu,
@@ -70,6 +68,7 @@ pub(super) enum Request {
     /// Starts the built-in scenario at this index.
     Builtin(usize),
     LeaveStory,
+    Reset,
     Host(HostRequest),
 }
 
@@ -78,7 +77,10 @@ pub(super) enum Request {
 pub(super) struct State {
     /// The link to the run.
     link: String,
-    is_playing: bool,
+    playback: Playback,
+    /// Whether playback waits for the tab to be shown again.
+    should_resume: bool,
+    takeover: Takeover,
     subject: Subject,
     lang: String,
     theme: String,
@@ -99,7 +101,18 @@ enum Subject {
     Run,
     AwaitedStory,
     Story { text: String, bookmark: Bookmark },
-    Level { key: String, choices: Vec<Option<Input>>, hint_count: usize },
+    Level(LevelState),
+}
+
+/// The part of a level's state that cannot be derived from its turns.
+#[derive(Serialize, Deserialize)]
+struct LevelState {
+    key: String,
+    choices: Vec<Option<Input>>,
+    hint_count: usize,
+    challenge: Option<usize>,
+    shows_rule: bool,
+    is_won: bool,
 }
 
 /// Mounts the small program, or asks for the playground if the address needs that.
@@ -175,11 +188,6 @@ pub(super) fn failure_listener(cx: &Context<App>, window: &Window) -> EventListe
 }
 
 impl HandOver {
-    /// Returns whether the playground is being downloaded.
-    pub(super) fn is_waiting(&self) -> bool {
-        self.is_waiting
-    }
-
     /// Keeps the text of the story that has just been opened.
     pub(super) fn remember_story(&mut self, text: &Result<String, String>) {
         if let (true, Ok(text)) = (program::is_small(), text) {
@@ -197,11 +205,11 @@ impl App {
         match command {
             Command::ApplyInput(input) => !needs_playground(input),
             Command::ToggleDialog(dialog) => is_figure && *dialog == Dialog::Menu,
+            Command::Reset => is_figure && fits_small_program(),
             Command::Story(StoryRequest::Open(key)) => *key == OPENING_STORY,
             Command::Story(StoryRequest::Leave)
             | Command::Replay
             | Command::Redo
-            | Command::Reset
             | Command::KeepScript
             | Command::SwitchBranch(_) => is_figure,
             Command::Story(StoryRequest::Loaded(..) | StoryRequest::Move(_))
@@ -247,7 +255,9 @@ impl App {
             || match command {
                 // The command may name a policy that only the playground knows.
                 Err(_) | Ok(HostCommand::LoadVariant(_)) => true,
-                Ok(HostCommand::ApplyInput(input)) => needs_playground(input),
+                Ok(HostCommand::ApplyInput(input)) => !is_safe_without_checks(input),
+                // The host may have changed the address, which a reset reads again.
+                Ok(HostCommand::Reset) => !fits_small_program(),
                 Ok(_) => false,
             }
     }
@@ -257,6 +267,7 @@ impl App {
         let request = match command {
             Command::ToggleDialog(Dialog::Menu) => Some(Request::Menu),
             Command::ToggleDialog(Dialog::Scenarios) => Some(Request::ScenarioChooser),
+            Command::Reset => Some(Request::Reset),
             Command::OpenBuiltin(index) => Some(Request::Builtin(index)),
             Command::Story(StoryRequest::Leave) => Some(Request::LeaveStory),
             Command::OpenFiles(files) => {
@@ -306,21 +317,18 @@ impl App {
             }
             None => {}
         }
-
-        self.hand_over.is_waiting = true;
         notify_loader();
     }
 
-    /// Forgets the requests, because the playground could not be downloaded.
+    /// Refuses the host's requests, because the playground could not be downloaded. The user's
+    /// request waits for another try.
     pub(super) fn cancel_hand_over(&mut self) {
-        self.hand_over.is_waiting = false;
-        self.hand_over.files.clear();
-        for request in std::mem::take(&mut self.hand_over.requests) {
-            if let Request::Host(request) = request {
-                let error = "this command needs the playground, which could not be loaded";
-                host_messages::post_result(request.id, Err(error.to_owned()));
-            }
-        }
+        self.hand_over.requests.retain(|request| {
+            let Request::Host(request) = request else { return true };
+            let error = "this command needs the playground, which could not be loaded";
+            host_messages::post_result(request.id, Err(error.to_owned()));
+            false
+        });
     }
 
     /// Returns an array of the [`State`] as JSON, followed by its files.
@@ -331,18 +339,23 @@ impl App {
                 text: self.hand_over.story_text.clone(),
                 bookmark: reading.bookmark(),
             },
-            (None, Some(state)) => Subject::Level {
+            (None, Some(state)) => Subject::Level(LevelState {
                 key: state.game.assignment().exercise().key.to_owned(),
                 choices: state.game.choices(),
                 hint_count: state.hint_count,
-            },
+                challenge: state.challenge,
+                shows_rule: state.shows_rule,
+                is_won: state.win.is_some(),
+            }),
             (None, None) => Subject::Run,
         };
         let picture = self.ui.picture;
         let is_ready = self.embedding.has_posted_ready;
         let state = State {
             link: share::fragment_of(&self.player, &self.ui),
-            is_playing: self.player.is_playing(),
+            playback: self.player.playback(),
+            should_resume: self.should_resume,
+            takeover: self.ui.takeover,
             subject,
             lang: self.ui.lang.tag().to_owned(),
             theme: self.ui.theme.key().to_owned(),
@@ -372,28 +385,20 @@ impl App {
         self.last_fragment = state.last_fragment;
 
         match state.subject {
-            Subject::Run => self.adopt_run(&state.link, state.is_playing),
+            Subject::Run => self.adopt_run(&state.link, state.playback),
             Subject::AwaitedStory => _ = self.open_story_from_url(cx),
             Subject::Story { text, bookmark } => {
                 self.begin_story(OPENING_STORY, Ok(text));
-                self.adopt_run(&state.link, state.is_playing);
+                self.adopt_run(&state.link, state.playback);
                 if let Some(reading) = &mut Rc::make_mut(&mut self.ui).story {
                     reading.resume(bookmark, &self.player);
                 }
             }
-            Subject::Level { key, choices, hint_count } => {
-                self.open_level(&key);
-                if let Mode::Game(level) = &mut self.ui_mut().mode {
-                    let level = Rc::make_mut(level);
-                    level.hint_count = hint_count;
-                    for choice in choices {
-                        // The small program has taken the same turn.
-                        _ = level.game.take_turn(choice);
-                    }
-                }
-            }
+            Subject::Level(level) => self.adopt_level(level),
         }
 
+        self.should_resume = state.should_resume;
+        self.ui_mut().takeover = state.takeover;
         let picture = &mut self.ui_mut().picture;
         picture.card = state.card;
         [picture.is_used, picture.has_paused] = state.picture_flags;
@@ -405,19 +410,64 @@ impl App {
         }
         self.refresh_frame();
 
+        if page_url::fragment() != self.last_fragment {
+            cx.link().send_message(Msg::HashChanged);
+        }
         cx.link().send_message_batch(state.requests.into_iter().filter_map(message_for).collect());
         if !state.files.is_empty() {
             self.emit.emit(Command::OpenFiles(state.files));
         }
     }
 
-    /// Replaces the run with that of `link`, which has the same scenario.
-    fn adopt_run(&mut self, link: &str, is_playing: bool) {
-        let Ok(opened) = switchyard_view::share::open_link(link) else { return };
-        self.player.replace(opened.player);
-        self.player.follow_scenario(self.ui.embed.is_some_and(|embed| embed.follows));
-        self.player.set_playing(is_playing);
+    /// Opens the level, and takes its turns again.
+    fn adopt_level(&mut self, level: LevelState) {
+        self.open_level(&level.key);
+        let Mode::Game(state) = &mut self.ui_mut().mode else { return };
+        let state = Rc::make_mut(state);
+        state.hint_count = level.hint_count;
+        state.challenge = level.challenge;
+        state.shows_rule = level.shows_rule;
+        for choice in level.choices {
+            // The small program has taken the same turn.
+            _ = state.game.take_turn(choice);
+        }
+
+        if level.is_won {
+            // This begins the ending, which the player has seen already.
+            self.sync_game_with_run();
+            self.player.finish_turn();
+        }
     }
+
+    /// Replaces the run with that of `link`, which has the same scenario.
+    fn adopt_run(&mut self, link: &str, playback: Playback) {
+        match switchyard_view::share::open_link(link) {
+            Ok(opened) => {
+                self.player.replace(opened.player);
+                self.player.resume(playback);
+            }
+            Err(detail) => {
+                let lang = self.ui.lang;
+                let title = lang.translate(Text::LinkFailedHere).to_owned();
+                self.ui_mut().banner = Some(Banner::error(title, detail.get(lang).to_owned()));
+            }
+        }
+    }
+}
+
+/// Returns whether the run itself refuses every wrong form of `input`. The small program lacks the
+/// checks of a scenario's script, on which the other inputs of a host rely.
+fn is_safe_without_checks(input: &Input) -> bool {
+    matches!(
+        input,
+        Input::Crash(_)
+            | Input::Restart(_)
+            | Input::Pause(_)
+            | Input::Resume(_)
+            | Input::Timeout(_)
+            | Input::Isolate(_)
+            | Input::Heal(_)
+    )
 }
 
 fn needs_playground(input: &Input) -> bool {
@@ -426,11 +476,11 @@ fn needs_playground(input: &Input) -> bool {
 
 fn message_for(request: Request) -> Option<Msg> {
     let command = match request {
-        Request::Address => return Some(Msg::HashChanged),
         Request::Action(key) => return find_action(&key).map(Msg::Shortcut),
         Request::Host(request) => return Some(Msg::FromHost(request)),
         Request::Menu => Command::ToggleDialog(Dialog::Menu),
         Request::ScenarioChooser => Command::ToggleDialog(Dialog::Scenarios),
+        Request::Reset => Command::Reset,
         Request::Builtin(index) => Command::OpenBuiltin(index),
         Request::LeaveStory => Command::Story(StoryRequest::Leave),
     };

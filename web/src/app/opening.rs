@@ -1,7 +1,7 @@
 //! Opens what an address names: a link to a run, a built-in scenario, an exercise or a mode.
 
 use super::builtin::identify_builtin;
-use super::hand_over::{self, Request};
+use super::hand_over;
 use super::{App, script};
 use crate::state::cluster::ClusterDump;
 use crate::state::exercise::ActiveExercise;
@@ -213,8 +213,8 @@ impl App {
     /// Opens the current URL in the small program, or else asks for the playground.
     fn open_story_or_level_from_url(&mut self, cx: &Context<Self>) {
         self.address_timer = None;
-        if !hand_over::fits_small_program() || self.hand_over.is_waiting() {
-            return self.ask_for_playground(Some(Request::Address));
+        if !hand_over::fits_small_program() {
+            return self.ask_for_playground(None);
         }
 
         self.last_fragment = page_url::fragment();

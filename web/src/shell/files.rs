@@ -45,13 +45,15 @@ pub fn take_picked_files(event: &Event) -> Vec<File> {
 pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
     let Some(data) = event.data_transfer() else { return };
     let files = file_vec(data.files());
-    if program::is_small() {
-        return open(files, emit);
-    }
     let Some(entries) = folder::entries_if_folder_dropped(&data) else { return open(files, emit) };
     let name = files.first().map(File::name).unwrap_or_default();
     spawn_local(async move {
-        emit.emit(folder::manifest_files(entries).await.map_or_else(|| too_many(name), as_cluster));
+        match folder::manifest_files(entries).await {
+            // The playground finds the cluster among the files.
+            Some(files) if program::is_small() => open(files, emit),
+            Some(files) => emit.emit(as_cluster(files)),
+            None => emit.emit(too_many(name)),
+        }
     });
 }
 

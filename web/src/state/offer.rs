@@ -2,6 +2,7 @@
 //! from its script.
 
 use super::saved::{SavedRun, store};
+use serde::{Deserialize, Serialize};
 use switchyard_view::numbers::format_time;
 use switchyard_view::text::{Lang, Text};
 
@@ -43,7 +44,7 @@ pub enum Offer {
 }
 
 /// The state of the offer to cancel a script's faults, which follows the user's first action.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Takeover {
     /// The user has not acted on this run.
     #[default]

@@ -24,9 +24,11 @@ mod seeking;
 mod recording;
 mod system;
 mod turns;
+mod playback;
 mod frames;
 
 pub use lanes::LaneSessions;
+pub use playback::Playback;
 pub(crate) use sandbox::is_sandbox;
 
 use crate::cue::Cues;

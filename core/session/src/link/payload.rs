@@ -172,6 +172,7 @@ impl LinkPayload {
         self.scenario.is_some()
             || !self.additions.is_empty()
             || !self.lanes.is_empty()
+            || tree.branches.len() > 1
             || tree.branches.iter().any(|branch| !branch.inputs.is_empty())
     }
 
