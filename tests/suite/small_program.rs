@@ -5,6 +5,7 @@ use switchyard_api::balance::Balance;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::Consensus;
 use switchyard_api::detect::Detection;
+use switchyard_api::ids::Seq;
 use switchyard_api::link::RunLink;
 use switchyard_api::place::Place;
 use switchyard_api::policy::Family;
@@ -13,6 +14,7 @@ use switchyard_api::queue::Queue;
 use switchyard_api::rng::Rng;
 use switchyard_api::scenario::{Input, Step};
 use switchyard_api::subject::PictureKind;
+use switchyard_api::trace::{Event, EventKind};
 use switchyard_api::{builtin, program};
 use switchyard_diagram::svg::{Colour, SvgBuilder};
 use switchyard_support::scope::quick_or_full;
@@ -135,6 +137,9 @@ fn journey(key: &str, seed: u64) -> Vec<String> {
         });
 
         let frame = player.frame();
+        // The published small program cannot write these events for a host.
+        let is_incident = |event: &Event| matches!(event.kind, EventKind::Resilience(_));
+        assert!(!frame.session().trace().since(Seq(0)).any(is_incident), "{key}");
         let picture = Picture::of_kind(PictureKind::Cluster);
         let lang = if rng.below(2) == 0 { Lang::En } else { Lang::Zh };
         let mut svg = SvgBuilder::with_palette(Colour::variable);

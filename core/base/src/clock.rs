@@ -174,7 +174,8 @@ impl std::error::Error for ParseDurationError {}
 /// Returns the number of seconds in the time unit `name`, which must be in lower case.
 pub fn seconds_per_unit(name: &str) -> Option<f64> {
     Some(match name {
-        "us" | "µs" | "μs" | "usec" | "microsecond" | "microseconds" => 1e-6,
+        // The micro sign, and both cases of the Greek letter.
+        "us" | "µs" | "μs" | "Μs" | "usec" | "microsecond" | "microseconds" => 1e-6,
         "ms" | "msec" | "millisecond" | "milliseconds" => 1e-3,
         "s" | "sec" | "secs" | "second" | "seconds" => 1.0,
         "m" | "min" | "mins" | "minute" | "minutes" => 60.0,
@@ -239,7 +240,7 @@ impl FromStr for Duration {
             let unit = if name.is_empty() {
                 None
             } else {
-                Some(seconds_per_unit(&name.trim_start().to_lowercase())?)
+                Some(seconds_per_unit(&name.trim_start().to_ascii_lowercase())?)
             };
             let is_plain = number.bytes().all(|b| b.is_ascii_digit() || b".eE+-".contains(&b));
             if !is_plain {

@@ -192,6 +192,10 @@ pub fn count_with_noun<N: Display + PartialEq + From<u8>>(number: N, noun: &str)
 /// Returns `text` with its first letter in upper case.
 pub fn capitalised(text: &str) -> String {
     let mut chars = text.chars();
+    // The small program shows only built-in texts, so it needs no tables for other alphabets.
+    if cfg!(small_program) {
+        return chars.next().iter().map(char::to_ascii_uppercase).chain(chars).collect();
+    }
     chars.next().into_iter().flat_map(char::to_uppercase).chain(chars).collect()
 }
 

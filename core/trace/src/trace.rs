@@ -285,6 +285,7 @@ pub enum EventKind {
     Protocol { note: Box<AnyNote> },
     /// An event about resilience. It is serialised under the inner event's name.
     #[serde(untagged)]
+    #[cfg_attr(small_program, serde(skip))]
     Resilience(Box<ResilienceEvent>),
     /// An event about corrupted data. It is serialised under the inner event's name.
     #[serde(untagged)]

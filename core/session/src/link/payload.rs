@@ -43,8 +43,10 @@ pub(super) struct LinkPayload {
     #[serde(skip_serializing_if = "Option::is_none")]
     builtin: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     scenario: Option<Scenario>,
     #[serde(skip_serializing_if = "AddedScenarioKeys::is_empty")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     additions: AddedScenarioKeys,
     /// The path of additions whose workload source was moved or removed without them. Encoding
     /// cannot fail, so it writes this key, which no reader accepts.
@@ -70,6 +72,7 @@ pub(super) struct LinkPayload {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     marks: Vec<(u64, u32)>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "program::read_unless_small")]
     lanes: Vec<Policies>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     lane_sets: Vec<Vec<(String, String)>>,
@@ -166,16 +169,6 @@ impl LinkPayload {
         }
     }
 
-    /// Returns whether the link says more about its run than the key of a built-in scenario. The
-    /// small program cannot check such a link.
-    fn needs_checks(&self, tree: &BranchTree) -> bool {
-        self.scenario.is_some()
-            || !self.additions.is_empty()
-            || !self.lanes.is_empty()
-            || tree.branches.len() > 1
-            || tree.branches.iter().any(|branch| !branch.inputs.is_empty())
-    }
-
     /// Takes the branches and checks that they form a valid tree.
     fn tree(&mut self) -> Result<BranchTree, LinkError> {
         let mut branches = Vec::new();
@@ -262,7 +255,9 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
     };
     let mut packed = from_text::<LinkPayload>(&json).map_err(invalid_content)?.migrated(format)?;
     let tree = packed.tree()?;
-    if program::is_small() && packed.needs_checks(&tree) {
+    // The small program can neither check inputs nor compare branches.
+    let is_plain = matches!(&tree.branches[..], [branch] if branch.inputs.is_empty());
+    if program::is_small() && !is_plain {
         return fail(localise!("the link needs the playground", "此链接需要完整的演练场"));
     }
 

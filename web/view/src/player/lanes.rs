@@ -93,7 +93,7 @@ impl LaneSessions {
     pub fn seek(&mut self, to: Time, is_out_of_time: &mut impl FnMut() -> bool) -> bool {
         for index in 0..self.lanes.len() {
             // The recording comes first, because `are_at` asks only the sessions.
-            if let Some(recording) = &mut self.lanes[index].recording
+            if let Some(recording) = program::unless_trimmed(self.lanes[index].recording.as_mut())
                 && !recording.catch_up(to, is_out_of_time)
             {
                 return false;
@@ -187,7 +187,7 @@ impl LaneSessions {
                 notes: Rc::clone(&lane.notes),
                 session: Rc::clone(&lane.session),
                 timeline: lane.timeline.clone(),
-                system: lane.recording.as_mut().map(system),
+                system: program::unless_trimmed(lane.recording.as_mut()).map(system),
             }
         };
         self.snapshots = self.lanes.iter_mut().map(snapshot).collect();

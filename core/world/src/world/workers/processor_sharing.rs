@@ -247,6 +247,7 @@ impl Server {
     /// Removes a task under processor sharing, and credits any service beyond its goal to the
     /// remaining tasks.
     fn remove_shared(&mut self, index: usize, now: Time) {
+        program::never_in_small("processor sharing");
         self.accrue_shared_service(now);
         let (numerator, denominator) = self.speed_ratio();
         let running = self.running.swap_remove(index);
