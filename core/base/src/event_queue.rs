@@ -319,7 +319,7 @@ impl<T: Copy> EventQueue<T> {
         }
     }
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn add_to_heap(&mut self, entry: Entry<T>) {
         self.others_from = self.others_from.min(entry.at);
         self.heap.insert(entry);

@@ -276,8 +276,13 @@ impl<P: Protocol> Outbox<P> {
         // The loop proves to the compiler that there is spare capacity, so it drops the check in
         // `push`.
         while self.effects.len() == self.effects.capacity() {
-            self.effects.reserve(1);
+            self.grow();
         }
         self.effects.push(effect());
+    }
+
+    #[cold]
+    fn grow(&mut self) {
+        self.effects.reserve(1);
     }
 }

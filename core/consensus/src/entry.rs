@@ -241,7 +241,7 @@ impl<C: Clone> Entries<C> {
 
 impl<C> Deref for Entries<C> {
     type Target = [Entry<C>];
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn deref(&self) -> &[Entry<C>] {
         match &self.0 {
             Repr::Empty => &[],

@@ -323,10 +323,28 @@ impl<C: Clone> Log<C> {
             self.last_index = previous.next();
             return false;
         }
+        self.append_several(previous, entries)
+    }
+
+    /// Appends `entries` like [`Self::append`], with a fast path for the commands of the last term
+    /// that a follower gets when it catches up.
+    #[inline(never)]
+    fn append_several(&mut self, previous: Index, entries: Entries<C>) -> bool {
+        let slice = &entries[..];
+        if previous == self.last_index
+            && entries.commands_term() == Some(self.last_term())
+            && !entries.is_batch()
+            && let Some((_, Run::Owned(run))) = self.runs.last_mut()
+            && run.len() + slice.len() <= OWNED_RUN_MAX
+        {
+            run.extend(slice.iter().map(Entry::clone_command));
+            self.last_index = previous.plus(slice.len());
+            return false;
+        }
         self.append_general(previous, entries)
     }
 
-    #[inline]
+    #[inline(never)]
     fn append_general(&mut self, previous: Index, entries: Entries<C>) -> bool {
         let mut membership_changed = previous < self.last_index && self.truncate(previous);
         let first = self.last_index.next();
@@ -345,36 +363,34 @@ impl<C: Clone> Log<C> {
             }),
         };
 
-        if slice.len() >= if entries.is_batch() { SHARED_RUN_MIN } else { OWNED_RUN_MAX } {
+        let shared_min = if entries.is_batch() { SHARED_RUN_MIN } else { OWNED_RUN_MAX };
+        if slice.len() >= shared_min {
             self.runs.push((first, Run::Shared(entries)));
-        } else if !slice.is_empty()
-            && let Some(run) = self.owned_run_for(first, slice.len())
-        {
-            if commands_term.is_some() {
-                run.extend(slice.iter().map(Entry::clone_command));
-            } else {
-                run.extend_from_slice(slice);
-            }
+        } else {
+            self.copy_entries(first, slice);
         }
         membership_changed
     }
 
-    /// Returns an owned run at the end of the log that can take `count` more entries, the first of
-    /// which has the index `first`.
+    /// Copies `entries`, the first of which has the index `first`, into an owned run.
     #[inline]
-    fn owned_run_for(&mut self, first: Index, count: usize) -> Option<&mut Vec<Entry<C>>> {
-        match self.runs.last() {
-            Some((_, Run::Owned(run))) if run.len() + count <= OWNED_RUN_MAX => {}
+    fn copy_entries(&mut self, first: Index, entries: &[Entry<C>]) {
+        match self.runs.last_mut() {
+            _ if entries.is_empty() => {}
+            Some((_, Run::Owned(run))) if run.len() + entries.len() <= OWNED_RUN_MAX => {
+                run.extend_from_slice(entries)
+            }
             last => {
                 let capacity = if matches!(last, Some((_, Run::Shared(_)))) {
                     SHORT_RUN_CAPACITY
                 } else {
                     OWNED_RUN_MAX
                 };
-                self.runs.push((first, Run::Owned(Vec::with_capacity(capacity))));
+                let mut run = Vec::with_capacity(capacity);
+                run.extend_from_slice(entries);
+                self.runs.push((first, Run::Owned(run)));
             }
         }
-        if let Some((_, Run::Owned(run))) = self.runs.last_mut() { Some(run) } else { None }
     }
 
     /// Updates `terms`, `memberships` and `last_index` for an appended entry. Returns whether the
@@ -406,11 +422,22 @@ impl<C: Clone> Log<C> {
 
     /// Returns at most `count` entries, starting at `index`. They are not copied if one shared run
     /// holds them all.
+    #[inline]
     pub fn entries(&self, index: Index, count: usize) -> Entries<C> {
+        match self.runs.last() {
+            Some((first, run)) if (*first..=self.last_index).contains(&index) => {
+                run.slice((index.0 - first.0) as usize, count, self.commands_term_from(index))
+            }
+            _ => self.earlier_entries(index, count),
+        }
+    }
+
+    #[inline(never)]
+    fn earlier_entries(&self, index: Index, count: usize) -> Entries<C> {
         let Some(run_index) = self.run_index(index) else { return Entries::empty() };
         let (first, run) = &self.runs[run_index];
         let from = index.since(*first) as usize;
-        if run.entries().len() - from >= count || run_index + 1 == self.runs.len() {
+        if run.entries().len() - from >= count {
             return run.slice(from, count, self.commands_term_from(index));
         }
         let count = count.min(self.last_index.next().since(index) as usize);

@@ -12,7 +12,7 @@ use std::ops::{Deref, DerefMut};
 const SLACK: usize = 32;
 
 /// The number of items at the back that [`SliceQueue::try_insert_near_back`] looks at.
-const NEAR_BACK: usize = 8;
+const NEAR_BACK: usize = 16;
 
 /// A contiguous FIFO queue. Popped items are dropped late, so they should own nothing large.
 pub struct SliceQueue<T> {
@@ -78,15 +78,19 @@ impl<T> SliceQueue<T> {
         self.items.push(item());
     }
 
-    /// Inserts `item` before the items at the back that satisfy `is_later`, if they are few and the
-    /// queue is neither short nor full. Returns whether it did.
+    /// Inserts `item` before the items at the back that satisfy `is_later`, if that is cheap: they
+    /// are few, and the vector is neither short nor full. Returns whether it did.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn try_insert_near_back(&mut self, item: T, is_later: impl Fn(&T) -> bool) -> bool
     where
         T: Copy,
     {
-        let Some([first, ..]) = self.items.last_chunk::<NEAR_BACK>() else { return false };
-        if is_later(first) || self.len() < NEAR_BACK || self.items.len() == self.items.capacity() {
+        // The scan must end within the window, and at the last popped item at the latest.
+        let Some(window_start) = self.items.len().checked_sub(NEAR_BACK) else { return false };
+        let barrier = (window_start + 1).max(self.popped_count) - 1;
+        if self.items.get(barrier).is_none_or(&is_later)
+            || self.items.len() == self.items.capacity()
+        {
             return false;
         }
         self.items.push(item);

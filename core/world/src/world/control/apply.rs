@@ -111,7 +111,7 @@ impl World {
 
     /// Acts on a command that a node has applied, if the node is the first to apply it or is the
     /// serving leader.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn on_applied(
         &mut self,
         control: ReplicaId,
@@ -123,7 +123,7 @@ impl World {
     ) {
         let serving = self.control_plane.nodes[control.index()].serving;
         let mut context = ProposalContext::default();
-        if let Some(reason) = self.control_plane.record_first_apply(index, term) {
+        if let Some(mut reason) = self.control_plane.record_first_apply(index, term) {
             let mut outcome = outcome;
             if let Some(plane) = &mut self.control_plane.replicated {
                 // The probe is a client that writes periodically to measure the protocol's costs.
@@ -140,15 +140,17 @@ impl World {
                 }
             }
 
+            // The context is completed in its box, because a local copy would be taken apart.
             cause = reason.context.cause.or(cause);
-            context = ProposalContext { cause, stamp, ..reason.context };
+            reason.context.cause = cause;
+            reason.context.stamp = stamp;
             if sink.is_enabled {
-                context.decision_reason = context
-                    .decision_reason
-                    .or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
+                let inherited = DecisionReason { rule: Rule::Inherited, among: 0 };
+                reason.context.decision_reason.get_or_insert(inherited);
                 self.timeline.decisions.restore_candidates(reason.candidates);
                 self.timeline.decisions.placement = reason.decision;
             }
+            context = reason.context;
             cause = self.report_command(control, command, outcome, context, sink).or(cause);
         }
 
@@ -193,7 +195,7 @@ impl World {
 }
 
 impl ReplicaHost<'_> {
-    #[inline]
+    /// Handles any response but [`Response::Proposed`].
     pub fn on_response(
         &mut self,
         control: ReplicaId,
@@ -211,23 +213,15 @@ impl ReplicaHost<'_> {
             return self.on_read(control, read_id as usize, response, cause, sink);
         }
 
-        let Some(plane) = &mut self.control_plane.replicated else { return };
         let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
-        match *response {
-            Response::Proposed { id, term, index } => {
-                if let Some(draft) = replica.drafts.remove(id) {
-                    plane.proposal_reasons.insert((index, term), draft.reason);
-                }
-            }
-            Response::Refused { id, .. } if replica.drafts.get(id).is_some() => {
-                replica.next_unproposed = replica.next_unproposed.min(id.0);
-            }
-            _ => {}
+        if let Response::Refused { id, .. } = *response
+            && replica.drafts.get(id).is_some()
+        {
+            replica.next_unproposed = replica.next_unproposed.min(id.0);
         }
     }
 
     /// Reports that a read was answered or refused, and counts it if it was stale.
-    #[inline(never)]
     fn on_read(
         &mut self,
         control: ReplicaId,
@@ -263,8 +257,8 @@ impl ReplicaHost<'_> {
 }
 
 impl ControlPlane {
-    /// Applies the leading `entries` that concern only the ledger of `control`, because another node
-    /// has applied them first and this one does not serve. Returns their number.
+    /// Applies the leading `entries` that concern only the ledger of `control`, because another
+    /// node has applied them first and this one does not serve. Returns their number.
     #[inline]
     fn replay_entries(
         &mut self,
@@ -359,6 +353,17 @@ impl ControlPlane {
         replica.next_draft += 1;
         replica.drafts.insert_with(id, || Draft { command, reason });
         node.dispatcher.needs_decision = true;
+    }
+
+    /// Files the reason for the draft `id` under the `position` that it has got in the log.
+    #[inline(never)]
+    pub fn on_proposed(&mut self, control: ReplicaId, id: RequestId, position: (Index, Term)) {
+        if let Some(plane) = &mut self.replicated
+            && let Some(replica) = &mut self.nodes[control.index()].replica
+            && let Some(draft) = replica.drafts.remove(id)
+        {
+            plane.proposal_reasons.insert(position, draft.reason);
+        }
     }
 
     /// Schedules another attempt to propose the refused drafts.

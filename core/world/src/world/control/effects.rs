@@ -98,6 +98,7 @@ impl World {
     }
 
     /// Lets the replica of `control` handle a request.
+    #[inline]
     pub(in crate::world) fn step_on_request(
         &mut self,
         control: ReplicaId,
@@ -138,9 +139,7 @@ impl World {
             probe.on_role(control, replica.status(), self.timeline.now);
         }
 
-        let has_recovered = !plane.recovering.is_empty()
-            && plane.recovering.contains(control)
-            && !replica.is_recovering();
+        let has_recovered = plane.recovering.contains(control) && !replica.is_recovering();
         if let Err(violation) = plane.checker.check_replica(control, replica) {
             self.stats.report_violation(violation, cause, &mut self.timeline, sink);
         }
@@ -278,8 +277,12 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         for effect in out.effects() {
-            if let Effect::Respond(response) = effect {
-                self.on_response(control, response, cause, sink);
+            match *effect {
+                Effect::Respond(Response::Proposed { id, term, index }) => {
+                    self.control_plane.on_proposed(control, id, (index, term))
+                }
+                Effect::Respond(ref response) => self.on_response(control, response, cause, sink),
+                _ => {}
             }
         }
     }
@@ -375,14 +378,12 @@ impl World {
     /// Performs an [`Effect::Persist`], and takes its write.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn persist<P: LedgerProtocol>(&mut self, control: ReplicaId, effect: &mut Effect<P>) {
-        let replica = &mut self.control_plane.nodes[control.index()].replica;
-        let (Effect::Persist(write), Some(replica)) = (take_effect(effect), replica) else {
-            return;
-        };
+        let replica = self.control_plane.nodes[control.index()].replica.as_mut();
+        let replica = replica.expect("only a replica has effects");
         // Wrapping the write in the enum of all protocols would copy it three times.
         match replica.disk.sound_storage().and_then(P::storage_in) {
-            Some(storage) => P::write(storage, write),
-            None => replica.disk.write(P::any_write(write)),
+            Some(storage) => P::write(storage, take_write(effect)),
+            None => replica.disk.write(P::any_write(take_write(effect))),
         }
     }
 }
@@ -463,10 +464,26 @@ fn is_transfer_refusal<P: Protocol>(effect: &Effect<P>) -> bool {
 /// Moves the message out of `effect`, which must be an [`Effect::Send`].
 #[cfg_attr(inline_hot_paths, inline(always))]
 fn take_message<P: LedgerProtocol>(effect: &mut Effect<P>) -> PacketContent {
-    let Effect::Send { message, .. } = take_effect(effect) else {
-        unreachable!("the caller has matched the effect")
-    };
-    PacketContent::Protocol(P::any_message(message))
+    match take_effect(effect) {
+        Effect::Send { message, .. } => PacketContent::Protocol(P::any_message(message)),
+        other => unexpected(other),
+    }
+}
+
+/// Moves the write out of `effect`, which must be an [`Effect::Persist`].
+#[cfg_attr(inline_hot_paths, inline(always))]
+fn take_write<P: Protocol>(effect: &mut Effect<P>) -> P::Write {
+    match take_effect(effect) {
+        Effect::Persist(write) => write,
+        other => unexpected(other),
+    }
+}
+
+/// Panics without dropping `effect`. A destructor would force every effect onto the stack.
+#[inline(always)]
+fn unexpected<P: Protocol>(effect: Effect<P>) -> ! {
+    std::mem::forget(effect);
+    unreachable!("the caller has matched the effect")
 }
 
 /// Moves `effect` out of its outbox, and leaves one that owns nothing in its place.

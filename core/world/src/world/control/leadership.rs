@@ -189,9 +189,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        // The answers that every task has are sent in their own arms, where their kind is constant.
+        let from = Site::Control(control);
         let (to, body) = match *command {
-            Command::Submit { .. }
-            | Command::SetPolicy { .. }
+            Command::Submit { task, work } => {
+                let body = MessageBody::Recorded { command: Command::Submit { task, work } };
+                return self.send(from, Site::Gateway, body, cause, sink);
+            }
+            Command::SetPolicy { .. }
             | Command::RemoveNode { .. }
             | Command::Write { .. }
             | Command::Register { .. } => {
@@ -201,15 +206,10 @@ impl World {
                 // The ledger ignores a `Finish` from an outdated attempt, so the task may still be
                 // running on another worker.
                 if self.control_plane.nodes[control.index()].ledger.is_done(task) {
-                    self.send(
-                        Site::Control(control),
-                        Site::Gateway,
-                        MessageBody::Reply { task },
-                        cause,
-                        sink,
-                    );
+                    self.send(from, Site::Gateway, MessageBody::Reply { task }, cause, sink);
                 }
-                (Site::Worker(node), MessageBody::Ack { task, attempt })
+                let body = MessageBody::Ack { task, attempt };
+                return self.send(from, Site::Worker(node), body, cause, sink);
             }
             Command::Return { task, node, attempt, .. } => {
                 (Site::Worker(node), MessageBody::Ack { task, attempt })
@@ -228,7 +228,7 @@ impl World {
             _ => return,
         };
 
-        self.send(Site::Control(control), to, body, cause, sink);
+        self.send(from, to, body, cause, sink);
     }
 
     /// Handles a message from a worker or the gateway at a node of a replicated control plane.

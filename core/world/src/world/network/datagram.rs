@@ -134,6 +134,7 @@ impl World {
             from,
             to,
             link_index,
+            // The kind and the event follow once the content is in place.
             kind: MessageKind::Append,
             sent_seq: None,
             sent: self.timeline.now,

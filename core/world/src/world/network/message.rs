@@ -150,6 +150,7 @@ impl MessageBody {
         matches!(self, Self::Heartbeat { .. })
     }
 
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn kind(&self) -> MessageKind {
         match self {
             Self::Submit { .. } => MessageKind::Submit,
@@ -202,6 +203,7 @@ impl MessageBody {
         }
     }
 
+    #[cfg_attr(inline_request_paths, inline(always))]
     pub fn task(&self) -> Option<TaskId> {
         match *self {
             Self::Submit { task }
