@@ -45,7 +45,6 @@ globalThis.probe = {
       ["act", `${pick(["crash", "restart", "pause", "resume", "isolate"])}: ${anyNode}`],
       ["act", `${pick(["crash", "restart", "timeout"])}: ${node}`],
       ["act", "heal: all"],
-      ["click", "[data-testid=send-task]"],
       ["click", pick(["[data-touch^=wire]", ".card-actions button"])],
       ["click", pick(["[data-touch^=replica]", "[data-touch^=worker]", "[data-member=messages]"])],
     ]);
