@@ -17,7 +17,7 @@ use crate::picture_controls::visitor::{Device, Visitor};
 /// The README's small pictures: a name, and the end of the link of a card on the landing page.
 const CARDS: [(&str, &str); 6] = [
     ("learn", "learn/en/index.html"),
-    ("homework", "#jobs"),
+    ("homework", "homework/en/index.html"),
     ("teach", "guide/en/index.html"),
     ("build", "#build"),
     ("research", "#metastable"),
@@ -142,7 +142,7 @@ async fn a_level_with_two_leaders_is_pictured() -> Result<()> {
         page.evaluate::<()>("granted = 0", Vec::new()).await?;
         page.click_all(&["control-n4", "card-time-out"]).await?;
         play_until_leader(page, "n4").await?;
-        visitor.expect("[data-testid=control-n1][data-role=leader]").await?;
+        page.expect_text("picture", &["stale leader"]).await?;
         save_strip(page, "raft-game", Crop::Above(".game [data-testid=logs]")).await
     })
     .await
