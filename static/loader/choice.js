@@ -2,9 +2,12 @@
 // playground if it cannot, so a wrong guess costs only a download.
 
 /** The built-in scenarios that the small program runs, and whose own picture is the cluster picture. */
-const CLUSTER_PICTURE_SCENARIOS = ["raft-sandbox", "leader-crash"];
-/** The built-in scenarios that it runs, but whose own picture it lacks. @type {string[]} */
-const STAGE_ONLY_SCENARIOS = [];
+const CLUSTER_PICTURE_SCENARIOS = [
+  "chained", "chained-stable", "disruptive-rejoiner", "first-election", "growing", "leader-crash", "partition", "pre-vote",
+  "raft-sandbox", "reads-index", "reads-lease", "reads-stale", "split-vote", "stale-leader", "transfer",
+];
+/** The built-in scenarios that it runs, but whose own picture it lacks. */
+const STAGE_ONLY_SCENARIOS = ["corrupt-disk", "figure-8", "log-repair", "lying-disk", "snapshot"];
 /** The values of `story` that name the opening story. */
 const OPENING_STORY = ["", "raft"];
 /** The views that are no panels. */

@@ -76,6 +76,7 @@ fn the_small_program_opens_nothing_that_needs_a_check() {
     let mut changed = plain.clone();
     changed.link.scenario.seed += 1;
 
+    assert!(fits(&[("story", "raft")]));
     assert!(fits(&[("scenario", &plain.encode())]));
     assert!(fits(&[("scenario", "raft-sandbox"), ("views", "headline,stage")]));
     for scenario in [with_input.encode(), changed.encode(), sandbox.to_yaml()] {

@@ -91,7 +91,7 @@ enum Repr<C> {
     },
 }
 
-/// What is known about shared entries without a scan.
+/// The facts that are known about shared entries without a scan.
 #[derive(Clone, Copy)]
 enum Content {
     Unknown,

@@ -242,7 +242,6 @@ macro_rules! sources {
 
 /// The scenarios about Raft that the site's small program can run.
 const SMALL_SCENARIOS: &[(&str, &str)] = sources![
-    "playground",
     "raft-sandbox",
     "first-election",
     "split-vote",

@@ -11,6 +11,7 @@ pub mod snippet;
 pub mod offline;
 
 use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT, PHONE_WIDTH_MAX};
+use crate::library::OPENING_KEY;
 use crate::own_raft::RaftAddress;
 use crate::panel::Tab;
 use crate::pictures::Parts;
@@ -318,7 +319,12 @@ impl EmbedOptions {
 
     fn config(&self) -> Result<RunConfig, Message> {
         let text = self.scenario.trim();
-        let key = if text.is_empty() { builtin::ALL_TITLES[0].0 } else { text };
+        let key = match text {
+            // The story will replace the run, and the small program lacks the default scenario.
+            "" if self.story.is_some() && program::is_small() => OPENING_KEY,
+            "" => builtin::ALL_TITLES[0].0,
+            _ => text,
+        };
         // The small program cannot check the text of a scenario.
         if program::is_small()
             || key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
