@@ -130,7 +130,7 @@ async fn a_level_with_two_leaders_is_pictured() -> Result<()> {
     with_page("picture_of_a_level", async |page| {
         let visitor = Visitor::new(page, Device::Mouse).await?;
         // At this height, the task and the ring fill the strip.
-        page.set_viewport(STRIP_WIDTH, 610).await?;
+        page.set_viewport(STRIP_WIDTH, 628).await?;
         page.install_virtual_clock(CLOCK_STEP_MS).await?;
         page.load("play/#game=2").await?;
         page.grant_time(AMPLE_MS).await?;
