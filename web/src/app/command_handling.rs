@@ -435,10 +435,11 @@ impl App {
         self.player.reach_playhead();
         let fragment = match &self.ui.mode {
             _ if let Some(fragment) = self.story_fragment() => fragment,
+            Mode::Game(state) => state.fragment(),
+            _ if program::is_small() => share::fragment_of(&self.player, &self.ui),
             Mode::Cluster { dump, .. } => dump.fragment(),
             // The design stays in the browser, so a link to a brief does not give it away.
             Mode::Brief(state) => page_url::exercise_fragment(&state.assignment.link()),
-            Mode::Game(state) => state.fragment(),
             Mode::OwnRaft { state, .. } => state.address.fragment(),
             Mode::Jobs(jobs) if let Some(address) = &jobs.periodic => address.clone(),
             _ => share::fragment_of(&self.player, &self.ui),

@@ -455,6 +455,10 @@ impl App {
 
     /// Returns the URL that opens the current run in the full playground.
     fn playground_url(&self) -> String {
+        // A figure of the small program is a plain run.
+        if program::is_small() {
+            return page_url::playground_url(&share::fragment_of(&self.player, &self.ui));
+        }
         if let Some(state) = self.ui.mode.own_raft() {
             return page_url::playground_url(&state.address.fragment());
         }

@@ -9,6 +9,7 @@ use crate::state::{Command, Mode, SelectedItem, Ui};
 use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard_api::exercise::RuleViolation;
+use switchyard_api::program;
 use switchyard_api::scenario::Input;
 use switchyard_text::selected_language;
 use switchyard_view::game::{Outcome, Refusal};
@@ -232,7 +233,10 @@ impl App {
         let Some(state) = self.ui.mode.game() else { return };
         let level_url = match state.index() {
             Some(index) => page_url::playground_url(&format!("game={}", index + 1)),
-            None => page_url::exercise_url(&state.game.assignment().link()),
+            None => {
+                program::never_in_small("levels of teachers");
+                page_url::exercise_url(&state.game.assignment().link())
+            }
         };
         let url = format!("{level_url}&beat={}", state.game.moves().len());
 

@@ -3,6 +3,7 @@
 use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard_api::exercise::{Assignment, LEVELS};
+use switchyard_api::program;
 use switchyard_view::game::{Ending, Game, Outcome};
 
 /// Local storage key for the best result of each built-in level, as `KEY=MOVES` with spaces between.
@@ -96,7 +97,10 @@ impl GameState {
     pub fn fragment(&self) -> String {
         match self.index() {
             Some(index) => format!("game={}{}", index + 1, page_url::student_in_fragment()),
-            None => page_url::exercise_fragment(&self.game.assignment().link()),
+            None => {
+                program::never_in_small("levels of teachers");
+                page_url::exercise_fragment(&self.game.assignment().link())
+            }
         }
     }
 }

@@ -71,7 +71,7 @@ pub fn link_of_frame(frame: &Frame, ui: &Ui) -> RunLink {
 fn link_without_playback(session: &Session, ui: &Ui) -> RunLink {
     let mut run_link = RunLink::from_session(session);
     let link = &mut run_link.link;
-    if let Some(race) = &ui.race {
+    if let Some(race) = program::unless_trimmed(ui.race.as_ref()) {
         for choice in &race.lane_choices {
             let (policies, overrides) = choice.to_link(session.model());
             link.lanes.push(policies);
@@ -83,9 +83,9 @@ fn link_without_playback(session: &Session, ui: &Ui) -> RunLink {
     }
 
     let is_system_figure = ui.is_system_figure(PictureKind::from_model(session.model()));
-    let build = ui.mode.builder().map(BuilderState::link_token);
+    let build = program::unless_trimmed(ui.mode.builder()).map(BuilderState::link_token);
     // Periodic tasks have an address of their own, so this link shows only their run.
-    let jobs = ui.mode.jobs().filter(|jobs| jobs.periodic.is_none());
+    let jobs = program::unless_trimmed(ui.mode.jobs()).filter(|jobs| jobs.periodic.is_none());
     let view_params = [
         ("tab", (ui.tab != Tab::default()).then(|| ui.tab.key().to_owned())),
         // Whether the main area shows the picture of the scenario's topic or the whole cluster.
@@ -99,7 +99,7 @@ fn link_without_playback(session: &Session, ui: &Ui) -> RunLink {
         ("event", ui.selected_event.map(|event| event.0.to_string())),
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
         // The knob is a setting that the scenario offers the user to vary.
-        ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
+        ("knob", program::unless_trimmed(ui.knob.as_ref()).and_then(KnobState::link_token)),
         ("build", build.or_else(|| is_system_figure.then(|| "open".to_owned()))),
         ("jobs", jobs.map(|jobs| jobs.settings.to_link_value())),
         ("practice", jobs.and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string()))),
