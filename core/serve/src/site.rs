@@ -13,8 +13,8 @@ pub const SITE_HEADERS: [&str; 4] = [
     "Permissions-Policy: camera=(), microphone=(), geolocation=()",
 ];
 
-/// The endings of the text files that a page waits for. They are compressed on the way.
-const COMPRESSED_ENDINGS: [&str; 4] = ["html", "css", "js", "json"];
+/// The endings of the files that a page waits for. They are compressed on the way.
+const COMPRESSED_ENDINGS: [&str; 5] = ["html", "css", "js", "json", "wasm"];
 /// The size of the largest file that is compressed on the way, in bytes.
 const COMPRESSED_BYTES_MAX: u64 = 1_000_000;
 
@@ -28,8 +28,8 @@ addEventListener('activate', (event) => event.waitUntil(Promise.all([
 ";
 
 /// Serves the requested file below `folder`, or a directory's `index.html`. If a `.gz` version of
-/// the file exists, that is sent instead, and otherwise text is compressed for a client that accepts
-/// it. Symbolic links that lead out of `folder` are not followed.
+/// the file exists, that is sent instead, and otherwise a small file is compressed for a client
+/// that accepts it. Symbolic links that lead out of `folder` are not followed.
 pub fn site_file(folder: &Path, target: &RequestTarget) -> Reply {
     let mut file = folder.join(target.path);
     let is_folder = file.is_dir();
@@ -51,7 +51,7 @@ pub fn site_file(folder: &Path, target: &RequestTarget) -> Reply {
             Reply::redirect(&format!("/{}/{query}", path.trim_start_matches('/')))
         }
         Some(uncompressed) => {
-            let compressed = gzipped().or_else(|| compress_text(&file, target));
+            let compressed = gzipped().or_else(|| compress(&file, target));
             compressed.unwrap_or(uncompressed).with_media_type_of(&file)
         }
     };
@@ -68,10 +68,13 @@ pub fn uncached_site_file(folder: &Path, target: &RequestTarget) -> Reply {
     }
 }
 
-/// Returns `file` in gzip, if it is a text of moderate size and the client accepts that.
-fn compress_text(file: &Path, target: &RequestTarget) -> Option<Reply> {
-    let is_text = COMPRESSED_ENDINGS.contains(&file.extension()?.to_str()?);
-    if !target.accepts_gzip || !is_text || file.metadata().ok()?.len() > COMPRESSED_BYTES_MAX {
+/// Returns `file` in gzip, if it has a fitting type and size and the client accepts that.
+fn compress(file: &Path, target: &RequestTarget) -> Option<Reply> {
+    let has_fitting_type = COMPRESSED_ENDINGS.contains(&file.extension()?.to_str()?);
+    if !target.accepts_gzip
+        || !has_fitting_type
+        || file.metadata().ok()?.len() > COMPRESSED_BYTES_MAX
+    {
         return None;
     }
     Reply::gzipped(file)

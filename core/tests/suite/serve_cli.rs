@@ -134,7 +134,7 @@ fn the_site_is_served_as_a_static_host_does_it() {
 
 #[test]
 fn text_is_compressed_for_a_client_that_accepts_it() {
-    let served = ServerProcess::start(&folder_with_site("gzip", &["site/a.wasm"]), &[]);
+    let served = ServerProcess::start(&folder_with_site("gzip", &["site/a.webp"]), &[]);
     let is_compressed = |path: &str, host_and_headers: &str| {
         let (_, head, _) = served.request(&format!("HEAD {path}"), host_and_headers);
         head.contains("Content-Encoding: gzip")
@@ -142,7 +142,7 @@ fn text_is_compressed_for_a_client_that_accepts_it() {
     let accepting = "localhost\r\nAccept-Encoding: br, gzip";
     assert!(is_compressed("/play/", accepting));
     assert!(!is_compressed("/play/", "localhost"));
-    assert!(!is_compressed("/a.wasm", accepting));
+    assert!(!is_compressed("/a.webp", accepting));
 }
 
 #[test]
