@@ -168,13 +168,14 @@ fn replica_view(run: &Run, step: usize, states: &[&NodeState], position: usize) 
     // A clock moves on, so there a follower's countdown says more than the vote that it once gave.
     let has_clock = run.steps.first().is_some_and(|event| event.time.is_some());
     let leads = |other: &&NodeState| other.role == raft::Role::Leader && other.term == state.term;
+    let leader = if has_clock { states.iter().position(leads) } else { None };
     let commit_index = Index(state.commit_index.min(INDEX_MAX));
     ReplicaView {
         id: replica_id(position),
         role: role(state),
         current_term: Term(state.term),
         voted_for: state.voted_for.map(replica_id),
-        leader: states.iter().position(leads).filter(|_| has_clock).map(replica_id),
+        leader: leader.map(replica_id),
         votes: votes(run, step, state, position),
         first_index: Index(1),
         last_index: Index(state.last_index()),
