@@ -213,6 +213,49 @@ async fn leaving_the_story_opens_the_sandbox_in_the_playground() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
+async fn a_key_for_a_missing_part_is_handed_over_with_its_node() -> Result<()> {
+    compare_journeys("small_drain", async |page, program| {
+        page.load("play/#story=raft&step=5").await?;
+        wait_for_step(page, 5).await?;
+        page.click("worker-w1").await?;
+        page.find("card").await?;
+        page.press(&[Key::Escape]).await?;
+        page.wait_for_js("the card to close", "!one('[data-testid=card]')").await?;
+        expect_program(page, program).await?;
+
+        page.type_text("d").await?;
+        expect_program(page, PLAYGROUND).await?;
+        Ok(vec![observe(page).await?])
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_level_waits_for_the_playground_once_the_address_names_a_student() -> Result<()> {
+    with_page("small_student", async |page| {
+        prepare(page).await?;
+        block_urls(page, &["*switchyard-web-*"]).await?;
+        page.load("play/#game=1").await?;
+        page.find("game-level").await?;
+        page.evaluate::<()>("location.hash = 'game=1&student=s1'", vec![]).await?;
+        page.find("retry-playground").await?;
+
+        page.click("level-2").await?;
+        page.find("retry-playground").await?;
+        let problems = page.console_problems().await?;
+        ensure!(!problems.iter().any(|problem| problem.contains("panic")), "{problems:?}");
+
+        block_urls(page, &[]).await?;
+        page.click("retry-playground").await?;
+        expect_program(page, PLAYGROUND).await?;
+        page.find("game-level").await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
 async fn a_host_does_not_notice_that_its_command_has_started_the_playground() -> Result<()> {
     let mut variant = RunLink::from_config(builtin::config("convoy-fcfs").context("built in")?);
     variant.link.at = Time(2_000_000);

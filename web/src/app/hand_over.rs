@@ -15,6 +15,7 @@ use crate::{browser, page_url};
 use gloo_events::EventListener;
 use js_sys::{Array, Function, Reflect};
 use serde::{Deserialize, Serialize};
+use switchyard_api::consensus::ReplicaSet;
 use switchyard_api::ids::Seq;
 use switchyard_api::program;
 use switchyard_api::scenario::{Input, from_text};
@@ -74,6 +75,10 @@ pub(super) struct State {
     lang: String,
     theme: String,
     card: Option<ClickAction>,
+    /// The part on which shortcuts act.
+    last_opened: Option<ClickAction>,
+    /// The control nodes that are marked for a partition.
+    marked: ReplicaSet,
     /// Whether the user has used the picture, which ends the hint about it.
     is_picture_used: bool,
     /// Whether the card has paused playback.

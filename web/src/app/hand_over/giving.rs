@@ -5,6 +5,7 @@ use crate::app::App;
 use crate::shell::host_messages;
 use crate::stage::gateway_controls::offers_policies;
 use crate::state::action::ActionContext;
+use crate::state::game::GameRequest;
 use crate::state::present::PresentRequest;
 use crate::state::story::StoryRequest;
 use crate::state::{Command, Dialog, Scene, share};
@@ -31,6 +32,8 @@ impl App {
             Command::ApplyInput(input) => !needs_playground(input),
             Command::ToggleDialog(dialog) => is_figure && *dialog == Dialog::Menu,
             Command::Reset => is_figure && address_fits_small_program(),
+            // The address may have come to name a student.
+            Command::Game(GameRequest::Open(_)) => address_fits_small_program(),
             Command::Story(StoryRequest::Open(key)) => *key == OPENING_STORY,
             Command::Story(StoryRequest::Leave)
             | Command::Replay
@@ -185,6 +188,8 @@ impl App {
             lang: self.ui.lang.tag().to_owned(),
             theme: self.ui.theme.key().to_owned(),
             card: picture.card,
+            last_opened: picture.last_opened,
+            marked: picture.marked,
             is_picture_used: picture.is_used,
             has_card_paused: picture.has_paused,
             last_fragment: self.last_fragment.clone(),

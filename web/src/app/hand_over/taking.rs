@@ -40,6 +40,8 @@ impl App {
         self.ui_mut().takeover = state.takeover;
         let picture = &mut self.ui_mut().picture;
         picture.card = state.card;
+        picture.last_opened = state.last_opened;
+        picture.marked = state.marked;
         picture.is_used = state.is_picture_used;
         picture.has_paused = state.has_card_paused;
         let had_focus = mount_point().is_some_and(|root| root.has_attribute(FOCUS_ATTRIBUTE));

@@ -8,10 +8,12 @@ use crate::state::command::Command;
 use crate::state::selection::SelectedItem;
 use switchyard_api::clock::Duration;
 use switchyard_api::consensus::ReplicaSet;
+use switchyard_api::program;
 use switchyard_api::scenario::{
     ALL_PEERS, GATEWAY, Impair, Input, LEADER, MembershipMethod, NodeSpec, Slow,
 };
 use switchyard_api::view::{ControlView, Health, WorkerView};
+use switchyard_api::world::Parts;
 use switchyard_text::with_language;
 use switchyard_view::frame::Frame;
 use switchyard_view::text::{Lang, Text};
@@ -163,6 +165,11 @@ pub(super) fn command_if_allowed(context: &ActionContext, input: Input) -> Resul
 /// # Errors
 /// Returns an error with a localised reason if the session would reject `input` now.
 pub fn input_command(frame: &Frame, lang: Lang, input: Input) -> Result<Command, String> {
+    // The small program cannot judge this input, and hands it over to the playground.
+    if program::is_small() && Parts::NONE.check_input(&input).is_err() {
+        return Ok(Command::ApplyInput(input));
+    }
+
     match with_language(lang, || frame.session().check_input(&input)) {
         Ok(()) => Ok(Command::ApplyInput(input)),
         Err(rejected) => Err(rejected.0),
